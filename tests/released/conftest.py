@@ -1,0 +1,3 @@
+from tests.cli.conftest import podlaw
+
+__all__ = ["podlaw"]
