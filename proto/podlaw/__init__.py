@@ -1,1 +1,0 @@
-"""The messages of podlaw, by version of the contract."""
