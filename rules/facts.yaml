@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../engine/syntax/schema/facts.schema.json
+# yaml-language-server: $schema=../engine/podlaw/engine/syntax/schema/facts.schema.json
 facts: 1
 about: The facts that rules can read, their meaning, and their place in Kubernetes objects.
 

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../engine/syntax/schema/ruleset.schema.json
+# yaml-language-server: $schema=../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: names
 version: 0.1.0
 about: The names that Kubernetes accepts. Each definition returns the error messages for one kind of name.

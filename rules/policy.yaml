@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../engine/syntax/schema/policy.schema.json
+# yaml-language-server: $schema=../engine/podlaw/engine/syntax/schema/policy.schema.json
 policy: kubernetes-resources
 version: 0.1.0
 about: What Kubernetes does with the resources of a Pod - defaults, validation, LimitRanges, totals and QoS class.

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/syntax/schema/ruleset.schema.json
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: claims
 version: 0.3.0
 about: API validation of a claim's name, access modes and storage request.

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/syntax/schema/ruleset.schema.json
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: limit-range-names
 version: 0.2.0
 about: API validation of the names in a LimitRange, and of the lists that an item of each type may or must have.

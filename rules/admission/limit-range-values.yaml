@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/syntax/schema/ruleset.schema.json
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: limit-range-values
 version: 0.2.0
 about: API validation of the amounts in a LimitRange, per resource. Comparisons are exact, and all errors are reported.

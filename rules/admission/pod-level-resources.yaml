@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/syntax/schema/ruleset.schema.json
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: pod-level-resources
 version: 0.3.0
 about: API validation of pod-level resources against those of the containers.

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/syntax/schema/ruleset.schema.json
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: pod-structure
 version: 0.3.0
 about: API validation of fields around the resources of a Pod, such as names and images.

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/syntax/schema/ruleset.schema.json
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: pod-updates
 version: 0.2.0
 about: An update of a Pod cannot change its resources. An update of its status cannot change its QoS class.

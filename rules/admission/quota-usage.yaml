@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/syntax/schema/ruleset.schema.json
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-usage
 version: 0.1.0
 about: What a Pod or claim adds to the usage of each ResourceQuota that counts it, and how often that fits.

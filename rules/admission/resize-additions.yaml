@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/syntax/schema/ruleset.schema.json
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: resize-additions
 version: 0.1.1
 about: A resize can change amounts only. Kubernetes reports other additions only if there is no other error.

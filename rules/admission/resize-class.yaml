@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/syntax/schema/ruleset.schema.json
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: resize-class
 version: 0.1.0
 about: A resize cannot change the QoS class of a Pod, and the node must support it.

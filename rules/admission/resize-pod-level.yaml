@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/syntax/schema/ruleset.schema.json
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: resize-pod-level
 version: 0.2.0
 about: From 1.36, a resize can change pod-level cpu and memory. It cannot remove them.

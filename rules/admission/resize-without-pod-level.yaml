@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/syntax/schema/ruleset.schema.json
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: resize-without-pod-level
 version: 0.1.0
 about: In 1.35, a Pod with pod-level resources cannot be resized. Kubernetes then does not compare its containers.

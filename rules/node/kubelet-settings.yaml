@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/syntax/schema/ruleset.schema.json
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: kubelet-settings
 version: 0.1.0
 about: Settings with which the kubelet does not start. Eviction settings have their own rule set.

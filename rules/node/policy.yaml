@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/syntax/schema/policy.schema.json
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/policy.schema.json
 policy: kubernetes-node
 version: 0.1.0
 about: >-

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/syntax/schema/tests.schema.json
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/tests.schema.json
 tests: only max is given
 cases:
 - name: max becomes the limit and the request of a container that declares nothing

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/syntax/schema/tests.schema.json
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/tests.schema.json
 tests: what a Kubernetes minor changed
 cases:
 - name: a name of three parts, up to 1.34 (N2)

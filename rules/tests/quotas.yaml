@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/syntax/schema/tests.schema.json
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/tests.schema.json
 tests: of several ResourceQuotas, one is reported
 cases:
 - name: only the first that is exceeded

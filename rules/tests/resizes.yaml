@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/syntax/schema/tests.schema.json
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/tests.schema.json
 tests: what is said of a resize ends where nothing more can be said
 cases:
 - name: containers that are not the same are not compared (U13)
