@@ -1,5 +1,6 @@
 """Where things stand in the checkout."""
 
+import os
 from pathlib import Path
 
 ROOT = Path(__file__).parents[1]
@@ -7,3 +8,5 @@ RULES = ROOT / "rules"
 CASES = ROOT / "tests" / "cases"
 SMALL_RULES = ROOT / "tests" / "language" / "base"
 """A policy that is compiled at once."""
+PYTHONPATH = os.pathsep.join(str(ROOT / folder) for folder in (".", "engine", "proto", "server", "cli", "compat"))
+"""Makes another process import the podlaw of this checkout."""
