@@ -1,31 +1,65 @@
-"""Every name, parameter and flag that a release offered is still there."""
+"""Every name, member, parameter and flag that a release offered is still there."""
 
-import importlib
-import inspect
 import json
 import re
-from pathlib import Path
+import subprocess
+import sys
 
 import pytest
+from _podlaw_renames import MODULES
 
-SURFACE = json.loads((Path(__file__).parent / "13b3c2b" / "surface.json").read_text(encoding="utf-8"))
+from tests.places import ROOT
+from tests.released.surface import RELEASE, accepts
+from tests.serving import environment
+
+FLAGS = json.loads((RELEASE / "surface.json").read_bytes())["flags"]
+PROGRAM_OF_44580E0 = """
+from pathlib import Path
+from engine import *
+
+policy = Policy.load(Path("rules"), watch=None)
+request = Request({"pod": {"metadata": {"name": "web"}, "spec": {"containers": []}}})
+print(policy.evaluate(request, interrupted=lambda: False).violations[0].field)
+try:
+    policy.evaluate(request, interrupted=lambda: True)
+except Interrupted:
+    print("interrupted")
+print(isinstance(next(report(policy, request.inputs, interrupted=None)), Answer), TestResult.__name__)
+"""
 
 
-def parameters(thing):
-    try:
-        return list(inspect.signature(thing).parameters)
-    except (TypeError, ValueError):
-        return []
+def python(*arguments):
+    command = [sys.executable, *arguments]
+    ran = subprocess.run(command, cwd=ROOT, env=environment(), capture_output=True, text=True, timeout=120, check=False)
+    assert ran.returncode == 0, ran.stderr
+    return ran.stdout
 
 
-def test_names_keep_their_parameters():
-    for module_name, members in SURFACE["names"].items():
-        module = importlib.import_module(module_name)
-        for name, released in members.items():
-            assert parameters(getattr(module, name))[: len(released)] == released, f"{module_name}.{name}"
+def test_names_and_members_keep_their_parameters():
+    assert python("-m", "tests.released.surface") == ""
 
 
-@pytest.mark.parametrize("command", SURFACE["flags"])
+def test_only_optional_parameters_may_be_added_and_only_at_the_end():
+    assert accepts(lambda pod, node=None: (pod, node), ["pod"], {})
+    assert not accepts(lambda pod, node: (pod, node), ["pod"], {})
+    assert not accepts(lambda node=None, pod=None: (pod, node), ["pod"], {})
+
+
+def test_the_name_of_a_moved_module_is_not_reused():
+    paths = [f"*/podlaw/{module.replace('.', '/')}{end}" for module in MODULES for end in (".py", "/__init__.py")]
+    assert [file for path in paths for file in ROOT.glob(path)] == []
+
+
+@pytest.mark.parametrize("before", ["", "import analysis"], ids=["engine first", "another old name first"])
+def test_a_program_of_44580e0_runs(before):
+    assert python("-c", before + PROGRAM_OF_44580E0).split() == ["spec.containers", "interrupted", "True", "TestResult"]
+
+
+def test_a_moved_module_can_be_imported_from_its_old_package():
+    assert python("-c", "from cli.cases import looks; print(looks.__name__)").strip() == MODULES["cli.cases.looks"]
+
+
+@pytest.mark.parametrize("command", FLAGS)
 def test_commands_keep_their_flags(podlaw, command):
     shown = podlaw(*command.split(), "--help").out
-    assert set(SURFACE["flags"][command]) <= set(re.findall(r"--?[\w-]+", shown))
+    assert set(FLAGS[command]) <= set(re.findall(r"--?[\w-]+", shown))

@@ -1,0 +1,1 @@
+"""Released code that podlaw itself does not use. Only old names lead here."""
