@@ -1,0 +1,69 @@
+"""The arguments and the help of ``podlaw audit``."""
+
+import argparse
+from typing import Final
+
+from podlaw.cli import options
+from podlaw.cli.command import Command
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    """Add the arguments to the parser."""
+    options.filename(parser, required=False, what="objects of clusters, also .jsonl, .gz and .zst")
+    for name, metavar, what in (
+        ("context", "NAME", "read this context of the kubeconfig; can be repeated"),
+        (
+            "limit-ranges",
+            "FILE",
+            "compare with these LimitRanges; they are added, or replace those with their names",
+        ),
+    ):
+        parser.add_argument(
+            f"--{name}", metavar=metavar, action="extend", nargs="+", type=options.text, default=[], help=what
+        )
+    options.kubeconfig(parser)
+    parser.add_argument(
+        "-n",
+        "--namespace",
+        metavar="NAME",
+        action=options.StoreGiven,
+        default="",
+        help="read only this namespace of the clusters",
+    )
+    parser.add_argument(
+        "--rules",
+        metavar="DIR",
+        action="append",
+        type=options.policy,
+        help="the rules folder; a second one is compared with the first",
+    )
+    options.minors(parser, is_required=False)
+    options.kubernetes(parser)
+    parser.add_argument(
+        "--nodes",
+        metavar="FILE",
+        nargs="*",
+        type=options.text,
+        help="also ask about nodes: what their kubelets answer at /stats/summary (default: read it from the clusters)",
+    )
+    parser.add_argument(
+        "--processes",
+        metavar="N",
+        type=options.whole(1, options.MAX_PROCESSES),
+        default=1,
+        help="how many processes to use (default: 1)",
+    )
+    parser.add_argument("--ray", metavar="ADDRESS", type=options.text, help="use a Ray cluster: its address, or `auto`")
+    options.output(parser, "text", "jsonl", "html")
+
+
+COMMAND: Final = Command(
+    "audit",
+    "ask about everything that runs, or what a change does",
+    add_arguments,
+    (
+        "podlaw audit -f cluster.json",
+        "podlaw audit --context prod --limit-ranges stricter.yaml",
+        "podlaw audit -f dump/ --from 1.35 --to 1.37 --processes 4",
+    ),
+)

@@ -1,0 +1,34 @@
+"""The arguments and the help of ``podlaw evaluate``."""
+
+import argparse
+from typing import Final
+
+from podlaw.cli import options
+from podlaw.cli.command import Command
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    """Add the arguments to the parser."""
+    options.manifests(parser)
+    options.output(parser, "text", "json", "yaml", "sarif", "github", "junit", "html")
+    parser.add_argument(
+        "-v", "--verbose", action="count", default=0, help="also show rules, Kubernetes' messages and admitted objects"
+    )
+    parser.add_argument("--allow-empty", action="store_true", help="do not fail if there is nothing to evaluate")
+    parser.add_argument(
+        "--orders",
+        action="store_true",
+        help="try every order of several LimitRanges (at most 5), and each first refusal",
+    )
+
+
+COMMAND: Final = Command(
+    "evaluate",
+    "say what Kubernetes refuses, and how to fix it",
+    add_arguments,
+    (
+        "podlaw evaluate -f deployment.yaml limits.yaml",
+        "podlaw evaluate -f manifests/ -o github",
+        "kustomize build . | podlaw evaluate -f -",
+    ),
+)

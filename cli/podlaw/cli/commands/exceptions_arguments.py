@@ -1,0 +1,30 @@
+"""The arguments and the help of ``podlaw exceptions``."""
+
+import argparse
+from typing import Final
+
+from podlaw.cli import options
+from podlaw.cli.command import Command
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    """Add the arguments to the parser."""
+    options.rules(parser)
+    options.filename(parser, required=False, what="also say which objects in these manifests use each exception")
+    options.namespace(parser)
+    options.kubernetes(parser)
+    options.config(parser)
+    parser.add_argument(
+        "--within",
+        type=options.whole(0, 36500),
+        metavar="DAYS",
+        help="only those that end within DAYS or have ended; the exit status is then 1 if there is one",
+    )
+
+
+COMMAND: Final = Command(
+    "exceptions",
+    "list exceptions from rules, and when they end",
+    add_arguments,
+    ("podlaw exceptions --rules my-rules/ --within 30", "podlaw exceptions --rules my-rules/ -f manifests/"),
+)

@@ -1,0 +1,50 @@
+"""The arguments and the help of ``podlaw mutate``."""
+
+import argparse
+import os
+from typing import Final
+
+from podlaw.cli import options
+from podlaw.cli.command import Command
+
+_DEFAULT_PROCESSES: Final = 8
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    """Add the arguments to the parser."""
+    options.folder(parser)
+    options.cases(parser)
+    parser.add_argument(
+        "--equivalent",
+        metavar="FILE",
+        type=options.path,
+        help=f"mutants that answer as the policy does, with reasons (default: {options.EQUIVALENT_FILE} of the rules)",
+    )
+    parser.add_argument(
+        "--only", metavar="RULESET", type=options.text, nargs="+", help="only mutants of these rule sets"
+    )
+    options.shard(parser, "only part I of N")
+    parser.add_argument(
+        "--processes",
+        metavar="N",
+        type=options.whole(1, options.MAX_PROCESSES),
+        default=min(os.cpu_count() or 1, _DEFAULT_PROCESSES),
+        help="how many work (default: %(default)d)",
+    )
+    parser.add_argument(
+        "--least",
+        metavar="PERCENT",
+        type=options.percent,
+        default=100.0,
+        help="the least score that passes (default: %(default)g)",
+    )
+    parser.add_argument("--all", action="store_true", help="show every mutant and what told it apart")
+    options.output(parser, "text", "json")
+
+
+COMMAND: Final = Command(
+    "mutate",
+    "find rules that no test covers",
+    add_arguments,
+    ("podlaw mutate my-rules/ --cases cases/", "podlaw mutate --only limit-range"),
+)

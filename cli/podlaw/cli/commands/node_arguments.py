@@ -1,0 +1,51 @@
+"""The arguments and the help of ``podlaw node``."""
+
+import argparse
+from typing import Final
+
+from podlaw.cli import options
+from podlaw.cli.command import Command
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    """Add the arguments to the parser."""
+    options.rules(parser)
+    parser.add_argument(
+        "what",
+        metavar="NODE",
+        nargs="?",
+        type=options.text,
+        help="a node of the cluster, instead of files; or `simulate`: step through the observations of --steps",
+    )
+    options.cluster(parser)
+    for name, what in (
+        ("--node", "the Node, as `kubectl get node NAME -o json` prints it"),
+        ("--pods", "the Pods on it, as `kubectl get pods -o json` prints them"),
+        ("--summary", "what the kubelet answers at /stats/summary"),
+        ("--kubelet-config", "the kubelet's configuration, or what it answers at /configz"),
+        ("--pod", "a new Pod: does it fit?"),
+        ("--limit-ranges", "the LimitRanges of the new Pod's namespace"),
+        ("--steps", "for simulate: observations, each with `at` (such as 30s) and `summary`"),
+    ):
+        parser.add_argument(name, metavar="FILE", type=options.text, help=f"{what}; - for standard input")
+    parser.add_argument("--signal", metavar="SIGNAL", type=options.text, help="only the ranking for this signal")
+    parser.add_argument(
+        "--layout",
+        choices=tuple(options.LAYOUTS),
+        default=next(iter(options.LAYOUTS)),
+        help="file systems: one for all, one of images and containers, one split off for images (default: %(default)s)",
+    )
+    options.kubernetes(parser, "the Kubernetes version (default: that of the Node's kubelet)")
+    options.output(parser, "text", "json")
+
+
+COMMAND: Final = Command(
+    "node",
+    "report on a node: storage limits, evictions, room",
+    add_arguments,
+    (
+        "podlaw node --node node.json --pods pods.json --summary summary.json",
+        "kubectl podlaw node worker-1 --signal memory.available",
+        "podlaw node simulate --pods pods.json --steps steps.json",
+    ),
+)

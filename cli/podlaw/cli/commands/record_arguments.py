@@ -1,0 +1,31 @@
+"""The arguments and the help of ``podlaw record``."""
+
+import argparse
+from typing import Final
+
+from podlaw.cli import options
+from podlaw.cli.command import Command
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    """Add the arguments to the parser."""
+    options.rules(parser)
+    what = parser.add_mutually_exclusive_group(required=True)
+    options.filename(what, required=False)
+    what.add_argument(
+        "--requests",
+        metavar="FILE",
+        type=options.text,
+        help="requests as JSON Lines (`id`, `input`, `facets`), or - for standard input",
+    )
+    options.namespace(parser)
+    options.kubernetes(parser)
+    options.config(parser)
+
+
+COMMAND: Final = Command(
+    "record",
+    "write cases with podlaw's own answers",
+    add_arguments,
+    ("podlaw record -f manifests/", "podlaw record --requests requests.jsonl"),
+)

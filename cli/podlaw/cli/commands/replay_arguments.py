@@ -1,0 +1,42 @@
+"""The arguments and the help of ``podlaw replay``."""
+
+import argparse
+from typing import Final
+
+from podlaw.cli import options
+from podlaw.cli.command import Command
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    """Add the arguments to the parser."""
+    options.where(parser)
+    parser.add_argument(
+        "cases", metavar="CASES", nargs="+", type=options.path, help="case files, or folders of .jsonl files"
+    )
+    options.kubernetes(parser, "only cases of this minor")
+    for name, metavar, what in (
+        ("operation", "OPERATION", "only cases of this operation"),
+        ("prefix", "TEXT", "only cases whose id begins so"),
+        ("id", "ID", "only the case of this id"),
+        ("facets", "NAMES", "only these facets, separated by commas"),
+    ):
+        parser.add_argument(f"--{name}", metavar=metavar, action=options.StoreGiven, default="", help=what)
+    options.shard(parser, "only part I of N, by the ids alone")
+    parser.add_argument(
+        "--show", metavar="N", type=options.whole(0), default=10, help="how many cases to show (default: %(default)d)"
+    )
+    parser.add_argument(
+        "--expected-failures",
+        metavar="FILE",
+        type=options.path,
+        help="ids of cases that fail, one a line: they count as passed, and one that passes fails the run",
+    )
+    options.junit(parser)
+
+
+COMMAND: Final = Command(
+    "replay",
+    "compare answers with recorded cases",
+    add_arguments,
+    ("podlaw replay tests/cases", "podlaw replay cases.jsonl --server 127.0.0.1:50051"),
+)

@@ -1,0 +1,101 @@
+"""The arguments and the help of ``podlaw serve``."""
+
+import argparse
+from typing import Final
+
+from podlaw.cli import options, serve_options
+from podlaw.cli.command import Command
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    """Add the arguments to the parser."""
+    options.rules(parser)
+    serve_options.listen(parser, "127.0.0.1:50051")
+    parser.add_argument(
+        "--http",
+        metavar="ADDR",
+        type=options.text,
+        help="also serve JSON, health and metrics over HTTP or HTTPS on host:port (needs podlaw[web])",
+    )
+    parser.add_argument("--no-reflection", action="store_true", help="do not offer gRPC reflection")
+    load = parser.add_argument_group("load")
+    serve_options.workers(load)
+    _time(load)
+    _access(parser.add_argument_group("who may call"))
+    serve_options.log(parser.add_argument_group("log"))
+    serve_options.stop(parser.add_argument_group("stop"))
+    _decision_log(parser.add_argument_group("decision log"))
+
+
+def _time(parser: options.Options) -> None:
+    parser.add_argument(
+        "--default-seconds",
+        metavar="SECONDS",
+        type=options.seconds,
+        default=1.0,
+        help="how long an answer may take if the client sets no deadline (default: %(default)g)",
+    )
+    parser.add_argument(
+        "--max-seconds",
+        metavar="SECONDS",
+        type=options.seconds,
+        default=30.0,
+        help="how long an answer may take if the client allows more (default: %(default)g)",
+    )
+
+
+def _access(parser: options.Options) -> None:
+    serve_options.certificate(parser)
+    parser.add_argument(
+        "--client-ca",
+        metavar="FILE",
+        type=options.path,
+        help="clients must have a certificate that one of these authorities signed",
+    )
+    parser.add_argument(
+        "--client",
+        metavar="NAME",
+        type=options.text,
+        action="append",
+        default=[],
+        help="only clients whose certificate has this name may call; can be repeated",
+    )
+    parser.add_argument(
+        "--token-file",
+        metavar="FILE",
+        type=options.path,
+        help="clients must send a token of this file, which has a name and a token on each line",
+    )
+    parser.add_argument(
+        "--insecure",
+        action="store_true",
+        help="listen on an address that other machines reach, although anyone there can call, or read tokens",
+    )
+
+
+def _decision_log(parser: options.Options) -> None:
+    parser.add_argument(
+        "--decision-log",
+        metavar="FILE",
+        type=options.path,
+        help="write each request with its answer to this file, for `podlaw replay`; what no rule can read is masked",
+    )
+    parser.add_argument(
+        "--decision-log-size",
+        metavar="MIB",
+        type=options.whole(1),
+        default=100,
+        help="how large FILE can become; it is then renamed to FILE.1, which is replaced (default: %(default)d)",
+    )
+    parser.add_argument(
+        "--decision-log-sample",
+        metavar="N",
+        type=options.whole(1),
+        default=1,
+        help="log only every N-th call (default: %(default)d)",
+    )
+
+
+COMMAND: Final = Command(
+    "serve", "run the gRPC service", add_arguments, ("podlaw serve", "podlaw serve --listen 127.0.0.1:8443 --workers 8")
+)

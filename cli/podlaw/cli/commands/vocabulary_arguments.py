@@ -1,0 +1,20 @@
+"""The arguments and the help of ``podlaw vocabulary``."""
+
+import argparse
+from typing import Final
+
+from podlaw.cli import options
+from podlaw.cli.command import Command
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    """Add the arguments to the parser."""
+    options.rules(parser)
+
+
+COMMAND: Final = Command(
+    "vocabulary",
+    "list the words that rules can use",
+    add_arguments,
+    ("podlaw vocabulary", "podlaw vocabulary --rules my-rules/"),
+)
