@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: limit-range
-version: 0.3.0
+version: 0.3.1
 about: >-
   LimitRanger checks every container against min, max and maxLimitRequestRatio of each Container item, and the whole
   Pod against those of each Pod item. Only the first LimitRange with a violation is reported.
@@ -151,7 +151,7 @@ rules:
     explain:
       summary: >-
         message "the {resource} limit of {usage.title} is {limit}, more than {ratio} times its request of {request},
-        which LimitRange {range.name} allows"
+        but LimitRange {range.name} allows a ratio of at most {ratio}"
       observed: limitPerRequest
       at: entry(usage.limitsField, resource)
       atMost: if inMilli then quantity(text(mostAmount) + "m") else quantity(text(mostAmount))
