@@ -324,7 +324,8 @@ type EvaluateRequest struct {
 	Time string `protobuf:"bytes,17,opt,name=time,proto3" json:"time,omitempty"`
 	// Who makes the request.
 	User *User `protobuf:"bytes,18,opt,name=user,proto3" json:"user,omitempty"`
-	// The workload that creates the pod, such as a Deployment. Default: the owner in the metadata of the pod.
+	// The workload that creates the pod, such as a Deployment. Without it, rules see no owner;
+	// findings name the one in the metadata of the pod.
 	Owner *KubernetesObject `protobuf:"bytes,19,opt,name=owner,proto3" json:"owner,omitempty"`
 	// The PriorityClass of the pod.
 	PriorityClass *KubernetesObject `protobuf:"bytes,20,opt,name=priority_class,json=priorityClass,proto3" json:"priority_class,omitempty"`
@@ -3251,7 +3252,7 @@ type Check struct {
 	Rule *RuleReference `protobuf:"bytes,2,opt,name=rule,proto3" json:"rule,omitempty"`
 	// The details.
 	Explanation *Explanation `protobuf:"bytes,3,opt,name=explanation,proto3" json:"explanation,omitempty"`
-	// The comparisons that would cause a denial, with their values. At least one of them is false.
+	// The comparisons that would cause a rejection, with their values. At least one of them is false.
 	Comparisons   []*Comparison `protobuf:"bytes,4,rep,name=comparisons,proto3" json:"comparisons,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
