@@ -17,11 +17,28 @@ MODULES = {
 """Modules that are gone from their place."""
 
 NAMES = {
+    "cli.commands.evaluate:answers_for": "podlaw.cli.evaluation:answers_for",
+    "cli.commands.evaluate:checked": "podlaw.cli.evaluation:checked",
+    "cli.commands.evaluate:client_for": "podlaw.cli.evaluation:client_for",
+    "cli.commands.evaluate:exit_status": "podlaw.cli.evaluation:exit_status",
+    "cli.serve_options:add": "podlaw.cli.commands.serve_arguments:add_arguments",
+    "cli.serve_options:add_ui": "podlaw.cli.commands.ui_arguments:add_arguments",
+    "cli.serve_options:add_webhook": "podlaw.cli.commands.webhook_arguments:add_arguments",
     "engine:Answer": "podlaw.analysis.node_report:Answer",
     "engine:Interrupted": "podlaw.engine.errors:Cancelled",
     "engine:TestResult": "podlaw.authoring.policy_tests:TestResult",
     "engine:report": "_podlaw_retired.engine:report",
     "engine.errors:Interrupted": "podlaw.engine.errors:Cancelled",
+    "engine.policy:Policy.asked": "podlaw.engine.inspection:questions",
+    "engine.policy:Policy.check": "podlaw.authoring.checks:check",
+    "engine.policy:Policy.compiled_digest": "podlaw.engine.inspection:compiled_digest",
+    "engine.policy:Policy.inputs": "_podlaw_retired.engine:inputs",
+    "engine.policy:Policy.inputs_of": "podlaw.engine.inspection:inputs_of",
+    "engine.policy:Policy.memories": "_podlaw_retired.engine:memories",
+    "engine.policy:Policy.questions": "_podlaw_retired.engine:questions",
+    "engine.policy:Policy.reads": "_podlaw_retired.engine:reads",
+    "engine.policy:Policy.test": "_podlaw_retired.engine:test",
+    "engine.policy:Policy.vocabulary": "podlaw.authoring.vocabulary:vocabulary",
     "engine.verdict:Verdict.violations": "podlaw.engine.verdict:Verdict.refusals",
     "engine.verdict:Violation": "podlaw.engine.verdict:Finding",
 }

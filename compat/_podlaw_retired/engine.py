@@ -1,10 +1,27 @@
 """What the package ``engine`` exported at commit 44580e0."""
 
 from collections.abc import Callable, Iterator, Mapping
+from pathlib import Path
 from typing import Any
 
 from podlaw.analysis import node_report
-from podlaw.engine import Policy
+from podlaw.authoring.policy_tests import TestResult, run_tests
+from podlaw.engine import Policy, inspection
+from podlaw.engine.verdict import Request
+
+inputs = property(lambda policy: inspection.inputs_of(policy, ""))
+memories = property(inspection.memories)
+questions = property(lambda policy: {question.name: question.about for question, _ in inspection.questions(policy)})
+
+
+def reads(policy: Policy, question: str, minor: str) -> frozenset[str]:
+    """Return the inputs that the rules of a question read."""
+    return inspection.inputs_needed(policy, Request({}, kubernetes=minor, question=question))
+
+
+def test(policy: Policy, folder: Path) -> list[TestResult]:
+    """Run the tests in a folder or file."""
+    return list(run_tests(policy, folder))
 
 
 def report(
