@@ -3,4 +3,9 @@
   description: Checks whether Kubernetes accepts the resources in changed manifests.
   entry: podlaw evaluate --allow-empty -f
   language: python
+  # The compiler flag of docs/install.md. A hook cannot set variables, but pip gets these words as arguments.
+  # setuptools appends "=1" to a definition, which "//" turns into a comment.
+  additional_dependencies:
+  - durable_rules
+  - --config-settings=--build-option=build_ext --define=PyEval_CallObject=PyObject_CallObject//
   types_or: [yaml, json]

@@ -6,13 +6,15 @@ BIN := $(VENV)/bin
 READY := $(VENV)/.ready
 # Tests start many processes: without compiled files, each one compiles all of Python's sources again.
 unexport PYTHONDONTWRITEBYTECODE
+# The tests read and expect UTF-8, whatever the locale.
+export PYTHONUTF8 := 1
 PROTOS := podlaw/v1/policy.proto podlaw/core/v1/core.proto
 COMPILE := $(BIN)/pip-compile --quiet --generate-hashes --no-emit-index-url --no-emit-find-links --no-emit-trusted-host --strip-extras --allow-unsafe --no-header
 
 # durable_rules calls a function that Python 3.13 no longer has under this name.
-RENAMED := CC="$${CC:-cc} -DPyEval_CallObject=PyObject_CallObject"
+RENAMED := CPPFLAGS="$${CPPFLAGS:-} -DPyEval_CallObject=PyObject_CallObject"
 
-.PHONY: install example test test-all test-cluster test-page test-clients test-image test-ray lint types check mutate second-opinion record differential proto picture pictures wheel image lock clean
+.PHONY: install example test test-all test-long test-install test-cluster test-page test-clients test-image test-ray lint types check mutate second-opinion record differential proto picture pictures wheel image lock clean
 
 install: $(READY)
 
@@ -33,17 +35,20 @@ PYTEST := $(BIN)/python -m pytest --numprocesses $(shell expr $$(getconf _NPROCE
 test: install
 	$(PYTEST)
 
-# All tests, mutants and comparisons, with fixed seeds and a time limit for each part. It needs Go, whose first build takes
+test-all: test test-long
+
+# Long tests, mutants and comparisons, with fixed seeds and a time limit for each part. It needs Go, whose first build takes
 # minutes.
-test-all: install
+test-long: install
 	timeout 15m $(MAKE) mutate SHARD=1/6
 	timeout 6m $(MAKE) second-opinion COUNT=5000 SECONDS=120
 	timeout 20m $(MAKE) differential COUNT=4000 SECONDS=300 MINORS=1.35,1.37
-	timeout 20m $(PYTEST) -m "not cluster and not browser and not clients and not ray"
+	timeout 20m $(PYTEST) -m "long and not cluster and not browser and not clients and not ray and not wheel"
 
-# Tests with a real API server. It needs Go, whose first build takes minutes.
+# Tests with a real API server. It needs micromamba, unless PODLAW_API_SERVER names a folder with the programs.
 test-cluster: install
-	PODLAW_API_SERVER="$$(recorder/api_server.sh 1.35)" timeout 20m $(BIN)/python -m pytest -m cluster tests/cluster tests/webhook
+	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && \
+		PODLAW_API_SERVER="$$programs" timeout 20m $(BIN)/python -m pytest -m cluster tests/cluster tests/webhook
 
 # Tests of the page in a browser. They install Chromium if they can.
 test-page: install
@@ -122,8 +127,14 @@ pictures: install
 	@PYTHON="$(BIN)/python" bash scripts/browser.sh
 	$(BIN)/python -m scripts.pictures
 
+# Builds the wheel, and tries it and the git URL of the last commit outside the checkout. It needs the package index.
 wheel: install
-	@PYTHON="$(BIN)/python" bash scripts/try_wheel.sh
+	timeout 15m $(BIN)/python -m pytest -m wheel tests/packaging
+
+# The same with the oldest and the newest Python. It needs micromamba.
+test-install: install
+	oldest="$$(scripts/conda_forge.sh python=3.11)" && newest="$$(scripts/conda_forge.sh python=3.14)" && \
+		PODLAW_PYTHONS="$$oldest/python:$$newest/python" $(MAKE) wheel
 
 # BUILDER can be podman or buildah, BASE any Debian image with Python 3.11 or newer.
 BUILDER ?= docker

@@ -12,6 +12,8 @@ runs:
   steps:
   - name: Install podlaw
     shell: bash
+    env:
+      CPPFLAGS: -DPyEval_CallObject=PyObject_CallObject # for durable_rules: see docs/install.md
     run: |
       python3 -m venv "$RUNNER_TEMP/podlaw"
       "$RUNNER_TEMP/podlaw/bin/pip" install --quiet "$GITHUB_ACTION_PATH"

@@ -5,7 +5,7 @@ ARG BASE=python:3.13-slim
 FROM $BASE AS build
 RUN apt-get update && apt-get install --yes --no-install-recommends gcc libc6-dev python3-dev python3-venv
 # durable_rules calls a function that Python 3.13 no longer has under this name.
-ENV CC="gcc -DPyEval_CallObject=PyObject_CallObject"
+ENV CPPFLAGS="-DPyEval_CallObject=PyObject_CallObject"
 COPY . /source
 WORKDIR /source
 RUN grep -o '^[^ ]*==[^ ]*' requirements-dev.txt >/constraints.txt \
@@ -19,5 +19,5 @@ ENV PATH=/opt/podlaw/bin:$PATH XDG_CACHE_HOME=/var/cache
 RUN install --directory --owner=65532 --group=65532 /var/cache/podlaw
 USER 65532:65532
 # Compiles the rules, so that a container starts quickly and needs no folder that it can write.
-RUN python -c 'import engine, engine.syntax.rule_files as files; list(engine.Policy.load(files.shipped_folder()).compile())'
+RUN python -c 'import podlaw.engine as engine, podlaw.engine.syntax.rule_files as files; list(engine.Policy.load(files.shipped_folder()).compile())'
 ENTRYPOINT ["podlaw"]

@@ -43,6 +43,11 @@ class ApiServer:
         command = [self.programs / "kubectl", "--kubeconfig", self.kubeconfig, *words]
         return subprocess.run(command, input=stdin, capture_output=True, text=True, timeout=120, check=False)
 
+    def minor(self) -> str:
+        """Return the version of Kubernetes, such as 1.35."""
+        version = json.loads(self.kubectl("get", "--raw", "/version").stdout)["gitVersion"]
+        return ".".join(version.removeprefix("v").split(".")[:2])
+
     def apply(self, *objects: Any) -> None:
         """Create or change objects."""
         listed = {"apiVersion": "v1", "kind": "List", "items": objects}

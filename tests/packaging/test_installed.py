@@ -1,0 +1,72 @@
+"""An installed podlaw answers like the checkout, and lives beside the user's own code."""
+
+import subprocess
+import sys
+
+import pytest
+
+from tests.packaging.running import run
+from tests.places import ROOT
+
+pytestmark = pytest.mark.wheel
+
+EXAMPLES = ROOT / "examples"
+
+
+def test_evaluate_over_grpc_beside_modules_with_old_names(installed, tmp_path):
+    for name in ("engine", "cli", "server", "messages", "manifests"):
+        (tmp_path / f"{name}.py").write_text("raise SystemExit('the module of the user has run')")
+    serve = ["timeout", "180", installed / "podlaw", "serve", "--listen", "127.0.0.1:0"]
+    variables = {"PYTHONPATH": ".", "XDG_CACHE_HOME": tmp_path}
+    with subprocess.Popen(serve, cwd=tmp_path, env=variables, stdout=subprocess.PIPE, text=True) as server:
+        try:
+            address = server.stdout.readline().removeprefix("serving on ").strip()
+            assert address.startswith("127.0.0.1:")
+            files = (EXAMPLES / "ratio-nine.yaml", EXAMPLES / "limit-range.yaml")
+            output = run(tmp_path, installed / "python", ROOT / "clients/python/example.py", address, *files)
+        finally:
+            server.terminate()
+    assert output.startswith("limit-range/")
+    assert "4 times" in output
+
+
+def test_the_answers_of_the_checkout(installed, tmp_path):
+    arguments = ("evaluate", "-o", "json", "-f", EXAMPLES / "workloads")
+    expected = run(tmp_path, sys.executable, "-m", "podlaw", *arguments, status=1)
+    assert run(tmp_path, installed / "podlaw", *arguments, status=1) == expected
+
+
+def test_own_rules(installed, tmp_path):
+    run(tmp_path, installed / "podlaw", "init", "house")
+    assert "examples" in run(tmp_path, installed / "podlaw", "check", "house")
+
+
+def test_old_names(installed, tmp_path):
+    code = "import engine, podlaw.engine; print(engine.Policy is podlaw.engine.Policy)"
+    assert run(tmp_path, installed / "python", "-c", code) == "True\n"
+
+
+def test_a_module_beside_a_script(installed, tmp_path):
+    (tmp_path / "engine.py").write_text("NAME = 'mine'")
+    code = "from podlaw.engine import Policy; import engine; print(engine.NAME)"
+    assert run(tmp_path, installed / "python", "-c", code) == "mine\n"
+
+
+def test_a_folder_without_init(installed, tmp_path):
+    (tmp_path / "server").mkdir()
+    (tmp_path / "server/app.py").write_text("print('mine')")
+    assert run(tmp_path, installed / "python", "-m", "server.app") == "mine\n"
+
+
+def test_an_editable_project(installed, tmp_path):
+    """Its folder comes after podlaw on the path."""
+    (tmp_path / "src/server").mkdir(parents=True)
+    (tmp_path / "src/server/__init__.py").write_text("print('mine')")
+    assert run(tmp_path, installed / "python", "-c", "import site; site.addsitedir('src'); import server") == "mine\n"
+
+
+def test_an_installed_package_called_web(installed, tmp_path):
+    (packages,) = installed.parent.glob("lib/python*/site-packages")
+    (packages / "web").mkdir()
+    (packages / "web/__init__.py").write_text("print('mine')")
+    assert run(tmp_path, installed / "python", "-c", "import podlaw.web, web") == "mine\n"
