@@ -56,4 +56,4 @@ def test_without_shtab(podlaw, monkeypatch):
     monkeypatch.setitem(sys.modules, "shtab", None)
     ran = podlaw("completion", "bash")
     assert (ran.status, ran.out) == (2, "")
-    assert ran.err == f"podlaw: shtab is not installed: run `{sys.executable} -m pip install shtab`\n"
+    assert ran.err.startswith('podlaw: this command needs the extra "completion": run `')

@@ -2,12 +2,13 @@
 
 import gzip
 import re
-import sys
 import zlib
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from importlib import import_module
 from typing import IO, Any, Final, NamedTuple
+
+from podlaw.installation import missing_extra
 
 SUFFIXES: Final = (".json", ".jsonl", ".ndjson", ".yaml", ".yml")
 COMPRESSED: Final = {".gz": b"\x1f\x8b", ".zst": b"\x28\xb5\x2f\xfd"}
@@ -158,5 +159,4 @@ def _zstd() -> Any:
             return import_module(name)
         except ModuleNotFoundError:
             continue
-    install = f"{sys.executable} -m pip install 'podlaw[fleet]'"
-    raise RecordError(f"to read Zstandard, podlaw needs another package: run `{install}`")
+    raise RecordError(missing_extra("reading Zstandard", "fleet"))

@@ -15,7 +15,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--http",
         metavar="ADDR",
         type=options.text,
-        help="also serve JSON, health and metrics over HTTP or HTTPS on host:port (needs podlaw[web])",
+        help="also serve JSON, health and metrics over HTTP or HTTPS on host:port (needs the extra 'web')",
     )
     parser.add_argument("--no-reflection", action="store_true", help="do not offer gRPC reflection")
     load = parser.add_argument_group("load")
