@@ -1,0 +1,55 @@
+"""Loads rules and evaluates a Pod."""
+
+from collections.abc import Iterable
+from functools import cache
+from os import PathLike
+from pathlib import Path
+
+from podlaw.api.inputs import Manifest, invalid, objects_in
+from podlaw.engine import Policy, PolicyError, Problem
+from podlaw.engine.syntax.rule_files import shipped_folder
+from podlaw.manifests.subjects import LIMIT_RANGE, POD, Subject
+from podlaw.messages import evaluation
+from podlaw.messages.subjects import request_about
+from podlaw.v1 import policy_pb2 as pb
+
+
+def load_rules(folder: str | PathLike[str] | None = None) -> Policy:
+    """Load a rules folder, or the rules that come with podlaw. Threads may share the result.
+
+    :raises PolicyError: with every problem in the rule files.
+    """
+    return _shipped_rules() if folder is None else Policy.load(Path(folder))
+
+
+def evaluate(
+    pod: Manifest,
+    limit_ranges: Manifest | Iterable[Manifest] | None = None,
+    *,
+    rules: Policy | str | PathLike[str] | None = None,
+    kubernetes: str = "",
+    advice: bool = True,
+) -> pb.Verdict:
+    """Return what Kubernetes does with a new Pod in a namespace that has these LimitRanges.
+
+    ``kubernetes`` is a version such as ``1.35``. With ``advice``, findings contain the changes that fix them.
+
+    :raises RequestError: if an argument cannot be evaluated. A rejected Pod is a verdict, not an error.
+    """
+    pods = list(objects_in(pod, "pod", POD))
+    if len(pods) != 1:
+        raise invalid("pod", f"must be one Pod, not {len(pods)}")
+    request = request_about(
+        Subject(POD, pods[0], place="", namespace=""),
+        pb.EvaluateRequest(kubernetes=kubernetes, advice=advice),
+        objects_in(limit_ranges or (), "limit_ranges", LIMIT_RANGE),
+    )
+    return evaluation.evaluate(request, rules if isinstance(rules, Policy) else load_rules(rules)).verdict
+
+
+@cache
+def _shipped_rules() -> Policy:
+    folder = shipped_folder()
+    if folder is None:
+        raise PolicyError([Problem("rules", 1, 1, "this installation has no rules", "name a rules folder")])
+    return Policy.load(folder)

@@ -1,0 +1,71 @@
+"""Turns the arguments of the library into Kubernetes objects."""
+
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import date
+from decimal import Decimal
+from os import PathLike
+from pathlib import Path
+from typing import Any, TypeAlias
+
+from podlaw.engine import FieldViolation, RequestError
+from podlaw.manifests.decoder import REQUEST, ManifestError, decode_all
+
+Manifest: TypeAlias = Mapping[str, Any] | str | bytes | PathLike[str]
+"""An object, YAML or JSON text, or the path of a file with such text."""
+
+
+def objects_in(manifests: Manifest | Iterable[Manifest], argument: str, kind: str) -> Iterator[dict[str, Any]]:
+    """Yield all documents and list items; raise :class:`RequestError` for one that is not of the kind."""
+    if isinstance(manifests, PathLike):
+        manifests = Path(manifests).read_bytes()
+    if isinstance(manifests, str | bytes):
+        for document in _documents(manifests, argument):
+            yield from _items(document, argument, kind)
+    elif isinstance(manifests, Iterable) and not isinstance(manifests, Mapping):
+        for index, manifest in enumerate(manifests):
+            yield from objects_in(manifest, f"{argument}[{index}]", kind)
+    else:
+        yield from _items(_json_value(manifests, argument), argument, kind)
+
+
+def invalid(argument: str, description: str) -> RequestError:
+    """Return the error for an argument."""
+    return RequestError([FieldViolation(argument, description)])
+
+
+def _documents(text: str | bytes, argument: str) -> list[Any]:
+    data = text.encode(errors="surrogatepass") if isinstance(text, str) else text
+    try:
+        return [document.value for document in decode_all(data, REQUEST)]
+    except ManifestError as error:
+        place = f"line {error.line}, column {error.column}: " if error.line else ""
+        raise invalid(argument, place + error.message) from None
+
+
+def _items(value: object, argument: str, kind: str) -> Iterator[dict[str, Any]]:
+    if not isinstance(value, dict):
+        hint = "; to read a file, pass a pathlib.Path" if isinstance(value, str) else ""
+        raise invalid(argument, f"must be a {kind}, as a dict or as YAML or JSON text{hint}")
+    if "api_version" in value:
+        raise invalid(argument, "has Python's field names; use ApiClient().sanitize_for_serialization(), not to_dict()")
+    if isinstance(value.get("items"), list):
+        for index, item in enumerate(value["items"]):
+            yield from _items(item, f"{argument}.items[{index}]", kind)
+    elif value.get("kind", kind) == kind:
+        yield value
+    else:
+        raise invalid(argument, f"must be a {kind}, but its kind is {value['kind']!r}")
+
+
+def _json_value(value: object, path: str) -> object:
+    """Return a copy that JSON can express: YAML libraries turn timestamps into dates."""
+    match value:
+        case None | str() | int() | float() | Decimal():
+            return value
+        case date():
+            return value.isoformat()
+        case Mapping():
+            return {key: _json_value(item, f"{path}.{key}") for key, item in value.items()}
+        case list() | tuple():
+            return [_json_value(item, f"{path}[{index}]") for index, item in enumerate(value)]
+    raise invalid(path, f"must be a JSON value, not of type {type(value).__name__}")

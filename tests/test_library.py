@@ -1,0 +1,76 @@
+"""``podlaw.api``, and its page."""
+
+import json
+import re
+
+import pytest
+import yaml
+
+from podlaw.api import PolicyError, RequestError, evaluate, load_rules
+from tests.places import ROOT
+
+PAGE = (ROOT / "docs" / "library.md").read_text("utf-8")
+POD = """\
+metadata: {name: web, namespace: shop, creationTimestamp: 2026-01-01T00:00:00Z}
+spec: {containers: [{name: app, image: app, resources: {limits: {cpu: 0.5, memory: 1Gi}}}]}
+"""
+WIDE = "{kind: LimitRange, metadata: {name: a}, spec: {limits: [{type: Container, max: {cpu: 2}}]}}"
+NARROW = "{metadata: {name: b, namespace: other}, spec: {limits: [{type: Container, max: {cpu: 400m}}]}}"
+MESSAGE = "maximum cpu usage per Container is 400m, but limit is 500m"
+
+
+def test_the_examples_print_what_the_page_shows(capsys, monkeypatch):
+    monkeypatch.chdir(ROOT)
+    examples = re.findall(r"```python\n(.*?)```\s*```text\n(.*?)```", PAGE, re.DOTALL)
+    assert len(examples) == PAGE.count("```python") > 0
+    for code, output in examples:
+        exec(code, {})  # noqa: S102 - it is our own text
+        assert capsys.readouterr().out == output
+
+
+@pytest.mark.parametrize(
+    "pod", [POD, POD.encode(), yaml.safe_load(POD), "\ufeff" + POD.replace("\n", "\r\n"), f"---\n{POD}---\n"]
+)
+def test_a_pod_in_any_form(pod):
+    verdict = evaluate(pod, kubernetes="1.36")
+    assert (verdict.allowed, verdict.conclusions.qos_class, verdict.kubernetes) == (True, "Guaranteed", "1.36")
+    assert json.loads(verdict.pod.manifest)["spec"]["containers"][0]["resources"]["requests"]["cpu"] == "500m"
+
+
+@pytest.mark.parametrize(
+    "limit_ranges",
+    [
+        NARROW,
+        yaml.safe_load(NARROW),
+        [WIDE, yaml.safe_load(NARROW)],
+        f"---\n{WIDE}\n---\n{NARROW}",
+        f"kind: List\nitems: [{WIDE}, {NARROW}]",
+    ],
+)
+def test_limit_ranges_in_any_form(limit_ranges):
+    verdict = evaluate(POD, limit_ranges)
+    assert (verdict.allowed, verdict.findings[0].message) == (False, MESSAGE)
+
+
+@pytest.mark.parametrize(
+    ("arguments", "error"),
+    [
+        (["pod.yaml"], "pass a pathlib.Path"),
+        ([""], "pod: must be one Pod, not 0"),
+        ([None], "pod: must be a Pod"),
+        ([f"{POD}---\n{POD}"], "pod: must be one Pod, not 2"),
+        (["kind: Deployment"], "its kind is 'Deployment'"),
+        ([{"api_version": "v1"}], "sanitize_for_serialization"),
+        ([{"spec": {1}}], "pod.spec: must be a JSON value"),
+        ([POD, [WIDE, "a: b: c"]], "limit_ranges[1]: line 1"),
+        ([POD, "kind: ResourceQuota"], "must be a LimitRange"),
+    ],
+)
+def test_bad_input_is_an_error_with_its_place(arguments, error):
+    with pytest.raises(RequestError, match=re.escape(error)):
+        evaluate(*arguments)
+
+
+def test_a_folder_without_rules_is_an_error(tmp_path):
+    with pytest.raises(PolicyError, match="no rule files"):
+        load_rules(str(tmp_path))
