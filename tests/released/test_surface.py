@@ -8,6 +8,7 @@ import sys
 import pytest
 from _podlaw_renames import MODULES
 
+from podlaw.cli.arguments import parser
 from tests.places import ROOT
 from tests.released.surface import RELEASE, accepts
 from tests.serving import environment
@@ -18,6 +19,8 @@ from pathlib import Path
 from engine import *
 
 policy = Policy.load(Path("rules"), watch=None)
+assert "pod" in policy.inputs and "pod" in policy.reads("totals", "1.35") and "pod" in policy.inputs_of("totals")
+assert "totals" in policy.questions and "history" in policy.memories
 request = Request({"pod": {"metadata": {"name": "web"}, "spec": {"containers": []}}})
 print(policy.evaluate(request, interrupted=lambda: False).violations[0].field)
 try:
@@ -63,3 +66,17 @@ def test_a_moved_module_can_be_imported_from_its_old_package():
 def test_commands_keep_their_flags(podlaw, command):
     shown = podlaw(*command.split(), "--help").out
     assert set(FLAGS[command]) <= set(re.findall(r"--?[\w-]+", shown))
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("evaluate -f pod.yaml --output table", "evaluate -f pod.yaml --output text"),
+        ("rules list -o table", "rules list -o text"),
+        ("serve --most-seconds 7", "serve --max-seconds 7"),
+        ("serve --evaluations=3", "serve --workers 3"),
+    ],
+)
+def test_the_options_of_44580e0_are_aliases(old, new):
+    parse = parser().parse_args
+    assert parse(old.split()) == parse(new.split())

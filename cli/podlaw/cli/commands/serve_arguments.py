@@ -37,6 +37,7 @@ def _time(parser: options.Options) -> None:
     )
     parser.add_argument(
         "--max-seconds",
+        "--most-seconds",
         metavar="SECONDS",
         type=options.seconds,
         default=30.0,
