@@ -4,7 +4,8 @@ const grpc = require('@grpc/grpc-js')
 const { loadSync } = require('@grpc/proto-loader')
 
 const proto = `${__dirname}/../../proto` // your copy of this folder
-const definition = loadSync('podlaw/v1/policy.proto', { includeDirs: [proto, `${proto}/include`] })
+// Without `defaults`, empty lists and `allowed: false` would be undefined.
+const definition = loadSync('podlaw/v1/policy.proto', { defaults: true, includeDirs: [proto, `${proto}/include`] })
 const { PolicyService } = grpc.loadPackageDefinition(definition).podlaw.v1
 const serviceConfig = readFileSync(`${proto}/podlaw/v1/service_config.json`, 'utf8')
 
