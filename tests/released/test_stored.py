@@ -1,5 +1,7 @@
 """What a release wrote still opens."""
 
+import json
+import re
 from pathlib import Path
 
 import pytest
@@ -7,11 +9,25 @@ import pytest
 STORED = Path(__file__).parent / "13b3c2b"
 
 
-@pytest.mark.parametrize("name", ["recorded.jsonl", "decisions.jsonl"])
+@pytest.mark.parametrize("name", ["44580e0/recorded.jsonl", "13b3c2b/recorded.jsonl", "13b3c2b/decisions.jsonl"])
 def test_cases_and_decisions_replay(podlaw, name):
-    ran = podlaw("replay", STORED / name)
-    assert (ran.status, ran.err) == (0, "")
-    assert f"{len((STORED / name).read_bytes().splitlines())} " in ran.out
+    """Details may be corrected, but every line is answered, and admission stays the same."""
+    file = STORED.parent / name
+    ran = podlaw("replay", file)
+    assert (ran.status in (0, 1), ran.err) == (True, "")
+    counts = re.findall(r"(\d+) (?:passed|failed|requests replayed)", ran.out)
+    assert sum(map(int, counts)) == len(file.read_bytes().splitlines()), ran.out
+    assert not re.search(r"[1-9]\d* not answered", ran.out)
+    assert podlaw("replay", file, "--facets", "admission").status == 0
+
+
+def test_every_setting_takes_effect(podlaw, monkeypatch):
+    arguments = ("evaluate", "-o", "json", "-f", STORED / "project/ratio-nine.yaml", STORED / "project/team.yaml")
+    assert "storage/lone-limit" in podlaw(*arguments).out
+    monkeypatch.chdir(STORED)
+    rejected, quiet = (pod["verdict"] for pod in json.loads(podlaw(*arguments).out)["pods"])
+    assert (rejected["kubernetes"], rejected["allowed"]) == ("1.36", False)
+    assert "storage/lone-limit" not in [finding["name"] for finding in quiet["findings"]]
 
 
 def test_a_folder_that_extends_the_shipped_rules_is_sound(podlaw):
