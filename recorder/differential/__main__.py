@@ -5,6 +5,7 @@ import json
 import sys
 import time
 from collections.abc import Sequence
+from concurrent.futures.process import BrokenProcessPool
 from itertools import islice
 from pathlib import Path
 from typing import Final
@@ -34,7 +35,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
         run = Run(count, options.seed, recorders, options.seconds, options.processes)
         tally = _tally(run)
         differences = _differences(run, tally)
-    except RecorderError as error:
+    except (BrokenProcessPool, RecorderError) as error:
         sys.stderr.write(f"{error}\n")
         return 2
     if options.differences:

@@ -1,11 +1,63 @@
-"""What the processes of long tasks have in common."""
+"""The process pool of long tasks."""
 
 import os
-from collections.abc import Iterator
+from collections import deque
+from collections.abc import Callable, Iterable, Iterator
+from concurrent.futures import Future, ProcessPoolExecutor
+from concurrent.futures.process import BrokenProcessPool
 from contextlib import contextmanager
-from multiprocessing import parent_process
+from dataclasses import dataclass
+from multiprocessing import active_children, get_context, parent_process
 from signal import SIG_BLOCK, SIG_SETMASK, SIGINT, pthread_sigmask
 from threading import Thread
+from typing import Final, TypeVar
+
+_Task = TypeVar("_Task")
+_Result = TypeVar("_Result")
+_KILLED: Final = "a process was killed, perhaps because it ran out of RAM: try again with fewer --processes"
+
+
+@dataclass(frozen=True, slots=True)
+class ProcessPool:
+    """Worker processes that end with this one, and whose death is an error.
+
+    Each calls ``initializer`` first. ``ahead`` is how many tasks per process are handed out before a result is awaited.
+    """
+
+    processes: int
+    initializer: Callable[[], None] | None = None
+    start_method: str | None = None
+    ahead: int = 3
+
+    def map(self, function: Callable[[_Task], _Result], tasks: Iterable[_Task]) -> Iterator[_Result]:
+        """Start the processes, yield the result of each task in order, and end them.
+
+        :raises BrokenProcessPool: if a process dies; its message is for users.
+        """
+        unrelated = set(active_children())
+        executor = ProcessPoolExecutor(self.processes, get_context(self.start_method), self._start)
+        running: deque[Future[_Result]] = deque()
+        try:
+            for task in tasks:
+                with without_interrupts():  # this starts the processes
+                    running.append(executor.submit(function, task))
+                if len(running) > self.processes * self.ahead:
+                    yield running.popleft().result()
+            while running:
+                yield running.popleft().result()
+        except BaseException as error:  # such as Ctrl-C
+            for process in set(active_children()) - unrelated:
+                process.terminate()
+            if isinstance(error, BrokenProcessPool):
+                raise BrokenProcessPool(_KILLED) from error
+            raise
+        finally:
+            executor.shutdown(cancel_futures=True)
+
+    def _start(self) -> None:
+        end_with_parent()
+        if self.initializer:
+            self.initializer()
 
 
 @contextmanager

@@ -1,0 +1,33 @@
+"""The process pool of long tasks reports a dead worker, and leaves no process behind."""
+
+from concurrent.futures.process import BrokenProcessPool
+from itertools import count, islice
+from multiprocessing import active_children
+from signal import SIGKILL, raise_signal
+
+import pytest
+
+from podlaw.analysis.processes import ProcessPool
+from podlaw.authoring.mutation import Mutation
+from tests.cli.test_mutate import rules  # noqa: F401 - a fixture
+
+
+def test_endless_tasks_are_taken_as_needed():
+    results = ProcessPool(2).map(str, count())
+    assert list(islice(results, 20)) == [str(number) for number in range(20)]
+    results.close()
+    assert active_children() == []
+
+
+@pytest.mark.parametrize("start_method", ["fork", "spawn"])
+def test_a_worker_dies(start_method):
+    with pytest.raises(BrokenProcessPool, match="a process was killed"):
+        list(ProcessPool(2, start_method=start_method).map(raise_signal, [SIGKILL]))
+    assert active_children() == []
+
+
+def test_mutate_reports_a_dead_worker(podlaw, rules, monkeypatch):  # noqa: F811
+    monkeypatch.setattr(Mutation, "changed", lambda *_: raise_signal(SIGKILL))
+    ran = podlaw("mutate", rules, "--processes", "2")
+    assert (ran.status, ran.out, ran.err.count("\n")) == (2, "", 1)
+    assert "a process was killed" in ran.err
