@@ -4,6 +4,8 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
+from podlaw.manifests import json_path
+
 Path = tuple[str | int, ...]
 Condition = Callable[[Any], bool]
 
@@ -36,7 +38,7 @@ class _Reducer:
 
     def reduce(self, root: Any, path: Path) -> Any:
         """Return the root with the part at a path reduced."""
-        part = _at(root, path)
+        part = json_path.at(root, path)
         if isinstance(part, str):
             return self._shortened(root, path, part) if self.shortens_texts else root
         if isinstance(part, dict):
@@ -66,7 +68,8 @@ class _Reducer:
         first = str(path[0])
         if first in self.twins and len(path) > 1:
             twin = (self.twins[first], *path[1:])
-            if _at(root, twin) == _at(root, path) and self.condition(both := _replaced(candidate, twin, new)):
+            is_equal = json_path.at(root, twin, _DROPPED) == json_path.at(root, path)
+            if is_equal and self.condition(both := _replaced(candidate, twin, new)):
                 return both
         return None
 
@@ -79,16 +82,6 @@ def _shorter(text: str) -> Iterator[str]:
     while size:
         yield from (text[:at] + text[at + size :] for at in range(0, len(text), size))
         size //= 2
-
-
-def _at(root: Any, path: Path) -> Any:
-    """Return the part at a path, or something that equals nothing."""
-    for key in path:
-        try:
-            root = root[key]
-        except (IndexError, KeyError, TypeError):
-            return object()
-    return root
 
 
 def _replaced(root: Any, path: Path, new: Any) -> Any:

@@ -10,15 +10,17 @@ Steps = tuple[str | int, ...]
 _STEP: Final = re.compile(r"\[([^\]]*)\]|([^.\[\]]+)")
 
 
-def at(value: Any, steps: Steps) -> Any:
-    """Return the value at a path, None if there is none."""
+def at(value: Any, steps: Steps, default: Any = None) -> Any:
+    """Return the value at a path, ``default`` if there is none."""
     for step in steps:
         if isinstance(value, Mapping):
-            value = value.get(step)
+            value = value.get(step, default)
+            if value is default:
+                break
         elif isinstance(value, list) and isinstance(step, int) and 0 <= step < len(value):
             value = value[step]
         else:
-            return None
+            return default
     return value
 
 
