@@ -96,3 +96,20 @@ def test_an_unknown_version_is_an_error_of_the_request(server):
     response = call(server.url, "EvaluateManifests", {"files": [{"text": POD}], "kubernetes": "1.2"})
     assert response.status == 400
     assert "'1.2' is not known" in response.body.decode()
+
+
+def test_another_version_is_compared(server):
+    market = (ROOT / "examples" / "upgrade" / "market.yaml").read_text()
+    objects = evaluated(server, market, POD, kubernetes="1.35", compareWith="1.37")["objects"]
+    comparisons = {answer["title"]: answer["comparison"] for answer in objects}
+    assert comparisons["Pod market/search"]["differences"] == [
+        {"kind": "conclusion", "name": "qosClass", "before": "BestEffort", "after": "Guaranteed"}
+    ]
+    assert comparisons["Pod market/cart"]["cause"]["ruleset"] == "pod-level-defaulting"
+    assert objects[-1]["comparison"] == {"kubernetes": "1.37", "allowed": True, "differences": [], "errors": []}
+
+
+def test_an_unknown_version_to_compare_with(server):
+    response = call(server.url, "EvaluateManifests", {"compareWith": "1.2"})
+    assert response.status == 400
+    assert "compareWith: '1.2' is not known" in response.json["message"]

@@ -1204,7 +1204,9 @@ type EvaluateManifestsRequest struct {
 	// rejected Pod is asked about as its fix makes it.
 	Questions []string `protobuf:"bytes,8,rep,name=questions,proto3" json:"questions,omitempty"`
 	// The state of the node for these questions. Its pods are replaced by the Pod.
-	Node          *NodeState `protobuf:"bytes,9,opt,name=node,proto3" json:"node,omitempty"`
+	Node *NodeState `protobuf:"bytes,9,opt,name=node,proto3" json:"node,omitempty"`
+	// Another Kubernetes version: each object then says what differs there, as `podlaw upgrade` does.
+	CompareWith   string `protobuf:"bytes,10,opt,name=compare_with,json=compareWith,proto3" json:"compare_with,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1300,6 +1302,13 @@ func (x *EvaluateManifestsRequest) GetNode() *NodeState {
 		return x.Node
 	}
 	return nil
+}
+
+func (x *EvaluateManifestsRequest) GetCompareWith() string {
+	if x != nil {
+		return x.CompareWith
+	}
+	return ""
 }
 
 // A file with manifests.
@@ -1452,7 +1461,9 @@ type ObjectAnswer struct {
 	// The answers to the questions of the request.
 	Answers []*Answer `protobuf:"bytes,8,rep,name=answers,proto3" json:"answers,omitempty"`
 	// The ResourceQuotas that have no room for all replicas.
-	Shortages     []string `protobuf:"bytes,9,rep,name=shortages,proto3" json:"shortages,omitempty"`
+	Shortages []string `protobuf:"bytes,9,rep,name=shortages,proto3" json:"shortages,omitempty"`
+	// What differs in the version that compare_with names.
+	Comparison    *VersionComparison `protobuf:"bytes,10,opt,name=comparison,proto3" json:"comparison,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1550,6 +1561,168 @@ func (x *ObjectAnswer) GetShortages() []string {
 	return nil
 }
 
+func (x *ObjectAnswer) GetComparison() *VersionComparison {
+	if x != nil {
+		return x.Comparison
+	}
+	return nil
+}
+
+// How the verdict on an object differs in another Kubernetes version.
+type VersionComparison struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The other version.
+	Kubernetes string `protobuf:"bytes,1,opt,name=kubernetes,proto3" json:"kubernetes,omitempty"`
+	// Whether it admits the object.
+	Allowed bool `protobuf:"varint,2,opt,name=allowed,proto3" json:"allowed,omitempty"`
+	// What differs.
+	Differences []*VerdictDifference `protobuf:"bytes,3,rep,name=differences,proto3" json:"differences,omitempty"`
+	// The rule that causes the differences. Absent if there are none, or if no rule acts differently.
+	Cause *RuleReference `protobuf:"bytes,4,opt,name=cause,proto3" json:"cause,omitempty"`
+	// Why one of the versions has no verdict; nothing is compared then.
+	Errors        []string `protobuf:"bytes,5,rep,name=errors,proto3" json:"errors,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *VersionComparison) Reset() {
+	*x = VersionComparison{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *VersionComparison) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*VersionComparison) ProtoMessage() {}
+
+func (x *VersionComparison) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use VersionComparison.ProtoReflect.Descriptor instead.
+func (*VersionComparison) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{13}
+}
+
+func (x *VersionComparison) GetKubernetes() string {
+	if x != nil {
+		return x.Kubernetes
+	}
+	return ""
+}
+
+func (x *VersionComparison) GetAllowed() bool {
+	if x != nil {
+		return x.Allowed
+	}
+	return false
+}
+
+func (x *VersionComparison) GetDifferences() []*VerdictDifference {
+	if x != nil {
+		return x.Differences
+	}
+	return nil
+}
+
+func (x *VersionComparison) GetCause() *RuleReference {
+	if x != nil {
+		return x.Cause
+	}
+	return nil
+}
+
+func (x *VersionComparison) GetErrors() []string {
+	if x != nil {
+		return x.Errors
+	}
+	return nil
+}
+
+// One thing that differs between two verdicts.
+type VerdictDifference struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// "outcome", "rejection", "warning", "value" or "conclusion"; "patch" if only other fields of the object differ.
+	Kind string `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	// The path of the value or field, the name of the conclusion, or the text of the finding.
+	Name string `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
+	// Its text in the version of the request; "" if it is absent.
+	Before string `protobuf:"bytes,3,opt,name=before,proto3" json:"before,omitempty"`
+	// Its text in the other version; "" if it is absent.
+	After         string `protobuf:"bytes,4,opt,name=after,proto3" json:"after,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *VerdictDifference) Reset() {
+	*x = VerdictDifference{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[14]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *VerdictDifference) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*VerdictDifference) ProtoMessage() {}
+
+func (x *VerdictDifference) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[14]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use VerdictDifference.ProtoReflect.Descriptor instead.
+func (*VerdictDifference) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{14}
+}
+
+func (x *VerdictDifference) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *VerdictDifference) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *VerdictDifference) GetBefore() string {
+	if x != nil {
+		return x.Before
+	}
+	return ""
+}
+
+func (x *VerdictDifference) GetAfter() string {
+	if x != nil {
+		return x.After
+	}
+	return ""
+}
+
 // A change of a text.
 type TextEdit struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1565,7 +1738,7 @@ type TextEdit struct {
 
 func (x *TextEdit) Reset() {
 	*x = TextEdit{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[13]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1577,7 +1750,7 @@ func (x *TextEdit) String() string {
 func (*TextEdit) ProtoMessage() {}
 
 func (x *TextEdit) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[13]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1590,7 +1763,7 @@ func (x *TextEdit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextEdit.ProtoReflect.Descriptor instead.
 func (*TextEdit) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{13}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *TextEdit) GetPlace() *Place {
@@ -1631,7 +1804,7 @@ type Answer struct {
 
 func (x *Answer) Reset() {
 	*x = Answer{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[14]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1643,7 +1816,7 @@ func (x *Answer) String() string {
 func (*Answer) ProtoMessage() {}
 
 func (x *Answer) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[14]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1656,7 +1829,7 @@ func (x *Answer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Answer.ProtoReflect.Descriptor instead.
 func (*Answer) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{14}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Answer) GetQuestion() string {
@@ -1704,7 +1877,7 @@ type Orders struct {
 
 func (x *Orders) Reset() {
 	*x = Orders{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[15]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1716,7 +1889,7 @@ func (x *Orders) String() string {
 func (*Orders) ProtoMessage() {}
 
 func (x *Orders) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[15]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1729,7 +1902,7 @@ func (x *Orders) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Orders.ProtoReflect.Descriptor instead.
 func (*Orders) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{15}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Orders) GetTried() int32 {
@@ -1787,7 +1960,7 @@ type Outcome struct {
 
 func (x *Outcome) Reset() {
 	*x = Outcome{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[16]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1799,7 +1972,7 @@ func (x *Outcome) String() string {
 func (*Outcome) ProtoMessage() {}
 
 func (x *Outcome) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[16]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1812,7 +1985,7 @@ func (x *Outcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
 func (*Outcome) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{16}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *Outcome) GetOrder() []string {
@@ -1931,7 +2104,7 @@ type Verdict struct {
 
 func (x *Verdict) Reset() {
 	*x = Verdict{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1943,7 +2116,7 @@ func (x *Verdict) String() string {
 func (*Verdict) ProtoMessage() {}
 
 func (x *Verdict) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1956,7 +2129,7 @@ func (x *Verdict) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verdict.ProtoReflect.Descriptor instead.
 func (*Verdict) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{17}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Verdict) GetAllowed() bool {
@@ -2110,7 +2283,7 @@ type RuleReference struct {
 
 func (x *RuleReference) Reset() {
 	*x = RuleReference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2122,7 +2295,7 @@ func (x *RuleReference) String() string {
 func (*RuleReference) ProtoMessage() {}
 
 func (x *RuleReference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2135,7 +2308,7 @@ func (x *RuleReference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleReference.ProtoReflect.Descriptor instead.
 func (*RuleReference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{18}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *RuleReference) GetRuleset() string {
@@ -2213,7 +2386,7 @@ type Comparison struct {
 
 func (x *Comparison) Reset() {
 	*x = Comparison{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2225,7 +2398,7 @@ func (x *Comparison) String() string {
 func (*Comparison) ProtoMessage() {}
 
 func (x *Comparison) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2238,7 +2411,7 @@ func (x *Comparison) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Comparison.ProtoReflect.Descriptor instead.
 func (*Comparison) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{19}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Comparison) GetLeft() string {
@@ -2308,7 +2481,7 @@ type Explanation struct {
 
 func (x *Explanation) Reset() {
 	*x = Explanation{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2320,7 +2493,7 @@ func (x *Explanation) String() string {
 func (*Explanation) ProtoMessage() {}
 
 func (x *Explanation) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2333,7 +2506,7 @@ func (x *Explanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Explanation.ProtoReflect.Descriptor instead.
 func (*Explanation) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{20}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Explanation) GetLimitRange() string {
@@ -2455,7 +2628,7 @@ type Finding struct {
 
 func (x *Finding) Reset() {
 	*x = Finding{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2467,7 +2640,7 @@ func (x *Finding) String() string {
 func (*Finding) ProtoMessage() {}
 
 func (x *Finding) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2480,7 +2653,7 @@ func (x *Finding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Finding.ProtoReflect.Descriptor instead.
 func (*Finding) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{21}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Finding) GetName() string {
@@ -2610,7 +2783,7 @@ type ObjectReference struct {
 
 func (x *ObjectReference) Reset() {
 	*x = ObjectReference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2622,7 +2795,7 @@ func (x *ObjectReference) String() string {
 func (*ObjectReference) ProtoMessage() {}
 
 func (x *ObjectReference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2635,7 +2808,7 @@ func (x *ObjectReference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReference.ProtoReflect.Descriptor instead.
 func (*ObjectReference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{22}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *ObjectReference) GetKind() string {
@@ -2674,7 +2847,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2686,7 +2859,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2699,7 +2872,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{23}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Change) GetPath() string {
@@ -2738,7 +2911,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2750,7 +2923,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2763,7 +2936,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{24}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Place) GetFile() string {
@@ -2809,7 +2982,7 @@ type Origin struct {
 
 func (x *Origin) Reset() {
 	*x = Origin{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2821,7 +2994,7 @@ func (x *Origin) String() string {
 func (*Origin) ProtoMessage() {}
 
 func (x *Origin) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2834,7 +3007,7 @@ func (x *Origin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Origin.ProtoReflect.Descriptor instead.
 func (*Origin) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{25}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Origin) GetKind() OriginKind {
@@ -2900,7 +3073,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2912,7 +3085,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2925,7 +3098,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{26}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Value) GetPath() string {
@@ -2993,7 +3166,7 @@ type Conclusions struct {
 
 func (x *Conclusions) Reset() {
 	*x = Conclusions{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3005,7 +3178,7 @@ func (x *Conclusions) String() string {
 func (*Conclusions) ProtoMessage() {}
 
 func (x *Conclusions) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3018,7 +3191,7 @@ func (x *Conclusions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Conclusions.ProtoReflect.Descriptor instead.
 func (*Conclusions) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{27}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Conclusions) GetQosClass() string {
@@ -3087,7 +3260,7 @@ type OtherConclusion struct {
 
 func (x *OtherConclusion) Reset() {
 	*x = OtherConclusion{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3099,7 +3272,7 @@ func (x *OtherConclusion) String() string {
 func (*OtherConclusion) ProtoMessage() {}
 
 func (x *OtherConclusion) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3112,7 +3285,7 @@ func (x *OtherConclusion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OtherConclusion.ProtoReflect.Descriptor instead.
 func (*OtherConclusion) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{28}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *OtherConclusion) GetText() string {
@@ -3166,7 +3339,7 @@ type Firing struct {
 
 func (x *Firing) Reset() {
 	*x = Firing{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3178,7 +3351,7 @@ func (x *Firing) String() string {
 func (*Firing) ProtoMessage() {}
 
 func (x *Firing) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3191,7 +3364,7 @@ func (x *Firing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Firing.ProtoReflect.Descriptor instead.
 func (*Firing) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{29}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Firing) GetStage() string {
@@ -3260,7 +3433,7 @@ type Check struct {
 
 func (x *Check) Reset() {
 	*x = Check{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3272,7 +3445,7 @@ func (x *Check) String() string {
 func (*Check) ProtoMessage() {}
 
 func (x *Check) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3285,7 +3458,7 @@ func (x *Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check.ProtoReflect.Descriptor instead.
 func (*Check) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{30}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Check) GetStage() string {
@@ -3325,7 +3498,7 @@ type DescribePolicyRequest struct {
 
 func (x *DescribePolicyRequest) Reset() {
 	*x = DescribePolicyRequest{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3337,7 +3510,7 @@ func (x *DescribePolicyRequest) String() string {
 func (*DescribePolicyRequest) ProtoMessage() {}
 
 func (x *DescribePolicyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3350,7 +3523,7 @@ func (x *DescribePolicyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribePolicyRequest.ProtoReflect.Descriptor instead.
 func (*DescribePolicyRequest) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{31}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{33}
 }
 
 // The description of the policy.
@@ -3364,7 +3537,7 @@ type DescribePolicyResponse struct {
 
 func (x *DescribePolicyResponse) Reset() {
 	*x = DescribePolicyResponse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3376,7 +3549,7 @@ func (x *DescribePolicyResponse) String() string {
 func (*DescribePolicyResponse) ProtoMessage() {}
 
 func (x *DescribePolicyResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3389,7 +3562,7 @@ func (x *DescribePolicyResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribePolicyResponse.ProtoReflect.Descriptor instead.
 func (*DescribePolicyResponse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{32}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *DescribePolicyResponse) GetPolicy() *PolicyDescription {
@@ -3424,7 +3597,7 @@ type PolicyDescription struct {
 
 func (x *PolicyDescription) Reset() {
 	*x = PolicyDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3436,7 +3609,7 @@ func (x *PolicyDescription) String() string {
 func (*PolicyDescription) ProtoMessage() {}
 
 func (x *PolicyDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3449,7 +3622,7 @@ func (x *PolicyDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PolicyDescription.ProtoReflect.Descriptor instead.
 func (*PolicyDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{33}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *PolicyDescription) GetVersion() string {
@@ -3522,7 +3695,7 @@ type MinorDescription struct {
 
 func (x *MinorDescription) Reset() {
 	*x = MinorDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3534,7 +3707,7 @@ func (x *MinorDescription) String() string {
 func (*MinorDescription) ProtoMessage() {}
 
 func (x *MinorDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3547,7 +3720,7 @@ func (x *MinorDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinorDescription.ProtoReflect.Descriptor instead.
 func (*MinorDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{34}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *MinorDescription) GetKubernetes() string {
@@ -3579,7 +3752,7 @@ type QuestionDescription struct {
 
 func (x *QuestionDescription) Reset() {
 	*x = QuestionDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3591,7 +3764,7 @@ func (x *QuestionDescription) String() string {
 func (*QuestionDescription) ProtoMessage() {}
 
 func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3604,7 +3777,7 @@ func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QuestionDescription.ProtoReflect.Descriptor instead.
 func (*QuestionDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{35}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *QuestionDescription) GetName() string {
@@ -3645,7 +3818,7 @@ type RuleSetDescription struct {
 
 func (x *RuleSetDescription) Reset() {
 	*x = RuleSetDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3657,7 +3830,7 @@ func (x *RuleSetDescription) String() string {
 func (*RuleSetDescription) ProtoMessage() {}
 
 func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3670,7 +3843,7 @@ func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleSetDescription.ProtoReflect.Descriptor instead.
 func (*RuleSetDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{36}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *RuleSetDescription) GetName() string {
@@ -3776,7 +3949,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\vBatchResult\x129\n" +
 	"\bresponse\x18\x01 \x01(\v2\x1b.podlaw.v1.EvaluateResponseH\x00R\bresponse\x12*\n" +
 	"\x05error\x18\x02 \x01(\v2\x12.google.rpc.StatusH\x00R\x05errorB\b\n" +
-	"\x06result\"\xd6\x02\n" +
+	"\x06result\"\xf9\x02\n" +
 	"\x18EvaluateManifestsRequest\x12-\n" +
 	"\x05files\x18\x01 \x03(\v2\x17.podlaw.v1.ManifestFileR\x05files\x12\x1c\n" +
 	"\tnamespace\x18\x02 \x01(\tR\tnamespace\x12\x1e\n" +
@@ -3788,7 +3961,9 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x06orders\x18\x06 \x01(\bR\x06orders\x12(\n" +
 	"\x10max_answer_bytes\x18\a \x01(\rR\x0emaxAnswerBytes\x12\x1c\n" +
 	"\tquestions\x18\b \x03(\tR\tquestions\x12(\n" +
-	"\x04node\x18\t \x01(\v2\x14.podlaw.v1.NodeStateR\x04node\"6\n" +
+	"\x04node\x18\t \x01(\v2\x14.podlaw.v1.NodeStateR\x04node\x12!\n" +
+	"\fcompare_with\x18\n" +
+	" \x01(\tR\vcompareWith\"6\n" +
 	"\fManifestFile\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04text\x18\x02 \x01(\tR\x04text\"\x85\x02\n" +
@@ -3799,7 +3974,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x05notes\x18\x04 \x03(\tR\x05notes\x1a:\n" +
 	"\fSkippedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x05R\x05value:\x028\x01\"\xc7\x02\n" +
+	"\x05value\x18\x02 \x01(\x05R\x05value:\x028\x01\"\x85\x03\n" +
 	"\fObjectAnswer\x12\x14\n" +
 	"\x05title\x18\x01 \x01(\tR\x05title\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12&\n" +
@@ -3809,7 +3984,24 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x06orders\x18\x06 \x01(\v2\x11.podlaw.v1.OrdersR\x06orders\x12)\n" +
 	"\x05edits\x18\a \x03(\v2\x13.podlaw.v1.TextEditR\x05edits\x12+\n" +
 	"\aanswers\x18\b \x03(\v2\x11.podlaw.v1.AnswerR\aanswers\x12\x1c\n" +
-	"\tshortages\x18\t \x03(\tR\tshortages\"^\n" +
+	"\tshortages\x18\t \x03(\tR\tshortages\x12<\n" +
+	"\n" +
+	"comparison\x18\n" +
+	" \x01(\v2\x1c.podlaw.v1.VersionComparisonR\n" +
+	"comparison\"\xd5\x01\n" +
+	"\x11VersionComparison\x12\x1e\n" +
+	"\n" +
+	"kubernetes\x18\x01 \x01(\tR\n" +
+	"kubernetes\x12\x18\n" +
+	"\aallowed\x18\x02 \x01(\bR\aallowed\x12>\n" +
+	"\vdifferences\x18\x03 \x03(\v2\x1c.podlaw.v1.VerdictDifferenceR\vdifferences\x12.\n" +
+	"\x05cause\x18\x04 \x01(\v2\x18.podlaw.v1.RuleReferenceR\x05cause\x12\x16\n" +
+	"\x06errors\x18\x05 \x03(\tR\x06errors\"i\n" +
+	"\x11VerdictDifference\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
+	"\x04name\x18\x02 \x01(\tR\x04name\x12\x16\n" +
+	"\x06before\x18\x03 \x01(\tR\x06before\x12\x14\n" +
+	"\x05after\x18\x04 \x01(\tR\x05after\"^\n" +
 	"\bTextEdit\x12&\n" +
 	"\x05place\x18\x01 \x01(\v2\x10.podlaw.v1.PlaceR\x05place\x12\x16\n" +
 	"\x06length\x18\x02 \x01(\x05R\x06length\x12\x12\n" +
@@ -4055,7 +4247,7 @@ func file_podlaw_v1_policy_proto_rawDescGZIP() []byte {
 }
 
 var file_podlaw_v1_policy_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 47)
+var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 49)
 var file_podlaw_v1_policy_proto_goTypes = []any{
 	(Operation)(0),                    // 0: podlaw.v1.Operation
 	(TraceLevel)(0),                   // 1: podlaw.v1.TraceLevel
@@ -4074,45 +4266,47 @@ var file_podlaw_v1_policy_proto_goTypes = []any{
 	(*ManifestFile)(nil),              // 14: podlaw.v1.ManifestFile
 	(*EvaluateManifestsResponse)(nil), // 15: podlaw.v1.EvaluateManifestsResponse
 	(*ObjectAnswer)(nil),              // 16: podlaw.v1.ObjectAnswer
-	(*TextEdit)(nil),                  // 17: podlaw.v1.TextEdit
-	(*Answer)(nil),                    // 18: podlaw.v1.Answer
-	(*Orders)(nil),                    // 19: podlaw.v1.Orders
-	(*Outcome)(nil),                   // 20: podlaw.v1.Outcome
-	(*Verdict)(nil),                   // 21: podlaw.v1.Verdict
-	(*RuleReference)(nil),             // 22: podlaw.v1.RuleReference
-	(*Comparison)(nil),                // 23: podlaw.v1.Comparison
-	(*Explanation)(nil),               // 24: podlaw.v1.Explanation
-	(*Finding)(nil),                   // 25: podlaw.v1.Finding
-	(*ObjectReference)(nil),           // 26: podlaw.v1.ObjectReference
-	(*Change)(nil),                    // 27: podlaw.v1.Change
-	(*Place)(nil),                     // 28: podlaw.v1.Place
-	(*Origin)(nil),                    // 29: podlaw.v1.Origin
-	(*Value)(nil),                     // 30: podlaw.v1.Value
-	(*Conclusions)(nil),               // 31: podlaw.v1.Conclusions
-	(*OtherConclusion)(nil),           // 32: podlaw.v1.OtherConclusion
-	(*Firing)(nil),                    // 33: podlaw.v1.Firing
-	(*Check)(nil),                     // 34: podlaw.v1.Check
-	(*DescribePolicyRequest)(nil),     // 35: podlaw.v1.DescribePolicyRequest
-	(*DescribePolicyResponse)(nil),    // 36: podlaw.v1.DescribePolicyResponse
-	(*PolicyDescription)(nil),         // 37: podlaw.v1.PolicyDescription
-	(*MinorDescription)(nil),          // 38: podlaw.v1.MinorDescription
-	(*QuestionDescription)(nil),       // 39: podlaw.v1.QuestionDescription
-	(*RuleSetDescription)(nil),        // 40: podlaw.v1.RuleSetDescription
-	nil,                               // 41: podlaw.v1.NodeState.MemoriesEntry
-	nil,                               // 42: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
-	nil,                               // 43: podlaw.v1.Explanation.MoreEntry
-	nil,                               // 44: podlaw.v1.Conclusions.PodRequestsEntry
-	nil,                               // 45: podlaw.v1.Conclusions.PodLimitsEntry
-	nil,                               // 46: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	nil,                               // 47: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	nil,                               // 48: podlaw.v1.Conclusions.MoreEntry
-	nil,                               // 49: podlaw.v1.OtherConclusion.EntriesEntry
-	nil,                               // 50: podlaw.v1.Firing.BindingsEntry
-	(*v1.Pod)(nil),                    // 51: podlaw.core.v1.Pod
-	(*v1.PersistentVolumeClaim)(nil),  // 52: podlaw.core.v1.PersistentVolumeClaim
-	(*v1.LimitRange)(nil),             // 53: podlaw.core.v1.LimitRange
-	(*v1.Node)(nil),                   // 54: podlaw.core.v1.Node
-	(*status.Status)(nil),             // 55: google.rpc.Status
+	(*VersionComparison)(nil),         // 17: podlaw.v1.VersionComparison
+	(*VerdictDifference)(nil),         // 18: podlaw.v1.VerdictDifference
+	(*TextEdit)(nil),                  // 19: podlaw.v1.TextEdit
+	(*Answer)(nil),                    // 20: podlaw.v1.Answer
+	(*Orders)(nil),                    // 21: podlaw.v1.Orders
+	(*Outcome)(nil),                   // 22: podlaw.v1.Outcome
+	(*Verdict)(nil),                   // 23: podlaw.v1.Verdict
+	(*RuleReference)(nil),             // 24: podlaw.v1.RuleReference
+	(*Comparison)(nil),                // 25: podlaw.v1.Comparison
+	(*Explanation)(nil),               // 26: podlaw.v1.Explanation
+	(*Finding)(nil),                   // 27: podlaw.v1.Finding
+	(*ObjectReference)(nil),           // 28: podlaw.v1.ObjectReference
+	(*Change)(nil),                    // 29: podlaw.v1.Change
+	(*Place)(nil),                     // 30: podlaw.v1.Place
+	(*Origin)(nil),                    // 31: podlaw.v1.Origin
+	(*Value)(nil),                     // 32: podlaw.v1.Value
+	(*Conclusions)(nil),               // 33: podlaw.v1.Conclusions
+	(*OtherConclusion)(nil),           // 34: podlaw.v1.OtherConclusion
+	(*Firing)(nil),                    // 35: podlaw.v1.Firing
+	(*Check)(nil),                     // 36: podlaw.v1.Check
+	(*DescribePolicyRequest)(nil),     // 37: podlaw.v1.DescribePolicyRequest
+	(*DescribePolicyResponse)(nil),    // 38: podlaw.v1.DescribePolicyResponse
+	(*PolicyDescription)(nil),         // 39: podlaw.v1.PolicyDescription
+	(*MinorDescription)(nil),          // 40: podlaw.v1.MinorDescription
+	(*QuestionDescription)(nil),       // 41: podlaw.v1.QuestionDescription
+	(*RuleSetDescription)(nil),        // 42: podlaw.v1.RuleSetDescription
+	nil,                               // 43: podlaw.v1.NodeState.MemoriesEntry
+	nil,                               // 44: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	nil,                               // 45: podlaw.v1.Explanation.MoreEntry
+	nil,                               // 46: podlaw.v1.Conclusions.PodRequestsEntry
+	nil,                               // 47: podlaw.v1.Conclusions.PodLimitsEntry
+	nil,                               // 48: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	nil,                               // 49: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	nil,                               // 50: podlaw.v1.Conclusions.MoreEntry
+	nil,                               // 51: podlaw.v1.OtherConclusion.EntriesEntry
+	nil,                               // 52: podlaw.v1.Firing.BindingsEntry
+	(*v1.Pod)(nil),                    // 53: podlaw.core.v1.Pod
+	(*v1.PersistentVolumeClaim)(nil),  // 54: podlaw.core.v1.PersistentVolumeClaim
+	(*v1.LimitRange)(nil),             // 55: podlaw.core.v1.LimitRange
+	(*v1.Node)(nil),                   // 56: podlaw.core.v1.Node
+	(*status.Status)(nil),             // 57: google.rpc.Status
 }
 var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	6,  // 0: podlaw.v1.EvaluateRequest.pod:type_name -> podlaw.v1.KubernetesObject
@@ -4128,89 +4322,92 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	6,  // 10: podlaw.v1.EvaluateRequest.priority_class:type_name -> podlaw.v1.KubernetesObject
 	6,  // 11: podlaw.v1.EvaluateRequest.runtime_class:type_name -> podlaw.v1.KubernetesObject
 	6,  // 12: podlaw.v1.EvaluateRequest.resource_quotas:type_name -> podlaw.v1.KubernetesObject
-	51, // 13: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
-	52, // 14: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
-	53, // 15: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
-	54, // 16: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
+	53, // 13: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
+	54, // 14: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
+	55, // 15: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
+	56, // 16: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
 	6,  // 17: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
 	6,  // 18: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
 	8,  // 19: podlaw.v1.NodeState.disk_info:type_name -> podlaw.v1.DiskInfo
-	41, // 20: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
-	21, // 21: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
-	19, // 22: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
-	18, // 23: podlaw.v1.EvaluateResponse.answers:type_name -> podlaw.v1.Answer
+	43, // 20: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
+	23, // 21: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
+	21, // 22: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
+	20, // 23: podlaw.v1.EvaluateResponse.answers:type_name -> podlaw.v1.Answer
 	4,  // 24: podlaw.v1.BatchEvaluateRequest.requests:type_name -> podlaw.v1.EvaluateRequest
 	6,  // 25: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
 	12, // 26: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
 	9,  // 27: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
-	55, // 28: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
+	57, // 28: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
 	14, // 29: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
 	1,  // 30: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
 	7,  // 31: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
 	16, // 32: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
-	42, // 33: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
-	28, // 34: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
-	21, // 35: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
-	19, // 36: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
-	17, // 37: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
-	18, // 38: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
-	28, // 39: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
-	21, // 40: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
-	20, // 41: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
-	25, // 42: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
-	30, // 43: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
-	31, // 44: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
-	25, // 45: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
-	30, // 46: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
-	31, // 47: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
-	6,  // 48: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
-	33, // 49: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
-	6,  // 50: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
-	6,  // 51: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	34, // 52: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
-	43, // 53: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
-	2,  // 54: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
-	22, // 55: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
-	24, // 56: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
-	23, // 57: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
-	26, // 58: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
-	27, // 59: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
-	28, // 60: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
-	3,  // 61: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
-	22, // 62: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
-	29, // 63: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
-	28, // 64: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
-	29, // 65: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
-	44, // 66: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
-	45, // 67: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
-	46, // 68: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	47, // 69: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	48, // 70: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
-	49, // 71: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
-	22, // 72: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
-	50, // 73: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
-	23, // 74: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
-	22, // 75: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
-	24, // 76: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
-	23, // 77: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
-	37, // 78: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
-	38, // 79: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
-	39, // 80: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
-	40, // 81: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
-	32, // 82: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
-	4,  // 83: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
-	10, // 84: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
-	13, // 85: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
-	35, // 86: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
-	9,  // 87: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
-	11, // 88: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
-	15, // 89: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
-	36, // 90: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
-	87, // [87:91] is the sub-list for method output_type
-	83, // [83:87] is the sub-list for method input_type
-	83, // [83:83] is the sub-list for extension type_name
-	83, // [83:83] is the sub-list for extension extendee
-	0,  // [0:83] is the sub-list for field type_name
+	44, // 33: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	30, // 34: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
+	23, // 35: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
+	21, // 36: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
+	19, // 37: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
+	20, // 38: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
+	17, // 39: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
+	18, // 40: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
+	24, // 41: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
+	30, // 42: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
+	23, // 43: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
+	22, // 44: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
+	27, // 45: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
+	32, // 46: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
+	33, // 47: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
+	27, // 48: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
+	32, // 49: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
+	33, // 50: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
+	6,  // 51: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
+	35, // 52: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
+	6,  // 53: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
+	6,  // 54: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	36, // 55: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
+	45, // 56: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
+	2,  // 57: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
+	24, // 58: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
+	26, // 59: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
+	25, // 60: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
+	28, // 61: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
+	29, // 62: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
+	30, // 63: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
+	3,  // 64: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
+	24, // 65: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
+	31, // 66: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
+	30, // 67: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
+	31, // 68: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
+	46, // 69: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
+	47, // 70: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
+	48, // 71: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	49, // 72: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	50, // 73: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
+	51, // 74: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
+	24, // 75: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
+	52, // 76: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
+	25, // 77: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
+	24, // 78: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
+	26, // 79: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
+	25, // 80: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
+	39, // 81: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
+	40, // 82: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
+	41, // 83: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
+	42, // 84: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
+	34, // 85: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
+	4,  // 86: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
+	10, // 87: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
+	13, // 88: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
+	37, // 89: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
+	9,  // 90: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
+	11, // 91: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
+	15, // 92: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
+	38, // 93: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
+	90, // [90:94] is the sub-list for method output_type
+	86, // [86:90] is the sub-list for method input_type
+	86, // [86:86] is the sub-list for extension type_name
+	86, // [86:86] is the sub-list for extension extendee
+	0,  // [0:86] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_v1_policy_proto_init() }
@@ -4236,7 +4433,7 @@ func file_podlaw_v1_policy_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_podlaw_v1_policy_proto_rawDesc), len(file_podlaw_v1_policy_proto_rawDesc)),
 			NumEnums:      4,
-			NumMessages:   47,
+			NumMessages:   49,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -192,7 +192,7 @@ class BatchResult(_message.Message):
     def __init__(self, response: _Optional[_Union[EvaluateResponse, _Mapping]] = ..., error: _Optional[_Union[_status_pb2.Status, _Mapping]] = ...) -> None: ...
 
 class EvaluateManifestsRequest(_message.Message):
-    __slots__ = ("files", "namespace", "kubernetes", "trace", "advice", "orders", "max_answer_bytes", "questions", "node")
+    __slots__ = ("files", "namespace", "kubernetes", "trace", "advice", "orders", "max_answer_bytes", "questions", "node", "compare_with")
     FILES_FIELD_NUMBER: _ClassVar[int]
     NAMESPACE_FIELD_NUMBER: _ClassVar[int]
     KUBERNETES_FIELD_NUMBER: _ClassVar[int]
@@ -202,6 +202,7 @@ class EvaluateManifestsRequest(_message.Message):
     MAX_ANSWER_BYTES_FIELD_NUMBER: _ClassVar[int]
     QUESTIONS_FIELD_NUMBER: _ClassVar[int]
     NODE_FIELD_NUMBER: _ClassVar[int]
+    COMPARE_WITH_FIELD_NUMBER: _ClassVar[int]
     files: _containers.RepeatedCompositeFieldContainer[ManifestFile]
     namespace: str
     kubernetes: str
@@ -211,7 +212,8 @@ class EvaluateManifestsRequest(_message.Message):
     max_answer_bytes: int
     questions: _containers.RepeatedScalarFieldContainer[str]
     node: NodeState
-    def __init__(self, files: _Optional[_Iterable[_Union[ManifestFile, _Mapping]]] = ..., namespace: _Optional[str] = ..., kubernetes: _Optional[str] = ..., trace: _Optional[_Union[TraceLevel, str]] = ..., advice: bool = ..., orders: bool = ..., max_answer_bytes: _Optional[int] = ..., questions: _Optional[_Iterable[str]] = ..., node: _Optional[_Union[NodeState, _Mapping]] = ...) -> None: ...
+    compare_with: str
+    def __init__(self, files: _Optional[_Iterable[_Union[ManifestFile, _Mapping]]] = ..., namespace: _Optional[str] = ..., kubernetes: _Optional[str] = ..., trace: _Optional[_Union[TraceLevel, str]] = ..., advice: bool = ..., orders: bool = ..., max_answer_bytes: _Optional[int] = ..., questions: _Optional[_Iterable[str]] = ..., node: _Optional[_Union[NodeState, _Mapping]] = ..., compare_with: _Optional[str] = ...) -> None: ...
 
 class ManifestFile(_message.Message):
     __slots__ = ("name", "text")
@@ -241,7 +243,7 @@ class EvaluateManifestsResponse(_message.Message):
     def __init__(self, objects: _Optional[_Iterable[_Union[ObjectAnswer, _Mapping]]] = ..., errors: _Optional[_Iterable[str]] = ..., skipped: _Optional[_Mapping[str, int]] = ..., notes: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class ObjectAnswer(_message.Message):
-    __slots__ = ("title", "kind", "place", "verdict", "errors", "orders", "edits", "answers", "shortages")
+    __slots__ = ("title", "kind", "place", "verdict", "errors", "orders", "edits", "answers", "shortages", "comparison")
     TITLE_FIELD_NUMBER: _ClassVar[int]
     KIND_FIELD_NUMBER: _ClassVar[int]
     PLACE_FIELD_NUMBER: _ClassVar[int]
@@ -251,6 +253,7 @@ class ObjectAnswer(_message.Message):
     EDITS_FIELD_NUMBER: _ClassVar[int]
     ANSWERS_FIELD_NUMBER: _ClassVar[int]
     SHORTAGES_FIELD_NUMBER: _ClassVar[int]
+    COMPARISON_FIELD_NUMBER: _ClassVar[int]
     title: str
     kind: str
     place: Place
@@ -260,7 +263,34 @@ class ObjectAnswer(_message.Message):
     edits: _containers.RepeatedCompositeFieldContainer[TextEdit]
     answers: _containers.RepeatedCompositeFieldContainer[Answer]
     shortages: _containers.RepeatedScalarFieldContainer[str]
-    def __init__(self, title: _Optional[str] = ..., kind: _Optional[str] = ..., place: _Optional[_Union[Place, _Mapping]] = ..., verdict: _Optional[_Union[Verdict, _Mapping]] = ..., errors: _Optional[_Iterable[str]] = ..., orders: _Optional[_Union[Orders, _Mapping]] = ..., edits: _Optional[_Iterable[_Union[TextEdit, _Mapping]]] = ..., answers: _Optional[_Iterable[_Union[Answer, _Mapping]]] = ..., shortages: _Optional[_Iterable[str]] = ...) -> None: ...
+    comparison: VersionComparison
+    def __init__(self, title: _Optional[str] = ..., kind: _Optional[str] = ..., place: _Optional[_Union[Place, _Mapping]] = ..., verdict: _Optional[_Union[Verdict, _Mapping]] = ..., errors: _Optional[_Iterable[str]] = ..., orders: _Optional[_Union[Orders, _Mapping]] = ..., edits: _Optional[_Iterable[_Union[TextEdit, _Mapping]]] = ..., answers: _Optional[_Iterable[_Union[Answer, _Mapping]]] = ..., shortages: _Optional[_Iterable[str]] = ..., comparison: _Optional[_Union[VersionComparison, _Mapping]] = ...) -> None: ...
+
+class VersionComparison(_message.Message):
+    __slots__ = ("kubernetes", "allowed", "differences", "cause", "errors")
+    KUBERNETES_FIELD_NUMBER: _ClassVar[int]
+    ALLOWED_FIELD_NUMBER: _ClassVar[int]
+    DIFFERENCES_FIELD_NUMBER: _ClassVar[int]
+    CAUSE_FIELD_NUMBER: _ClassVar[int]
+    ERRORS_FIELD_NUMBER: _ClassVar[int]
+    kubernetes: str
+    allowed: bool
+    differences: _containers.RepeatedCompositeFieldContainer[VerdictDifference]
+    cause: RuleReference
+    errors: _containers.RepeatedScalarFieldContainer[str]
+    def __init__(self, kubernetes: _Optional[str] = ..., allowed: bool = ..., differences: _Optional[_Iterable[_Union[VerdictDifference, _Mapping]]] = ..., cause: _Optional[_Union[RuleReference, _Mapping]] = ..., errors: _Optional[_Iterable[str]] = ...) -> None: ...
+
+class VerdictDifference(_message.Message):
+    __slots__ = ("kind", "name", "before", "after")
+    KIND_FIELD_NUMBER: _ClassVar[int]
+    NAME_FIELD_NUMBER: _ClassVar[int]
+    BEFORE_FIELD_NUMBER: _ClassVar[int]
+    AFTER_FIELD_NUMBER: _ClassVar[int]
+    kind: str
+    name: str
+    before: str
+    after: str
+    def __init__(self, kind: _Optional[str] = ..., name: _Optional[str] = ..., before: _Optional[str] = ..., after: _Optional[str] = ...) -> None: ...
 
 class TextEdit(_message.Message):
     __slots__ = ("place", "length", "text")

@@ -48,21 +48,23 @@ function named({ kind, title }) {
   return kind === "Pod" && !title.startsWith(kind) ? `the Pods of ${title}` : title;
 }
 
-/** Says what differs in another version of Kubernetes; values are compared in their table. */
-export function differences({ verdict }, other) {
-  if (!verdict || !other) return [];
-  const summaries = (one) => new Set(ownFindings(one).map(({ summary }) => summary));
-  const [here, there] = [summaries(verdict), summaries(other)];
-  const [old, values] = [other, verdict].map((one) =>
-    JSON.stringify(one.values.map(({ path, value }) => [path, value]).sort()),
-  );
+/** Says what differs in another version of Kubernetes; values are shown in their table. */
+export function differences({ verdict, comparison }) {
+  if (!verdict || !comparison) return [];
+  const { allowed, errors, cause, differences: all } = comparison;
+  const hasValues = all.some(({ kind }) => kind === "value");
+  const texts = all.map(({ kind, name, before, after }) => {
+    if (kind === "outcome") return allowed ? "admits it" : `rejects it${verdict.allowed ? "" : " at another stage"}`;
+    if (kind === "value") return "sets other requests or limits, as marked below";
+    if (kind === "rejection" || kind === "warning")
+      return after ? `also says: ${after}` : allowed === verdict.allowed && `does not say: ${before}`;
+    if (name === "qosClass" && after) return `gives it the QoS class ${after}`;
+    return !hasValues && `${name}: ${after || "none"}`; // totals follow from the values
+  });
   return [
-    other.allowed !== verdict.allowed && (other.allowed ? "admits it" : "refuses it"),
-    ...[...there.difference(here)].map((text) => `also says: ${text}`),
-    ...(other.allowed === verdict.allowed ? [...here.difference(there)].map((text) => `does not say: ${text}`) : []),
-    other.conclusions?.qosClass !== verdict.conclusions?.qosClass &&
-      `gives it the QoS class ${other.conclusions?.qosClass}`,
-    old !== values && "sets other requests or limits, as marked below",
+    ...errors.map((text) => `has no answer: ${text}`),
+    ...new Set(texts),
+    cause && `cause: the rule “${cause.rule}” of ${cause.ruleset}`,
   ].filter(Boolean);
 }
 

@@ -36,11 +36,12 @@ async function call(method, message) {
   return body;
 }
 
-function evaluated(kubernetes) {
+function evaluated() {
   const node = { metadata: { name: "node" }, status: { capacity: { memory: state.memory } } };
   return call("EvaluateManifests", {
     files: [{ name: FILE, text: state.text }],
-    kubernetes,
+    kubernetes: state.kubernetes,
+    compareWith: state.other,
     trace: "TRACE_LEVEL_CHECKS",
     advice: true,
     questions: QUESTIONS,
@@ -56,12 +57,9 @@ async function update() {
   part("answer").setAttribute("aria-busy", "true");
   while (isStale) {
     isStale = false;
-    const { text } = state;
+    const { text, other } = state;
     try {
-      const [now, other] = await Promise.all([
-        evaluated(state.kubernetes),
-        state.other ? evaluated(state.other) : null,
-      ]);
+      const now = await evaluated();
       const isReadable = now.objects.length > 0 || now.errors.length === 0;
       answers = isReadable
         ? { now, other, text }
@@ -135,7 +133,7 @@ function number() {
 function show() {
   const { now = { objects: [], skipped: {}, errors: [], notes: [] }, other, error, problems } = answers;
   const objects = ordered(now.objects);
-  const differ = objects.filter((one) => differences(one, verdictIn(other, one)).length).length;
+  const differ = objects.filter((one) => differences(one).length).length;
   const compared = `Kubernetes ${state.other} gives ${differ ? `other answers for ${counted(differ, "object")}` : "the same answers"}.`;
   const remarks = error ? problems : [...(other ? [compared] : []), ...notes(now)];
   const text = error ?? summary(objects);
@@ -145,7 +143,7 @@ function show() {
   const found = offered(objects, state.view);
   part("views").replaceChildren(...viewButtons(found, state.rules, choose));
   part("objects").dataset.rules = state.rules;
-  part("objects").replaceChildren(...objects.map((one) => card(one, found.view, tools(one, objects.length, other))));
+  part("objects").replaceChildren(...objects.map((one) => card(one, found.view, tools(one, objects.length))));
 }
 
 /** Returns a remark; if it begins with a place in the editor, with a link to it. */
@@ -167,11 +165,6 @@ function choose(key, value) {
   return remember();
 }
 
-/** Returns the verdict of the other Kubernetes version on an object, if there is one to compare with. */
-function verdictIn(other, { title, kind }) {
-  return other?.objects.find((one) => one.title === title && one.kind === kind)?.verdict;
-}
-
 /** Returns the control for the memory of the node, on which OOM scores depend. */
 function memory() {
   const sizes = new Set(["4Gi", "8Gi", "16Gi", "32Gi", "64Gi", "128Gi", "256Gi", state.memory]);
@@ -183,10 +176,9 @@ function memory() {
   );
 }
 
-/** Returns what a card needs from the page: links to lines, the fix, and the answer of the other Kubernetes version. */
-function tools(object, count, other) {
+/** Returns what a card needs from the page: links to lines, the fix, and its controls. */
+function tools(object, count) {
   return {
-    other: verdictIn(other, object),
     memory,
     place: (place) => place && lineButton(place),
     fix: ({ edits }) =>

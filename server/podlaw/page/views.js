@@ -37,16 +37,16 @@ function steps(object, tools) {
       "tbody",
       {},
       heading(name, COLUMNS.length),
-      amounts.map((amount) => stepsRow(amount, tools)),
+      amounts.map((amount) => stepsRow(amount, object, tools)),
     ),
   );
   return table(`How ${object.title} gets its amounts`, COLUMNS, bodies);
 }
 
-function stepsRow(amount, tools) {
+function stepsRow(amount, { comparison }, tools) {
   const { origin, value, refusals, path } = amount;
   const at = ORIGINS[origin?.kind] ?? 0;
-  const other = tools.other && (tools.other.values.find((one) => one.path === path)?.value ?? "absent");
+  const change = comparison?.differences.find(({ kind, name }) => kind === "value" && name === path);
   const cells = [1, 2, 3].map((column) => {
     if (column !== at) return h("td", { class: at && column > at ? "passes" : "empty" });
     return h(
@@ -56,7 +56,7 @@ function stepsRow(amount, tools) {
       h("small", {}, source(origin, tools)),
     );
   });
-  const differs = other && other !== (value || "absent");
+  const differs = Boolean(change);
   return h(
     "tr",
     { "data-path": path, "data-differs": differs },
@@ -67,7 +67,7 @@ function stepsRow(amount, tools) {
       { class: refusals.length ? "checked refused" : "checked" },
       h("div", { class: "amount" }, h("b", {}, refusals.length ? "✗ " : "✓ ", value || "missing")),
       refusals.map((one) => h("small", {}, allowed(one))),
-      differs && h("small", { class: "other" }, `${other} in ${tools.other.kubernetes}`),
+      differs && h("small", { class: "other" }, `${change.after || "absent"} in ${comparison.kubernetes}`),
     ),
   );
 }
@@ -328,8 +328,7 @@ function result({ allowed: isAllowed, pod, persistentVolumeClaim }, tools) {
 
 function findings(object, tools) {
   const all = ownFindings(object.verdict);
-  const { other } = tools;
-  const differ = differences(object, other);
+  const differ = differences(object);
   const reported = all.filter((one) => one.reported || one.changes.length || !isRefusal(one));
   const later = all.length - reported.length;
   return [
@@ -337,7 +336,7 @@ function findings(object, tools) {
       h(
         "div",
         { class: "other" },
-        h("strong", {}, `Kubernetes ${other.kubernetes}`),
+        h("strong", {}, `Kubernetes ${object.comparison.kubernetes}`),
         h(
           "ul",
           {},
