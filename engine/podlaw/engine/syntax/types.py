@@ -40,6 +40,7 @@ NOTHING = Type("nothing")
 
 NUMERIC = frozenset((INT64, FLOAT64, EXACT, QUANTITY, NUMBER))
 BASIC = {t.name: t for t in (TEXT, BOOL, INT64, FLOAT64, EXACT, QUANTITY, QUANTITIES)}
+_ALIASES = {"truth": BOOL}
 
 
 def list_of(element: Type) -> Type:
@@ -73,7 +74,7 @@ def named(words: str, kinds: Collection[str]) -> Type | None:
         entry = named(words.removeprefix("map of "), kinds)
         fits_in = entry is not None and (entry.kind or entry in (TEXT, BOOL, INT64, FLOAT64, list_of(TEXT)))
         return map_of(entry) if entry is not None and fits_in else None
-    return BASIC.get(words) or (kind(words) if words in kinds else None)
+    return BASIC.get(words) or _ALIASES.get(words) or (kind(words) if words in kinds else None)
 
 
 def kind(name: str) -> Type:

@@ -2,7 +2,9 @@
 
 import re
 
+from podlaw.engine.values.own_names import unqualified
+
 
 def finding_name(rule_set: str, rule: str) -> str:
     """Return the stable name of what a rule finds, such as ``limit-range/maximum``."""
-    return f"{rule_set}/{re.sub('[^a-z0-9]+', '-', rule.lower()).strip('-')}"
+    return f"{unqualified(rule_set)}/{re.sub('[^a-z0-9]+', '-', rule.lower()).strip('-')}"

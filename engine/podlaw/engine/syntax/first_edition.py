@@ -1,0 +1,28 @@
+"""Reads folders in the first edition of the rule language, where a rule without ``on`` applies to every operation."""
+
+from collections.abc import Collection
+from dataclasses import replace
+
+from podlaw.engine.syntax.reader import Reader
+from podlaw.engine.syntax.rule_tree import RuleSet
+from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Text
+
+
+def is_first_edition(facts: Node, rule_sets: Collection[str]) -> bool:
+    """Whether a folder lacks the input ``time``, and uses a name that only the first edition has."""
+    reader = Reader()
+    has_time = reader.mapping(reader.mapping(facts).get("inputs")).get("time") is not None
+    return not has_time and ("limit-ranger" in rule_sets or _has_truth(facts))
+
+
+def on_all(rule_set: RuleSet, operations: tuple[str, ...]) -> RuleSet:
+    """Return a rule set in which the rules that name no operation name all."""
+    return replace(rule_set, rules=tuple(replace(rule, on=rule.on or operations) for rule in rule_set.rules))
+
+
+def _has_truth(node: Node) -> bool:
+    if not isinstance(node, Mapping):
+        return False
+    if isinstance(type_ := node.get("type"), Text):
+        return "truth" in type_.value.split()
+    return any(_has_truth(value) for _, value in node.entries)

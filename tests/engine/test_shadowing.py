@@ -1,0 +1,95 @@
+"""A folder and the policy that it extends keep their meanings when both declare a name."""
+
+import json
+import shutil
+
+import pytest
+import yaml
+
+from podlaw.authoring.checks import check
+from podlaw.engine import Policy, Request
+from podlaw.engine.syntax import rule_files
+from tests.places import ROOT
+
+POD = {"metadata": {"name": "web", "ours": "ours", "theirs": "theirs"}, "spec": {"containers": [{"name": "app"}]}}
+SORTS = ["field", "input", "definition", "member", "function", "table", "conclusion", "note", "kind"]
+
+
+def declare(sort, side, facts):
+    """Declare `team` with the value `side`; return the start of a rule set, and an expression that reads the value."""
+    text, value = {"type": "text", "about": "A team."}, f'"{side}"'
+    kinds, rule_set = facts.setdefault("kinds", {}), {"rules": []}
+    if sort in ("input", "note", "kind"):
+        kinds["Team"] = {"about": "A team.", "fields": {side: {**text, "path": side}}}
+    if sort == "field":
+        kinds.setdefault("Pod", {"fields": {}})["fields"]["team"] = {**text, "path": f"metadata.{side}"}
+    elif sort == "input":
+        facts.setdefault("inputs", {})["team"] = {**text, "type": "Team"}
+    elif sort == "definition":
+        rule_set["define"] = {"team": {"about": "A team.", "is": value}}
+    elif sort in ("member", "function"):
+        rule_set["define"] = {"team": {"about": "A team.", "given": {"subject": "Pod"}, "is": value}}
+    elif sort == "table":
+        rule_set["tables"] = {"team": {"about": "A team.", "by": ["name"], "gives": "text", "rows": {"web": side}}}
+    elif sort == "conclusion":
+        facts.setdefault("conclusions", {})["team"] = text
+        rule_set["rules"] = [{"name": "first", "conclude": {"team": value}}]
+    elif sort == "note":
+        facts.setdefault("notes", {})["team"] = {**text, "type": "list of Team"}
+        rule_set["rules"] = [{"name": "first", "note": {"team": {side: value}}}]
+    return rule_set, {
+        "input": f"team.{side}",
+        "definition": "team",
+        "function": "team(pod)",
+        "table": 'team[pod.name] otherwise ""',
+        "conclusion": 'team otherwise ""',
+        "note": f'join(list of entry.{side} for entry in team, "")',
+        "kind": f"Team({side}: {value}).{side}",
+    }.get(sort, "pod.team")
+
+
+def write(folder, sort, manifest, facts, inputs):
+    side = "ours" if "extends" in manifest else "theirs"
+    rule_set, expression = declare(sort, side, facts)
+    for rule in rule_set["rules"]:
+        rule["examples"] = [{"given": inputs, "concludes": {"team": side} if sort == "conclusion" else {}}]
+    examples = [{"given": inputs, "warns": [side]}]
+    rule = {"name": "named", "for each": {"team": f"[{expression}]"}, "warn": "{team}", "examples": examples}
+    rule_set = {**rule_set, "ruleset": "teams", "version": "1.0.0", "rules": [*rule_set["rules"], rule]}
+    for name, content in {"policy": manifest, "facts": facts, "teams": rule_set}.items():
+        (folder / f"{name}.yaml").write_text(yaml.safe_dump(json.loads(json.dumps(content)), sort_keys=False), "utf-8")
+
+
+@pytest.fixture
+def base(tmp_path, monkeypatch):
+    folder = shutil.copytree(ROOT / "tests/language/base", tmp_path / "rules")
+    monkeypatch.setattr(rule_files, "shipped_folder", lambda: folder)
+    return folder
+
+
+@pytest.mark.parametrize("theirs", SORTS)
+@pytest.mark.parametrize("ours", SORTS)
+def test_each_side_reads_its_own_declaration(base, ours, theirs):
+    """Both also have a stage and a rule set `teams`, and a variable `team`."""
+    inputs = {"pod": POD, **({"team": {"ours": "ours", "theirs": "theirs"}} if "input" in (ours, theirs) else {})}
+    stage = {"stage": "teams", "about": "Teams.", "rulesets": ["teams"]}
+    manifest, facts = (yaml.safe_load((base / name).read_bytes()) for name in ("policy.yaml", "facts.yaml"))
+    manifest["stages"].append(stage)
+    write(base, theirs, manifest, facts, inputs)
+    house = base.parent / "house"
+    house.mkdir()
+    manifest = {"policy": "house", "version": "1.0.0", "extends": "problems", "stages": [{**stage, "after": "checks"}]}
+    write(house, ours, manifest, {"facts": 1}, inputs)
+    policy = Policy.load(house)
+    findings = [(finding.name, finding.message) for finding in policy.evaluate(Request(inputs)).findings]
+    assert findings == [("teams/named", "ours"), ("teams/named", "theirs")]
+    assert check(policy) == []
+
+
+def test_a_field_of_another_kind_is_not_hidden(base):
+    house = shutil.copytree(ROOT / "tests/language/house", base.parent / "house")
+    facts = "facts: 1\nkinds: {Pod: {fields: {name: {type: text, path: metadata.ours, about: Ours.}}}}\n"
+    (house / "facts.yaml").write_text(facts, "utf-8")
+    rule = "{name: names, for each: {container: pod.containers}, deny: '{pod.name} {container.name}'}"
+    (house / "rules.yaml").write_text(f"ruleset: house\nversion: 1.0.0\nrules: [{rule}]\n", "utf-8")
+    assert [finding.message for finding in Policy.load(house).evaluate(Request({"pod": POD})).findings] == ["ours app"]

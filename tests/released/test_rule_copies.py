@@ -1,0 +1,87 @@
+"""Full copies of the rules of earlier releases load unchanged, and answer."""
+
+import json
+import tarfile
+from dataclasses import fields, make_dataclass
+from pathlib import Path
+
+import pytest
+
+from podlaw.engine import Policy, Request, RequestError
+from podlaw.engine.inspection import compiled_digest
+from podlaw.engine.syntax.digest_format import FORMAT, published_digest
+from podlaw.engine.syntax.types import Type
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.v1 import policy_pb2_grpc
+from tests.conftest import serving
+
+HERE = Path(__file__).parent
+CONTAINER = {"name": "app", "image": "app", "resources": {"requests": {"cpu": "2"}}}
+POD = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web"}, "spec": {"containers": [CONTAINER]}}
+QUOTA = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "q"}, "spec": {"hard": {"cpu": "1"}}}
+NOW = "2026-01-01T00:00:00Z"
+each_release = pytest.mark.parametrize("release", ["44580e0", "13b3c2b"])
+
+
+@pytest.fixture(scope="module")
+def copies(tmp_path_factory):
+    folders = {}
+    for path in HERE.glob("*/rules.tar.xz"):
+        folder = tmp_path_factory.mktemp("copy")
+        with tarfile.open(path) as archive:
+            archive.extractall(folder, filter="data")
+        folders[path.parent.name] = folder / "rules"
+    return folders
+
+
+@pytest.mark.long
+@each_release
+def test_commands_answer(podlaw, copies, release):
+    rules = "--rules", copies[release]
+    ran = podlaw("evaluate", *rules, "-f", "examples/limit-range.yaml", "-f", "examples/memory-limit-above-max.yaml")
+    assert (ran.status, "limits.memory: 768Mi" in ran.out) == (1, True), ran
+    files = (f"--{name}=examples/node/{name}.json" for name in ("node", "pods", "summary"))
+    ran = podlaw("node", *rules, *files)
+    assert (ran.status, ran.err, "memory.available" in ran.out) == (0, "", True), ran
+
+
+@pytest.mark.long
+@each_release
+def test_check_passes(podlaw, copies, release):
+    ran = podlaw("check", copies[release])
+    assert ran.status == 0, ran.out + ran.err
+
+
+@pytest.mark.long
+@each_release
+def test_the_service_answers_and_says_what_it_did_not_check(copies, release):
+    request = pb.EvaluateRequest(pod=pb.KubernetesObject(text=json.dumps(POD)), time=NOW)
+    with serving("--rules", copies[release], "--default-seconds", 30) as server, server.channel() as channel:
+        stub = policy_pb2_grpc.PolicyServiceStub(channel)
+        alone = stub.Evaluate(request).verdict
+        request.resource_quotas.add(text=json.dumps(QUOTA))
+        with_quota = stub.Evaluate(request).verdict
+    assert alone.allowed
+    assert "inputs/not-checked" not in [finding.name for finding in alone.findings]
+    assert ("inputs/not-checked" in [finding.name for finding in with_quota.findings]) == (release == "44580e0")
+
+
+@pytest.mark.long
+def test_a_misspelled_input_is_an_error(copies):
+    with pytest.raises(RequestError, match="resourceQuota"):
+        Policy.load(copies["44580e0"]).evaluate(Request({"pod": POD, "resourceQuota": [QUOTA]}))
+
+
+@pytest.mark.long
+def test_digests_are_those_that_the_release_computed(copies):
+    policy = Policy.load(copies["13b3c2b"])
+    rule_sets = [[summary.name, summary.digest] for summary in policy.describe()]
+    digests = {"policy": policy.digest, "compiled": compiled_digest(policy), "ruleSets": rule_sets}
+    assert digests == json.loads((HERE / "13b3c2b/digests.json").read_bytes())
+
+
+def test_digests_do_not_depend_on_python_names(monkeypatch):
+    renamed = make_dataclass("Renamed", [f"other_{field.name}" for field in fields(Type)])
+    monkeypatch.setitem(FORMAT, renamed, FORMAT[Type])
+    assert published_digest(renamed("text", None, False, None)) == published_digest(Type("text"))
+    assert published_digest(renamed("text", None, True, None)) != published_digest(Type("text"))
