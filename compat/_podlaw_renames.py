@@ -28,6 +28,7 @@ NAMES = {
     "engine:Interrupted": "podlaw.engine.errors:Cancelled",
     "engine:TestResult": "podlaw.authoring.policy_tests:TestResult",
     "engine:report": "_podlaw_retired.engine:report",
+    "engine.codegen.digest:NO_EFFECT": "_podlaw_retired.digest:NO_EFFECT",
     "engine.errors:Interrupted": "podlaw.engine.errors:Cancelled",
     "engine.policy:Policy.asked": "podlaw.engine.inspection:questions",
     "engine.policy:Policy.check": "podlaw.authoring.checks:check",
