@@ -42,7 +42,7 @@ def test_commands_answer(podlaw, copies, release):
     assert (ran.status, "limits.memory: 768Mi" in ran.out) == (1, True), ran
     files = (f"--{name}=examples/node/{name}.json" for name in ("node", "pods", "summary"))
     ran = podlaw("node", *rules, *files)
-    assert (ran.status, ran.err, "memory.available" in ran.out) == (0, "", True), ran
+    assert (ran.status, ran.err, "memory.available" in ran.out) == (1, "", True), ran  # a Pod is evicted
 
 
 @pytest.mark.long
