@@ -1,6 +1,6 @@
 # Expected: admitted, Burstable. The memory limit is exactly the maximum of 768Mi, and only more than the maximum is
-# refused. Change `>` to `>=` in the rule `maximum` of rules/admission/limit-range.yaml and ask again: it is
-# refused.
+# rejected. Change `>` to `>=` in the rule `maximum` of rules/admission/limit-range.yaml and ask again: it is
+# rejected.
 apiVersion: v1
 kind: Pod
 metadata:

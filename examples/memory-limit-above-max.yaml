@@ -1,4 +1,4 @@
-# Expected: refused by LimitRanger (403). The limit of 1Gi is above the maximum of 768Mi.
+# Expected: rejected by LimitRanger (403). The limit of 1Gi is above the maximum of 768Mi.
 apiVersion: v1
 kind: Pod
 metadata:

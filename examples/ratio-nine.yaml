@@ -1,4 +1,4 @@
-# Expected: refused by LimitRanger (403). The limit of 900m is 9 times the request of 100m, where 4 times is the most.
+# Expected: rejected by LimitRanger (403). The limit of 900m is 9 times the request of 100m, where 4 times is the most.
 apiVersion: v1
 kind: Pod
 metadata:

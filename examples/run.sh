@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Serves the policy on a free port, has the server evaluate the pods of this folder, and stops it again.
-# The pods that are refused are part of the example: exit status 0 says that every pod got its answer.
+# The pods that are rejected are part of the example: exit status 0 says that every pod got its answer.
 set -euo pipefail
 
 podlaw=${PODLAW:-podlaw}

@@ -21,7 +21,7 @@ def test_a_pod_that_is_refused(podlaw):
         "In the manifest app: requests cpu 100m app: limits cpu 900m",
         "app: requests memory 384Mi, filled by LimitRange container-defaults spec.limits[0].defaultRequest[memory]",
         "LimitRanges container-defaults examples/limit-range.yaml:3",
-        "Refused the cpu limit of container app is 900m, more than 4 times its request of 100m,",
+        "Rejected the cpu limit of container app is 900m, more than 4 times its request of 100m,",
         "[limit-range/limit-to-request-ratio]",
         "Kubernetes: cpu max limit to request ratio per Container is 4, but provided ratio is 9.000000",
         "passes with spec.containers[0].resources.limits[cpu] at most 400m",
@@ -37,7 +37,7 @@ def test_a_pod_that_is_admitted(podlaw):
     for name, check in (("limits", "limitAmount"), ("requests", "requestAmount")):
         place = f"spec.containers[0].resources.{name}[cpu]"
         assert f"maximum of LimitRange container-defaults: {place} ok: {check} 600 <= maxAmount 1500" in text
-    assert "Refused" not in text
+    assert "Rejected" not in text
 
 
 def test_how_a_default_came_to_be(podlaw, tmp_path):

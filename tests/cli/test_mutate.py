@@ -93,7 +93,8 @@ def test_what_survives_is_shown_with_its_place(podlaw, rules):
         "rules/one.yaml:6: survives: one: bounded: `2` becomes `1`",
     ]
     assert counts == (
-        "5 mutants: 3 killed (3 by examples, 0 by cases, 0 by tests), 2 survive; 0 refused by the checker, 0 equivalent"
+        "5 mutants: 3 killed (3 by examples, 0 by cases, 0 by tests), 2 survive; "
+        "0 rejected by the checker, 0 equivalent"
     )
     assert score == "score 60.0 %"
     assert podlaw("mutate", rules, "--processes", 1, "--least", 60).status == 0
@@ -135,7 +136,7 @@ def test_what_is_listed_as_equivalent_and_is_not_fails(podlaw, rules):
     (rules / "equivalent-mutants.txt").write_text(f"# It was, once.\n{SURVIVES}\n")
     ran = podlaw("mutate", rules, "--processes", 1)
     assert ran.status == 1
-    assert f"listed as equivalent, but is told apart, refused or not there: {SURVIVES}" in ran.out
+    assert f"listed as equivalent, but is told apart, rejected or not there: {SURVIVES}" in ran.out
 
 
 def test_recorded_cases_kill(podlaw, judged, case):

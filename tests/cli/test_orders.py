@@ -13,7 +13,7 @@ POD = "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{nam
 
 def test_a_warning_if_the_order_decides(podlaw):
     text = " ".join(podlaw("evaluate", "-f", EXAMPLE).out.split())
-    assert "Kubernetes applies the LimitRanges in random order, and refuses this in the order large, small" in text
+    assert "Kubernetes applies the LimitRanges in random order, and rejects this in the order large, small" in text
     assert "small, large: admitted" not in text
 
 
@@ -28,7 +28,7 @@ def test_every_answer_on_request(podlaw):
     text = " ".join(ran.out.split())
     assert "small, large: admitted, with spec.containers[0].resources.requests[memory] 256Mi" in text
     refused = "the memory limit of the pod is 1Gi, but LimitRange large allows at most 768Mi"
-    assert f"large, small: refused, because {refused}" in text
+    assert f"large, small: rejected, because {refused}" in text
 
 
 def test_a_single_order_is_no_news(podlaw):

@@ -77,8 +77,8 @@ def test_equal_requests_and_limits_are_both_reported(podlaw, tmp_path):
 def test_the_text_shows_old_and_new_values(podlaw):
     ran = podlaw("upgrade", "--from", "1.35", "--to", "1.37", "-f", EXAMPLE.relative_to(ROOT))
     assert "    qosClass: BestEffort -> Guaranteed\n" in ran.out
-    assert "refusal in 1.37 only: spec.initContainers[0].resizePolicy[0].restartPolicy:\n" in ran.out
-    assert ran.out.endswith("Kubernetes 1.35 -> 1.37: different answers for 3 of 5 objects, 1 newly refused\n")
+    assert "rejection in 1.37 only: spec.initContainers[0].resizePolicy[0].restartPolicy:" in " ".join(ran.out.split())
+    assert ran.out.endswith("Kubernetes 1.35 -> 1.37: different answers for 3 of 5 objects, 1 newly rejected\n")
     assert max(map(len, ran.out.splitlines())) <= 80
 
 

@@ -53,7 +53,7 @@ class TestAnswers:
         ran = cluster.tried(deployment("web", namespace="strict"))
         assert ran.returncode == 1
         denied = 'admission webhook "resources.podlaw.dev" denied the request'
-        assert f"{denied}: Pods of Deployment web will be refused: {REASON}" in ran.stderr
+        assert f"{denied}: Pods of Deployment web will be rejected: {REASON}" in ran.stderr
 
     def test_off(self, cluster):
         assert cluster.warnings(deployment("web", namespace="quiet")) == []
@@ -75,12 +75,12 @@ class TestAnswers:
         cluster.create_namespace("tight")
         cluster.warnings(deployment("api", "300m", "tight"))
         new = {"apiVersion": "v1", **limit_range("tight", {"type": "Container", "default": {"cpu": "200m"}})}
-        expected = "Warning: LimitRange defaults will refuse new Pods of Deployment api\n"
+        expected = "Warning: LimitRange defaults will reject new Pods of Deployment api\n"
         assert cluster.tried(new).stderr == expected
 
     def test_a_thousand_objects(self, cluster):
         warnings = cluster.warnings(*(deployment(f"many-{number}") for number in range(1000)))
-        named = {found[1] for one in warnings if (found := re.search(r"Deployment (\S+) will be refused", one))}
+        named = {found[1] for one in warnings if (found := re.search(r"Deployment (\S+) will be rejected", one))}
         assert len(named) > 900  # on a busy machine, some answers come too late
 
     def test_its_rights(self, cluster, webhook):

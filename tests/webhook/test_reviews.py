@@ -24,13 +24,13 @@ LARGER = {"spec__template__spec__containers__0__resources": {"requests": {"cpu":
 
 @pytest.mark.parametrize("name", CONTROLLERS)
 def test_pods_that_will_be_refused(webhook, name):
-    assert webhook.warnings(name) == [f"Pods of {name} will be refused: {REASON}", f"Pods of {name}: {ORIGIN}"]
+    assert webhook.warnings(name) == [f"Pods of {name} will be rejected: {REASON}", f"Pods of {name}: {ORIGIN}"]
 
 
 def test_claims_that_will_be_refused(webhook):
     pods, claims, *_ = webhook.warnings("StatefulSet db")
-    assert pods == f"Pods of StatefulSet db will be refused: {REASON}"
-    assert claims.startswith("Claims of StatefulSet db will be refused: ")
+    assert pods == f"Pods of StatefulSet db will be rejected: {REASON}"
+    assert claims.startswith("Claims of StatefulSet db will be rejected: ")
     assert "20Gi" in claims
 
 
@@ -60,7 +60,7 @@ def test_of_a_pod_only_what_the_api_server_does_not_say(webhook):
 def test_deny(webhook):
     answer = webhook.review(changed("Deployment web", namespace="strict"))
     assert (answer["allowed"], answer["status"]["code"]) == (False, 403)
-    assert answer["status"]["message"].startswith(f"Pods of Deployment web will be refused: {REASON}")
+    assert answer["status"]["message"].startswith(f"Pods of Deployment web will be rejected: {REASON}")
     assert "warnings" not in answer
     assert webhook.review(changed("Deployment web", namespace="strict", **LARGER))["allowed"]
 
@@ -96,7 +96,7 @@ def test_long_warnings_are_split_and_cut(webhook):
     answer = webhook.review(changed("Deployment web", spec__template__spec__containers=containers))
     assert len(answer["warnings"]) == 10
     assert max(map(len, answer["warnings"])) <= 120
-    assert answer["warnings"][0] == "Pods of Deployment web will be refused:"
+    assert answer["warnings"][0] == "Pods of Deployment web will be rejected:"
     assert all(one["name"] in answer["auditAnnotations"]["findings"] for one in containers)
 
 
@@ -110,7 +110,7 @@ def test_a_tighter_limit_range(webhook, cluster):
     new = limit_range("shop", {"type": "Container", "default": {"cpu": "200m"}})
     answer = webhook.review(changed("LimitRange tight", metadata__name="defaults", spec=new["spec"]))
     assert answer["warnings"] == [
-        "LimitRange defaults will refuse new Pods of Deployment api, Deployment cart, Deployment mail and 1 more"
+        "LimitRange defaults will reject new Pods of Deployment api, Deployment cart, Deployment mail and 1 more"
     ]
     assert "Deployment search" in answer["auditAnnotations"]["findings"]
     looser = limit_range("shop", {"type": "Container", "default": {"cpu": "400m"}})
@@ -151,7 +151,7 @@ def test_a_quota_that_is_used_up(webhook, cluster):
     answer = webhook.review(changed("Deployment web", namespace="full"))
     (warning,) = answer["warnings"]
     assert answer["allowed"]
-    assert warning.startswith("Pods of Deployment web will be refused: ")
+    assert warning.startswith("Pods of Deployment web will be rejected: ")
     assert warning.endswith("but ResourceQuota compute has only 200m left")
     three = changed("Deployment web", namespace="full", spec__replicas=3, **LARGER)
     room = "ResourceQuota compute has room for 2 of 3 replicas"
@@ -171,7 +171,7 @@ def test_a_tighter_quota(webhook, cluster):
     wait_until(lambda: webhook.warnings("Deployment web", namespace="tight"))
     new = {"spec": {"hard": {"requests.cpu": "1"}}, "kind": "ResourceQuota", "namespace": "tight"}
     review = changed("LimitRange tight", metadata__name="compute", **new)
-    assert webhook.review(review)["warnings"] == ["ResourceQuota compute will refuse new Pods of Deployment api"]
+    assert webhook.review(review)["warnings"] == ["ResourceQuota compute will reject new Pods of Deployment api"]
     review["request"]["object"]["spec"] = {"hard": {"requests.cpu": "1500m"}}
     assert "warnings" not in webhook.review(review)
 

@@ -5,7 +5,7 @@ import { counted } from "./dom.js";
 /** The states of objects in words, those with trouble first. */
 export const STATES = {
   failed: "no answer",
-  refused: "refused",
+  refused: "rejected",
   warned: "admitted, with warnings",
   admitted: "admitted",
 };
@@ -37,8 +37,8 @@ export function ordered(objects) {
 export function summary(objects) {
   if (!objects.length) return "Nothing to evaluate yet";
   const refused = objects.filter((one) => ["refused", "failed"].includes(stateOf(one)));
-  if (refused.length > 1) return `Kubernetes refuses ${refused.length} of ${counted(objects.length, "object")}`;
-  if (refused.length) return `Kubernetes refuses ${named(refused[0])}`;
+  if (refused.length > 1) return `Kubernetes rejects ${refused.length} of ${counted(objects.length, "object")}`;
+  if (refused.length) return `Kubernetes rejects ${named(refused[0])}`;
   return `Kubernetes admits ${objects.length === 1 ? named(objects[0]) : `all ${objects.length} objects`}`;
 }
 

@@ -162,8 +162,8 @@ function condition({ verdict, answers }) {
     : verdict.allowed
       ? ""
       : answers.length
-        ? "Kubernetes refuses this Pod. After the fix:"
-        : "Kubernetes refuses this Pod, so no node runs it.";
+        ? "Kubernetes rejects this Pod. After the fix:"
+        : "Kubernetes rejects this Pod, so no node runs it.";
   return text && h("p", { class: "later" }, text);
 }
 

@@ -18,13 +18,13 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--orders",
         action="store_true",
-        help="try every order of several LimitRanges (at most 5), and each first refusal",
+        help="try every order of several LimitRanges (at most 5), and each first rejection",
     )
 
 
 COMMAND: Final = Command(
     "evaluate",
-    "say what Kubernetes refuses, and how to fix it",
+    "say what Kubernetes rejects, and how to fix it",
     add_arguments,
     (
         "podlaw evaluate -f deployment.yaml limits.yaml",

@@ -1,4 +1,4 @@
-# The Pod of this StatefulSet waits forever, because Kubernetes refuses one of its claims.
+# The Pod of this StatefulSet waits forever, because Kubernetes rejects one of its claims.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
