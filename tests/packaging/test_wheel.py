@@ -23,7 +23,7 @@ def sources(folder):
 
 def test_it_has_the_code_and_the_rules_and_nothing_else(files):
     code = {f"podlaw/{name}" for part in ("engine", "proto", "server", "cli") for name in sources(f"{part}/podlaw")}
-    assert files == code | {f"podlaw/rules/{name}" for name in sources("rules")} | sources("compat")
+    assert files == code | {f"podlaw/rules/{name}" for name in sources("rules")} | (sources("compat") - {"README.md"})
 
 
 def test_it_shares_no_folder_with_other_packages(files):
