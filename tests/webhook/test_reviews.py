@@ -149,9 +149,9 @@ def test_a_quota_that_is_used_up(webhook, cluster):
     cluster.apply(namespace("full", "deny"), quota("full", {"requests.cpu": "1"}, {"requests.cpu": "800m"}))
     wait_until(lambda: webhook.warnings("Deployment web", namespace="full"))
     answer = webhook.review(changed("Deployment web", namespace="full"))
-    (warning,) = answer["warnings"]
+    heading, warning = answer["warnings"]  # as one warning, they would exceed 120 characters
     assert answer["allowed"]
-    assert warning.startswith("Pods of Deployment web will be rejected: ")
+    assert heading == "Pods of Deployment web will be rejected:"
     assert warning.endswith("but ResourceQuota compute has only 200m left")
     three = changed("Deployment web", namespace="full", spec__replicas=3, **LARGER)
     room = "ResourceQuota compute has room for 2 of 3 replicas"
