@@ -93,7 +93,7 @@ def api_server(folder: Path, *flags: str) -> Iterator[ApiServer]:
     ]
     with ExitStack() as processes:
         for program, options in (("etcd", store), ("kube-apiserver", serve)):
-            processes.enter_context(_running(programs / program, options, folder / f"{program}.log"))
+            processes.enter_context(running(programs / program, options, folder / f"{program}.log"))
         wait_until(lambda: server.kubectl("get", "--raw", "/readyz").returncode == 0)
         yield server
 
@@ -117,7 +117,7 @@ def _kubeconfig(port: int, token: str, authority: bytes) -> dict[str, Any]:
 
 
 @contextmanager
-def _running(program: Path, options: list[str], log: Path) -> Iterator[None]:
+def running(program: Path, options: list[str], log: Path) -> Iterator[None]:
     """Run a program until the end of the block, of this process or of its time."""
     command = ["setpriv", "--pdeathsig", "TERM", "timeout", "--kill-after=10", str(_SECONDS), program, *options]
     with log.open("wb") as file, subprocess.Popen(command, stdout=file, stderr=file) as process:
