@@ -1,0 +1,25 @@
+"""What reading or rendering has to say about the input, apart from errors."""
+
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True, slots=True)
+class Notice:
+    """A warning, or why something is not checked.
+
+    ``title`` says what it is about, such as ``HelmRelease shop/web``. ``line`` and ``column`` are 0 if unknown.
+    ``name`` is the stable name of a warning, by which it can be ignored.
+    """
+
+    title: str
+    text: str
+    file: str = ""
+    line: int = 0
+    column: int = 0
+    name: str = ""
+    unit: str = ""
+
+    @property
+    def place(self) -> str:
+        """The file, with the line if it is known."""
+        return f"{self.file}:{self.line}" if self.line else self.file

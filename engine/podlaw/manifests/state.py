@@ -1,0 +1,171 @@
+"""What surrounds an object. Files, clusters, audits and the webhook fill it; every request is made from it."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from typing import Any, Final
+
+from podlaw.manifests.classes import CLASSES, RUNTIME_CLASS, depends_on
+from podlaw.manifests.json_path import at, changed, text_at
+from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, POD, QUOTA, Subject, without_usage
+
+NAMESPACE: Final = "Namespace"
+SURROUNDINGS: Final = {NAMESPACE: "", **{kind: entry.group for kind, entry in CLASSES.items()}}
+"""The kinds outside of namespaces that an answer can depend on, with their API groups."""
+
+OBJECT_INPUTS: Final = {POD: "pod", CLAIM: "persistentVolumeClaim"}
+"""The inputs of the rules that are the evaluated object, by its kind."""
+
+EVERYWHERE: Final = "*"
+"""The namespace of a LimitRange, ResourceQuota or gap that applies to all namespaces."""
+
+
+@dataclass(slots=True)
+class ClusterState:
+    """The objects of one cluster, or of manifests that are deployed together.
+
+    LimitRanges and ResourceQuotas are kept by namespace, ``surroundings`` by kind and name. ``objects`` are all that
+    were added, in order. ``gaps`` say why objects are not known, by kind and namespace.
+    """
+
+    limit_ranges: dict[str, list[Subject]] = field(default_factory=lambda: defaultdict(list))
+    quotas: dict[str, list[Subject]] = field(default_factory=lambda: defaultdict(list))
+    surroundings: dict[tuple[str, str], Any] = field(default_factory=dict)
+    objects: list[Subject] = field(default_factory=list)
+    gaps: dict[tuple[str, str], str] = field(default_factory=dict)
+    _defaults: dict[str, str] = field(default_factory=dict, repr=False, compare=False)
+
+    def add(self, subject: Subject) -> None:
+        """Add an object of any kind, as it was read."""
+        self.objects.append(subject)
+        if is_surrounding(subject):
+            self.surroundings[subject.kind, subject.name] = subject.value
+            self._defaults.clear()
+        elif subject.kind in LIMITING and is_of(subject.value, ("",)):
+            self._limiting(subject.kind).setdefault(subject.namespace, []).append(_with_status(subject))
+
+    def add_stored(self, stored: Subject) -> None:
+        """Add what a cluster has around the objects. One of the same name replaces it, and takes over its usage."""
+        if stored.kind not in LIMITING:
+            self.surroundings.setdefault((stored.kind, stored.name), stored.value)
+            self._defaults.clear()
+            return
+        known = self._limiting(stored.kind).setdefault(stored.namespace, [])
+        if all(other.name != stored.name for other in known):
+            known.append(stored)
+        elif (used := at(stored.value, ("status", "used"))) is not None:
+            known[:] = [_with_usage(other, used) if other.name == stored.name else other for other in known]
+
+    def add_gap(self, kind: str, reason: str, namespace: str = EVERYWHERE) -> None:
+        """Note that objects of a kind are not known: what depends on them is not checked."""
+        self.gaps[kind, namespace or EVERYWHERE] = reason
+
+    def _limiting(self, kind: str) -> dict[str, list[Subject]]:
+        return self.quotas if kind == QUOTA else self.limit_ranges
+
+    def limits_in(self, namespace: str, kind: str) -> list[Subject]:
+        """Return the LimitRanges or ResourceQuotas of a namespace; its own replace common ones of the same name."""
+        limits = self._limiting(kind)
+        own = limits.get(namespace, [])
+        return own + [common for common in limits.get(EVERYWHERE, ()) if all(common.name != o.name for o in own)]
+
+    def limits_of(self, subject: Subject, kind: str) -> list[Subject]:
+        """Return the LimitRanges or ResourceQuotas in the request about a subject; each of them is validated alone."""
+        if subject.kind in LIMITING:
+            return [subject] if subject.kind == kind else []
+        return self.limits_in(subject.namespace, kind)
+
+    def inputs_for(self, subject: Subject) -> dict[str, Any]:
+        """Return the inputs of the rules. An object that may exist does not need room in the ResourceQuotas again."""
+        quotas = [quota.value for quota in self.limits_of(subject, QUOTA)]
+        is_counted = subject.may_exist and subject.kind != QUOTA
+        inputs: dict[str, Any] = {
+            "limitRanges": [limit_range.value for limit_range in self.limits_of(subject, LIMIT_RANGE)],
+            "resourceQuotas": list(map(without_usage, quotas)) if is_counted else quotas,
+        }
+        value = subject.value
+        for kind, name in self.references(subject):
+            input_name = CLASSES[kind].input if kind in CLASSES else "namespace"
+            if input_name and (kind, name) in self.surroundings:
+                inputs[input_name] = self.surroundings[kind, name]
+            if kind in CLASSES and _takes_default(subject, kind):
+                value = changed(value, ("spec", CLASSES[kind].field), name)
+        if subject.kind in OBJECT_INPUTS:
+            inputs[OBJECT_INPUTS[subject.kind]] = value
+        if subject.owner is not None:
+            inputs["owner"] = subject.owner.manifest
+        return inputs
+
+    def references(self, subject: Subject) -> Iterator[tuple[str, str]]:
+        """Yield the kind and the name of the Namespace and of each class of a subject, including default classes."""
+        yield NAMESPACE, subject.namespace
+        for kind, entry in CLASSES.items():
+            if entry.named_by == subject.kind:
+                name = text_at(subject.value, "spec", entry.field)
+                if name or ((name := self._default(kind)) and _takes_default(subject, kind)):
+                    yield kind, name
+
+    def _default(self, kind: str) -> str:
+        if kind not in self._defaults:
+            classes = {name: value for (other, name), value in self.surroundings.items() if other == kind}
+            self._defaults[kind] = CLASSES[kind].default(classes)
+        return self._defaults[kind]
+
+    def deciding_classes(self, subject: Subject) -> Iterator[str]:
+        """Yield the kinds of classes that decide what the ResourceQuotas count for a subject."""
+        quotas = self.limits_of(subject, QUOTA)
+        for kind, entry in CLASSES.items():
+            if entry.named_by == subject.kind and any(depends_on(quota.value, kind) for quota in quotas):
+                is_needed = self._lacks_overhead(subject) if kind == RUNTIME_CLASS else _takes_default(subject, kind)
+                if is_needed:
+                    yield kind
+
+    def _lacks_overhead(self, pod: Subject) -> bool:
+        """Whether the overhead of a Pod is unknown; a Pod that has been admitted contains it."""
+        name = text_at(pod.value, "spec", "runtimeClassName")
+        is_known = (RUNTIME_CLASS, name) in self.surroundings or at(pod.value, ("spec", "overhead")) is not None
+        return bool(name) and not is_known and not (pod.may_exist and pod.owner is None)
+
+    def gap_for(self, subject: Subject) -> str:
+        """Return why "admitted" could be wrong for a subject; "" if all that it depends on is known."""
+        if subject.unchecked or subject.kind in LIMITING:
+            return subject.unchecked
+        for kind in (*LIMITING, *self.deciding_classes(subject)):
+            if reason := self.gaps.get((kind, subject.namespace)) or self.gaps.get((kind, EVERYWHERE)):
+                return reason
+            if kind == RUNTIME_CLASS:
+                name = text_at(subject.value, "spec", "runtimeClassName")
+                return f"RuntimeClass {name} was not found, and its overhead counts against a ResourceQuota"
+        return ""
+
+
+def is_surrounding(subject: Subject) -> bool:
+    """Whether an object is a Namespace or a class."""
+    return subject.kind in SURROUNDINGS and is_of(subject.value, (SURROUNDINGS[subject.kind],))
+
+
+def is_of(value: Mapping[str, Any], groups: tuple[str, ...]) -> bool:
+    """Whether an object belongs to one of the API groups; an object without ``apiVersion`` does."""
+    version = value.get("apiVersion")
+    if not isinstance(version, str):
+        return bool(groups)
+    group, slash, _ = version.rpartition("/")
+    return (group if slash else "") in groups
+
+
+def _takes_default(subject: Subject, kind: str) -> bool:
+    """Whether an object gets the default class; a stored one keeps what it has."""
+    value = subject.value
+    is_new = isinstance(at(value, ("spec",)), dict) and not text_at(value, "metadata", "uid")
+    return is_new and CLASSES[kind].takes_default(value)
+
+
+def _with_status(subject: Subject) -> Subject:
+    """Give a ResourceQuota in a file the status of an empty namespace, also for ``status: {}``."""
+    if subject.kind != QUOTA or subject.source is None or subject.value.get("status") not in (None, {}):
+        return subject
+    return replace(subject, value=without_usage(subject.value))
+
+
+def _with_usage(quota: Subject, used: Any) -> Subject:
+    return replace(quota, value=changed(quota.value, ("status", "used"), used))
