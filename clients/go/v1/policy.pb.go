@@ -162,6 +162,63 @@ func (TraceLevel) EnumDescriptor() ([]byte, []int) {
 	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{1}
 }
 
+// The answer to a yes-or-no question.
+type Decision int32
+
+const (
+	// The question was not asked.
+	Decision_DECISION_UNSPECIFIED Decision = 0
+	// Yes.
+	Decision_DECISION_YES Decision = 1
+	// No.
+	Decision_DECISION_NO Decision = 2
+	// The input cannot decide it.
+	Decision_DECISION_UNKNOWN Decision = 3
+)
+
+// Enum value maps for Decision.
+var (
+	Decision_name = map[int32]string{
+		0: "DECISION_UNSPECIFIED",
+		1: "DECISION_YES",
+		2: "DECISION_NO",
+		3: "DECISION_UNKNOWN",
+	}
+	Decision_value = map[string]int32{
+		"DECISION_UNSPECIFIED": 0,
+		"DECISION_YES":         1,
+		"DECISION_NO":          2,
+		"DECISION_UNKNOWN":     3,
+	}
+)
+
+func (x Decision) Enum() *Decision {
+	p := new(Decision)
+	*p = x
+	return p
+}
+
+func (x Decision) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Decision) Descriptor() protoreflect.EnumDescriptor {
+	return file_podlaw_v1_policy_proto_enumTypes[2].Descriptor()
+}
+
+func (Decision) Type() protoreflect.EnumType {
+	return &file_podlaw_v1_policy_proto_enumTypes[2]
+}
+
+func (x Decision) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Decision.Descriptor instead.
+func (Decision) EnumDescriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{2}
+}
+
 // How serious a finding is.
 type Severity int32
 
@@ -199,11 +256,11 @@ func (x Severity) String() string {
 }
 
 func (Severity) Descriptor() protoreflect.EnumDescriptor {
-	return file_podlaw_v1_policy_proto_enumTypes[2].Descriptor()
+	return file_podlaw_v1_policy_proto_enumTypes[3].Descriptor()
 }
 
 func (Severity) Type() protoreflect.EnumType {
-	return &file_podlaw_v1_policy_proto_enumTypes[2]
+	return &file_podlaw_v1_policy_proto_enumTypes[3]
 }
 
 func (x Severity) Number() protoreflect.EnumNumber {
@@ -212,7 +269,7 @@ func (x Severity) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Severity.Descriptor instead.
 func (Severity) EnumDescriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{2}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{3}
 }
 
 // How a value was set.
@@ -256,11 +313,11 @@ func (x OriginKind) String() string {
 }
 
 func (OriginKind) Descriptor() protoreflect.EnumDescriptor {
-	return file_podlaw_v1_policy_proto_enumTypes[3].Descriptor()
+	return file_podlaw_v1_policy_proto_enumTypes[4].Descriptor()
 }
 
 func (OriginKind) Type() protoreflect.EnumType {
-	return &file_podlaw_v1_policy_proto_enumTypes[3]
+	return &file_podlaw_v1_policy_proto_enumTypes[4]
 }
 
 func (x OriginKind) Number() protoreflect.EnumNumber {
@@ -269,7 +326,7 @@ func (x OriginKind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use OriginKind.Descriptor instead.
 func (OriginKind) EnumDescriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{3}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{4}
 }
 
 // The object to evaluate, and its surroundings.
@@ -302,7 +359,8 @@ type EvaluateRequest struct {
 	// DescribePolicy lists them. Default: all. They do not change the digest.
 	Facets []string `protobuf:"bytes,10,rep,name=facets,proto3" json:"facets,omitempty"`
 	// A question that DescribePolicy lists, such as "injection" or "check". It evaluates only that part of the
-	// policy, on the unchanged object. It is an error if an input that the question needs is missing. Default: the
+	// policy. Questions about the kubelet get the pod as admission leaves it.
+	// It is an error if an input that the question needs is missing. Default: the
 	// complete admission.
 	Question string `protobuf:"bytes,11,opt,name=question,proto3" json:"question,omitempty"`
 	// Whether to try all orders of the LimitRanges. The API server uses a random order, and a new one for the
@@ -761,7 +819,11 @@ type NodeState struct {
 	FillIn bool `protobuf:"varint,9,opt,name=fill_in,json=fillIn,proto3" json:"fill_in,omitempty"`
 	// The state of the previous cycle: the JSON of its conclusions "history", "conditionsSeen" and
 	// "observationsSeen", by name. The server stores nothing between cycles.
-	Memories      map[string]string `protobuf:"bytes,10,rep,name=memories,proto3" json:"memories,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	Memories map[string]string `protobuf:"bytes,10,rep,name=memories,proto3" json:"memories,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// Whether to answer about the pod of the request only, which is much faster on a full node.
+	OnlyPod bool `protobuf:"varint,11,opt,name=only_pod,json=onlyPod,proto3" json:"only_pod,omitempty"`
+	// Whether the rules about nodes take all pods exactly as they are sent, without admission and defaults.
+	Stored        bool `protobuf:"varint,12,opt,name=stored,proto3" json:"stored,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -866,6 +928,20 @@ func (x *NodeState) GetMemories() map[string]string {
 	return nil
 }
 
+func (x *NodeState) GetOnlyPod() bool {
+	if x != nil {
+		return x.OnlyPod
+	}
+	return false
+}
+
+func (x *NodeState) GetStored() bool {
+	if x != nil {
+		return x.Stored
+	}
+	return false
+}
+
 // Which file systems of a node are separate from the main one.
 type DiskInfo struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -930,7 +1006,9 @@ type EvaluateResponse struct {
 	Orders *Orders `protobuf:"bytes,2,opt,name=orders,proto3" json:"orders,omitempty"`
 	// The answers to all questions about the node that the request allows. Only if it has a node and no question.
 	// The verdict is then about the admission of the pod, and absent without a pod.
-	Answers       []*Answer `protobuf:"bytes,3,rep,name=answers,proto3" json:"answers,omitempty"`
+	Answers []*Answer `protobuf:"bytes,3,rep,name=answers,proto3" json:"answers,omitempty"`
+	// The node and its pods. Only if the request has a node and no question.
+	NodeReport    *NodeReport `protobuf:"bytes,4,opt,name=node_report,json=nodeReport,proto3" json:"node_report,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -982,6 +1060,13 @@ func (x *EvaluateResponse) GetOrders() *Orders {
 func (x *EvaluateResponse) GetAnswers() []*Answer {
 	if x != nil {
 		return x.Answers
+	}
+	return nil
+}
+
+func (x *EvaluateResponse) GetNodeReport() *NodeReport {
+	if x != nil {
+		return x.NodeReport
 	}
 	return nil
 }
@@ -1203,7 +1288,8 @@ type EvaluateManifestsRequest struct {
 	// Questions about each Pod after its admission, such as "cgroup" or "oomScore": see DescribePolicy. With advice, a
 	// rejected Pod is asked about as its fix makes it.
 	Questions []string `protobuf:"bytes,8,rep,name=questions,proto3" json:"questions,omitempty"`
-	// The state of the node for these questions. Its pods are replaced by the Pod.
+	// The state of a node, for Verdict.on_node and the questions. A Node in the files takes the place of its Node.
+	// For the questions, its pods are replaced by the Pod.
 	Node *NodeState `protobuf:"bytes,9,opt,name=node,proto3" json:"node,omitempty"`
 	// Another Kubernetes version: each object then says what differs there, as `podlaw upgrade` does.
 	CompareWith   string `protobuf:"bytes,10,opt,name=compare_with,json=compareWith,proto3" json:"compare_with,omitempty"`
@@ -1377,7 +1463,9 @@ type EvaluateManifestsResponse struct {
 	// The kinds that were skipped, with the number of objects.
 	Skipped map[string]int32 `protobuf:"bytes,3,rep,name=skipped,proto3" json:"skipped,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"`
 	// Remarks, such as about LimitRanges that apply to no object.
-	Notes         []string `protobuf:"bytes,4,rep,name=notes,proto3" json:"notes,omitempty"`
+	Notes []string `protobuf:"bytes,4,rep,name=notes,proto3" json:"notes,omitempty"`
+	// The node with the Pods of the files that run on it. Only if the request has a node with a summary.
+	NodeReport    *NodeReport `protobuf:"bytes,5,opt,name=node_report,json=nodeReport,proto3" json:"node_report,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1436,6 +1524,13 @@ func (x *EvaluateManifestsResponse) GetSkipped() map[string]int32 {
 func (x *EvaluateManifestsResponse) GetNotes() []string {
 	if x != nil {
 		return x.Notes
+	}
+	return nil
+}
+
+func (x *EvaluateManifestsResponse) GetNodeReport() *NodeReport {
+	if x != nil {
+		return x.NodeReport
 	}
 	return nil
 }
@@ -1792,7 +1887,8 @@ type Answer struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The question, as in DescribePolicy.
 	Question string `protobuf:"bytes,1,opt,name=question,proto3" json:"question,omitempty"`
-	// The subject, if there are several: a place in the request, such as "nodePods[3]", or a signal. Otherwise "".
+	// The subject, if there are several: a place in the request, such as "pod" or "nodePods[3]", or a signal.
+	// Otherwise "".
 	About string `protobuf:"bytes,2,opt,name=about,proto3" json:"about,omitempty"`
 	// The verdict with its conclusions, without objects and values. Absent if the question could not be answered.
 	Verdict *Verdict `protobuf:"bytes,3,opt,name=verdict,proto3" json:"verdict,omitempty"`
@@ -1860,6 +1956,1292 @@ func (x *Answer) GetRefused() string {
 	return ""
 }
 
+// A node and its pods.
+type NodeReport struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The name of the Node; "" if unknown.
+	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	// The pods, each once, in the order of the request. An admitted pod of the request is among them. Empty with
+	// NodeState.only_pod.
+	Pods []*PodOnNode `protobuf:"bytes,2,rep,name=pods,proto3" json:"pods,omitempty"`
+	// What is wrong with the state of the node, such as statistics that match no pod. Each names its field.
+	Findings []*Finding `protobuf:"bytes,3,rep,name=findings,proto3" json:"findings,omitempty"`
+	// The conditions that the node reports, such as "MemoryPressure".
+	Conditions    []string `protobuf:"bytes,4,rep,name=conditions,proto3" json:"conditions,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NodeReport) Reset() {
+	*x = NodeReport{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NodeReport) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NodeReport) ProtoMessage() {}
+
+func (x *NodeReport) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NodeReport.ProtoReflect.Descriptor instead.
+func (*NodeReport) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{17}
+}
+
+func (x *NodeReport) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *NodeReport) GetPods() []*PodOnNode {
+	if x != nil {
+		return x.Pods
+	}
+	return nil
+}
+
+func (x *NodeReport) GetFindings() []*Finding {
+	if x != nil {
+		return x.Findings
+	}
+	return nil
+}
+
+func (x *NodeReport) GetConditions() []string {
+	if x != nil {
+		return x.Conditions
+	}
+	return nil
+}
+
+// What happens to a pod on a node. A part that the input cannot decide is absent or UNKNOWN, and `unknown` lists it.
+type PodOnNode struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The pod.
+	Object *ObjectReference `protobuf:"bytes,1,opt,name=object,proto3" json:"object,omitempty"`
+	// Its place in the request: "pod", or such as "nodePods[3]".
+	About string `protobuf:"bytes,2,opt,name=about,proto3" json:"about,omitempty"`
+	// The name of the Node; "" if unknown.
+	NodeName string `protobuf:"bytes,3,opt,name=node_name,json=nodeName,proto3" json:"node_name,omitempty"`
+	// Its QoS class.
+	Qos *QualityOfService `protobuf:"bytes,4,opt,name=qos,proto3" json:"qos,omitempty"`
+	// Its effective requests, by resource.
+	Requests map[string]string `protobuf:"bytes,5,rep,name=requests,proto3" json:"requests,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// Its effective limits, by resource.
+	Limits map[string]string `protobuf:"bytes,6,rep,name=limits,proto3" json:"limits,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// Whether it fits beside the other pods. Only for the pod of the request.
+	Fit *Fit `protobuf:"bytes,7,opt,name=fit,proto3" json:"fit,omitempty"`
+	// The cgroup of the whole pod.
+	Cgroup *Cgroup `protobuf:"bytes,8,opt,name=cgroup,proto3" json:"cgroup,omitempty"`
+	// The regular containers, then the init containers.
+	Containers []*ContainerOnNode `protobuf:"bytes,9,rep,name=containers,proto3" json:"containers,omitempty"`
+	// The effective size of each emptyDir in memory, by volume.
+	MemoryVolumes map[string]string `protobuf:"bytes,10,rep,name=memory_volumes,json=memoryVolumes,proto3" json:"memory_volumes,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// Its limit on local storage, and its usage.
+	Storage *LocalStorage `protobuf:"bytes,11,opt,name=storage,proto3" json:"storage,omitempty"`
+	// Whether the kubelet evicts it.
+	Eviction *Eviction `protobuf:"bytes,12,opt,name=eviction,proto3" json:"eviction,omitempty"`
+	// Its place in the eviction order, for each signal.
+	Ranks []*EvictionRank `protobuf:"bytes,13,rep,name=ranks,proto3" json:"ranks,omitempty"`
+	// Warnings, such as "node-fit/does-not-fit", "evicted/local-storage" and "evicted/node-pressure". In a verdict,
+	// also those of NodeReport.
+	Findings []*Finding `protobuf:"bytes,14,rep,name=findings,proto3" json:"findings,omitempty"`
+	// What the input cannot decide.
+	Unknown       []*Unknown `protobuf:"bytes,15,rep,name=unknown,proto3" json:"unknown,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PodOnNode) Reset() {
+	*x = PodOnNode{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PodOnNode) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PodOnNode) ProtoMessage() {}
+
+func (x *PodOnNode) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PodOnNode.ProtoReflect.Descriptor instead.
+func (*PodOnNode) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{18}
+}
+
+func (x *PodOnNode) GetObject() *ObjectReference {
+	if x != nil {
+		return x.Object
+	}
+	return nil
+}
+
+func (x *PodOnNode) GetAbout() string {
+	if x != nil {
+		return x.About
+	}
+	return ""
+}
+
+func (x *PodOnNode) GetNodeName() string {
+	if x != nil {
+		return x.NodeName
+	}
+	return ""
+}
+
+func (x *PodOnNode) GetQos() *QualityOfService {
+	if x != nil {
+		return x.Qos
+	}
+	return nil
+}
+
+func (x *PodOnNode) GetRequests() map[string]string {
+	if x != nil {
+		return x.Requests
+	}
+	return nil
+}
+
+func (x *PodOnNode) GetLimits() map[string]string {
+	if x != nil {
+		return x.Limits
+	}
+	return nil
+}
+
+func (x *PodOnNode) GetFit() *Fit {
+	if x != nil {
+		return x.Fit
+	}
+	return nil
+}
+
+func (x *PodOnNode) GetCgroup() *Cgroup {
+	if x != nil {
+		return x.Cgroup
+	}
+	return nil
+}
+
+func (x *PodOnNode) GetContainers() []*ContainerOnNode {
+	if x != nil {
+		return x.Containers
+	}
+	return nil
+}
+
+func (x *PodOnNode) GetMemoryVolumes() map[string]string {
+	if x != nil {
+		return x.MemoryVolumes
+	}
+	return nil
+}
+
+func (x *PodOnNode) GetStorage() *LocalStorage {
+	if x != nil {
+		return x.Storage
+	}
+	return nil
+}
+
+func (x *PodOnNode) GetEviction() *Eviction {
+	if x != nil {
+		return x.Eviction
+	}
+	return nil
+}
+
+func (x *PodOnNode) GetRanks() []*EvictionRank {
+	if x != nil {
+		return x.Ranks
+	}
+	return nil
+}
+
+func (x *PodOnNode) GetFindings() []*Finding {
+	if x != nil {
+		return x.Findings
+	}
+	return nil
+}
+
+func (x *PodOnNode) GetUnknown() []*Unknown {
+	if x != nil {
+		return x.Unknown
+	}
+	return nil
+}
+
+// Something that the input cannot decide.
+type Unknown struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The part: "qos", "fit", "oomScoreAdj", "cgroup", "memoryVolumes", "storage", "eviction", "nodePressure" or "ranks".
+	Part string `protobuf:"bytes,1,opt,name=part,proto3" json:"part,omitempty"`
+	// The field of the request that is missing or unusable, such as "node.summary".
+	Input string `protobuf:"bytes,2,opt,name=input,proto3" json:"input,omitempty"`
+	// What is wrong with that field, such as "is missing".
+	Reason        string `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Unknown) Reset() {
+	*x = Unknown{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Unknown) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Unknown) ProtoMessage() {}
+
+func (x *Unknown) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Unknown.ProtoReflect.Descriptor instead.
+func (*Unknown) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{19}
+}
+
+func (x *Unknown) GetPart() string {
+	if x != nil {
+		return x.Part
+	}
+	return ""
+}
+
+func (x *Unknown) GetInput() string {
+	if x != nil {
+		return x.Input
+	}
+	return ""
+}
+
+func (x *Unknown) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+// A QoS class with its reason.
+type QualityOfService struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The class: "BestEffort", "Burstable" or "Guaranteed".
+	QosClass string `protobuf:"bytes,1,opt,name=qos_class,json=qosClass,proto3" json:"qos_class,omitempty"`
+	// Why, in plain English.
+	Reason string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
+	// The parent of the pod's cgroup: "kubepods", "kubepods/burstable" or "kubepods/besteffort".
+	CgroupTier    string `protobuf:"bytes,3,opt,name=cgroup_tier,json=cgroupTier,proto3" json:"cgroup_tier,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *QualityOfService) Reset() {
+	*x = QualityOfService{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *QualityOfService) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*QualityOfService) ProtoMessage() {}
+
+func (x *QualityOfService) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use QualityOfService.ProtoReflect.Descriptor instead.
+func (*QualityOfService) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{20}
+}
+
+func (x *QualityOfService) GetQosClass() string {
+	if x != nil {
+		return x.QosClass
+	}
+	return ""
+}
+
+func (x *QualityOfService) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *QualityOfService) GetCgroupTier() string {
+	if x != nil {
+		return x.CgroupTier
+	}
+	return ""
+}
+
+// Whether a node has room for a pod. Only resources count, not taints, ports or affinity.
+type Fit struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Whether the pod fits.
+	Fits Decision `protobuf:"varint,1,opt,name=fits,proto3,enum=podlaw.v1.Decision" json:"fits,omitempty"`
+	// Why not, in the scheduler's words.
+	Reasons []string `protobuf:"bytes,2,rep,name=reasons,proto3" json:"reasons,omitempty"`
+	// The number of pods, and each resource that the pod requests.
+	Resources     []*ResourceFit `protobuf:"bytes,3,rep,name=resources,proto3" json:"resources,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Fit) Reset() {
+	*x = Fit{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Fit) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Fit) ProtoMessage() {}
+
+func (x *Fit) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Fit.ProtoReflect.Descriptor instead.
+func (*Fit) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{21}
+}
+
+func (x *Fit) GetFits() Decision {
+	if x != nil {
+		return x.Fits
+	}
+	return Decision_DECISION_UNSPECIFIED
+}
+
+func (x *Fit) GetReasons() []string {
+	if x != nil {
+		return x.Reasons
+	}
+	return nil
+}
+
+func (x *Fit) GetResources() []*ResourceFit {
+	if x != nil {
+		return x.Resources
+	}
+	return nil
+}
+
+// One resource of a node.
+type ResourceFit struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The resource.
+	Resource string `protobuf:"bytes,1,opt,name=resource,proto3" json:"resource,omitempty"`
+	// What the pod requests.
+	Requested string `protobuf:"bytes,2,opt,name=requested,proto3" json:"requested,omitempty"`
+	// What the other pods request.
+	Used string `protobuf:"bytes,3,opt,name=used,proto3" json:"used,omitempty"`
+	// What the node offers.
+	Allocatable string `protobuf:"bytes,4,opt,name=allocatable,proto3" json:"allocatable,omitempty"`
+	// What is left for the pod.
+	Free          string `protobuf:"bytes,5,opt,name=free,proto3" json:"free,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ResourceFit) Reset() {
+	*x = ResourceFit{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ResourceFit) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ResourceFit) ProtoMessage() {}
+
+func (x *ResourceFit) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ResourceFit.ProtoReflect.Descriptor instead.
+func (*ResourceFit) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{22}
+}
+
+func (x *ResourceFit) GetResource() string {
+	if x != nil {
+		return x.Resource
+	}
+	return ""
+}
+
+func (x *ResourceFit) GetRequested() string {
+	if x != nil {
+		return x.Requested
+	}
+	return ""
+}
+
+func (x *ResourceFit) GetUsed() string {
+	if x != nil {
+		return x.Used
+	}
+	return ""
+}
+
+func (x *ResourceFit) GetAllocatable() string {
+	if x != nil {
+		return x.Allocatable
+	}
+	return ""
+}
+
+func (x *ResourceFit) GetFree() string {
+	if x != nil {
+		return x.Free
+	}
+	return ""
+}
+
+// A container on a node.
+type ContainerOnNode struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Its name.
+	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	// Its oom_score_adj, from -997 (killed last) to 1000 (killed first). Absent if unknown.
+	OomScoreAdj *int32 `protobuf:"varint,2,opt,name=oom_score_adj,json=oomScoreAdj,proto3,oneof" json:"oom_score_adj,omitempty"`
+	// Its cgroup.
+	Cgroup *Cgroup `protobuf:"bytes,3,opt,name=cgroup,proto3" json:"cgroup,omitempty"`
+	// Its requests with all defaults, by resource.
+	Requests map[string]string `protobuf:"bytes,4,rep,name=requests,proto3" json:"requests,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// Its limits with all defaults, by resource.
+	Limits        map[string]string `protobuf:"bytes,5,rep,name=limits,proto3" json:"limits,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ContainerOnNode) Reset() {
+	*x = ContainerOnNode{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ContainerOnNode) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ContainerOnNode) ProtoMessage() {}
+
+func (x *ContainerOnNode) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ContainerOnNode.ProtoReflect.Descriptor instead.
+func (*ContainerOnNode) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{23}
+}
+
+func (x *ContainerOnNode) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *ContainerOnNode) GetOomScoreAdj() int32 {
+	if x != nil && x.OomScoreAdj != nil {
+		return *x.OomScoreAdj
+	}
+	return 0
+}
+
+func (x *ContainerOnNode) GetCgroup() *Cgroup {
+	if x != nil {
+		return x.Cgroup
+	}
+	return nil
+}
+
+func (x *ContainerOnNode) GetRequests() map[string]string {
+	if x != nil {
+		return x.Requests
+	}
+	return nil
+}
+
+func (x *ContainerOnNode) GetLimits() map[string]string {
+	if x != nil {
+		return x.Limits
+	}
+	return nil
+}
+
+// The values of a cgroup (version 2).
+type Cgroup struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// cpu.max: the quota and the period in microseconds, such as "50000 100000", or "no limit".
+	CpuMax string `protobuf:"bytes,1,opt,name=cpu_max,json=cpuMax,proto3" json:"cpu_max,omitempty"`
+	// memory.max as a quantity, such as "1Gi", or "no limit".
+	MemoryMax string `protobuf:"bytes,2,opt,name=memory_max,json=memoryMax,proto3" json:"memory_max,omitempty"`
+	// cpu.weight.
+	CpuWeight int32 `protobuf:"varint,3,opt,name=cpu_weight,json=cpuWeight,proto3" json:"cpu_weight,omitempty"`
+	// The quota of cpu.max in microseconds. Absent without a limit.
+	CpuQuota *int64 `protobuf:"varint,4,opt,name=cpu_quota,json=cpuQuota,proto3,oneof" json:"cpu_quota,omitempty"`
+	// The period of cpu.max in microseconds. Absent without a limit.
+	CpuPeriod *int64 `protobuf:"varint,5,opt,name=cpu_period,json=cpuPeriod,proto3,oneof" json:"cpu_period,omitempty"`
+	// memory.max in bytes. Absent without a limit.
+	MemoryMaxBytes *int64 `protobuf:"varint,6,opt,name=memory_max_bytes,json=memoryMaxBytes,proto3,oneof" json:"memory_max_bytes,omitempty"`
+	// memory.min in bytes, if the kubelet sets it.
+	MemoryMinBytes *int64 `protobuf:"varint,7,opt,name=memory_min_bytes,json=memoryMinBytes,proto3,oneof" json:"memory_min_bytes,omitempty"`
+	// memory.low in bytes, if the kubelet sets it.
+	MemoryLowBytes *int64 `protobuf:"varint,8,opt,name=memory_low_bytes,json=memoryLowBytes,proto3,oneof" json:"memory_low_bytes,omitempty"`
+	// memory.high in bytes, if the kubelet sets it.
+	MemoryHighBytes *int64 `protobuf:"varint,9,opt,name=memory_high_bytes,json=memoryHighBytes,proto3,oneof" json:"memory_high_bytes,omitempty"`
+	// cpu.shares of cgroup version 1.
+	CpuShares     int32 `protobuf:"varint,10,opt,name=cpu_shares,json=cpuShares,proto3" json:"cpu_shares,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Cgroup) Reset() {
+	*x = Cgroup{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Cgroup) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Cgroup) ProtoMessage() {}
+
+func (x *Cgroup) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Cgroup.ProtoReflect.Descriptor instead.
+func (*Cgroup) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{24}
+}
+
+func (x *Cgroup) GetCpuMax() string {
+	if x != nil {
+		return x.CpuMax
+	}
+	return ""
+}
+
+func (x *Cgroup) GetMemoryMax() string {
+	if x != nil {
+		return x.MemoryMax
+	}
+	return ""
+}
+
+func (x *Cgroup) GetCpuWeight() int32 {
+	if x != nil {
+		return x.CpuWeight
+	}
+	return 0
+}
+
+func (x *Cgroup) GetCpuQuota() int64 {
+	if x != nil && x.CpuQuota != nil {
+		return *x.CpuQuota
+	}
+	return 0
+}
+
+func (x *Cgroup) GetCpuPeriod() int64 {
+	if x != nil && x.CpuPeriod != nil {
+		return *x.CpuPeriod
+	}
+	return 0
+}
+
+func (x *Cgroup) GetMemoryMaxBytes() int64 {
+	if x != nil && x.MemoryMaxBytes != nil {
+		return *x.MemoryMaxBytes
+	}
+	return 0
+}
+
+func (x *Cgroup) GetMemoryMinBytes() int64 {
+	if x != nil && x.MemoryMinBytes != nil {
+		return *x.MemoryMinBytes
+	}
+	return 0
+}
+
+func (x *Cgroup) GetMemoryLowBytes() int64 {
+	if x != nil && x.MemoryLowBytes != nil {
+		return *x.MemoryLowBytes
+	}
+	return 0
+}
+
+func (x *Cgroup) GetMemoryHighBytes() int64 {
+	if x != nil && x.MemoryHighBytes != nil {
+		return *x.MemoryHighBytes
+	}
+	return 0
+}
+
+func (x *Cgroup) GetCpuShares() int32 {
+	if x != nil {
+		return x.CpuShares
+	}
+	return 0
+}
+
+// The local storage of a pod.
+type LocalStorage struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The limit of the whole pod; "" if it has none.
+	Budget string `protobuf:"bytes,1,opt,name=budget,proto3" json:"budget,omitempty"`
+	// The terms of that limit.
+	BudgetTerms []*StorageTerm `protobuf:"bytes,2,rep,name=budget_terms,json=budgetTerms,proto3" json:"budget_terms,omitempty"`
+	// The containers and volumes that can use local storage.
+	Uses []*StorageUse `protobuf:"bytes,3,rep,name=uses,proto3" json:"uses,omitempty"`
+	// The usage of the whole pod; "" if unknown.
+	Used string `protobuf:"bytes,4,opt,name=used,proto3" json:"used,omitempty"`
+	// The terms of that usage.
+	UsageTerms []*StorageTerm `protobuf:"bytes,5,rep,name=usage_terms,json=usageTerms,proto3" json:"usage_terms,omitempty"`
+	// The checks of the kubelet, in its order. Empty if the usage is unknown.
+	Checks        []*StorageCheck `protobuf:"bytes,6,rep,name=checks,proto3" json:"checks,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LocalStorage) Reset() {
+	*x = LocalStorage{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LocalStorage) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LocalStorage) ProtoMessage() {}
+
+func (x *LocalStorage) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LocalStorage.ProtoReflect.Descriptor instead.
+func (*LocalStorage) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{25}
+}
+
+func (x *LocalStorage) GetBudget() string {
+	if x != nil {
+		return x.Budget
+	}
+	return ""
+}
+
+func (x *LocalStorage) GetBudgetTerms() []*StorageTerm {
+	if x != nil {
+		return x.BudgetTerms
+	}
+	return nil
+}
+
+func (x *LocalStorage) GetUses() []*StorageUse {
+	if x != nil {
+		return x.Uses
+	}
+	return nil
+}
+
+func (x *LocalStorage) GetUsed() string {
+	if x != nil {
+		return x.Used
+	}
+	return ""
+}
+
+func (x *LocalStorage) GetUsageTerms() []*StorageTerm {
+	if x != nil {
+		return x.UsageTerms
+	}
+	return nil
+}
+
+func (x *LocalStorage) GetChecks() []*StorageCheck {
+	if x != nil {
+		return x.Checks
+	}
+	return nil
+}
+
+// One term of a sum of local storage.
+type StorageTerm struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The container or volume, such as "container app".
+	Part string `protobuf:"bytes,1,opt,name=part,proto3" json:"part,omitempty"`
+	// The amount.
+	Amount string `protobuf:"bytes,2,opt,name=amount,proto3" json:"amount,omitempty"`
+	// Whether it counts.
+	IsCounted bool `protobuf:"varint,3,opt,name=is_counted,json=isCounted,proto3" json:"is_counted,omitempty"`
+	// Why it counts or not.
+	Reason        string `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StorageTerm) Reset() {
+	*x = StorageTerm{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StorageTerm) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StorageTerm) ProtoMessage() {}
+
+func (x *StorageTerm) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StorageTerm.ProtoReflect.Descriptor instead.
+func (*StorageTerm) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{26}
+}
+
+func (x *StorageTerm) GetPart() string {
+	if x != nil {
+		return x.Part
+	}
+	return ""
+}
+
+func (x *StorageTerm) GetAmount() string {
+	if x != nil {
+		return x.Amount
+	}
+	return ""
+}
+
+func (x *StorageTerm) GetIsCounted() bool {
+	if x != nil {
+		return x.IsCounted
+	}
+	return false
+}
+
+func (x *StorageTerm) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+// A container or volume that can use local storage.
+type StorageUse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The container or volume, such as "volume cache".
+	Part string `protobuf:"bytes,1,opt,name=part,proto3" json:"part,omitempty"`
+	// Whether its usage counts against the limit of the pod.
+	IsCounted bool `protobuf:"varint,2,opt,name=is_counted,json=isCounted,proto3" json:"is_counted,omitempty"`
+	// What is counted, or why nothing is.
+	Reason string `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
+	// Its request, which limits nothing.
+	Request string `protobuf:"bytes,4,opt,name=request,proto3" json:"request,omitempty"`
+	// Its own limit; "" if it has none.
+	Limit         string `protobuf:"bytes,5,opt,name=limit,proto3" json:"limit,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StorageUse) Reset() {
+	*x = StorageUse{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StorageUse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StorageUse) ProtoMessage() {}
+
+func (x *StorageUse) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StorageUse.ProtoReflect.Descriptor instead.
+func (*StorageUse) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{27}
+}
+
+func (x *StorageUse) GetPart() string {
+	if x != nil {
+		return x.Part
+	}
+	return ""
+}
+
+func (x *StorageUse) GetIsCounted() bool {
+	if x != nil {
+		return x.IsCounted
+	}
+	return false
+}
+
+func (x *StorageUse) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *StorageUse) GetRequest() string {
+	if x != nil {
+		return x.Request
+	}
+	return ""
+}
+
+func (x *StorageUse) GetLimit() string {
+	if x != nil {
+		return x.Limit
+	}
+	return ""
+}
+
+// One check of local storage.
+type StorageCheck struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The check: "emptyDir", "pod" or "container".
+	Check string `protobuf:"bytes,1,opt,name=check,proto3" json:"check,omitempty"`
+	// The container or volume, or "the Pod".
+	Part string `protobuf:"bytes,2,opt,name=part,proto3" json:"part,omitempty"`
+	// The limit.
+	Limit string `protobuf:"bytes,3,opt,name=limit,proto3" json:"limit,omitempty"`
+	// The usage.
+	Used string `protobuf:"bytes,4,opt,name=used,proto3" json:"used,omitempty"`
+	// The space that is left; negative above the limit.
+	Left string `protobuf:"bytes,5,opt,name=left,proto3" json:"left,omitempty"`
+	// Whether the usage exceeds the limit.
+	IsOver bool `protobuf:"varint,6,opt,name=is_over,json=isOver,proto3" json:"is_over,omitempty"`
+	// What to change so that the check passes; "" if it does.
+	ToChange      string `protobuf:"bytes,7,opt,name=to_change,json=toChange,proto3" json:"to_change,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *StorageCheck) Reset() {
+	*x = StorageCheck{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *StorageCheck) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*StorageCheck) ProtoMessage() {}
+
+func (x *StorageCheck) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use StorageCheck.ProtoReflect.Descriptor instead.
+func (*StorageCheck) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{28}
+}
+
+func (x *StorageCheck) GetCheck() string {
+	if x != nil {
+		return x.Check
+	}
+	return ""
+}
+
+func (x *StorageCheck) GetPart() string {
+	if x != nil {
+		return x.Part
+	}
+	return ""
+}
+
+func (x *StorageCheck) GetLimit() string {
+	if x != nil {
+		return x.Limit
+	}
+	return ""
+}
+
+func (x *StorageCheck) GetUsed() string {
+	if x != nil {
+		return x.Used
+	}
+	return ""
+}
+
+func (x *StorageCheck) GetLeft() string {
+	if x != nil {
+		return x.Left
+	}
+	return ""
+}
+
+func (x *StorageCheck) GetIsOver() bool {
+	if x != nil {
+		return x.IsOver
+	}
+	return false
+}
+
+func (x *StorageCheck) GetToChange() string {
+	if x != nil {
+		return x.ToChange
+	}
+	return ""
+}
+
+// What the next cycle of the kubelet's eviction manager does with a pod.
+type Eviction struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Whether it evicts the pod.
+	Evicted Decision `protobuf:"varint,1,opt,name=evicted,proto3,enum=podlaw.v1.Decision" json:"evicted,omitempty"`
+	// The check that evicts it: "emptyDir", "pod" or "container" for local storage, or "nodePressure".
+	Check string `protobuf:"bytes,2,opt,name=check,proto3" json:"check,omitempty"`
+	// The signal, for node pressure.
+	Signal string `protobuf:"bytes,3,opt,name=signal,proto3" json:"signal,omitempty"`
+	// The kubelet's message if it evicts the pod; otherwise the reason in plain English.
+	Message string `protobuf:"bytes,4,opt,name=message,proto3" json:"message,omitempty"`
+	// Whether the kubelet never evicts this pod, because it is static or critical.
+	IsProtected   bool `protobuf:"varint,5,opt,name=is_protected,json=isProtected,proto3" json:"is_protected,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Eviction) Reset() {
+	*x = Eviction{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Eviction) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Eviction) ProtoMessage() {}
+
+func (x *Eviction) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Eviction.ProtoReflect.Descriptor instead.
+func (*Eviction) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{29}
+}
+
+func (x *Eviction) GetEvicted() Decision {
+	if x != nil {
+		return x.Evicted
+	}
+	return Decision_DECISION_UNSPECIFIED
+}
+
+func (x *Eviction) GetCheck() string {
+	if x != nil {
+		return x.Check
+	}
+	return ""
+}
+
+func (x *Eviction) GetSignal() string {
+	if x != nil {
+		return x.Signal
+	}
+	return ""
+}
+
+func (x *Eviction) GetMessage() string {
+	if x != nil {
+		return x.Message
+	}
+	return ""
+}
+
+func (x *Eviction) GetIsProtected() bool {
+	if x != nil {
+		return x.IsProtected
+	}
+	return false
+}
+
+// The place of a pod in the order in which the kubelet evicts pods when a resource runs short.
+type EvictionRank struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The signal, such as "memory.available".
+	Signal string `protobuf:"bytes,1,opt,name=signal,proto3" json:"signal,omitempty"`
+	// The place, counted from 1: that pod goes first, unless it is protected.
+	Rank int32 `protobuf:"varint,2,opt,name=rank,proto3" json:"rank,omitempty"`
+	// The number of ranked pods.
+	PodCount int32 `protobuf:"varint,3,opt,name=pod_count,json=podCount,proto3" json:"pod_count,omitempty"`
+	// Why it has this place, in plain English.
+	Reason string `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"`
+	// What puts it before the next pod, or the last pod after the previous one: "unmeasured", "aboveRequest",
+	// "priority", "excess", "usage" or "none".
+	Criterion string `protobuf:"bytes,5,opt,name=criterion,proto3" json:"criterion,omitempty"`
+	// The resource: "memory", "ephemeral-storage", "inodes" or "pids".
+	Resource string `protobuf:"bytes,6,opt,name=resource,proto3" json:"resource,omitempty"`
+	// The request that the ranking uses, in bytes; 0 for inodes and processes.
+	Request int64 `protobuf:"varint,7,opt,name=request,proto3" json:"request,omitempty"`
+	// The usage, in bytes, inodes or processes. Absent without statistics.
+	Usage *int64 `protobuf:"varint,8,opt,name=usage,proto3,oneof" json:"usage,omitempty"`
+	// The limit of the whole pod, in bytes. Absent if it has none.
+	Limit *int64 `protobuf:"varint,9,opt,name=limit,proto3,oneof" json:"limit,omitempty"`
+	// The priority of the pod.
+	Priority      int64 `protobuf:"varint,10,opt,name=priority,proto3" json:"priority,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *EvictionRank) Reset() {
+	*x = EvictionRank{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *EvictionRank) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*EvictionRank) ProtoMessage() {}
+
+func (x *EvictionRank) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use EvictionRank.ProtoReflect.Descriptor instead.
+func (*EvictionRank) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{30}
+}
+
+func (x *EvictionRank) GetSignal() string {
+	if x != nil {
+		return x.Signal
+	}
+	return ""
+}
+
+func (x *EvictionRank) GetRank() int32 {
+	if x != nil {
+		return x.Rank
+	}
+	return 0
+}
+
+func (x *EvictionRank) GetPodCount() int32 {
+	if x != nil {
+		return x.PodCount
+	}
+	return 0
+}
+
+func (x *EvictionRank) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+func (x *EvictionRank) GetCriterion() string {
+	if x != nil {
+		return x.Criterion
+	}
+	return ""
+}
+
+func (x *EvictionRank) GetResource() string {
+	if x != nil {
+		return x.Resource
+	}
+	return ""
+}
+
+func (x *EvictionRank) GetRequest() int64 {
+	if x != nil {
+		return x.Request
+	}
+	return 0
+}
+
+func (x *EvictionRank) GetUsage() int64 {
+	if x != nil && x.Usage != nil {
+		return *x.Usage
+	}
+	return 0
+}
+
+func (x *EvictionRank) GetLimit() int64 {
+	if x != nil && x.Limit != nil {
+		return *x.Limit
+	}
+	return 0
+}
+
+func (x *EvictionRank) GetPriority() int64 {
+	if x != nil {
+		return x.Priority
+	}
+	return 0
+}
+
 // The answers for all orders of the LimitRanges.
 type Orders struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1877,7 +3259,7 @@ type Orders struct {
 
 func (x *Orders) Reset() {
 	*x = Orders{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1889,7 +3271,7 @@ func (x *Orders) String() string {
 func (*Orders) ProtoMessage() {}
 
 func (x *Orders) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1902,7 +3284,7 @@ func (x *Orders) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Orders.ProtoReflect.Descriptor instead.
 func (*Orders) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{17}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Orders) GetTried() int32 {
@@ -1960,7 +3342,7 @@ type Outcome struct {
 
 func (x *Outcome) Reset() {
 	*x = Outcome{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1972,7 +3354,7 @@ func (x *Outcome) String() string {
 func (*Outcome) ProtoMessage() {}
 
 func (x *Outcome) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1985,7 +3367,7 @@ func (x *Outcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
 func (*Outcome) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{18}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Outcome) GetOrder() []string {
@@ -2097,14 +3479,17 @@ type Verdict struct {
 	// values by path), conclusions (by name; numbers and booleans as text), kubernetes, policyDigest.
 	Digest string `protobuf:"bytes,11,opt,name=digest,proto3" json:"digest,omitempty"`
 	// The names of the LimitRanges in the order of the request, which the verdict uses.
-	Order         []string `protobuf:"bytes,18,rep,name=order,proto3" json:"order,omitempty"`
+	Order []string `protobuf:"bytes,18,rep,name=order,proto3" json:"order,omitempty"`
+	// What happens to the pod on the node. Only if the request has a node and no question. The digest covers neither
+	// this nor the copies of its findings in `findings`.
+	OnNode        *PodOnNode `protobuf:"bytes,19,opt,name=on_node,json=onNode,proto3" json:"on_node,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Verdict) Reset() {
 	*x = Verdict{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2116,7 +3501,7 @@ func (x *Verdict) String() string {
 func (*Verdict) ProtoMessage() {}
 
 func (x *Verdict) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2129,7 +3514,7 @@ func (x *Verdict) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verdict.ProtoReflect.Descriptor instead.
 func (*Verdict) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{19}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Verdict) GetAllowed() bool {
@@ -2258,6 +3643,13 @@ func (x *Verdict) GetOrder() []string {
 	return nil
 }
 
+func (x *Verdict) GetOnNode() *PodOnNode {
+	if x != nil {
+		return x.OnNode
+	}
+	return nil
+}
+
 // A rule and its place.
 type RuleReference struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -2283,7 +3675,7 @@ type RuleReference struct {
 
 func (x *RuleReference) Reset() {
 	*x = RuleReference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2295,7 +3687,7 @@ func (x *RuleReference) String() string {
 func (*RuleReference) ProtoMessage() {}
 
 func (x *RuleReference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2308,7 +3700,7 @@ func (x *RuleReference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleReference.ProtoReflect.Descriptor instead.
 func (*RuleReference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{20}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *RuleReference) GetRuleset() string {
@@ -2386,7 +3778,7 @@ type Comparison struct {
 
 func (x *Comparison) Reset() {
 	*x = Comparison{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2398,7 +3790,7 @@ func (x *Comparison) String() string {
 func (*Comparison) ProtoMessage() {}
 
 func (x *Comparison) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2411,7 +3803,7 @@ func (x *Comparison) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Comparison.ProtoReflect.Descriptor instead.
 func (*Comparison) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{21}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Comparison) GetLeft() string {
@@ -2481,7 +3873,7 @@ type Explanation struct {
 
 func (x *Explanation) Reset() {
 	*x = Explanation{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2493,7 +3885,7 @@ func (x *Explanation) String() string {
 func (*Explanation) ProtoMessage() {}
 
 func (x *Explanation) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2506,7 +3898,7 @@ func (x *Explanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Explanation.ProtoReflect.Descriptor instead.
 func (*Explanation) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{22}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Explanation) GetLimitRange() string {
@@ -2628,7 +4020,7 @@ type Finding struct {
 
 func (x *Finding) Reset() {
 	*x = Finding{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2640,7 +4032,7 @@ func (x *Finding) String() string {
 func (*Finding) ProtoMessage() {}
 
 func (x *Finding) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2653,7 +4045,7 @@ func (x *Finding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Finding.ProtoReflect.Descriptor instead.
 func (*Finding) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{23}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Finding) GetName() string {
@@ -2783,7 +4175,7 @@ type ObjectReference struct {
 
 func (x *ObjectReference) Reset() {
 	*x = ObjectReference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2795,7 +4187,7 @@ func (x *ObjectReference) String() string {
 func (*ObjectReference) ProtoMessage() {}
 
 func (x *ObjectReference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2808,7 +4200,7 @@ func (x *ObjectReference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReference.ProtoReflect.Descriptor instead.
 func (*ObjectReference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{24}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *ObjectReference) GetKind() string {
@@ -2847,7 +4239,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2859,7 +4251,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2872,7 +4264,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{25}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Change) GetPath() string {
@@ -2911,7 +4303,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2923,7 +4315,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2936,7 +4328,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{26}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Place) GetFile() string {
@@ -2982,7 +4374,7 @@ type Origin struct {
 
 func (x *Origin) Reset() {
 	*x = Origin{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2994,7 +4386,7 @@ func (x *Origin) String() string {
 func (*Origin) ProtoMessage() {}
 
 func (x *Origin) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3007,7 +4399,7 @@ func (x *Origin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Origin.ProtoReflect.Descriptor instead.
 func (*Origin) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{27}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Origin) GetKind() OriginKind {
@@ -3073,7 +4465,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3085,7 +4477,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3098,7 +4490,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{28}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Value) GetPath() string {
@@ -3166,7 +4558,7 @@ type Conclusions struct {
 
 func (x *Conclusions) Reset() {
 	*x = Conclusions{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3178,7 +4570,7 @@ func (x *Conclusions) String() string {
 func (*Conclusions) ProtoMessage() {}
 
 func (x *Conclusions) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3191,7 +4583,7 @@ func (x *Conclusions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Conclusions.ProtoReflect.Descriptor instead.
 func (*Conclusions) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{29}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Conclusions) GetQosClass() string {
@@ -3260,7 +4652,7 @@ type OtherConclusion struct {
 
 func (x *OtherConclusion) Reset() {
 	*x = OtherConclusion{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3272,7 +4664,7 @@ func (x *OtherConclusion) String() string {
 func (*OtherConclusion) ProtoMessage() {}
 
 func (x *OtherConclusion) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3285,7 +4677,7 @@ func (x *OtherConclusion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OtherConclusion.ProtoReflect.Descriptor instead.
 func (*OtherConclusion) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{30}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *OtherConclusion) GetText() string {
@@ -3339,7 +4731,7 @@ type Firing struct {
 
 func (x *Firing) Reset() {
 	*x = Firing{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3351,7 +4743,7 @@ func (x *Firing) String() string {
 func (*Firing) ProtoMessage() {}
 
 func (x *Firing) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3364,7 +4756,7 @@ func (x *Firing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Firing.ProtoReflect.Descriptor instead.
 func (*Firing) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{31}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Firing) GetStage() string {
@@ -3433,7 +4825,7 @@ type Check struct {
 
 func (x *Check) Reset() {
 	*x = Check{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3445,7 +4837,7 @@ func (x *Check) String() string {
 func (*Check) ProtoMessage() {}
 
 func (x *Check) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3458,7 +4850,7 @@ func (x *Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check.ProtoReflect.Descriptor instead.
 func (*Check) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{32}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Check) GetStage() string {
@@ -3498,7 +4890,7 @@ type DescribePolicyRequest struct {
 
 func (x *DescribePolicyRequest) Reset() {
 	*x = DescribePolicyRequest{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3510,7 +4902,7 @@ func (x *DescribePolicyRequest) String() string {
 func (*DescribePolicyRequest) ProtoMessage() {}
 
 func (x *DescribePolicyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3523,7 +4915,7 @@ func (x *DescribePolicyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribePolicyRequest.ProtoReflect.Descriptor instead.
 func (*DescribePolicyRequest) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{33}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{47}
 }
 
 // The description of the policy.
@@ -3537,7 +4929,7 @@ type DescribePolicyResponse struct {
 
 func (x *DescribePolicyResponse) Reset() {
 	*x = DescribePolicyResponse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3549,7 +4941,7 @@ func (x *DescribePolicyResponse) String() string {
 func (*DescribePolicyResponse) ProtoMessage() {}
 
 func (x *DescribePolicyResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3562,7 +4954,7 @@ func (x *DescribePolicyResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribePolicyResponse.ProtoReflect.Descriptor instead.
 func (*DescribePolicyResponse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{34}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *DescribePolicyResponse) GetPolicy() *PolicyDescription {
@@ -3597,7 +4989,7 @@ type PolicyDescription struct {
 
 func (x *PolicyDescription) Reset() {
 	*x = PolicyDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3609,7 +5001,7 @@ func (x *PolicyDescription) String() string {
 func (*PolicyDescription) ProtoMessage() {}
 
 func (x *PolicyDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3622,7 +5014,7 @@ func (x *PolicyDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PolicyDescription.ProtoReflect.Descriptor instead.
 func (*PolicyDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{35}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *PolicyDescription) GetVersion() string {
@@ -3695,7 +5087,7 @@ type MinorDescription struct {
 
 func (x *MinorDescription) Reset() {
 	*x = MinorDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3707,7 +5099,7 @@ func (x *MinorDescription) String() string {
 func (*MinorDescription) ProtoMessage() {}
 
 func (x *MinorDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3720,7 +5112,7 @@ func (x *MinorDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinorDescription.ProtoReflect.Descriptor instead.
 func (*MinorDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{36}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *MinorDescription) GetKubernetes() string {
@@ -3752,7 +5144,7 @@ type QuestionDescription struct {
 
 func (x *QuestionDescription) Reset() {
 	*x = QuestionDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3764,7 +5156,7 @@ func (x *QuestionDescription) String() string {
 func (*QuestionDescription) ProtoMessage() {}
 
 func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3777,7 +5169,7 @@ func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QuestionDescription.ProtoReflect.Descriptor instead.
 func (*QuestionDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{37}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *QuestionDescription) GetName() string {
@@ -3818,7 +5210,7 @@ type RuleSetDescription struct {
 
 func (x *RuleSetDescription) Reset() {
 	*x = RuleSetDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3830,7 +5222,7 @@ func (x *RuleSetDescription) String() string {
 func (*RuleSetDescription) ProtoMessage() {}
 
 func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3843,7 +5235,7 @@ func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleSetDescription.ProtoReflect.Descriptor instead.
 func (*RuleSetDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{38}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *RuleSetDescription) GetName() string {
@@ -3917,7 +5309,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\vlimit_range\x18\x04 \x01(\v2\x1a.podlaw.core.v1.LimitRangeH\x00R\n" +
 	"limitRange\x12*\n" +
 	"\x04node\x18\x05 \x01(\v2\x14.podlaw.core.v1.NodeH\x00R\x04nodeB\x06\n" +
-	"\x04form\"\xd2\x03\n" +
+	"\x04form\"\x85\x04\n" +
 	"\tNodeState\x12/\n" +
 	"\x04node\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x04node\x12/\n" +
 	"\x04pods\x18\x02 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\x04pods\x12\x18\n" +
@@ -3929,17 +5321,21 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x15summary_after_reclaim\x18\b \x01(\tR\x13summaryAfterReclaim\x12\x17\n" +
 	"\afill_in\x18\t \x01(\bR\x06fillIn\x12>\n" +
 	"\bmemories\x18\n" +
-	" \x03(\v2\".podlaw.v1.NodeState.MemoriesEntryR\bmemories\x1a;\n" +
+	" \x03(\v2\".podlaw.v1.NodeState.MemoriesEntryR\bmemories\x12\x19\n" +
+	"\bonly_pod\x18\v \x01(\bR\aonlyPod\x12\x16\n" +
+	"\x06stored\x18\f \x01(\bR\x06stored\x1a;\n" +
 	"\rMemoriesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"|\n" +
 	"\bDiskInfo\x123\n" +
 	"\x16has_dedicated_image_fs\x18\x01 \x01(\bR\x13hasDedicatedImageFs\x12;\n" +
-	"\x1ahas_dedicated_container_fs\x18\x02 \x01(\bR\x17hasDedicatedContainerFs\"\x98\x01\n" +
+	"\x1ahas_dedicated_container_fs\x18\x02 \x01(\bR\x17hasDedicatedContainerFs\"\xd0\x01\n" +
 	"\x10EvaluateResponse\x12,\n" +
 	"\averdict\x18\x01 \x01(\v2\x12.podlaw.v1.VerdictR\averdict\x12)\n" +
 	"\x06orders\x18\x02 \x01(\v2\x11.podlaw.v1.OrdersR\x06orders\x12+\n" +
-	"\aanswers\x18\x03 \x03(\v2\x11.podlaw.v1.AnswerR\aanswers\"\xb8\x01\n" +
+	"\aanswers\x18\x03 \x03(\v2\x11.podlaw.v1.AnswerR\aanswers\x126\n" +
+	"\vnode_report\x18\x04 \x01(\v2\x15.podlaw.v1.NodeReportR\n" +
+	"nodeReport\"\xb8\x01\n" +
 	"\x14BatchEvaluateRequest\x126\n" +
 	"\brequests\x18\x01 \x03(\v2\x1a.podlaw.v1.EvaluateRequestR\brequests\x12>\n" +
 	"\flimit_ranges\x18\x02 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\vlimitRanges\x12(\n" +
@@ -3966,12 +5362,14 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	" \x01(\tR\vcompareWith\"6\n" +
 	"\fManifestFile\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
-	"\x04text\x18\x02 \x01(\tR\x04text\"\x85\x02\n" +
+	"\x04text\x18\x02 \x01(\tR\x04text\"\xbd\x02\n" +
 	"\x19EvaluateManifestsResponse\x121\n" +
 	"\aobjects\x18\x01 \x03(\v2\x17.podlaw.v1.ObjectAnswerR\aobjects\x12\x16\n" +
 	"\x06errors\x18\x02 \x03(\tR\x06errors\x12K\n" +
 	"\askipped\x18\x03 \x03(\v21.podlaw.v1.EvaluateManifestsResponse.SkippedEntryR\askipped\x12\x14\n" +
-	"\x05notes\x18\x04 \x03(\tR\x05notes\x1a:\n" +
+	"\x05notes\x18\x04 \x03(\tR\x05notes\x126\n" +
+	"\vnode_report\x18\x05 \x01(\v2\x15.podlaw.v1.NodeReportR\n" +
+	"nodeReport\x1a:\n" +
 	"\fSkippedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\x05R\x05value:\x028\x01\"\x85\x03\n" +
@@ -4010,7 +5408,148 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\bquestion\x18\x01 \x01(\tR\bquestion\x12\x14\n" +
 	"\x05about\x18\x02 \x01(\tR\x05about\x12,\n" +
 	"\averdict\x18\x03 \x01(\v2\x12.podlaw.v1.VerdictR\averdict\x12\x18\n" +
-	"\arefused\x18\x04 \x01(\tR\arefused\"\x84\x01\n" +
+	"\arefused\x18\x04 \x01(\tR\arefused\"\x9a\x01\n" +
+	"\n" +
+	"NodeReport\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12(\n" +
+	"\x04pods\x18\x02 \x03(\v2\x14.podlaw.v1.PodOnNodeR\x04pods\x12.\n" +
+	"\bfindings\x18\x03 \x03(\v2\x12.podlaw.v1.FindingR\bfindings\x12\x1e\n" +
+	"\n" +
+	"conditions\x18\x04 \x03(\tR\n" +
+	"conditions\"\x9f\a\n" +
+	"\tPodOnNode\x122\n" +
+	"\x06object\x18\x01 \x01(\v2\x1a.podlaw.v1.ObjectReferenceR\x06object\x12\x14\n" +
+	"\x05about\x18\x02 \x01(\tR\x05about\x12\x1b\n" +
+	"\tnode_name\x18\x03 \x01(\tR\bnodeName\x12-\n" +
+	"\x03qos\x18\x04 \x01(\v2\x1b.podlaw.v1.QualityOfServiceR\x03qos\x12>\n" +
+	"\brequests\x18\x05 \x03(\v2\".podlaw.v1.PodOnNode.RequestsEntryR\brequests\x128\n" +
+	"\x06limits\x18\x06 \x03(\v2 .podlaw.v1.PodOnNode.LimitsEntryR\x06limits\x12 \n" +
+	"\x03fit\x18\a \x01(\v2\x0e.podlaw.v1.FitR\x03fit\x12)\n" +
+	"\x06cgroup\x18\b \x01(\v2\x11.podlaw.v1.CgroupR\x06cgroup\x12:\n" +
+	"\n" +
+	"containers\x18\t \x03(\v2\x1a.podlaw.v1.ContainerOnNodeR\n" +
+	"containers\x12N\n" +
+	"\x0ememory_volumes\x18\n" +
+	" \x03(\v2'.podlaw.v1.PodOnNode.MemoryVolumesEntryR\rmemoryVolumes\x121\n" +
+	"\astorage\x18\v \x01(\v2\x17.podlaw.v1.LocalStorageR\astorage\x12/\n" +
+	"\beviction\x18\f \x01(\v2\x13.podlaw.v1.EvictionR\beviction\x12-\n" +
+	"\x05ranks\x18\r \x03(\v2\x17.podlaw.v1.EvictionRankR\x05ranks\x12.\n" +
+	"\bfindings\x18\x0e \x03(\v2\x12.podlaw.v1.FindingR\bfindings\x12,\n" +
+	"\aunknown\x18\x0f \x03(\v2\x12.podlaw.v1.UnknownR\aunknown\x1a;\n" +
+	"\rRequestsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a9\n" +
+	"\vLimitsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a@\n" +
+	"\x12MemoryVolumesEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"K\n" +
+	"\aUnknown\x12\x12\n" +
+	"\x04part\x18\x01 \x01(\tR\x04part\x12\x14\n" +
+	"\x05input\x18\x02 \x01(\tR\x05input\x12\x16\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\"h\n" +
+	"\x10QualityOfService\x12\x1b\n" +
+	"\tqos_class\x18\x01 \x01(\tR\bqosClass\x12\x16\n" +
+	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x1f\n" +
+	"\vcgroup_tier\x18\x03 \x01(\tR\n" +
+	"cgroupTier\"~\n" +
+	"\x03Fit\x12'\n" +
+	"\x04fits\x18\x01 \x01(\x0e2\x13.podlaw.v1.DecisionR\x04fits\x12\x18\n" +
+	"\areasons\x18\x02 \x03(\tR\areasons\x124\n" +
+	"\tresources\x18\x03 \x03(\v2\x16.podlaw.v1.ResourceFitR\tresources\"\x91\x01\n" +
+	"\vResourceFit\x12\x1a\n" +
+	"\bresource\x18\x01 \x01(\tR\bresource\x12\x1c\n" +
+	"\trequested\x18\x02 \x01(\tR\trequested\x12\x12\n" +
+	"\x04used\x18\x03 \x01(\tR\x04used\x12 \n" +
+	"\vallocatable\x18\x04 \x01(\tR\vallocatable\x12\x12\n" +
+	"\x04free\x18\x05 \x01(\tR\x04free\"\x89\x03\n" +
+	"\x0fContainerOnNode\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12'\n" +
+	"\room_score_adj\x18\x02 \x01(\x05H\x00R\voomScoreAdj\x88\x01\x01\x12)\n" +
+	"\x06cgroup\x18\x03 \x01(\v2\x11.podlaw.v1.CgroupR\x06cgroup\x12D\n" +
+	"\brequests\x18\x04 \x03(\v2(.podlaw.v1.ContainerOnNode.RequestsEntryR\brequests\x12>\n" +
+	"\x06limits\x18\x05 \x03(\v2&.podlaw.v1.ContainerOnNode.LimitsEntryR\x06limits\x1a;\n" +
+	"\rRequestsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a9\n" +
+	"\vLimitsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\x10\n" +
+	"\x0e_oom_score_adj\"\xf4\x03\n" +
+	"\x06Cgroup\x12\x17\n" +
+	"\acpu_max\x18\x01 \x01(\tR\x06cpuMax\x12\x1d\n" +
+	"\n" +
+	"memory_max\x18\x02 \x01(\tR\tmemoryMax\x12\x1d\n" +
+	"\n" +
+	"cpu_weight\x18\x03 \x01(\x05R\tcpuWeight\x12 \n" +
+	"\tcpu_quota\x18\x04 \x01(\x03H\x00R\bcpuQuota\x88\x01\x01\x12\"\n" +
+	"\n" +
+	"cpu_period\x18\x05 \x01(\x03H\x01R\tcpuPeriod\x88\x01\x01\x12-\n" +
+	"\x10memory_max_bytes\x18\x06 \x01(\x03H\x02R\x0ememoryMaxBytes\x88\x01\x01\x12-\n" +
+	"\x10memory_min_bytes\x18\a \x01(\x03H\x03R\x0ememoryMinBytes\x88\x01\x01\x12-\n" +
+	"\x10memory_low_bytes\x18\b \x01(\x03H\x04R\x0ememoryLowBytes\x88\x01\x01\x12/\n" +
+	"\x11memory_high_bytes\x18\t \x01(\x03H\x05R\x0fmemoryHighBytes\x88\x01\x01\x12\x1d\n" +
+	"\n" +
+	"cpu_shares\x18\n" +
+	" \x01(\x05R\tcpuSharesB\f\n" +
+	"\n" +
+	"_cpu_quotaB\r\n" +
+	"\v_cpu_periodB\x13\n" +
+	"\x11_memory_max_bytesB\x13\n" +
+	"\x11_memory_min_bytesB\x13\n" +
+	"\x11_memory_low_bytesB\x14\n" +
+	"\x12_memory_high_bytes\"\x8a\x02\n" +
+	"\fLocalStorage\x12\x16\n" +
+	"\x06budget\x18\x01 \x01(\tR\x06budget\x129\n" +
+	"\fbudget_terms\x18\x02 \x03(\v2\x16.podlaw.v1.StorageTermR\vbudgetTerms\x12)\n" +
+	"\x04uses\x18\x03 \x03(\v2\x15.podlaw.v1.StorageUseR\x04uses\x12\x12\n" +
+	"\x04used\x18\x04 \x01(\tR\x04used\x127\n" +
+	"\vusage_terms\x18\x05 \x03(\v2\x16.podlaw.v1.StorageTermR\n" +
+	"usageTerms\x12/\n" +
+	"\x06checks\x18\x06 \x03(\v2\x17.podlaw.v1.StorageCheckR\x06checks\"p\n" +
+	"\vStorageTerm\x12\x12\n" +
+	"\x04part\x18\x01 \x01(\tR\x04part\x12\x16\n" +
+	"\x06amount\x18\x02 \x01(\tR\x06amount\x12\x1d\n" +
+	"\n" +
+	"is_counted\x18\x03 \x01(\bR\tisCounted\x12\x16\n" +
+	"\x06reason\x18\x04 \x01(\tR\x06reason\"\x87\x01\n" +
+	"\n" +
+	"StorageUse\x12\x12\n" +
+	"\x04part\x18\x01 \x01(\tR\x04part\x12\x1d\n" +
+	"\n" +
+	"is_counted\x18\x02 \x01(\bR\tisCounted\x12\x16\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\x12\x18\n" +
+	"\arequest\x18\x04 \x01(\tR\arequest\x12\x14\n" +
+	"\x05limit\x18\x05 \x01(\tR\x05limit\"\xac\x01\n" +
+	"\fStorageCheck\x12\x14\n" +
+	"\x05check\x18\x01 \x01(\tR\x05check\x12\x12\n" +
+	"\x04part\x18\x02 \x01(\tR\x04part\x12\x14\n" +
+	"\x05limit\x18\x03 \x01(\tR\x05limit\x12\x12\n" +
+	"\x04used\x18\x04 \x01(\tR\x04used\x12\x12\n" +
+	"\x04left\x18\x05 \x01(\tR\x04left\x12\x17\n" +
+	"\ais_over\x18\x06 \x01(\bR\x06isOver\x12\x1b\n" +
+	"\tto_change\x18\a \x01(\tR\btoChange\"\xa4\x01\n" +
+	"\bEviction\x12-\n" +
+	"\aevicted\x18\x01 \x01(\x0e2\x13.podlaw.v1.DecisionR\aevicted\x12\x14\n" +
+	"\x05check\x18\x02 \x01(\tR\x05check\x12\x16\n" +
+	"\x06signal\x18\x03 \x01(\tR\x06signal\x12\x18\n" +
+	"\amessage\x18\x04 \x01(\tR\amessage\x12!\n" +
+	"\fis_protected\x18\x05 \x01(\bR\visProtected\"\xa9\x02\n" +
+	"\fEvictionRank\x12\x16\n" +
+	"\x06signal\x18\x01 \x01(\tR\x06signal\x12\x12\n" +
+	"\x04rank\x18\x02 \x01(\x05R\x04rank\x12\x1b\n" +
+	"\tpod_count\x18\x03 \x01(\x05R\bpodCount\x12\x16\n" +
+	"\x06reason\x18\x04 \x01(\tR\x06reason\x12\x1c\n" +
+	"\tcriterion\x18\x05 \x01(\tR\tcriterion\x12\x1a\n" +
+	"\bresource\x18\x06 \x01(\tR\bresource\x12\x18\n" +
+	"\arequest\x18\a \x01(\x03R\arequest\x12\x19\n" +
+	"\x05usage\x18\b \x01(\x03H\x00R\x05usage\x88\x01\x01\x12\x19\n" +
+	"\x05limit\x18\t \x01(\x03H\x01R\x05limit\x88\x01\x01\x12\x1a\n" +
+	"\bpriority\x18\n" +
+	" \x01(\x03R\bpriorityB\b\n" +
+	"\x06_usageB\b\n" +
+	"\x06_limit\"\x84\x01\n" +
 	"\x06Orders\x12\x14\n" +
 	"\x05tried\x18\x01 \x01(\x05R\x05tried\x12\x1a\n" +
 	"\bpossible\x18\x02 \x01(\x03R\bpossible\x12\x18\n" +
@@ -4026,7 +5565,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\vconclusions\x18\a \x01(\v2\x16.podlaw.v1.ConclusionsR\vconclusions\x12\x1f\n" +
 	"\vother_first\x18\b \x01(\bR\n" +
 	"otherFirst\x12\x16\n" +
-	"\x06orders\x18\t \x01(\x05R\x06orders\"\xdd\x05\n" +
+	"\x06orders\x18\t \x01(\x05R\x06orders\"\x8c\x06\n" +
 	"\aVerdict\x12\x18\n" +
 	"\aallowed\x18\x01 \x01(\bR\aallowed\x12\x14\n" +
 	"\x05stage\x18\x02 \x01(\tR\x05stage\x12\x12\n" +
@@ -4049,7 +5588,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\n" +
 	"json_patch\x18\f \x01(\tR\tjsonPatch\x12\x16\n" +
 	"\x06digest\x18\v \x01(\tR\x06digest\x12\x14\n" +
-	"\x05order\x18\x12 \x03(\tR\x05order\"\xbf\x01\n" +
+	"\x05order\x18\x12 \x03(\tR\x05order\x12-\n" +
+	"\aon_node\x18\x13 \x01(\v2\x14.podlaw.v1.PodOnNodeR\x06onNode\"\xbf\x01\n" +
 	"\rRuleReference\x12\x18\n" +
 	"\aruleset\x18\x01 \x01(\tR\aruleset\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\tR\aversion\x12\x12\n" +
@@ -4216,7 +5756,12 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"TraceLevel\x12\x1b\n" +
 	"\x17TRACE_LEVEL_UNSPECIFIED\x10\x00\x12\x16\n" +
 	"\x12TRACE_LEVEL_CHECKS\x10\x01\x12\x17\n" +
-	"\x13TRACE_LEVEL_FIRINGS\x10\x02*P\n" +
+	"\x13TRACE_LEVEL_FIRINGS\x10\x02*]\n" +
+	"\bDecision\x12\x18\n" +
+	"\x14DECISION_UNSPECIFIED\x10\x00\x12\x10\n" +
+	"\fDECISION_YES\x10\x01\x12\x0f\n" +
+	"\vDECISION_NO\x10\x02\x12\x14\n" +
+	"\x10DECISION_UNKNOWN\x10\x03*P\n" +
 	"\bSeverity\x12\x18\n" +
 	"\x14SEVERITY_UNSPECIFIED\x10\x00\x12\x14\n" +
 	"\x10SEVERITY_REFUSED\x10\x01\x12\x14\n" +
@@ -4246,168 +5791,216 @@ func file_podlaw_v1_policy_proto_rawDescGZIP() []byte {
 	return file_podlaw_v1_policy_proto_rawDescData
 }
 
-var file_podlaw_v1_policy_proto_enumTypes = make([]protoimpl.EnumInfo, 4)
-var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 49)
+var file_podlaw_v1_policy_proto_enumTypes = make([]protoimpl.EnumInfo, 5)
+var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 68)
 var file_podlaw_v1_policy_proto_goTypes = []any{
 	(Operation)(0),                    // 0: podlaw.v1.Operation
 	(TraceLevel)(0),                   // 1: podlaw.v1.TraceLevel
-	(Severity)(0),                     // 2: podlaw.v1.Severity
-	(OriginKind)(0),                   // 3: podlaw.v1.OriginKind
-	(*EvaluateRequest)(nil),           // 4: podlaw.v1.EvaluateRequest
-	(*User)(nil),                      // 5: podlaw.v1.User
-	(*KubernetesObject)(nil),          // 6: podlaw.v1.KubernetesObject
-	(*NodeState)(nil),                 // 7: podlaw.v1.NodeState
-	(*DiskInfo)(nil),                  // 8: podlaw.v1.DiskInfo
-	(*EvaluateResponse)(nil),          // 9: podlaw.v1.EvaluateResponse
-	(*BatchEvaluateRequest)(nil),      // 10: podlaw.v1.BatchEvaluateRequest
-	(*BatchEvaluateResponse)(nil),     // 11: podlaw.v1.BatchEvaluateResponse
-	(*BatchResult)(nil),               // 12: podlaw.v1.BatchResult
-	(*EvaluateManifestsRequest)(nil),  // 13: podlaw.v1.EvaluateManifestsRequest
-	(*ManifestFile)(nil),              // 14: podlaw.v1.ManifestFile
-	(*EvaluateManifestsResponse)(nil), // 15: podlaw.v1.EvaluateManifestsResponse
-	(*ObjectAnswer)(nil),              // 16: podlaw.v1.ObjectAnswer
-	(*VersionComparison)(nil),         // 17: podlaw.v1.VersionComparison
-	(*VerdictDifference)(nil),         // 18: podlaw.v1.VerdictDifference
-	(*TextEdit)(nil),                  // 19: podlaw.v1.TextEdit
-	(*Answer)(nil),                    // 20: podlaw.v1.Answer
-	(*Orders)(nil),                    // 21: podlaw.v1.Orders
-	(*Outcome)(nil),                   // 22: podlaw.v1.Outcome
-	(*Verdict)(nil),                   // 23: podlaw.v1.Verdict
-	(*RuleReference)(nil),             // 24: podlaw.v1.RuleReference
-	(*Comparison)(nil),                // 25: podlaw.v1.Comparison
-	(*Explanation)(nil),               // 26: podlaw.v1.Explanation
-	(*Finding)(nil),                   // 27: podlaw.v1.Finding
-	(*ObjectReference)(nil),           // 28: podlaw.v1.ObjectReference
-	(*Change)(nil),                    // 29: podlaw.v1.Change
-	(*Place)(nil),                     // 30: podlaw.v1.Place
-	(*Origin)(nil),                    // 31: podlaw.v1.Origin
-	(*Value)(nil),                     // 32: podlaw.v1.Value
-	(*Conclusions)(nil),               // 33: podlaw.v1.Conclusions
-	(*OtherConclusion)(nil),           // 34: podlaw.v1.OtherConclusion
-	(*Firing)(nil),                    // 35: podlaw.v1.Firing
-	(*Check)(nil),                     // 36: podlaw.v1.Check
-	(*DescribePolicyRequest)(nil),     // 37: podlaw.v1.DescribePolicyRequest
-	(*DescribePolicyResponse)(nil),    // 38: podlaw.v1.DescribePolicyResponse
-	(*PolicyDescription)(nil),         // 39: podlaw.v1.PolicyDescription
-	(*MinorDescription)(nil),          // 40: podlaw.v1.MinorDescription
-	(*QuestionDescription)(nil),       // 41: podlaw.v1.QuestionDescription
-	(*RuleSetDescription)(nil),        // 42: podlaw.v1.RuleSetDescription
-	nil,                               // 43: podlaw.v1.NodeState.MemoriesEntry
-	nil,                               // 44: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
-	nil,                               // 45: podlaw.v1.Explanation.MoreEntry
-	nil,                               // 46: podlaw.v1.Conclusions.PodRequestsEntry
-	nil,                               // 47: podlaw.v1.Conclusions.PodLimitsEntry
-	nil,                               // 48: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	nil,                               // 49: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	nil,                               // 50: podlaw.v1.Conclusions.MoreEntry
-	nil,                               // 51: podlaw.v1.OtherConclusion.EntriesEntry
-	nil,                               // 52: podlaw.v1.Firing.BindingsEntry
-	(*v1.Pod)(nil),                    // 53: podlaw.core.v1.Pod
-	(*v1.PersistentVolumeClaim)(nil),  // 54: podlaw.core.v1.PersistentVolumeClaim
-	(*v1.LimitRange)(nil),             // 55: podlaw.core.v1.LimitRange
-	(*v1.Node)(nil),                   // 56: podlaw.core.v1.Node
-	(*status.Status)(nil),             // 57: google.rpc.Status
+	(Decision)(0),                     // 2: podlaw.v1.Decision
+	(Severity)(0),                     // 3: podlaw.v1.Severity
+	(OriginKind)(0),                   // 4: podlaw.v1.OriginKind
+	(*EvaluateRequest)(nil),           // 5: podlaw.v1.EvaluateRequest
+	(*User)(nil),                      // 6: podlaw.v1.User
+	(*KubernetesObject)(nil),          // 7: podlaw.v1.KubernetesObject
+	(*NodeState)(nil),                 // 8: podlaw.v1.NodeState
+	(*DiskInfo)(nil),                  // 9: podlaw.v1.DiskInfo
+	(*EvaluateResponse)(nil),          // 10: podlaw.v1.EvaluateResponse
+	(*BatchEvaluateRequest)(nil),      // 11: podlaw.v1.BatchEvaluateRequest
+	(*BatchEvaluateResponse)(nil),     // 12: podlaw.v1.BatchEvaluateResponse
+	(*BatchResult)(nil),               // 13: podlaw.v1.BatchResult
+	(*EvaluateManifestsRequest)(nil),  // 14: podlaw.v1.EvaluateManifestsRequest
+	(*ManifestFile)(nil),              // 15: podlaw.v1.ManifestFile
+	(*EvaluateManifestsResponse)(nil), // 16: podlaw.v1.EvaluateManifestsResponse
+	(*ObjectAnswer)(nil),              // 17: podlaw.v1.ObjectAnswer
+	(*VersionComparison)(nil),         // 18: podlaw.v1.VersionComparison
+	(*VerdictDifference)(nil),         // 19: podlaw.v1.VerdictDifference
+	(*TextEdit)(nil),                  // 20: podlaw.v1.TextEdit
+	(*Answer)(nil),                    // 21: podlaw.v1.Answer
+	(*NodeReport)(nil),                // 22: podlaw.v1.NodeReport
+	(*PodOnNode)(nil),                 // 23: podlaw.v1.PodOnNode
+	(*Unknown)(nil),                   // 24: podlaw.v1.Unknown
+	(*QualityOfService)(nil),          // 25: podlaw.v1.QualityOfService
+	(*Fit)(nil),                       // 26: podlaw.v1.Fit
+	(*ResourceFit)(nil),               // 27: podlaw.v1.ResourceFit
+	(*ContainerOnNode)(nil),           // 28: podlaw.v1.ContainerOnNode
+	(*Cgroup)(nil),                    // 29: podlaw.v1.Cgroup
+	(*LocalStorage)(nil),              // 30: podlaw.v1.LocalStorage
+	(*StorageTerm)(nil),               // 31: podlaw.v1.StorageTerm
+	(*StorageUse)(nil),                // 32: podlaw.v1.StorageUse
+	(*StorageCheck)(nil),              // 33: podlaw.v1.StorageCheck
+	(*Eviction)(nil),                  // 34: podlaw.v1.Eviction
+	(*EvictionRank)(nil),              // 35: podlaw.v1.EvictionRank
+	(*Orders)(nil),                    // 36: podlaw.v1.Orders
+	(*Outcome)(nil),                   // 37: podlaw.v1.Outcome
+	(*Verdict)(nil),                   // 38: podlaw.v1.Verdict
+	(*RuleReference)(nil),             // 39: podlaw.v1.RuleReference
+	(*Comparison)(nil),                // 40: podlaw.v1.Comparison
+	(*Explanation)(nil),               // 41: podlaw.v1.Explanation
+	(*Finding)(nil),                   // 42: podlaw.v1.Finding
+	(*ObjectReference)(nil),           // 43: podlaw.v1.ObjectReference
+	(*Change)(nil),                    // 44: podlaw.v1.Change
+	(*Place)(nil),                     // 45: podlaw.v1.Place
+	(*Origin)(nil),                    // 46: podlaw.v1.Origin
+	(*Value)(nil),                     // 47: podlaw.v1.Value
+	(*Conclusions)(nil),               // 48: podlaw.v1.Conclusions
+	(*OtherConclusion)(nil),           // 49: podlaw.v1.OtherConclusion
+	(*Firing)(nil),                    // 50: podlaw.v1.Firing
+	(*Check)(nil),                     // 51: podlaw.v1.Check
+	(*DescribePolicyRequest)(nil),     // 52: podlaw.v1.DescribePolicyRequest
+	(*DescribePolicyResponse)(nil),    // 53: podlaw.v1.DescribePolicyResponse
+	(*PolicyDescription)(nil),         // 54: podlaw.v1.PolicyDescription
+	(*MinorDescription)(nil),          // 55: podlaw.v1.MinorDescription
+	(*QuestionDescription)(nil),       // 56: podlaw.v1.QuestionDescription
+	(*RuleSetDescription)(nil),        // 57: podlaw.v1.RuleSetDescription
+	nil,                               // 58: podlaw.v1.NodeState.MemoriesEntry
+	nil,                               // 59: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	nil,                               // 60: podlaw.v1.PodOnNode.RequestsEntry
+	nil,                               // 61: podlaw.v1.PodOnNode.LimitsEntry
+	nil,                               // 62: podlaw.v1.PodOnNode.MemoryVolumesEntry
+	nil,                               // 63: podlaw.v1.ContainerOnNode.RequestsEntry
+	nil,                               // 64: podlaw.v1.ContainerOnNode.LimitsEntry
+	nil,                               // 65: podlaw.v1.Explanation.MoreEntry
+	nil,                               // 66: podlaw.v1.Conclusions.PodRequestsEntry
+	nil,                               // 67: podlaw.v1.Conclusions.PodLimitsEntry
+	nil,                               // 68: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	nil,                               // 69: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	nil,                               // 70: podlaw.v1.Conclusions.MoreEntry
+	nil,                               // 71: podlaw.v1.OtherConclusion.EntriesEntry
+	nil,                               // 72: podlaw.v1.Firing.BindingsEntry
+	(*v1.Pod)(nil),                    // 73: podlaw.core.v1.Pod
+	(*v1.PersistentVolumeClaim)(nil),  // 74: podlaw.core.v1.PersistentVolumeClaim
+	(*v1.LimitRange)(nil),             // 75: podlaw.core.v1.LimitRange
+	(*v1.Node)(nil),                   // 76: podlaw.core.v1.Node
+	(*status.Status)(nil),             // 77: google.rpc.Status
 }
 var file_podlaw_v1_policy_proto_depIdxs = []int32{
-	6,  // 0: podlaw.v1.EvaluateRequest.pod:type_name -> podlaw.v1.KubernetesObject
-	6,  // 1: podlaw.v1.EvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	0,  // 2: podlaw.v1.EvaluateRequest.operation:type_name -> podlaw.v1.Operation
-	1,  // 3: podlaw.v1.EvaluateRequest.trace:type_name -> podlaw.v1.TraceLevel
-	6,  // 4: podlaw.v1.EvaluateRequest.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
-	6,  // 5: podlaw.v1.EvaluateRequest.old_object:type_name -> podlaw.v1.KubernetesObject
-	7,  // 6: podlaw.v1.EvaluateRequest.node:type_name -> podlaw.v1.NodeState
-	6,  // 7: podlaw.v1.EvaluateRequest.namespace:type_name -> podlaw.v1.KubernetesObject
-	5,  // 8: podlaw.v1.EvaluateRequest.user:type_name -> podlaw.v1.User
-	6,  // 9: podlaw.v1.EvaluateRequest.owner:type_name -> podlaw.v1.KubernetesObject
-	6,  // 10: podlaw.v1.EvaluateRequest.priority_class:type_name -> podlaw.v1.KubernetesObject
-	6,  // 11: podlaw.v1.EvaluateRequest.runtime_class:type_name -> podlaw.v1.KubernetesObject
-	6,  // 12: podlaw.v1.EvaluateRequest.resource_quotas:type_name -> podlaw.v1.KubernetesObject
-	53, // 13: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
-	54, // 14: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
-	55, // 15: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
-	56, // 16: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
-	6,  // 17: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
-	6,  // 18: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
-	8,  // 19: podlaw.v1.NodeState.disk_info:type_name -> podlaw.v1.DiskInfo
-	43, // 20: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
-	23, // 21: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
-	21, // 22: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
-	20, // 23: podlaw.v1.EvaluateResponse.answers:type_name -> podlaw.v1.Answer
-	4,  // 24: podlaw.v1.BatchEvaluateRequest.requests:type_name -> podlaw.v1.EvaluateRequest
-	6,  // 25: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	12, // 26: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
-	9,  // 27: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
-	57, // 28: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
-	14, // 29: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
-	1,  // 30: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
-	7,  // 31: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
-	16, // 32: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
-	44, // 33: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
-	30, // 34: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
-	23, // 35: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
-	21, // 36: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
-	19, // 37: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
-	20, // 38: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
-	17, // 39: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
-	18, // 40: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
-	24, // 41: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
-	30, // 42: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
-	23, // 43: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
-	22, // 44: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
-	27, // 45: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
-	32, // 46: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
-	33, // 47: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
-	27, // 48: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
-	32, // 49: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
-	33, // 50: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
-	6,  // 51: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
-	35, // 52: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
-	6,  // 53: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
-	6,  // 54: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	36, // 55: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
-	45, // 56: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
-	2,  // 57: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
-	24, // 58: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
-	26, // 59: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
-	25, // 60: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
-	28, // 61: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
-	29, // 62: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
-	30, // 63: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
-	3,  // 64: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
-	24, // 65: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
-	31, // 66: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
-	30, // 67: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
-	31, // 68: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
-	46, // 69: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
-	47, // 70: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
-	48, // 71: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	49, // 72: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	50, // 73: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
-	51, // 74: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
-	24, // 75: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
-	52, // 76: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
-	25, // 77: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
-	24, // 78: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
-	26, // 79: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
-	25, // 80: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
-	39, // 81: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
-	40, // 82: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
-	41, // 83: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
-	42, // 84: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
-	34, // 85: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
-	4,  // 86: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
-	10, // 87: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
-	13, // 88: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
-	37, // 89: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
-	9,  // 90: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
-	11, // 91: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
-	15, // 92: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
-	38, // 93: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
-	90, // [90:94] is the sub-list for method output_type
-	86, // [86:90] is the sub-list for method input_type
-	86, // [86:86] is the sub-list for extension type_name
-	86, // [86:86] is the sub-list for extension extendee
-	0,  // [0:86] is the sub-list for field type_name
+	7,   // 0: podlaw.v1.EvaluateRequest.pod:type_name -> podlaw.v1.KubernetesObject
+	7,   // 1: podlaw.v1.EvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	0,   // 2: podlaw.v1.EvaluateRequest.operation:type_name -> podlaw.v1.Operation
+	1,   // 3: podlaw.v1.EvaluateRequest.trace:type_name -> podlaw.v1.TraceLevel
+	7,   // 4: podlaw.v1.EvaluateRequest.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
+	7,   // 5: podlaw.v1.EvaluateRequest.old_object:type_name -> podlaw.v1.KubernetesObject
+	8,   // 6: podlaw.v1.EvaluateRequest.node:type_name -> podlaw.v1.NodeState
+	7,   // 7: podlaw.v1.EvaluateRequest.namespace:type_name -> podlaw.v1.KubernetesObject
+	6,   // 8: podlaw.v1.EvaluateRequest.user:type_name -> podlaw.v1.User
+	7,   // 9: podlaw.v1.EvaluateRequest.owner:type_name -> podlaw.v1.KubernetesObject
+	7,   // 10: podlaw.v1.EvaluateRequest.priority_class:type_name -> podlaw.v1.KubernetesObject
+	7,   // 11: podlaw.v1.EvaluateRequest.runtime_class:type_name -> podlaw.v1.KubernetesObject
+	7,   // 12: podlaw.v1.EvaluateRequest.resource_quotas:type_name -> podlaw.v1.KubernetesObject
+	73,  // 13: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
+	74,  // 14: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
+	75,  // 15: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
+	76,  // 16: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
+	7,   // 17: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
+	7,   // 18: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
+	9,   // 19: podlaw.v1.NodeState.disk_info:type_name -> podlaw.v1.DiskInfo
+	58,  // 20: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
+	38,  // 21: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
+	36,  // 22: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
+	21,  // 23: podlaw.v1.EvaluateResponse.answers:type_name -> podlaw.v1.Answer
+	22,  // 24: podlaw.v1.EvaluateResponse.node_report:type_name -> podlaw.v1.NodeReport
+	5,   // 25: podlaw.v1.BatchEvaluateRequest.requests:type_name -> podlaw.v1.EvaluateRequest
+	7,   // 26: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	13,  // 27: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
+	10,  // 28: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
+	77,  // 29: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
+	15,  // 30: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
+	1,   // 31: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
+	8,   // 32: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
+	17,  // 33: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
+	59,  // 34: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	22,  // 35: podlaw.v1.EvaluateManifestsResponse.node_report:type_name -> podlaw.v1.NodeReport
+	45,  // 36: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
+	38,  // 37: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
+	36,  // 38: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
+	20,  // 39: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
+	21,  // 40: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
+	18,  // 41: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
+	19,  // 42: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
+	39,  // 43: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
+	45,  // 44: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
+	38,  // 45: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
+	23,  // 46: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
+	42,  // 47: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
+	43,  // 48: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
+	25,  // 49: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
+	60,  // 50: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
+	61,  // 51: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
+	26,  // 52: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
+	29,  // 53: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	28,  // 54: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
+	62,  // 55: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
+	30,  // 56: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
+	34,  // 57: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
+	35,  // 58: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
+	42,  // 59: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
+	24,  // 60: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
+	2,   // 61: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
+	27,  // 62: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
+	29,  // 63: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	63,  // 64: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
+	64,  // 65: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
+	31,  // 66: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
+	32,  // 67: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
+	31,  // 68: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
+	33,  // 69: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
+	2,   // 70: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
+	37,  // 71: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
+	42,  // 72: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
+	47,  // 73: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
+	48,  // 74: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
+	42,  // 75: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
+	47,  // 76: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
+	48,  // 77: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
+	7,   // 78: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
+	50,  // 79: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
+	7,   // 80: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
+	7,   // 81: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	51,  // 82: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
+	23,  // 83: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
+	65,  // 84: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
+	3,   // 85: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
+	39,  // 86: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
+	41,  // 87: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
+	40,  // 88: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
+	43,  // 89: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
+	44,  // 90: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
+	45,  // 91: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
+	4,   // 92: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
+	39,  // 93: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
+	46,  // 94: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
+	45,  // 95: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
+	46,  // 96: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
+	66,  // 97: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
+	67,  // 98: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
+	68,  // 99: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	69,  // 100: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	70,  // 101: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
+	71,  // 102: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
+	39,  // 103: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
+	72,  // 104: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
+	40,  // 105: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
+	39,  // 106: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
+	41,  // 107: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
+	40,  // 108: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
+	54,  // 109: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
+	55,  // 110: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
+	56,  // 111: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
+	57,  // 112: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
+	49,  // 113: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
+	5,   // 114: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
+	11,  // 115: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
+	14,  // 116: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
+	52,  // 117: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
+	10,  // 118: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
+	12,  // 119: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
+	16,  // 120: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
+	53,  // 121: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
+	118, // [118:122] is the sub-list for method output_type
+	114, // [114:118] is the sub-list for method input_type
+	114, // [114:114] is the sub-list for extension type_name
+	114, // [114:114] is the sub-list for extension extendee
+	0,   // [0:114] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_v1_policy_proto_init() }
@@ -4427,13 +6020,16 @@ func file_podlaw_v1_policy_proto_init() {
 		(*BatchResult_Response)(nil),
 		(*BatchResult_Error)(nil),
 	}
+	file_podlaw_v1_policy_proto_msgTypes[23].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[24].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[30].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_podlaw_v1_policy_proto_rawDesc), len(file_podlaw_v1_policy_proto_rawDesc)),
-			NumEnums:      4,
-			NumMessages:   49,
+			NumEnums:      5,
+			NumMessages:   68,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -20,6 +20,13 @@ class TraceLevel(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
     TRACE_LEVEL_CHECKS: _ClassVar[TraceLevel]
     TRACE_LEVEL_FIRINGS: _ClassVar[TraceLevel]
 
+class Decision(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
+    __slots__ = ()
+    DECISION_UNSPECIFIED: _ClassVar[Decision]
+    DECISION_YES: _ClassVar[Decision]
+    DECISION_NO: _ClassVar[Decision]
+    DECISION_UNKNOWN: _ClassVar[Decision]
+
 class Severity(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
     __slots__ = ()
     SEVERITY_UNSPECIFIED: _ClassVar[Severity]
@@ -38,6 +45,10 @@ OPERATION_UPDATE: Operation
 TRACE_LEVEL_UNSPECIFIED: TraceLevel
 TRACE_LEVEL_CHECKS: TraceLevel
 TRACE_LEVEL_FIRINGS: TraceLevel
+DECISION_UNSPECIFIED: Decision
+DECISION_YES: Decision
+DECISION_NO: Decision
+DECISION_UNKNOWN: Decision
 SEVERITY_UNSPECIFIED: Severity
 SEVERITY_REFUSED: Severity
 SEVERITY_WARNING: Severity
@@ -119,7 +130,7 @@ class KubernetesObject(_message.Message):
     def __init__(self, manifest: _Optional[bytes] = ..., text: _Optional[str] = ..., pod: _Optional[_Union[_core_pb2.Pod, _Mapping]] = ..., persistent_volume_claim: _Optional[_Union[_core_pb2.PersistentVolumeClaim, _Mapping]] = ..., limit_range: _Optional[_Union[_core_pb2.LimitRange, _Mapping]] = ..., node: _Optional[_Union[_core_pb2.Node, _Mapping]] = ...) -> None: ...
 
 class NodeState(_message.Message):
-    __slots__ = ("node", "pods", "summary", "kubelet_config", "disk_info", "signal", "at", "summary_after_reclaim", "fill_in", "memories")
+    __slots__ = ("node", "pods", "summary", "kubelet_config", "disk_info", "signal", "at", "summary_after_reclaim", "fill_in", "memories", "only_pod", "stored")
     class MemoriesEntry(_message.Message):
         __slots__ = ("key", "value")
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -137,6 +148,8 @@ class NodeState(_message.Message):
     SUMMARY_AFTER_RECLAIM_FIELD_NUMBER: _ClassVar[int]
     FILL_IN_FIELD_NUMBER: _ClassVar[int]
     MEMORIES_FIELD_NUMBER: _ClassVar[int]
+    ONLY_POD_FIELD_NUMBER: _ClassVar[int]
+    STORED_FIELD_NUMBER: _ClassVar[int]
     node: KubernetesObject
     pods: _containers.RepeatedCompositeFieldContainer[KubernetesObject]
     summary: str
@@ -147,7 +160,9 @@ class NodeState(_message.Message):
     summary_after_reclaim: str
     fill_in: bool
     memories: _containers.ScalarMap[str, str]
-    def __init__(self, node: _Optional[_Union[KubernetesObject, _Mapping]] = ..., pods: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., summary: _Optional[str] = ..., kubelet_config: _Optional[str] = ..., disk_info: _Optional[_Union[DiskInfo, _Mapping]] = ..., signal: _Optional[str] = ..., at: _Optional[str] = ..., summary_after_reclaim: _Optional[str] = ..., fill_in: bool = ..., memories: _Optional[_Mapping[str, str]] = ...) -> None: ...
+    only_pod: bool
+    stored: bool
+    def __init__(self, node: _Optional[_Union[KubernetesObject, _Mapping]] = ..., pods: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., summary: _Optional[str] = ..., kubelet_config: _Optional[str] = ..., disk_info: _Optional[_Union[DiskInfo, _Mapping]] = ..., signal: _Optional[str] = ..., at: _Optional[str] = ..., summary_after_reclaim: _Optional[str] = ..., fill_in: bool = ..., memories: _Optional[_Mapping[str, str]] = ..., only_pod: bool = ..., stored: bool = ...) -> None: ...
 
 class DiskInfo(_message.Message):
     __slots__ = ("has_dedicated_image_fs", "has_dedicated_container_fs")
@@ -158,14 +173,16 @@ class DiskInfo(_message.Message):
     def __init__(self, has_dedicated_image_fs: bool = ..., has_dedicated_container_fs: bool = ...) -> None: ...
 
 class EvaluateResponse(_message.Message):
-    __slots__ = ("verdict", "orders", "answers")
+    __slots__ = ("verdict", "orders", "answers", "node_report")
     VERDICT_FIELD_NUMBER: _ClassVar[int]
     ORDERS_FIELD_NUMBER: _ClassVar[int]
     ANSWERS_FIELD_NUMBER: _ClassVar[int]
+    NODE_REPORT_FIELD_NUMBER: _ClassVar[int]
     verdict: Verdict
     orders: Orders
     answers: _containers.RepeatedCompositeFieldContainer[Answer]
-    def __init__(self, verdict: _Optional[_Union[Verdict, _Mapping]] = ..., orders: _Optional[_Union[Orders, _Mapping]] = ..., answers: _Optional[_Iterable[_Union[Answer, _Mapping]]] = ...) -> None: ...
+    node_report: NodeReport
+    def __init__(self, verdict: _Optional[_Union[Verdict, _Mapping]] = ..., orders: _Optional[_Union[Orders, _Mapping]] = ..., answers: _Optional[_Iterable[_Union[Answer, _Mapping]]] = ..., node_report: _Optional[_Union[NodeReport, _Mapping]] = ...) -> None: ...
 
 class BatchEvaluateRequest(_message.Message):
     __slots__ = ("requests", "limit_ranges", "max_answer_bytes")
@@ -224,7 +241,7 @@ class ManifestFile(_message.Message):
     def __init__(self, name: _Optional[str] = ..., text: _Optional[str] = ...) -> None: ...
 
 class EvaluateManifestsResponse(_message.Message):
-    __slots__ = ("objects", "errors", "skipped", "notes")
+    __slots__ = ("objects", "errors", "skipped", "notes", "node_report")
     class SkippedEntry(_message.Message):
         __slots__ = ("key", "value")
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -236,11 +253,13 @@ class EvaluateManifestsResponse(_message.Message):
     ERRORS_FIELD_NUMBER: _ClassVar[int]
     SKIPPED_FIELD_NUMBER: _ClassVar[int]
     NOTES_FIELD_NUMBER: _ClassVar[int]
+    NODE_REPORT_FIELD_NUMBER: _ClassVar[int]
     objects: _containers.RepeatedCompositeFieldContainer[ObjectAnswer]
     errors: _containers.RepeatedScalarFieldContainer[str]
     skipped: _containers.ScalarMap[str, int]
     notes: _containers.RepeatedScalarFieldContainer[str]
-    def __init__(self, objects: _Optional[_Iterable[_Union[ObjectAnswer, _Mapping]]] = ..., errors: _Optional[_Iterable[str]] = ..., skipped: _Optional[_Mapping[str, int]] = ..., notes: _Optional[_Iterable[str]] = ...) -> None: ...
+    node_report: NodeReport
+    def __init__(self, objects: _Optional[_Iterable[_Union[ObjectAnswer, _Mapping]]] = ..., errors: _Optional[_Iterable[str]] = ..., skipped: _Optional[_Mapping[str, int]] = ..., notes: _Optional[_Iterable[str]] = ..., node_report: _Optional[_Union[NodeReport, _Mapping]] = ...) -> None: ...
 
 class ObjectAnswer(_message.Message):
     __slots__ = ("title", "kind", "place", "verdict", "errors", "orders", "edits", "answers", "shortages", "comparison")
@@ -314,6 +333,267 @@ class Answer(_message.Message):
     refused: str
     def __init__(self, question: _Optional[str] = ..., about: _Optional[str] = ..., verdict: _Optional[_Union[Verdict, _Mapping]] = ..., refused: _Optional[str] = ...) -> None: ...
 
+class NodeReport(_message.Message):
+    __slots__ = ("name", "pods", "findings", "conditions")
+    NAME_FIELD_NUMBER: _ClassVar[int]
+    PODS_FIELD_NUMBER: _ClassVar[int]
+    FINDINGS_FIELD_NUMBER: _ClassVar[int]
+    CONDITIONS_FIELD_NUMBER: _ClassVar[int]
+    name: str
+    pods: _containers.RepeatedCompositeFieldContainer[PodOnNode]
+    findings: _containers.RepeatedCompositeFieldContainer[Finding]
+    conditions: _containers.RepeatedScalarFieldContainer[str]
+    def __init__(self, name: _Optional[str] = ..., pods: _Optional[_Iterable[_Union[PodOnNode, _Mapping]]] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., conditions: _Optional[_Iterable[str]] = ...) -> None: ...
+
+class PodOnNode(_message.Message):
+    __slots__ = ("object", "about", "node_name", "qos", "requests", "limits", "fit", "cgroup", "containers", "memory_volumes", "storage", "eviction", "ranks", "findings", "unknown")
+    class RequestsEntry(_message.Message):
+        __slots__ = ("key", "value")
+        KEY_FIELD_NUMBER: _ClassVar[int]
+        VALUE_FIELD_NUMBER: _ClassVar[int]
+        key: str
+        value: str
+        def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
+    class LimitsEntry(_message.Message):
+        __slots__ = ("key", "value")
+        KEY_FIELD_NUMBER: _ClassVar[int]
+        VALUE_FIELD_NUMBER: _ClassVar[int]
+        key: str
+        value: str
+        def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
+    class MemoryVolumesEntry(_message.Message):
+        __slots__ = ("key", "value")
+        KEY_FIELD_NUMBER: _ClassVar[int]
+        VALUE_FIELD_NUMBER: _ClassVar[int]
+        key: str
+        value: str
+        def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
+    OBJECT_FIELD_NUMBER: _ClassVar[int]
+    ABOUT_FIELD_NUMBER: _ClassVar[int]
+    NODE_NAME_FIELD_NUMBER: _ClassVar[int]
+    QOS_FIELD_NUMBER: _ClassVar[int]
+    REQUESTS_FIELD_NUMBER: _ClassVar[int]
+    LIMITS_FIELD_NUMBER: _ClassVar[int]
+    FIT_FIELD_NUMBER: _ClassVar[int]
+    CGROUP_FIELD_NUMBER: _ClassVar[int]
+    CONTAINERS_FIELD_NUMBER: _ClassVar[int]
+    MEMORY_VOLUMES_FIELD_NUMBER: _ClassVar[int]
+    STORAGE_FIELD_NUMBER: _ClassVar[int]
+    EVICTION_FIELD_NUMBER: _ClassVar[int]
+    RANKS_FIELD_NUMBER: _ClassVar[int]
+    FINDINGS_FIELD_NUMBER: _ClassVar[int]
+    UNKNOWN_FIELD_NUMBER: _ClassVar[int]
+    object: ObjectReference
+    about: str
+    node_name: str
+    qos: QualityOfService
+    requests: _containers.ScalarMap[str, str]
+    limits: _containers.ScalarMap[str, str]
+    fit: Fit
+    cgroup: Cgroup
+    containers: _containers.RepeatedCompositeFieldContainer[ContainerOnNode]
+    memory_volumes: _containers.ScalarMap[str, str]
+    storage: LocalStorage
+    eviction: Eviction
+    ranks: _containers.RepeatedCompositeFieldContainer[EvictionRank]
+    findings: _containers.RepeatedCompositeFieldContainer[Finding]
+    unknown: _containers.RepeatedCompositeFieldContainer[Unknown]
+    def __init__(self, object: _Optional[_Union[ObjectReference, _Mapping]] = ..., about: _Optional[str] = ..., node_name: _Optional[str] = ..., qos: _Optional[_Union[QualityOfService, _Mapping]] = ..., requests: _Optional[_Mapping[str, str]] = ..., limits: _Optional[_Mapping[str, str]] = ..., fit: _Optional[_Union[Fit, _Mapping]] = ..., cgroup: _Optional[_Union[Cgroup, _Mapping]] = ..., containers: _Optional[_Iterable[_Union[ContainerOnNode, _Mapping]]] = ..., memory_volumes: _Optional[_Mapping[str, str]] = ..., storage: _Optional[_Union[LocalStorage, _Mapping]] = ..., eviction: _Optional[_Union[Eviction, _Mapping]] = ..., ranks: _Optional[_Iterable[_Union[EvictionRank, _Mapping]]] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., unknown: _Optional[_Iterable[_Union[Unknown, _Mapping]]] = ...) -> None: ...
+
+class Unknown(_message.Message):
+    __slots__ = ("part", "input", "reason")
+    PART_FIELD_NUMBER: _ClassVar[int]
+    INPUT_FIELD_NUMBER: _ClassVar[int]
+    REASON_FIELD_NUMBER: _ClassVar[int]
+    part: str
+    input: str
+    reason: str
+    def __init__(self, part: _Optional[str] = ..., input: _Optional[str] = ..., reason: _Optional[str] = ...) -> None: ...
+
+class QualityOfService(_message.Message):
+    __slots__ = ("qos_class", "reason", "cgroup_tier")
+    QOS_CLASS_FIELD_NUMBER: _ClassVar[int]
+    REASON_FIELD_NUMBER: _ClassVar[int]
+    CGROUP_TIER_FIELD_NUMBER: _ClassVar[int]
+    qos_class: str
+    reason: str
+    cgroup_tier: str
+    def __init__(self, qos_class: _Optional[str] = ..., reason: _Optional[str] = ..., cgroup_tier: _Optional[str] = ...) -> None: ...
+
+class Fit(_message.Message):
+    __slots__ = ("fits", "reasons", "resources")
+    FITS_FIELD_NUMBER: _ClassVar[int]
+    REASONS_FIELD_NUMBER: _ClassVar[int]
+    RESOURCES_FIELD_NUMBER: _ClassVar[int]
+    fits: Decision
+    reasons: _containers.RepeatedScalarFieldContainer[str]
+    resources: _containers.RepeatedCompositeFieldContainer[ResourceFit]
+    def __init__(self, fits: _Optional[_Union[Decision, str]] = ..., reasons: _Optional[_Iterable[str]] = ..., resources: _Optional[_Iterable[_Union[ResourceFit, _Mapping]]] = ...) -> None: ...
+
+class ResourceFit(_message.Message):
+    __slots__ = ("resource", "requested", "used", "allocatable", "free")
+    RESOURCE_FIELD_NUMBER: _ClassVar[int]
+    REQUESTED_FIELD_NUMBER: _ClassVar[int]
+    USED_FIELD_NUMBER: _ClassVar[int]
+    ALLOCATABLE_FIELD_NUMBER: _ClassVar[int]
+    FREE_FIELD_NUMBER: _ClassVar[int]
+    resource: str
+    requested: str
+    used: str
+    allocatable: str
+    free: str
+    def __init__(self, resource: _Optional[str] = ..., requested: _Optional[str] = ..., used: _Optional[str] = ..., allocatable: _Optional[str] = ..., free: _Optional[str] = ...) -> None: ...
+
+class ContainerOnNode(_message.Message):
+    __slots__ = ("name", "oom_score_adj", "cgroup", "requests", "limits")
+    class RequestsEntry(_message.Message):
+        __slots__ = ("key", "value")
+        KEY_FIELD_NUMBER: _ClassVar[int]
+        VALUE_FIELD_NUMBER: _ClassVar[int]
+        key: str
+        value: str
+        def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
+    class LimitsEntry(_message.Message):
+        __slots__ = ("key", "value")
+        KEY_FIELD_NUMBER: _ClassVar[int]
+        VALUE_FIELD_NUMBER: _ClassVar[int]
+        key: str
+        value: str
+        def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
+    NAME_FIELD_NUMBER: _ClassVar[int]
+    OOM_SCORE_ADJ_FIELD_NUMBER: _ClassVar[int]
+    CGROUP_FIELD_NUMBER: _ClassVar[int]
+    REQUESTS_FIELD_NUMBER: _ClassVar[int]
+    LIMITS_FIELD_NUMBER: _ClassVar[int]
+    name: str
+    oom_score_adj: int
+    cgroup: Cgroup
+    requests: _containers.ScalarMap[str, str]
+    limits: _containers.ScalarMap[str, str]
+    def __init__(self, name: _Optional[str] = ..., oom_score_adj: _Optional[int] = ..., cgroup: _Optional[_Union[Cgroup, _Mapping]] = ..., requests: _Optional[_Mapping[str, str]] = ..., limits: _Optional[_Mapping[str, str]] = ...) -> None: ...
+
+class Cgroup(_message.Message):
+    __slots__ = ("cpu_max", "memory_max", "cpu_weight", "cpu_quota", "cpu_period", "memory_max_bytes", "memory_min_bytes", "memory_low_bytes", "memory_high_bytes", "cpu_shares")
+    CPU_MAX_FIELD_NUMBER: _ClassVar[int]
+    MEMORY_MAX_FIELD_NUMBER: _ClassVar[int]
+    CPU_WEIGHT_FIELD_NUMBER: _ClassVar[int]
+    CPU_QUOTA_FIELD_NUMBER: _ClassVar[int]
+    CPU_PERIOD_FIELD_NUMBER: _ClassVar[int]
+    MEMORY_MAX_BYTES_FIELD_NUMBER: _ClassVar[int]
+    MEMORY_MIN_BYTES_FIELD_NUMBER: _ClassVar[int]
+    MEMORY_LOW_BYTES_FIELD_NUMBER: _ClassVar[int]
+    MEMORY_HIGH_BYTES_FIELD_NUMBER: _ClassVar[int]
+    CPU_SHARES_FIELD_NUMBER: _ClassVar[int]
+    cpu_max: str
+    memory_max: str
+    cpu_weight: int
+    cpu_quota: int
+    cpu_period: int
+    memory_max_bytes: int
+    memory_min_bytes: int
+    memory_low_bytes: int
+    memory_high_bytes: int
+    cpu_shares: int
+    def __init__(self, cpu_max: _Optional[str] = ..., memory_max: _Optional[str] = ..., cpu_weight: _Optional[int] = ..., cpu_quota: _Optional[int] = ..., cpu_period: _Optional[int] = ..., memory_max_bytes: _Optional[int] = ..., memory_min_bytes: _Optional[int] = ..., memory_low_bytes: _Optional[int] = ..., memory_high_bytes: _Optional[int] = ..., cpu_shares: _Optional[int] = ...) -> None: ...
+
+class LocalStorage(_message.Message):
+    __slots__ = ("budget", "budget_terms", "uses", "used", "usage_terms", "checks")
+    BUDGET_FIELD_NUMBER: _ClassVar[int]
+    BUDGET_TERMS_FIELD_NUMBER: _ClassVar[int]
+    USES_FIELD_NUMBER: _ClassVar[int]
+    USED_FIELD_NUMBER: _ClassVar[int]
+    USAGE_TERMS_FIELD_NUMBER: _ClassVar[int]
+    CHECKS_FIELD_NUMBER: _ClassVar[int]
+    budget: str
+    budget_terms: _containers.RepeatedCompositeFieldContainer[StorageTerm]
+    uses: _containers.RepeatedCompositeFieldContainer[StorageUse]
+    used: str
+    usage_terms: _containers.RepeatedCompositeFieldContainer[StorageTerm]
+    checks: _containers.RepeatedCompositeFieldContainer[StorageCheck]
+    def __init__(self, budget: _Optional[str] = ..., budget_terms: _Optional[_Iterable[_Union[StorageTerm, _Mapping]]] = ..., uses: _Optional[_Iterable[_Union[StorageUse, _Mapping]]] = ..., used: _Optional[str] = ..., usage_terms: _Optional[_Iterable[_Union[StorageTerm, _Mapping]]] = ..., checks: _Optional[_Iterable[_Union[StorageCheck, _Mapping]]] = ...) -> None: ...
+
+class StorageTerm(_message.Message):
+    __slots__ = ("part", "amount", "is_counted", "reason")
+    PART_FIELD_NUMBER: _ClassVar[int]
+    AMOUNT_FIELD_NUMBER: _ClassVar[int]
+    IS_COUNTED_FIELD_NUMBER: _ClassVar[int]
+    REASON_FIELD_NUMBER: _ClassVar[int]
+    part: str
+    amount: str
+    is_counted: bool
+    reason: str
+    def __init__(self, part: _Optional[str] = ..., amount: _Optional[str] = ..., is_counted: bool = ..., reason: _Optional[str] = ...) -> None: ...
+
+class StorageUse(_message.Message):
+    __slots__ = ("part", "is_counted", "reason", "request", "limit")
+    PART_FIELD_NUMBER: _ClassVar[int]
+    IS_COUNTED_FIELD_NUMBER: _ClassVar[int]
+    REASON_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_FIELD_NUMBER: _ClassVar[int]
+    LIMIT_FIELD_NUMBER: _ClassVar[int]
+    part: str
+    is_counted: bool
+    reason: str
+    request: str
+    limit: str
+    def __init__(self, part: _Optional[str] = ..., is_counted: bool = ..., reason: _Optional[str] = ..., request: _Optional[str] = ..., limit: _Optional[str] = ...) -> None: ...
+
+class StorageCheck(_message.Message):
+    __slots__ = ("check", "part", "limit", "used", "left", "is_over", "to_change")
+    CHECK_FIELD_NUMBER: _ClassVar[int]
+    PART_FIELD_NUMBER: _ClassVar[int]
+    LIMIT_FIELD_NUMBER: _ClassVar[int]
+    USED_FIELD_NUMBER: _ClassVar[int]
+    LEFT_FIELD_NUMBER: _ClassVar[int]
+    IS_OVER_FIELD_NUMBER: _ClassVar[int]
+    TO_CHANGE_FIELD_NUMBER: _ClassVar[int]
+    check: str
+    part: str
+    limit: str
+    used: str
+    left: str
+    is_over: bool
+    to_change: str
+    def __init__(self, check: _Optional[str] = ..., part: _Optional[str] = ..., limit: _Optional[str] = ..., used: _Optional[str] = ..., left: _Optional[str] = ..., is_over: bool = ..., to_change: _Optional[str] = ...) -> None: ...
+
+class Eviction(_message.Message):
+    __slots__ = ("evicted", "check", "signal", "message", "is_protected")
+    EVICTED_FIELD_NUMBER: _ClassVar[int]
+    CHECK_FIELD_NUMBER: _ClassVar[int]
+    SIGNAL_FIELD_NUMBER: _ClassVar[int]
+    MESSAGE_FIELD_NUMBER: _ClassVar[int]
+    IS_PROTECTED_FIELD_NUMBER: _ClassVar[int]
+    evicted: Decision
+    check: str
+    signal: str
+    message: str
+    is_protected: bool
+    def __init__(self, evicted: _Optional[_Union[Decision, str]] = ..., check: _Optional[str] = ..., signal: _Optional[str] = ..., message: _Optional[str] = ..., is_protected: bool = ...) -> None: ...
+
+class EvictionRank(_message.Message):
+    __slots__ = ("signal", "rank", "pod_count", "reason", "criterion", "resource", "request", "usage", "limit", "priority")
+    SIGNAL_FIELD_NUMBER: _ClassVar[int]
+    RANK_FIELD_NUMBER: _ClassVar[int]
+    POD_COUNT_FIELD_NUMBER: _ClassVar[int]
+    REASON_FIELD_NUMBER: _ClassVar[int]
+    CRITERION_FIELD_NUMBER: _ClassVar[int]
+    RESOURCE_FIELD_NUMBER: _ClassVar[int]
+    REQUEST_FIELD_NUMBER: _ClassVar[int]
+    USAGE_FIELD_NUMBER: _ClassVar[int]
+    LIMIT_FIELD_NUMBER: _ClassVar[int]
+    PRIORITY_FIELD_NUMBER: _ClassVar[int]
+    signal: str
+    rank: int
+    pod_count: int
+    reason: str
+    criterion: str
+    resource: str
+    request: int
+    usage: int
+    limit: int
+    priority: int
+    def __init__(self, signal: _Optional[str] = ..., rank: _Optional[int] = ..., pod_count: _Optional[int] = ..., reason: _Optional[str] = ..., criterion: _Optional[str] = ..., resource: _Optional[str] = ..., request: _Optional[int] = ..., usage: _Optional[int] = ..., limit: _Optional[int] = ..., priority: _Optional[int] = ...) -> None: ...
+
 class Orders(_message.Message):
     __slots__ = ("tried", "possible", "depends", "outcomes")
     TRIED_FIELD_NUMBER: _ClassVar[int]
@@ -349,7 +629,7 @@ class Outcome(_message.Message):
     def __init__(self, order: _Optional[_Iterable[str]] = ..., allowed: bool = ..., stage: _Optional[str] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., findings_left_out: _Optional[int] = ..., values: _Optional[_Iterable[_Union[Value, _Mapping]]] = ..., conclusions: _Optional[_Union[Conclusions, _Mapping]] = ..., other_first: bool = ..., orders: _Optional[int] = ...) -> None: ...
 
 class Verdict(_message.Message):
-    __slots__ = ("allowed", "stage", "code", "findings", "findings_left_out", "values", "conclusions", "kubernetes", "policy_version", "policy_digest", "pod", "trace", "persistent_volume_claim", "limit_ranges", "checks", "json_patch", "digest", "order")
+    __slots__ = ("allowed", "stage", "code", "findings", "findings_left_out", "values", "conclusions", "kubernetes", "policy_version", "policy_digest", "pod", "trace", "persistent_volume_claim", "limit_ranges", "checks", "json_patch", "digest", "order", "on_node")
     ALLOWED_FIELD_NUMBER: _ClassVar[int]
     STAGE_FIELD_NUMBER: _ClassVar[int]
     CODE_FIELD_NUMBER: _ClassVar[int]
@@ -368,6 +648,7 @@ class Verdict(_message.Message):
     JSON_PATCH_FIELD_NUMBER: _ClassVar[int]
     DIGEST_FIELD_NUMBER: _ClassVar[int]
     ORDER_FIELD_NUMBER: _ClassVar[int]
+    ON_NODE_FIELD_NUMBER: _ClassVar[int]
     allowed: bool
     stage: str
     code: int
@@ -386,7 +667,8 @@ class Verdict(_message.Message):
     json_patch: str
     digest: str
     order: _containers.RepeatedScalarFieldContainer[str]
-    def __init__(self, allowed: bool = ..., stage: _Optional[str] = ..., code: _Optional[int] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., findings_left_out: _Optional[int] = ..., values: _Optional[_Iterable[_Union[Value, _Mapping]]] = ..., conclusions: _Optional[_Union[Conclusions, _Mapping]] = ..., kubernetes: _Optional[str] = ..., policy_version: _Optional[str] = ..., policy_digest: _Optional[str] = ..., pod: _Optional[_Union[KubernetesObject, _Mapping]] = ..., trace: _Optional[_Iterable[_Union[Firing, _Mapping]]] = ..., persistent_volume_claim: _Optional[_Union[KubernetesObject, _Mapping]] = ..., limit_ranges: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., checks: _Optional[_Iterable[_Union[Check, _Mapping]]] = ..., json_patch: _Optional[str] = ..., digest: _Optional[str] = ..., order: _Optional[_Iterable[str]] = ...) -> None: ...
+    on_node: PodOnNode
+    def __init__(self, allowed: bool = ..., stage: _Optional[str] = ..., code: _Optional[int] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., findings_left_out: _Optional[int] = ..., values: _Optional[_Iterable[_Union[Value, _Mapping]]] = ..., conclusions: _Optional[_Union[Conclusions, _Mapping]] = ..., kubernetes: _Optional[str] = ..., policy_version: _Optional[str] = ..., policy_digest: _Optional[str] = ..., pod: _Optional[_Union[KubernetesObject, _Mapping]] = ..., trace: _Optional[_Iterable[_Union[Firing, _Mapping]]] = ..., persistent_volume_claim: _Optional[_Union[KubernetesObject, _Mapping]] = ..., limit_ranges: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., checks: _Optional[_Iterable[_Union[Check, _Mapping]]] = ..., json_patch: _Optional[str] = ..., digest: _Optional[str] = ..., order: _Optional[_Iterable[str]] = ..., on_node: _Optional[_Union[PodOnNode, _Mapping]] = ...) -> None: ...
 
 class RuleReference(_message.Message):
     __slots__ = ("ruleset", "version", "rule", "case", "file", "line", "since", "until")
