@@ -1,0 +1,110 @@
+"""The table of kinds, ``kinds.yaml`` in the rules: which kinds create Pods, and where they keep their templates."""
+
+import json
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from fnmatch import fnmatchcase
+from functools import cache, lru_cache
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from podlaw.engine import Policy
+from podlaw.engine.syntax.rule_files import shipped_folder
+from podlaw.manifests.json_path import at, steps_of, text_at
+
+
+def group_of(api_version: str) -> str:
+    """Return the API group, "" for the core group."""
+    return api_version.rpartition("/")[0]
+
+
+@dataclass(frozen=True, slots=True)
+class Kind:
+    """One entry of the table; ``kinds.schema.json`` describes the keys of ``entry``."""
+
+    name: str
+    api_versions: Sequence[str]
+    entry: Mapping[str, Any]
+
+    @property
+    def groups(self) -> tuple[str, ...]:
+        """The API groups that have or had this kind."""
+        return tuple(dict.fromkeys(map(group_of, (*self.api_versions, *self.entry.get("removed", ())))))
+
+    @property
+    def is_built_in(self) -> bool:
+        """Whether Kubernetes itself defines it: the group of a custom resource has a dot."""
+        return "." not in group_of(self.api_versions[0])
+
+    @property
+    def is_workload(self) -> bool:
+        """Whether it has Pod templates."""
+        return "pods" in self.entry
+
+
+class Kinds:
+    """Several tables as one; a later entry replaces one with the same group and kind."""
+
+    def __init__(self, tables: Iterable[Mapping[str, Any]]) -> None:
+        """Take tables that match the schema."""
+        self.tables = tuple(tables)
+        kinds = [Kind(entry["kind"], entry["apiVersions"], entry) for entry in self._joined("kinds")]
+        self.by_group = {(group, kind.name): kind for kind in kinds for group in kind.groups}
+        self.built_in = {kind.name: kind for kind in kinds if kind.is_built_in}
+        self._pod_fields = {steps_of(path) for path in self._joined("podFields")}
+        self._create_pods, self._harmless = set(self._joined("createPods")), set(self._joined("harmless"))
+
+    def _joined(self, key: str) -> list[Any]:
+        return [entry for table in self.tables for entry in table.get(key, ())]
+
+    def find(self, name: str, value: Any) -> Kind | None:
+        """Return the entry for an object or an owner reference; without ``apiVersion``, it is a built-in kind."""
+        version = text_at(value, "apiVersion")
+        return self.by_group.get((group_of(version), name)) if version else self.built_in.get(name)
+
+    def is_built_in_workload(self, reference: Any) -> bool:
+        """Whether an owner is a workload of Kubernetes itself: others have a Job, too."""
+        kind = self.find(text_at(reference, "kind"), reference)
+        return kind is not None and kind.is_built_in and kind.is_workload
+
+    def seems_to_create_pods(self, name: str, value: Mapping[str, Any]) -> bool:
+        """Whether an object that has no entry looks like a workload."""
+        qualified = f"{group_of(text_at(value, 'apiVersion'))}/{name}"
+        if any(fnmatchcase(qualified, pattern) for pattern in self._harmless):
+            return False
+        if any(fnmatchcase(qualified, pattern) for pattern in self._create_pods):
+            return True
+        pending: list[Any] = [value]
+        while pending:
+            inner = pending.pop()
+            if isinstance(inner, list):
+                pending += inner
+            elif isinstance(inner, dict):
+                if any(path[0] in inner and at(inner, path) for path in self._pod_fields):
+                    return True
+                pending += (inner[key] for key in inner.keys() - {"metadata", "status", "selector", "matchLabels"})
+        return False
+
+
+@cache
+def shipped_kinds() -> Kinds:
+    """Return the table that comes with podlaw."""
+    folder = shipped_folder()
+    return Kinds([yaml.load((folder / "kinds.yaml").read_bytes(), yaml.CSafeLoader)] if folder else [])
+
+
+def kinds_of(policy: Policy) -> Kinds:
+    """Return the shipped table with the entries of a policy, which need not have any."""
+    return _extended(policy.outline.kinds)
+
+
+def load_kinds(folder: Path) -> Kinds:
+    """Return the table of a rules folder; raise :class:`~podlaw.engine.PolicyError`."""
+    return shipped_kinds() if folder == shipped_folder() else kinds_of(Policy.load(folder))
+
+
+@lru_cache(maxsize=8)
+def _extended(tables: tuple[str, ...]) -> Kinds:
+    return Kinds((*shipped_kinds().tables, *map(json.loads, tables)))

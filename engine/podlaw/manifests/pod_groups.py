@@ -1,0 +1,109 @@
+"""Follows the paths in the table of kinds to the Pod templates of a workload, and counts their Pods."""
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any, Final
+
+from podlaw.manifests.json_path import Steps, at, path_text, steps_of, text_at
+from podlaw.manifests.kinds import Kind
+from podlaw.manifests.subjects import ShapeError, object_at, objects_at
+
+_WHOLE_NUMBER: Final = re.compile(r"(-?[0-9]{1,19})(?:\.0*)?")
+
+
+@dataclass(frozen=True, slots=True)
+class PodGroup:
+    """The Pods of one template. The paths in ``entry`` begin at ``value``, which is at ``path`` in the workload."""
+
+    entry: Mapping[str, Any]
+    value: dict[str, Any]
+    path: Steps = ()
+
+    def keys(self, key: str) -> tuple[str, ...]:
+        """Return the steps of a path in the entry, () if it has none."""
+        return _keys(self.entry.get(key, ""))
+
+    @property
+    def name(self) -> str:
+        """What tells it from the other groups of its workload; "" for the only one."""
+        return text_at(self.value, *self.keys("nameFrom")) or self.entry.get("name") or path_text(self.path)
+
+    def template(self) -> dict[str, Any]:
+        """Return the Pod template with what the controller fills in; raise :class:`ShapeError`."""
+        try:
+            template = object_at(self.value, *self.keys("template"))
+        except ShapeError as error:
+            raise ShapeError(f"{path_text(self.path)}.{error}".lstrip(".")) from None
+        for key, defaults in self.entry.get("defaults", {}).items():
+            if containers := objects_at(template, "spec", key):
+                template = template | {"spec": template["spec"] | {key: list(_filled(containers, defaults))}}
+        return template
+
+    def number(self, key: str) -> int | None:
+        """Return the first whole number at the paths under a key; annotations have theirs as text."""
+        paths = self.entry.get(key, ())
+        for path in [paths] if isinstance(paths, str) else paths:
+            if match := _WHOLE_NUMBER.fullmatch(str(at(self.value, steps_of(path)))):
+                return int(match[1])
+        return None
+
+    @property
+    def replicas(self) -> int | None:
+        """How many Pods the workload asks for, None if it names no number of replicas."""
+        count, least, most = map(self.number, ("replicas", "minReplicas", "maxReplicas"))
+        if count is None:
+            count = self.entry.get("defaultReplicas")
+        if least:
+            count = max(count or 0, least)
+        if count is None:
+            return None
+        return (count if most is None else min(count, most)) * self.pods_per_replica
+
+    @property
+    def pods_per_replica(self) -> int:
+        """How many Pods of one replica run at the same time."""
+        at_once, total = self.number("podsPerReplica"), self.number("totalPods")
+        count = 1 if at_once is None else at_once
+        return max(count if total is None else min(count, total - (self.number("finished") or 0)), 0)
+
+
+def pod_groups(kind: Kind, workload: dict[str, Any]) -> Iterator[PodGroup]:
+    """Yield the groups of Pods in a workload; raise :class:`ShapeError`."""
+    for entry in kind.entry["pods"]:
+        if path := _keys(entry.get("each", "")):
+            for index, item in enumerate(objects_at(workload, *path)):
+                yield PodGroup(entry, item, (*path, index))
+        else:
+            yield PodGroup(entry, workload)
+
+
+def is_stopped(entry: Mapping[str, Any], value: Any) -> bool:
+    """Whether a workload, or a group of its Pods, is suspended or has ended."""
+    return at(value, _keys(entry.get("suspend", ""))) is True or any(
+        true_condition(value, name) for name in entry.get("endConditions", ())
+    )
+
+
+def true_condition(workload: Any, name: str) -> Any:
+    """Return the condition of this type if it holds, else None."""
+    conditions = at(workload, ("status", "conditions"))
+    for condition in conditions if isinstance(conditions, list) else ():
+        if text_at(condition, "type") == name and text_at(condition, "status") == "True":
+            return condition
+    return None
+
+
+def _keys(path: str) -> tuple[str, ...]:
+    return tuple(map(str, steps_of(path)))
+
+
+def _filled(containers: list[dict[str, Any]], defaults: Mapping[str, str]) -> Iterator[dict[str, Any]]:
+    """Yield containers with defaults for their blank fields; among several, a default name gets a free number."""
+    taken = {text_at(container, "name") for container in containers}
+    names = (name for index in range(len(containers)) if (name := f"{defaults.get('name')}-{index}") not in taken)
+    for container in containers:
+        added = {key: text for key, text in defaults.items() if not text_at(container, key).strip()}
+        if "name" in added and len(containers) > 1:
+            added["name"] = next(names)
+        yield container | added

@@ -1,0 +1,171 @@
+# yaml-language-server: $schema=../engine/podlaw/engine/syntax/schema/kinds.schema.json
+# Where each kind keeps its Pod templates and replicas. docs/workloads.md describes the keys.
+kinds:
+- {kind: Pod, apiVersions: [v1]}
+- {kind: PersistentVolumeClaim, apiVersions: [v1]}
+- {kind: LimitRange, apiVersions: [v1]}
+- {kind: ResourceQuota, apiVersions: [v1]}
+
+- kind: Deployment
+  apiVersions: [apps/v1]
+  removed: {extensions/v1beta1: "1.16", apps/v1beta1: "1.16", apps/v1beta2: "1.16"}
+  pods:
+  - {template: spec.template, replicas: spec.replicas, existing: status.replicas}
+
+- kind: ReplicaSet
+  apiVersions: [apps/v1]
+  removed: {extensions/v1beta1: "1.16", apps/v1beta1: "1.16", apps/v1beta2: "1.16"}
+  pods:
+  - {template: spec.template, replicas: spec.replicas, existing: status.replicas}
+
+- kind: DaemonSet
+  apiVersions: [apps/v1]
+  removed: {extensions/v1beta1: "1.16", apps/v1beta2: "1.16"}
+  pods:
+  - {template: spec.template, scheduled: status.desiredNumberScheduled, existing: status.currentNumberScheduled}
+
+- kind: StatefulSet
+  apiVersions: [apps/v1]
+  removed: {apps/v1beta1: "1.16", apps/v1beta2: "1.16"}
+  pods:
+  - {template: spec.template, replicas: spec.replicas, existing: status.replicas, claims: spec.volumeClaimTemplates}
+
+- kind: ReplicationController
+  apiVersions: [v1]
+  pods:
+  - {template: spec.template, replicas: spec.replicas, existing: status.replicas}
+
+- kind: Job
+  apiVersions: [batch/v1]
+  suspend: spec.suspend
+  endConditions: [Complete, Failed]
+  pods:
+  - template: spec.template
+    podsPerReplica: spec.parallelism
+    totalPods: spec.completions
+    finished: status.succeeded
+    existing: [status.active, status.succeeded]
+
+- kind: CronJob
+  apiVersions: [batch/v1]
+  removed: {batch/v1beta1: "1.25", batch/v2alpha1: "1.21"}
+  suspend: spec.suspend
+  pods:
+  - template: spec.jobTemplate.spec.template
+    podsPerReplica: spec.jobTemplate.spec.parallelism
+    totalPods: spec.jobTemplate.spec.completions
+
+- kind: Rollout
+  apiVersions: [argoproj.io/v1alpha1]
+  source: argoproj/argo-rollouts 1.10, RolloutSpec
+  templateReference: spec.workloadRef
+  pods:
+  - {template: spec.template, replicas: spec.replicas, existing: status.replicas}
+
+- kind: DeploymentConfig
+  apiVersions: [apps.openshift.io/v1, v1]
+  source: openshift/api, apps/v1.DeploymentConfigSpec
+  adds: deployer and hook Pods
+  pods:
+  - template: spec.template
+    replicas: spec.replicas
+    existing: status.replicas
+    defaults: {containers: {image: from-trigger}, initContainers: {image: from-trigger}}
+
+- kind: Service
+  apiVersions: [serving.knative.dev/v1]
+  source: knative/serving 0.51, RevisionSpec
+  adds: the queue-proxy container and the default resources of Knative
+  pods:
+  - template: spec.template
+    minReplicas:
+    - spec.template.metadata.annotations[autoscaling.knative.dev/min-scale]
+    - spec.template.metadata.annotations[autoscaling.knative.dev/minScale]
+    defaults: {containers: {name: user-container}, initContainers: {name: init-container}}
+
+- kind: ScaledJob
+  apiVersions: [keda.sh/v1alpha1]
+  source: kedacore/keda 2.21, ScaledJobSpec
+  pods:
+  - template: spec.jobTargetRef.template
+    minReplicas: spec.minReplicaCount
+    maxReplicas: spec.maxReplicaCount
+    podsPerReplica: spec.jobTargetRef.parallelism
+    totalPods: spec.jobTargetRef.completions
+
+- kind: JobSet
+  apiVersions: [jobset.x-k8s.io/v1alpha2]
+  source: kubernetes-sigs/jobset 0.13, JobSetSpec
+  suspend: spec.suspend
+  endConditions: [Completed, Failed]
+  pods:
+  - each: spec.replicatedJobs
+    nameFrom: name
+    template: template.spec.template
+    replicas: replicas
+    defaultReplicas: 1
+    podsPerReplica: template.spec.parallelism
+    totalPods: template.spec.completions
+
+- kind: RayCluster
+  apiVersions: [ray.io/v1, ray.io/v1alpha1]
+  source: ray-project/kuberay 1.8, RayClusterSpec
+  adds: the wait-gcs-ready and autoscaler containers
+  suspend: spec.suspend
+  pods:
+  - {name: head, template: spec.headGroupSpec.template}
+  - each: spec.workerGroupSpecs
+    nameFrom: groupName
+    template: template
+    replicas: replicas
+    defaultReplicas: 0
+    minReplicas: minReplicas
+    maxReplicas: maxReplicas
+    podsPerReplica: numOfHosts
+    suspend: suspend
+
+- kind: HelmRelease
+  apiVersions: [helm.toolkit.fluxcd.io/v2, helm.fluxcd.io/v1]
+  notChecked: its chart is rendered in the cluster; pipe `helm template` into podlaw
+
+# Any other object seems to create Pods if it has one of these fields, at any depth.
+podFields: [containers, container, podTemplate, podSpec, jobTemplate, image, imageName, replicas, instances, chart,
+  resources.requests, resources.limits]
+
+# Kinds that create Pods even without such a field, as GROUP/KIND.
+createPods:
+- argoproj.io/ArgoCD
+- argoproj.io/CronWorkflow
+- argoproj.io/Workflow
+- build.openshift.io/BuildConfig
+- /BuildConfig
+- elasticsearch.k8s.elastic.co/Elasticsearch
+- kibana.k8s.elastic.co/Kibana
+- kubevirt.io/VirtualMachine
+- monitoring.coreos.com/Alertmanager
+- monitoring.coreos.com/Prometheus
+- monitoring.coreos.com/ThanosRuler
+- operators.coreos.com/Subscription
+- tekton.dev/PipelineRun
+- tekton.dev/TaskRun
+
+# Kinds that create none even with such a field; * stands for any text.
+harmless:
+- /ConfigMap
+- /PodTemplate
+- /Secret
+- apps/ControllerRevision
+- apiextensions.k8s.io/*
+- autoscaling.k8s.io/*
+- metrics.k8s.io/*
+- "*cluster.x-k8s.io/*"
+- "*.config.k8s.io/*"
+- "*.gatekeeper.sh/*"
+- "*kyverno.io/*"
+- image.toolkit.fluxcd.io/*
+- kustomize.toolkit.fluxcd.io/*
+- source.toolkit.fluxcd.io/*
+- image.openshift.io/*
+- machine.openshift.io/*
+- keda.sh/ScaledObject
+- skaffold/*
