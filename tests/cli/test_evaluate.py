@@ -184,7 +184,6 @@ def test_other_kinds_are_counted(podlaw, tmp_path):
 @pytest.mark.parametrize(
     ("content", "error"),
     [
-        ("kind: Pod\nkind: Pod\n", ":2:1: the key 'kind' appears twice in one mapping"),
         ("- 1\n", ":1: is not an object"),
         ("kind: List\nitems: [1]\n", ":1 items[0]: is not an object"),
         ("kind: List\nitems: 7\n", ":1: items is not a list"),

@@ -3,11 +3,13 @@
 import gzip
 import re
 import zlib
+from codecs import BOM_UTF8
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from importlib import import_module
 from typing import IO, Any, Final, NamedTuple
 
+from podlaw.fleet.transcoding import needs_transcoding, transcoded
 from podlaw.installation import missing_extra
 
 SUFFIXES: Final = (".json", ".jsonl", ".ndjson", ".yaml", ".yml")
@@ -75,12 +77,12 @@ def parts(file: str, cluster: str = "") -> Iterator[tuple[Part, bytes]]:
     """
     with _opened(file) as stream:
         separator, begin = _form(stream.read(_HEAD))
-        stream.seek(0)
-        compression = _compression(file)
+    with _opened(file) as stream:
+        is_whole = bool(_compression(file)) or not stream.seekable()
         line = stream.read(begin).count(b"\n") + 1
         whole = Part(file, begin, 0, line, separator, cluster)
         for data in _blocks(stream, re.compile(separator)):
-            yield whole if compression else whole._replace(begin=begin, size=len(data), line=line), data
+            yield whole if is_whole else whole._replace(begin=begin, size=len(data), line=line), data
             begin, line = begin + len(data) + 1, line + data.count(b"\n") + 1
 
 
@@ -92,7 +94,10 @@ def records(part: Part) -> Iterator[Record]:
     """
     separator, line = re.compile(part.separator), part.line
     with _opened(part.file) as stream:
-        stream.seek(part.begin)
+        if part.size:
+            stream.seek(part.begin)
+        else:
+            stream.read(part.begin)
         for data in [stream.read(part.size)] if part.size else _blocks(stream, separator):
             for piece in separator.split(data):
                 is_head = part.is_list and piece[-4:].rstrip().endswith(b"[")  # the beginning of another list
@@ -118,9 +123,9 @@ def _blocks(stream: IO[bytes], separator: re.Pattern[bytes]) -> Iterator[bytes]:
 
 def _form(head: bytes) -> tuple[bytes, int]:
     """Return the pattern between the records of a file that begins like this, and where the first record begins."""
-    indented = _INDENTED.match(head)
+    indented = _INDENTED.match(head, len(BOM_UTF8) if head.startswith(BOM_UTF8) else 0)
     if indented is not None:
-        return rb"\n(?=\{|" + indented[2] + rb"\{)", indented.end()  # another object or list can follow
+        return rb"\n(?=\{|\xef\xbb\xbf|" + indented[2] + rb"\{)", indented.end()  # another object or list can follow
     text = head.lstrip(b"\xef\xbb\xbf \t\r\n")
     if not text.startswith(b"{"):
         return _DOCUMENTS, 0
@@ -136,7 +141,7 @@ def _compression(file: str) -> str:
 
 @contextmanager
 def _opened(file: str) -> Iterator[IO[bytes]]:
-    """Open a file; a compressed one is decompressed while it is read."""
+    """Open a file; it is decompressed and converted to UTF-8 while it is read."""
     opened: Callable[..., Any] = open
     damage: tuple[type[Exception], ...] = ()
     compression = _compression(file)
@@ -147,7 +152,9 @@ def _opened(file: str) -> Iterator[IO[bytes]]:
         opened, damage = zstd.open, (EOFError, zstd.ZstdError)
     with opened(file, "rb") as stream:
         try:
-            yield stream
+            head = stream.read(_HEAD)
+            stream.seek(0)
+            yield transcoded(stream, head, _PART) if needs_transcoding(head) else stream
         except damage as error:
             raise RecordError(f"is damaged: {error}") from None
 

@@ -1,0 +1,34 @@
+"""Converts a file that cannot be split as it is into UTF-8 with LF, while it is read."""
+
+import io
+from typing import IO, Any
+
+from podlaw.engine.syntax.encodings import LONE_CR, encoding_of, file_text
+from podlaw.manifests.helm_output import is_helm_output, without_helm_prose
+
+
+def needs_transcoding(head: bytes) -> bool:
+    """Whether a file that begins like this is in UTF-16, ends its lines with CR, or has Helm's prose in it."""
+    text = head.decode("latin-1").removesuffix("\r")
+    return encoding_of(head) != "utf-8" or LONE_CR.search(text) is not None or is_helm_output(file_text(head))
+
+
+def transcoded(stream: IO[bytes], head: bytes, block_size: int) -> IO[bytes]:
+    """Return the converted content of a stream that begins with ``head``; Helm's output has to fit into a block."""
+    return io.BufferedReader(_Transcoder(io.TextIOWrapper(stream, encoding_of(head), "replace"), block_size))
+
+
+class _Transcoder(io.RawIOBase):
+    def __init__(self, text: IO[str], block_size: int) -> None:
+        self._text = text
+        self._block_size = block_size
+        self._block = io.BytesIO()
+
+    def readable(self) -> bool:
+        return True
+
+    def readinto(self, buffer: Any) -> int:
+        if count := self._block.readinto(buffer):
+            return count
+        self._block = io.BytesIO(without_helm_prose(self._text.read(self._block_size).lstrip("\ufeff")).encode())
+        return self._block.readinto(buffer)
