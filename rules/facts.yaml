@@ -88,6 +88,10 @@ notes:
     type: list of Injection
     about: A value that LimitRanger set.
 
+  limitedObjects:
+    type: list of text
+    about: The path of the Pod or claim in the request. Empty if the request is about LimitRanges themselves.
+
   lacking:
     type: list of text
     about: A reason why the Pod does not fit, in the scheduler's words.
@@ -326,6 +330,7 @@ kinds:
       namespace: {type: text, path: metadata.namespace, about: Its namespace.}
       labels: {type: map of text, path: metadata.labels, about: "Its labels, by key."}
       name: {type: text, path: metadata.name, about: Its name.}
+      uid: {type: text, path: metadata.uid, about: Its UID. Empty until it is stored.}
       items: {type: list of LimitRangeItem, path: spec.limits, about: Its items.}
   LimitRangeItem:
     about: One item of a LimitRange.
@@ -333,6 +338,8 @@ kinds:
       type: {type: text, path: type, about: "The type of object: Container, Pod or PersistentVolumeClaim."}
       default: {type: quantities, path: default, reading: rounded to milli, about: The default limits of containers.}
       defaultRequest: {type: quantities, path: defaultRequest, reading: rounded to milli, about: The default requests of containers.}
+      writtenDefault: {type: quantities, path: default, about: "The default limits as written, before defaulting."}
+      writtenDefaultRequest: {type: quantities, path: defaultRequest, about: "The default requests as written, before defaulting."}
       min: {type: quantities, path: min, reading: rounded to milli, about: The minimum of requests and limits.}
       max: {type: quantities, path: max, reading: rounded to milli, about: The maximum of requests and limits.}
       maxLimitRequestRatio: {type: quantities, path: maxLimitRequestRatio, reading: rounded to milli, about: The maximum of limit divided by request.}

@@ -104,7 +104,7 @@ stages:
   rulesets: [effective-totals, qos-class]
 - stage: warnings
   about: Settings that Kubernetes accepts, but that cause trouble later.
-  rulesets: [fields, amounts, storage, quality-of-service, default-limits, overhead]
+  rulesets: [fields, amounts, storage, quality-of-service, default-limits, lone-max, overhead]
 - stage: defaultsInForce
   about: Which requests and limits of a stored Pod are defaults of LimitRanges.
   rulesets: [defaults-in-force]
