@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: local-storage-report
-version: 0.2.0
+version: 0.3.0
 about: >-
   The numbers behind the checks of local storage - the limit and the usage of each Pod as sums, the space that is
   left, and what to change.
@@ -230,7 +230,7 @@ define:
     given: {entry: ContainerStats}
     is: >-
       binaryQuantity(entry.logsBytes)
-      + binaryQuantity(if diskInfo.imageFs otherwise false then 0 else entry.rootfsBytes)
+      + binaryQuantity(if hasImageFs then 0 else entry.rootfsBytes)
   storageLimit:
     about: A limit with the space that is left.
     given: {check: text, name: text, most: quantity, used: quantity}

@@ -1,5 +1,5 @@
 ruleset: local-storage
-version: 0.3.0
+version: 0.4.0
 about: >-
   The kubelet evicts a Pod that exceeds its limits on local storage. It checks the size of each emptyDir, then the
   limit of the whole Pod, then the limit of each container. The first violation gives the message.
@@ -181,7 +181,7 @@ define:
     is: >-
       any container in pod.watched where container.name = entry.name
       and value(container.limits["ephemeral-storage"] otherwise 0) != 0
-      and exact(entry.logsBytes) + (if diskInfo.imageFs otherwise false then 0 else exact(entry.rootfsBytes))
+      and exact(entry.logsBytes) + (if hasImageFs then 0 else exact(entry.rootfsBytes))
       > amount(container.limits["ephemeral-storage"] otherwise 0)
   watched:
     about: The containers whose own limits are checked.

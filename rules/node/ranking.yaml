@@ -1,5 +1,5 @@
 ruleset: ranking
-version: 0.4.0
+version: 0.5.0
 about: >-
   The order in which the kubelet evicts Pods when a resource runs short. Pods without statistics come first, then Pods
   that use more than they request, then those with lower priority, then those with the largest excess.
@@ -259,6 +259,15 @@ rules:
       secondStatistics: {containers: [{name: app, rootfs: {inodesUsed: 3}}]}
       signal: nodefs.inodesFree
     concludes: {ranking: [api, web]}
+  - about: the image file system has another capacity, so writable layers are not on the main one
+    given:
+      first: {spec: {containers: [{name: app}]}}
+      second: {spec: {containers: [{name: app}]}}
+      statistics: {containers: [{name: app, rootfs: {inodesUsed: 500}, logs: {inodesUsed: 1}}]}
+      secondStatistics: {containers: [{name: app, logs: {inodesUsed: 3}}]}
+      measured: {fs: {capacityBytes: 100}, runtime: {imageFs: {capacityBytes: 500}}}
+      signal: nodefs.inodesFree
+    concludes: {ranking: [api, web]}
 
 define:
   countsRootfs:
@@ -274,12 +283,6 @@ define:
       The layout of file systems - one for everything, a separate one for images and containers, or a separate one
       for images only.
     is: if not hasImageFs then "one" else if hasContainerFs then "split" else "images"
-  hasImageFs:
-    about: Whether images have a separate file system.
-    is: diskInfo.imageFs otherwise false
-  hasContainerFs:
-    about: Whether containers and images are on different file systems.
-    is: diskInfo.containerFs otherwise false
   memoryOf:
     about: The memory in use.
     given: {stats: optional PodStats}

@@ -32,8 +32,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--layout",
         choices=tuple(options.LAYOUTS),
-        default=next(iter(options.LAYOUTS)),
-        help="file systems: one for all, one of images and containers, one split off for images (default: %(default)s)",
+        help="file systems: one for all, one of images and containers, one split off for images "
+        "(default: as the summary shows)",
     )
     options.kubernetes(parser, "the Kubernetes version (default: that of the Node's kubelet)")
     options.output(parser, "text", "json")
