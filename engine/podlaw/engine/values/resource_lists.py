@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from podlaw.engine.values.functions import ZERO, Quantities, add_maps
 from podlaw.engine.values.quantity import Quantity
 from podlaw.engine.values.quantity.amount import fits_int64
-from podlaw.engine.values.quantity.reading import ParsedQuantity
+from podlaw.engine.values.quantity.syntax import ParsedQuantity
 
 
 def times(amounts: Quantities, factor: int) -> Quantities:
