@@ -21,6 +21,7 @@ NAMES = {
     "cli.commands.evaluate:checked": "podlaw.cli.evaluation:checked",
     "cli.commands.evaluate:client_for": "podlaw.cli.evaluation:client_for",
     "cli.commands.evaluate:exit_status": "podlaw.cli.evaluation:exit_status",
+    "cli.formats:SARIF": "podlaw.cli.sarif:SCHEMA",
     "cli.serve_options:add": "podlaw.cli.commands.serve_arguments:add_arguments",
     "cli.serve_options:add_ui": "podlaw.cli.commands.ui_arguments:add_arguments",
     "cli.serve_options:add_webhook": "podlaw.cli.commands.webhook_arguments:add_arguments",
@@ -46,6 +47,8 @@ NAMES = {
 """Functions, classes and constants that are gone from their module, and members that are gone from their class."""
 
 KEYWORDS = {
+    "cli.formats:github": {"_": "documents"},
+    "cli.formats:junit_report": {"_": "documents"},
     "engine.policy:Policy.evaluate": {"interrupted": "is_cancelled"},
     "engine.policy:Policy.load": {"watch": "observer"},
 }

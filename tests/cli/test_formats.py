@@ -57,7 +57,10 @@ def test_the_place_of_a_finding_about_a_limit_range(printed):
 def test_sarif(printed):
     (run,) = json.loads(printed("sarif"))["runs"]
     found = {one["message"]["text"]: one["locations"][0]["physicalLocation"] for one in run["results"]}
-    assert found[LIMIT] == {"artifactLocation": {"uri": "all.yaml"}, "region": {"startLine": 20, "startColumn": 13}}
+    assert found[LIMIT] == {
+        "artifactLocation": {"uri": "all.yaml"},
+        "region": {"startLine": 20, "startColumn": 13, "endLine": 20, "endColumn": 14},
+    }
     assert {rule["id"] for rule in run["tool"]["driver"]["rules"]} >= {"limit-range/maximum"}
 
 

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from podlaw.cli.asking import LocalClient
 from podlaw.cli.progress import watched
 from podlaw.cli.reading import read
+from podlaw.cli.results import is_clean
 from podlaw.cli.rules_folder import rules_folder
 from podlaw.cli.settings import read_settings
 from podlaw.cli.style import Style
@@ -41,13 +42,14 @@ def show(
         from podlaw.messages.together import shortages_together
 
         documents.remarks += shortages_together(found)
+    is_strict = getattr(options, "strict", False)
     if options.output == "text":
         sys.stdout.write("".join(f"{line}\n" for line in as_text(found, documents, Style.of(sys.stdout))))
     else:
-        from podlaw.cli.formats import FORMATS
+        from podlaw.cli.formats import formatted
 
-        sys.stdout.write(FORMATS[options.output](found, documents))
-    return 2 if documents.errors else exit_status(found)
+        sys.stdout.write(formatted(options.output, found, documents, is_strict=is_strict))
+    return 2 if documents.errors else exit_status(found) or int(is_strict and not is_clean(found, documents))
 
 
 def readable(options: argparse.Namespace) -> Documents | None:
@@ -58,14 +60,16 @@ def readable(options: argparse.Namespace) -> Documents | None:
 
 
 def checked(documents: Documents, options: argparse.Namespace) -> Documents | None:
-    """Report the errors of reading; return None if there is nothing to evaluate."""
+    """Report the errors of reading; return None if there is nothing else to say."""
     write_errors(documents.errors)
     if documents.subjects or getattr(options, "allow_empty", False):
         return documents
     if not documents.errors:
         kinds = documents.skipped_kinds
-        sys.stderr.write(f"podlaw: nothing to evaluate{f', only {kinds}' if kinds else ''}\n")
-    return None
+        documents.errors.append(f"nothing to evaluate{f', only {kinds}' if kinds else ''}")
+        write_errors(documents.errors)
+    has_report = documents.unchecked or documents.warnings or getattr(options, "output", "text") != "text"
+    return documents if has_report else None
 
 
 def answers_for(

@@ -162,6 +162,63 @@ func (TraceLevel) EnumDescriptor() ([]byte, []int) {
 	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{1}
 }
 
+// What podlaw says about an object.
+type Admission int32
+
+const (
+	// The request is not about admission.
+	Admission_ADMISSION_UNSPECIFIED Admission = 0
+	// Kubernetes admits it.
+	Admission_ADMISSION_ADMITTED Admission = 1
+	// Kubernetes rejects it.
+	Admission_ADMISSION_REJECTED Admission = 2
+	// podlaw cannot tell, even if a verdict allows the object.
+	Admission_ADMISSION_NOT_CHECKED Admission = 3
+)
+
+// Enum value maps for Admission.
+var (
+	Admission_name = map[int32]string{
+		0: "ADMISSION_UNSPECIFIED",
+		1: "ADMISSION_ADMITTED",
+		2: "ADMISSION_REJECTED",
+		3: "ADMISSION_NOT_CHECKED",
+	}
+	Admission_value = map[string]int32{
+		"ADMISSION_UNSPECIFIED": 0,
+		"ADMISSION_ADMITTED":    1,
+		"ADMISSION_REJECTED":    2,
+		"ADMISSION_NOT_CHECKED": 3,
+	}
+)
+
+func (x Admission) Enum() *Admission {
+	p := new(Admission)
+	*p = x
+	return p
+}
+
+func (x Admission) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Admission) Descriptor() protoreflect.EnumDescriptor {
+	return file_podlaw_v1_policy_proto_enumTypes[2].Descriptor()
+}
+
+func (Admission) Type() protoreflect.EnumType {
+	return &file_podlaw_v1_policy_proto_enumTypes[2]
+}
+
+func (x Admission) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Admission.Descriptor instead.
+func (Admission) EnumDescriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{2}
+}
+
 // The answer to a yes-or-no question.
 type Decision int32
 
@@ -203,11 +260,11 @@ func (x Decision) String() string {
 }
 
 func (Decision) Descriptor() protoreflect.EnumDescriptor {
-	return file_podlaw_v1_policy_proto_enumTypes[2].Descriptor()
+	return file_podlaw_v1_policy_proto_enumTypes[3].Descriptor()
 }
 
 func (Decision) Type() protoreflect.EnumType {
-	return &file_podlaw_v1_policy_proto_enumTypes[2]
+	return &file_podlaw_v1_policy_proto_enumTypes[3]
 }
 
 func (x Decision) Number() protoreflect.EnumNumber {
@@ -216,7 +273,7 @@ func (x Decision) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Decision.Descriptor instead.
 func (Decision) EnumDescriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{2}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{3}
 }
 
 // How serious a finding is.
@@ -256,11 +313,11 @@ func (x Severity) String() string {
 }
 
 func (Severity) Descriptor() protoreflect.EnumDescriptor {
-	return file_podlaw_v1_policy_proto_enumTypes[3].Descriptor()
+	return file_podlaw_v1_policy_proto_enumTypes[4].Descriptor()
 }
 
 func (Severity) Type() protoreflect.EnumType {
-	return &file_podlaw_v1_policy_proto_enumTypes[3]
+	return &file_podlaw_v1_policy_proto_enumTypes[4]
 }
 
 func (x Severity) Number() protoreflect.EnumNumber {
@@ -269,7 +326,7 @@ func (x Severity) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Severity.Descriptor instead.
 func (Severity) EnumDescriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{3}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{4}
 }
 
 // How a value was set.
@@ -313,11 +370,11 @@ func (x OriginKind) String() string {
 }
 
 func (OriginKind) Descriptor() protoreflect.EnumDescriptor {
-	return file_podlaw_v1_policy_proto_enumTypes[4].Descriptor()
+	return file_podlaw_v1_policy_proto_enumTypes[5].Descriptor()
 }
 
 func (OriginKind) Type() protoreflect.EnumType {
-	return &file_podlaw_v1_policy_proto_enumTypes[4]
+	return &file_podlaw_v1_policy_proto_enumTypes[5]
 }
 
 func (x OriginKind) Number() protoreflect.EnumNumber {
@@ -326,7 +383,7 @@ func (x OriginKind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use OriginKind.Descriptor instead.
 func (OriginKind) EnumDescriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{4}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{5}
 }
 
 // The object to evaluate, and its surroundings.
@@ -382,8 +439,8 @@ type EvaluateRequest struct {
 	Time string `protobuf:"bytes,17,opt,name=time,proto3" json:"time,omitempty"`
 	// Who makes the request.
 	User *User `protobuf:"bytes,18,opt,name=user,proto3" json:"user,omitempty"`
-	// The workload that creates the pod, such as a Deployment. Without it, rules see no owner;
-	// findings name the one in the metadata of the pod.
+	// The workload that creates the pod, such as a Deployment. Default: the kind and the name of the owner in the
+	// metadata of the pod.
 	Owner *KubernetesObject `protobuf:"bytes,19,opt,name=owner,proto3" json:"owner,omitempty"`
 	// The PriorityClass of the pod.
 	PriorityClass *KubernetesObject `protobuf:"bytes,20,opt,name=priority_class,json=priorityClass,proto3" json:"priority_class,omitempty"`
@@ -1008,7 +1065,11 @@ type EvaluateResponse struct {
 	// The verdict is then about the admission of the pod, and absent without a pod.
 	Answers []*Answer `protobuf:"bytes,3,rep,name=answers,proto3" json:"answers,omitempty"`
 	// The node and its pods. Only if the request has a node and no question.
-	NodeReport    *NodeReport `protobuf:"bytes,4,opt,name=node_report,json=nodeReport,proto3" json:"node_report,omitempty"`
+	NodeReport *NodeReport `protobuf:"bytes,4,opt,name=node_report,json=nodeReport,proto3" json:"node_report,omitempty"`
+	// The outcome of the admission. Unspecified for a question, and without a verdict.
+	Outcome Admission `protobuf:"varint,5,opt,name=outcome,proto3,enum=podlaw.v1.Admission" json:"outcome,omitempty"`
+	// Why the object is not checked.
+	Reason        string `protobuf:"bytes,6,opt,name=reason,proto3" json:"reason,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1069,6 +1130,20 @@ func (x *EvaluateResponse) GetNodeReport() *NodeReport {
 		return x.NodeReport
 	}
 	return nil
+}
+
+func (x *EvaluateResponse) GetOutcome() Admission {
+	if x != nil {
+		return x.Outcome
+	}
+	return Admission_ADMISSION_UNSPECIFIED
+}
+
+func (x *EvaluateResponse) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
 }
 
 // Many requests.
@@ -1465,7 +1540,13 @@ type EvaluateManifestsResponse struct {
 	// Remarks, such as about LimitRanges that apply to no object.
 	Notes []string `protobuf:"bytes,4,rep,name=notes,proto3" json:"notes,omitempty"`
 	// The node with the Pods of the files that run on it. Only if the request has a node with a summary.
-	NodeReport    *NodeReport `protobuf:"bytes,5,opt,name=node_report,json=nodeReport,proto3" json:"node_report,omitempty"`
+	NodeReport *NodeReport `protobuf:"bytes,5,opt,name=node_report,json=nodeReport,proto3" json:"node_report,omitempty"`
+	// Rejected if an object is. Admitted only if there are objects, and all input was read and checked.
+	Outcome Admission `protobuf:"varint,6,opt,name=outcome,proto3,enum=podlaw.v1.Admission" json:"outcome,omitempty"`
+	// What may create Pods, but is not among the objects.
+	NotChecked []*Notice `protobuf:"bytes,7,rep,name=not_checked,json=notChecked,proto3" json:"not_checked,omitempty"`
+	// Warnings about the files themselves.
+	Warnings      []*Notice `protobuf:"bytes,8,rep,name=warnings,proto3" json:"warnings,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1535,6 +1616,100 @@ func (x *EvaluateManifestsResponse) GetNodeReport() *NodeReport {
 	return nil
 }
 
+func (x *EvaluateManifestsResponse) GetOutcome() Admission {
+	if x != nil {
+		return x.Outcome
+	}
+	return Admission_ADMISSION_UNSPECIFIED
+}
+
+func (x *EvaluateManifestsResponse) GetNotChecked() []*Notice {
+	if x != nil {
+		return x.NotChecked
+	}
+	return nil
+}
+
+func (x *EvaluateManifestsResponse) GetWarnings() []*Notice {
+	if x != nil {
+		return x.Warnings
+	}
+	return nil
+}
+
+// A warning about the input, or why a part of it is not checked.
+type Notice struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// What it is about, such as "HelmRelease shop/web".
+	Title string `protobuf:"bytes,1,opt,name=title,proto3" json:"title,omitempty"`
+	// The warning or the reason.
+	Text string `protobuf:"bytes,2,opt,name=text,proto3" json:"text,omitempty"`
+	// Where it is. Line and column are 0 if they are not known.
+	Place *Place `protobuf:"bytes,3,opt,name=place,proto3" json:"place,omitempty"`
+	// The stable name of a warning.
+	Name          string `protobuf:"bytes,4,opt,name=name,proto3" json:"name,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Notice) Reset() {
+	*x = Notice{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Notice) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Notice) ProtoMessage() {}
+
+func (x *Notice) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Notice.ProtoReflect.Descriptor instead.
+func (*Notice) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *Notice) GetTitle() string {
+	if x != nil {
+		return x.Title
+	}
+	return ""
+}
+
+func (x *Notice) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
+func (x *Notice) GetPlace() *Place {
+	if x != nil {
+		return x.Place
+	}
+	return nil
+}
+
+func (x *Notice) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
 // The answer about one object of a manifest.
 type ObjectAnswer struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1558,14 +1733,18 @@ type ObjectAnswer struct {
 	// The ResourceQuotas that have no room for all replicas.
 	Shortages []string `protobuf:"bytes,9,rep,name=shortages,proto3" json:"shortages,omitempty"`
 	// What differs in the version that compare_with names.
-	Comparison    *VersionComparison `protobuf:"bytes,10,opt,name=comparison,proto3" json:"comparison,omitempty"`
+	Comparison *VersionComparison `protobuf:"bytes,10,opt,name=comparison,proto3" json:"comparison,omitempty"`
+	// Whether the object is admitted, rejected or not checked.
+	Outcome Admission `protobuf:"varint,11,opt,name=outcome,proto3,enum=podlaw.v1.Admission" json:"outcome,omitempty"`
+	// Why the object is not checked.
+	Reason        string `protobuf:"bytes,12,opt,name=reason,proto3" json:"reason,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ObjectAnswer) Reset() {
 	*x = ObjectAnswer{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[12]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1577,7 +1756,7 @@ func (x *ObjectAnswer) String() string {
 func (*ObjectAnswer) ProtoMessage() {}
 
 func (x *ObjectAnswer) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[12]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1590,7 +1769,7 @@ func (x *ObjectAnswer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectAnswer.ProtoReflect.Descriptor instead.
 func (*ObjectAnswer) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{12}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *ObjectAnswer) GetTitle() string {
@@ -1663,6 +1842,20 @@ func (x *ObjectAnswer) GetComparison() *VersionComparison {
 	return nil
 }
 
+func (x *ObjectAnswer) GetOutcome() Admission {
+	if x != nil {
+		return x.Outcome
+	}
+	return Admission_ADMISSION_UNSPECIFIED
+}
+
+func (x *ObjectAnswer) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
 // How the verdict on an object differs in another Kubernetes version.
 type VersionComparison struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1682,7 +1875,7 @@ type VersionComparison struct {
 
 func (x *VersionComparison) Reset() {
 	*x = VersionComparison{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[13]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1694,7 +1887,7 @@ func (x *VersionComparison) String() string {
 func (*VersionComparison) ProtoMessage() {}
 
 func (x *VersionComparison) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[13]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1707,7 +1900,7 @@ func (x *VersionComparison) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VersionComparison.ProtoReflect.Descriptor instead.
 func (*VersionComparison) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{13}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *VersionComparison) GetKubernetes() string {
@@ -1762,7 +1955,7 @@ type VerdictDifference struct {
 
 func (x *VerdictDifference) Reset() {
 	*x = VerdictDifference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[14]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1774,7 +1967,7 @@ func (x *VerdictDifference) String() string {
 func (*VerdictDifference) ProtoMessage() {}
 
 func (x *VerdictDifference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[14]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1787,7 +1980,7 @@ func (x *VerdictDifference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerdictDifference.ProtoReflect.Descriptor instead.
 func (*VerdictDifference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{14}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *VerdictDifference) GetKind() string {
@@ -1833,7 +2026,7 @@ type TextEdit struct {
 
 func (x *TextEdit) Reset() {
 	*x = TextEdit{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[15]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1845,7 +2038,7 @@ func (x *TextEdit) String() string {
 func (*TextEdit) ProtoMessage() {}
 
 func (x *TextEdit) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[15]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1858,7 +2051,7 @@ func (x *TextEdit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextEdit.ProtoReflect.Descriptor instead.
 func (*TextEdit) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{15}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *TextEdit) GetPlace() *Place {
@@ -1900,7 +2093,7 @@ type Answer struct {
 
 func (x *Answer) Reset() {
 	*x = Answer{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[16]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1912,7 +2105,7 @@ func (x *Answer) String() string {
 func (*Answer) ProtoMessage() {}
 
 func (x *Answer) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[16]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1925,7 +2118,7 @@ func (x *Answer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Answer.ProtoReflect.Descriptor instead.
 func (*Answer) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{16}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *Answer) GetQuestion() string {
@@ -1974,7 +2167,7 @@ type NodeReport struct {
 
 func (x *NodeReport) Reset() {
 	*x = NodeReport{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1986,7 +2179,7 @@ func (x *NodeReport) String() string {
 func (*NodeReport) ProtoMessage() {}
 
 func (x *NodeReport) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1999,7 +2192,7 @@ func (x *NodeReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeReport.ProtoReflect.Descriptor instead.
 func (*NodeReport) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{17}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *NodeReport) GetName() string {
@@ -2070,7 +2263,7 @@ type PodOnNode struct {
 
 func (x *PodOnNode) Reset() {
 	*x = PodOnNode{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2082,7 +2275,7 @@ func (x *PodOnNode) String() string {
 func (*PodOnNode) ProtoMessage() {}
 
 func (x *PodOnNode) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2095,7 +2288,7 @@ func (x *PodOnNode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PodOnNode.ProtoReflect.Descriptor instead.
 func (*PodOnNode) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{18}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *PodOnNode) GetObject() *ObjectReference {
@@ -2218,7 +2411,7 @@ type Unknown struct {
 
 func (x *Unknown) Reset() {
 	*x = Unknown{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2230,7 +2423,7 @@ func (x *Unknown) String() string {
 func (*Unknown) ProtoMessage() {}
 
 func (x *Unknown) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2243,7 +2436,7 @@ func (x *Unknown) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unknown.ProtoReflect.Descriptor instead.
 func (*Unknown) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{19}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Unknown) GetPart() string {
@@ -2282,7 +2475,7 @@ type QualityOfService struct {
 
 func (x *QualityOfService) Reset() {
 	*x = QualityOfService{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2294,7 +2487,7 @@ func (x *QualityOfService) String() string {
 func (*QualityOfService) ProtoMessage() {}
 
 func (x *QualityOfService) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2307,7 +2500,7 @@ func (x *QualityOfService) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QualityOfService.ProtoReflect.Descriptor instead.
 func (*QualityOfService) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{20}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *QualityOfService) GetQosClass() string {
@@ -2346,7 +2539,7 @@ type Fit struct {
 
 func (x *Fit) Reset() {
 	*x = Fit{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2358,7 +2551,7 @@ func (x *Fit) String() string {
 func (*Fit) ProtoMessage() {}
 
 func (x *Fit) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2371,7 +2564,7 @@ func (x *Fit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Fit.ProtoReflect.Descriptor instead.
 func (*Fit) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{21}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Fit) GetFits() Decision {
@@ -2414,7 +2607,7 @@ type ResourceFit struct {
 
 func (x *ResourceFit) Reset() {
 	*x = ResourceFit{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2426,7 +2619,7 @@ func (x *ResourceFit) String() string {
 func (*ResourceFit) ProtoMessage() {}
 
 func (x *ResourceFit) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2439,7 +2632,7 @@ func (x *ResourceFit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResourceFit.ProtoReflect.Descriptor instead.
 func (*ResourceFit) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{22}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *ResourceFit) GetResource() string {
@@ -2496,7 +2689,7 @@ type ContainerOnNode struct {
 
 func (x *ContainerOnNode) Reset() {
 	*x = ContainerOnNode{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2508,7 +2701,7 @@ func (x *ContainerOnNode) String() string {
 func (*ContainerOnNode) ProtoMessage() {}
 
 func (x *ContainerOnNode) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2521,7 +2714,7 @@ func (x *ContainerOnNode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContainerOnNode.ProtoReflect.Descriptor instead.
 func (*ContainerOnNode) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{23}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *ContainerOnNode) GetName() string {
@@ -2588,7 +2781,7 @@ type Cgroup struct {
 
 func (x *Cgroup) Reset() {
 	*x = Cgroup{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2600,7 +2793,7 @@ func (x *Cgroup) String() string {
 func (*Cgroup) ProtoMessage() {}
 
 func (x *Cgroup) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2613,7 +2806,7 @@ func (x *Cgroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cgroup.ProtoReflect.Descriptor instead.
 func (*Cgroup) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{24}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Cgroup) GetCpuMax() string {
@@ -2707,7 +2900,7 @@ type LocalStorage struct {
 
 func (x *LocalStorage) Reset() {
 	*x = LocalStorage{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2719,7 +2912,7 @@ func (x *LocalStorage) String() string {
 func (*LocalStorage) ProtoMessage() {}
 
 func (x *LocalStorage) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2732,7 +2925,7 @@ func (x *LocalStorage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LocalStorage.ProtoReflect.Descriptor instead.
 func (*LocalStorage) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{25}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *LocalStorage) GetBudget() string {
@@ -2794,7 +2987,7 @@ type StorageTerm struct {
 
 func (x *StorageTerm) Reset() {
 	*x = StorageTerm{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2806,7 +2999,7 @@ func (x *StorageTerm) String() string {
 func (*StorageTerm) ProtoMessage() {}
 
 func (x *StorageTerm) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2819,7 +3012,7 @@ func (x *StorageTerm) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StorageTerm.ProtoReflect.Descriptor instead.
 func (*StorageTerm) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{26}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *StorageTerm) GetPart() string {
@@ -2869,7 +3062,7 @@ type StorageUse struct {
 
 func (x *StorageUse) Reset() {
 	*x = StorageUse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2881,7 +3074,7 @@ func (x *StorageUse) String() string {
 func (*StorageUse) ProtoMessage() {}
 
 func (x *StorageUse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2894,7 +3087,7 @@ func (x *StorageUse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StorageUse.ProtoReflect.Descriptor instead.
 func (*StorageUse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{27}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *StorageUse) GetPart() string {
@@ -2955,7 +3148,7 @@ type StorageCheck struct {
 
 func (x *StorageCheck) Reset() {
 	*x = StorageCheck{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2967,7 +3160,7 @@ func (x *StorageCheck) String() string {
 func (*StorageCheck) ProtoMessage() {}
 
 func (x *StorageCheck) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2980,7 +3173,7 @@ func (x *StorageCheck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StorageCheck.ProtoReflect.Descriptor instead.
 func (*StorageCheck) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{28}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *StorageCheck) GetCheck() string {
@@ -3051,7 +3244,7 @@ type Eviction struct {
 
 func (x *Eviction) Reset() {
 	*x = Eviction{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3063,7 +3256,7 @@ func (x *Eviction) String() string {
 func (*Eviction) ProtoMessage() {}
 
 func (x *Eviction) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3076,7 +3269,7 @@ func (x *Eviction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Eviction.ProtoReflect.Descriptor instead.
 func (*Eviction) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{29}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Eviction) GetEvicted() Decision {
@@ -3144,7 +3337,7 @@ type EvictionRank struct {
 
 func (x *EvictionRank) Reset() {
 	*x = EvictionRank{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3156,7 +3349,7 @@ func (x *EvictionRank) String() string {
 func (*EvictionRank) ProtoMessage() {}
 
 func (x *EvictionRank) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3169,7 +3362,7 @@ func (x *EvictionRank) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EvictionRank.ProtoReflect.Descriptor instead.
 func (*EvictionRank) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{30}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *EvictionRank) GetSignal() string {
@@ -3259,7 +3452,7 @@ type Orders struct {
 
 func (x *Orders) Reset() {
 	*x = Orders{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3271,7 +3464,7 @@ func (x *Orders) String() string {
 func (*Orders) ProtoMessage() {}
 
 func (x *Orders) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3284,7 +3477,7 @@ func (x *Orders) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Orders.ProtoReflect.Descriptor instead.
 func (*Orders) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{31}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Orders) GetTried() int32 {
@@ -3342,7 +3535,7 @@ type Outcome struct {
 
 func (x *Outcome) Reset() {
 	*x = Outcome{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3354,7 +3547,7 @@ func (x *Outcome) String() string {
 func (*Outcome) ProtoMessage() {}
 
 func (x *Outcome) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3367,7 +3560,7 @@ func (x *Outcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
 func (*Outcome) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{32}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Outcome) GetOrder() []string {
@@ -3489,7 +3682,7 @@ type Verdict struct {
 
 func (x *Verdict) Reset() {
 	*x = Verdict{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3501,7 +3694,7 @@ func (x *Verdict) String() string {
 func (*Verdict) ProtoMessage() {}
 
 func (x *Verdict) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3514,7 +3707,7 @@ func (x *Verdict) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verdict.ProtoReflect.Descriptor instead.
 func (*Verdict) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{33}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Verdict) GetAllowed() bool {
@@ -3675,7 +3868,7 @@ type RuleReference struct {
 
 func (x *RuleReference) Reset() {
 	*x = RuleReference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3687,7 +3880,7 @@ func (x *RuleReference) String() string {
 func (*RuleReference) ProtoMessage() {}
 
 func (x *RuleReference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3700,7 +3893,7 @@ func (x *RuleReference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleReference.ProtoReflect.Descriptor instead.
 func (*RuleReference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{34}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *RuleReference) GetRuleset() string {
@@ -3778,7 +3971,7 @@ type Comparison struct {
 
 func (x *Comparison) Reset() {
 	*x = Comparison{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3790,7 +3983,7 @@ func (x *Comparison) String() string {
 func (*Comparison) ProtoMessage() {}
 
 func (x *Comparison) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3803,7 +3996,7 @@ func (x *Comparison) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Comparison.ProtoReflect.Descriptor instead.
 func (*Comparison) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{35}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Comparison) GetLeft() string {
@@ -3873,7 +4066,7 @@ type Explanation struct {
 
 func (x *Explanation) Reset() {
 	*x = Explanation{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3885,7 +4078,7 @@ func (x *Explanation) String() string {
 func (*Explanation) ProtoMessage() {}
 
 func (x *Explanation) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3898,7 +4091,7 @@ func (x *Explanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Explanation.ProtoReflect.Descriptor instead.
 func (*Explanation) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{36}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Explanation) GetLimitRange() string {
@@ -4020,7 +4213,7 @@ type Finding struct {
 
 func (x *Finding) Reset() {
 	*x = Finding{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4032,7 +4225,7 @@ func (x *Finding) String() string {
 func (*Finding) ProtoMessage() {}
 
 func (x *Finding) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4045,7 +4238,7 @@ func (x *Finding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Finding.ProtoReflect.Descriptor instead.
 func (*Finding) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{37}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Finding) GetName() string {
@@ -4175,7 +4368,7 @@ type ObjectReference struct {
 
 func (x *ObjectReference) Reset() {
 	*x = ObjectReference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4187,7 +4380,7 @@ func (x *ObjectReference) String() string {
 func (*ObjectReference) ProtoMessage() {}
 
 func (x *ObjectReference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4200,7 +4393,7 @@ func (x *ObjectReference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReference.ProtoReflect.Descriptor instead.
 func (*ObjectReference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{38}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *ObjectReference) GetKind() string {
@@ -4239,7 +4432,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4251,7 +4444,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4264,7 +4457,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{39}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Change) GetPath() string {
@@ -4303,7 +4496,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4315,7 +4508,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4328,7 +4521,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{40}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Place) GetFile() string {
@@ -4374,7 +4567,7 @@ type Origin struct {
 
 func (x *Origin) Reset() {
 	*x = Origin{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4386,7 +4579,7 @@ func (x *Origin) String() string {
 func (*Origin) ProtoMessage() {}
 
 func (x *Origin) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4399,7 +4592,7 @@ func (x *Origin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Origin.ProtoReflect.Descriptor instead.
 func (*Origin) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{41}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Origin) GetKind() OriginKind {
@@ -4465,7 +4658,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4477,7 +4670,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4490,7 +4683,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{42}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Value) GetPath() string {
@@ -4558,7 +4751,7 @@ type Conclusions struct {
 
 func (x *Conclusions) Reset() {
 	*x = Conclusions{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4570,7 +4763,7 @@ func (x *Conclusions) String() string {
 func (*Conclusions) ProtoMessage() {}
 
 func (x *Conclusions) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4583,7 +4776,7 @@ func (x *Conclusions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Conclusions.ProtoReflect.Descriptor instead.
 func (*Conclusions) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{43}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Conclusions) GetQosClass() string {
@@ -4652,7 +4845,7 @@ type OtherConclusion struct {
 
 func (x *OtherConclusion) Reset() {
 	*x = OtherConclusion{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4664,7 +4857,7 @@ func (x *OtherConclusion) String() string {
 func (*OtherConclusion) ProtoMessage() {}
 
 func (x *OtherConclusion) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4677,7 +4870,7 @@ func (x *OtherConclusion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OtherConclusion.ProtoReflect.Descriptor instead.
 func (*OtherConclusion) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{44}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *OtherConclusion) GetText() string {
@@ -4731,7 +4924,7 @@ type Firing struct {
 
 func (x *Firing) Reset() {
 	*x = Firing{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4743,7 +4936,7 @@ func (x *Firing) String() string {
 func (*Firing) ProtoMessage() {}
 
 func (x *Firing) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4756,7 +4949,7 @@ func (x *Firing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Firing.ProtoReflect.Descriptor instead.
 func (*Firing) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{45}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Firing) GetStage() string {
@@ -4825,7 +5018,7 @@ type Check struct {
 
 func (x *Check) Reset() {
 	*x = Check{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4837,7 +5030,7 @@ func (x *Check) String() string {
 func (*Check) ProtoMessage() {}
 
 func (x *Check) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4850,7 +5043,7 @@ func (x *Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check.ProtoReflect.Descriptor instead.
 func (*Check) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{46}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Check) GetStage() string {
@@ -4890,7 +5083,7 @@ type DescribePolicyRequest struct {
 
 func (x *DescribePolicyRequest) Reset() {
 	*x = DescribePolicyRequest{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4902,7 +5095,7 @@ func (x *DescribePolicyRequest) String() string {
 func (*DescribePolicyRequest) ProtoMessage() {}
 
 func (x *DescribePolicyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4915,7 +5108,7 @@ func (x *DescribePolicyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribePolicyRequest.ProtoReflect.Descriptor instead.
 func (*DescribePolicyRequest) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{47}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{48}
 }
 
 // The description of the policy.
@@ -4929,7 +5122,7 @@ type DescribePolicyResponse struct {
 
 func (x *DescribePolicyResponse) Reset() {
 	*x = DescribePolicyResponse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4941,7 +5134,7 @@ func (x *DescribePolicyResponse) String() string {
 func (*DescribePolicyResponse) ProtoMessage() {}
 
 func (x *DescribePolicyResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4954,7 +5147,7 @@ func (x *DescribePolicyResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribePolicyResponse.ProtoReflect.Descriptor instead.
 func (*DescribePolicyResponse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{48}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *DescribePolicyResponse) GetPolicy() *PolicyDescription {
@@ -4989,7 +5182,7 @@ type PolicyDescription struct {
 
 func (x *PolicyDescription) Reset() {
 	*x = PolicyDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5001,7 +5194,7 @@ func (x *PolicyDescription) String() string {
 func (*PolicyDescription) ProtoMessage() {}
 
 func (x *PolicyDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5014,7 +5207,7 @@ func (x *PolicyDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PolicyDescription.ProtoReflect.Descriptor instead.
 func (*PolicyDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{49}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *PolicyDescription) GetVersion() string {
@@ -5087,7 +5280,7 @@ type MinorDescription struct {
 
 func (x *MinorDescription) Reset() {
 	*x = MinorDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5099,7 +5292,7 @@ func (x *MinorDescription) String() string {
 func (*MinorDescription) ProtoMessage() {}
 
 func (x *MinorDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5112,7 +5305,7 @@ func (x *MinorDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinorDescription.ProtoReflect.Descriptor instead.
 func (*MinorDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{50}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *MinorDescription) GetKubernetes() string {
@@ -5144,7 +5337,7 @@ type QuestionDescription struct {
 
 func (x *QuestionDescription) Reset() {
 	*x = QuestionDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5156,7 +5349,7 @@ func (x *QuestionDescription) String() string {
 func (*QuestionDescription) ProtoMessage() {}
 
 func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5169,7 +5362,7 @@ func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QuestionDescription.ProtoReflect.Descriptor instead.
 func (*QuestionDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{51}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *QuestionDescription) GetName() string {
@@ -5210,7 +5403,7 @@ type RuleSetDescription struct {
 
 func (x *RuleSetDescription) Reset() {
 	*x = RuleSetDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5222,7 +5415,7 @@ func (x *RuleSetDescription) String() string {
 func (*RuleSetDescription) ProtoMessage() {}
 
 func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5235,7 +5428,7 @@ func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleSetDescription.ProtoReflect.Descriptor instead.
 func (*RuleSetDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{52}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *RuleSetDescription) GetName() string {
@@ -5329,13 +5522,15 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"|\n" +
 	"\bDiskInfo\x123\n" +
 	"\x16has_dedicated_image_fs\x18\x01 \x01(\bR\x13hasDedicatedImageFs\x12;\n" +
-	"\x1ahas_dedicated_container_fs\x18\x02 \x01(\bR\x17hasDedicatedContainerFs\"\xd0\x01\n" +
+	"\x1ahas_dedicated_container_fs\x18\x02 \x01(\bR\x17hasDedicatedContainerFs\"\x98\x02\n" +
 	"\x10EvaluateResponse\x12,\n" +
 	"\averdict\x18\x01 \x01(\v2\x12.podlaw.v1.VerdictR\averdict\x12)\n" +
 	"\x06orders\x18\x02 \x01(\v2\x11.podlaw.v1.OrdersR\x06orders\x12+\n" +
 	"\aanswers\x18\x03 \x03(\v2\x11.podlaw.v1.AnswerR\aanswers\x126\n" +
 	"\vnode_report\x18\x04 \x01(\v2\x15.podlaw.v1.NodeReportR\n" +
-	"nodeReport\"\xb8\x01\n" +
+	"nodeReport\x12.\n" +
+	"\aoutcome\x18\x05 \x01(\x0e2\x14.podlaw.v1.AdmissionR\aoutcome\x12\x16\n" +
+	"\x06reason\x18\x06 \x01(\tR\x06reason\"\xb8\x01\n" +
 	"\x14BatchEvaluateRequest\x126\n" +
 	"\brequests\x18\x01 \x03(\v2\x1a.podlaw.v1.EvaluateRequestR\brequests\x12>\n" +
 	"\flimit_ranges\x18\x02 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\vlimitRanges\x12(\n" +
@@ -5362,17 +5557,26 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	" \x01(\tR\vcompareWith\"6\n" +
 	"\fManifestFile\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
-	"\x04text\x18\x02 \x01(\tR\x04text\"\xbd\x02\n" +
+	"\x04text\x18\x02 \x01(\tR\x04text\"\xd0\x03\n" +
 	"\x19EvaluateManifestsResponse\x121\n" +
 	"\aobjects\x18\x01 \x03(\v2\x17.podlaw.v1.ObjectAnswerR\aobjects\x12\x16\n" +
 	"\x06errors\x18\x02 \x03(\tR\x06errors\x12K\n" +
 	"\askipped\x18\x03 \x03(\v21.podlaw.v1.EvaluateManifestsResponse.SkippedEntryR\askipped\x12\x14\n" +
 	"\x05notes\x18\x04 \x03(\tR\x05notes\x126\n" +
 	"\vnode_report\x18\x05 \x01(\v2\x15.podlaw.v1.NodeReportR\n" +
-	"nodeReport\x1a:\n" +
+	"nodeReport\x12.\n" +
+	"\aoutcome\x18\x06 \x01(\x0e2\x14.podlaw.v1.AdmissionR\aoutcome\x122\n" +
+	"\vnot_checked\x18\a \x03(\v2\x11.podlaw.v1.NoticeR\n" +
+	"notChecked\x12-\n" +
+	"\bwarnings\x18\b \x03(\v2\x11.podlaw.v1.NoticeR\bwarnings\x1a:\n" +
 	"\fSkippedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x05R\x05value:\x028\x01\"\x85\x03\n" +
+	"\x05value\x18\x02 \x01(\x05R\x05value:\x028\x01\"n\n" +
+	"\x06Notice\x12\x14\n" +
+	"\x05title\x18\x01 \x01(\tR\x05title\x12\x12\n" +
+	"\x04text\x18\x02 \x01(\tR\x04text\x12&\n" +
+	"\x05place\x18\x03 \x01(\v2\x10.podlaw.v1.PlaceR\x05place\x12\x12\n" +
+	"\x04name\x18\x04 \x01(\tR\x04name\"\xcd\x03\n" +
 	"\fObjectAnswer\x12\x14\n" +
 	"\x05title\x18\x01 \x01(\tR\x05title\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12&\n" +
@@ -5386,7 +5590,9 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\n" +
 	"comparison\x18\n" +
 	" \x01(\v2\x1c.podlaw.v1.VersionComparisonR\n" +
-	"comparison\"\xd5\x01\n" +
+	"comparison\x12.\n" +
+	"\aoutcome\x18\v \x01(\x0e2\x14.podlaw.v1.AdmissionR\aoutcome\x12\x16\n" +
+	"\x06reason\x18\f \x01(\tR\x06reason\"\xd5\x01\n" +
 	"\x11VersionComparison\x12\x1e\n" +
 	"\n" +
 	"kubernetes\x18\x01 \x01(\tR\n" +
@@ -5756,7 +5962,12 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"TraceLevel\x12\x1b\n" +
 	"\x17TRACE_LEVEL_UNSPECIFIED\x10\x00\x12\x16\n" +
 	"\x12TRACE_LEVEL_CHECKS\x10\x01\x12\x17\n" +
-	"\x13TRACE_LEVEL_FIRINGS\x10\x02*]\n" +
+	"\x13TRACE_LEVEL_FIRINGS\x10\x02*q\n" +
+	"\tAdmission\x12\x19\n" +
+	"\x15ADMISSION_UNSPECIFIED\x10\x00\x12\x16\n" +
+	"\x12ADMISSION_ADMITTED\x10\x01\x12\x16\n" +
+	"\x12ADMISSION_REJECTED\x10\x02\x12\x19\n" +
+	"\x15ADMISSION_NOT_CHECKED\x10\x03*]\n" +
 	"\bDecision\x12\x18\n" +
 	"\x14DECISION_UNSPECIFIED\x10\x00\x12\x10\n" +
 	"\fDECISION_YES\x10\x01\x12\x0f\n" +
@@ -5791,216 +6002,224 @@ func file_podlaw_v1_policy_proto_rawDescGZIP() []byte {
 	return file_podlaw_v1_policy_proto_rawDescData
 }
 
-var file_podlaw_v1_policy_proto_enumTypes = make([]protoimpl.EnumInfo, 5)
-var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 68)
+var file_podlaw_v1_policy_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
+var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 69)
 var file_podlaw_v1_policy_proto_goTypes = []any{
 	(Operation)(0),                    // 0: podlaw.v1.Operation
 	(TraceLevel)(0),                   // 1: podlaw.v1.TraceLevel
-	(Decision)(0),                     // 2: podlaw.v1.Decision
-	(Severity)(0),                     // 3: podlaw.v1.Severity
-	(OriginKind)(0),                   // 4: podlaw.v1.OriginKind
-	(*EvaluateRequest)(nil),           // 5: podlaw.v1.EvaluateRequest
-	(*User)(nil),                      // 6: podlaw.v1.User
-	(*KubernetesObject)(nil),          // 7: podlaw.v1.KubernetesObject
-	(*NodeState)(nil),                 // 8: podlaw.v1.NodeState
-	(*DiskInfo)(nil),                  // 9: podlaw.v1.DiskInfo
-	(*EvaluateResponse)(nil),          // 10: podlaw.v1.EvaluateResponse
-	(*BatchEvaluateRequest)(nil),      // 11: podlaw.v1.BatchEvaluateRequest
-	(*BatchEvaluateResponse)(nil),     // 12: podlaw.v1.BatchEvaluateResponse
-	(*BatchResult)(nil),               // 13: podlaw.v1.BatchResult
-	(*EvaluateManifestsRequest)(nil),  // 14: podlaw.v1.EvaluateManifestsRequest
-	(*ManifestFile)(nil),              // 15: podlaw.v1.ManifestFile
-	(*EvaluateManifestsResponse)(nil), // 16: podlaw.v1.EvaluateManifestsResponse
-	(*ObjectAnswer)(nil),              // 17: podlaw.v1.ObjectAnswer
-	(*VersionComparison)(nil),         // 18: podlaw.v1.VersionComparison
-	(*VerdictDifference)(nil),         // 19: podlaw.v1.VerdictDifference
-	(*TextEdit)(nil),                  // 20: podlaw.v1.TextEdit
-	(*Answer)(nil),                    // 21: podlaw.v1.Answer
-	(*NodeReport)(nil),                // 22: podlaw.v1.NodeReport
-	(*PodOnNode)(nil),                 // 23: podlaw.v1.PodOnNode
-	(*Unknown)(nil),                   // 24: podlaw.v1.Unknown
-	(*QualityOfService)(nil),          // 25: podlaw.v1.QualityOfService
-	(*Fit)(nil),                       // 26: podlaw.v1.Fit
-	(*ResourceFit)(nil),               // 27: podlaw.v1.ResourceFit
-	(*ContainerOnNode)(nil),           // 28: podlaw.v1.ContainerOnNode
-	(*Cgroup)(nil),                    // 29: podlaw.v1.Cgroup
-	(*LocalStorage)(nil),              // 30: podlaw.v1.LocalStorage
-	(*StorageTerm)(nil),               // 31: podlaw.v1.StorageTerm
-	(*StorageUse)(nil),                // 32: podlaw.v1.StorageUse
-	(*StorageCheck)(nil),              // 33: podlaw.v1.StorageCheck
-	(*Eviction)(nil),                  // 34: podlaw.v1.Eviction
-	(*EvictionRank)(nil),              // 35: podlaw.v1.EvictionRank
-	(*Orders)(nil),                    // 36: podlaw.v1.Orders
-	(*Outcome)(nil),                   // 37: podlaw.v1.Outcome
-	(*Verdict)(nil),                   // 38: podlaw.v1.Verdict
-	(*RuleReference)(nil),             // 39: podlaw.v1.RuleReference
-	(*Comparison)(nil),                // 40: podlaw.v1.Comparison
-	(*Explanation)(nil),               // 41: podlaw.v1.Explanation
-	(*Finding)(nil),                   // 42: podlaw.v1.Finding
-	(*ObjectReference)(nil),           // 43: podlaw.v1.ObjectReference
-	(*Change)(nil),                    // 44: podlaw.v1.Change
-	(*Place)(nil),                     // 45: podlaw.v1.Place
-	(*Origin)(nil),                    // 46: podlaw.v1.Origin
-	(*Value)(nil),                     // 47: podlaw.v1.Value
-	(*Conclusions)(nil),               // 48: podlaw.v1.Conclusions
-	(*OtherConclusion)(nil),           // 49: podlaw.v1.OtherConclusion
-	(*Firing)(nil),                    // 50: podlaw.v1.Firing
-	(*Check)(nil),                     // 51: podlaw.v1.Check
-	(*DescribePolicyRequest)(nil),     // 52: podlaw.v1.DescribePolicyRequest
-	(*DescribePolicyResponse)(nil),    // 53: podlaw.v1.DescribePolicyResponse
-	(*PolicyDescription)(nil),         // 54: podlaw.v1.PolicyDescription
-	(*MinorDescription)(nil),          // 55: podlaw.v1.MinorDescription
-	(*QuestionDescription)(nil),       // 56: podlaw.v1.QuestionDescription
-	(*RuleSetDescription)(nil),        // 57: podlaw.v1.RuleSetDescription
-	nil,                               // 58: podlaw.v1.NodeState.MemoriesEntry
-	nil,                               // 59: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
-	nil,                               // 60: podlaw.v1.PodOnNode.RequestsEntry
-	nil,                               // 61: podlaw.v1.PodOnNode.LimitsEntry
-	nil,                               // 62: podlaw.v1.PodOnNode.MemoryVolumesEntry
-	nil,                               // 63: podlaw.v1.ContainerOnNode.RequestsEntry
-	nil,                               // 64: podlaw.v1.ContainerOnNode.LimitsEntry
-	nil,                               // 65: podlaw.v1.Explanation.MoreEntry
-	nil,                               // 66: podlaw.v1.Conclusions.PodRequestsEntry
-	nil,                               // 67: podlaw.v1.Conclusions.PodLimitsEntry
-	nil,                               // 68: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	nil,                               // 69: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	nil,                               // 70: podlaw.v1.Conclusions.MoreEntry
-	nil,                               // 71: podlaw.v1.OtherConclusion.EntriesEntry
-	nil,                               // 72: podlaw.v1.Firing.BindingsEntry
-	(*v1.Pod)(nil),                    // 73: podlaw.core.v1.Pod
-	(*v1.PersistentVolumeClaim)(nil),  // 74: podlaw.core.v1.PersistentVolumeClaim
-	(*v1.LimitRange)(nil),             // 75: podlaw.core.v1.LimitRange
-	(*v1.Node)(nil),                   // 76: podlaw.core.v1.Node
-	(*status.Status)(nil),             // 77: google.rpc.Status
+	(Admission)(0),                    // 2: podlaw.v1.Admission
+	(Decision)(0),                     // 3: podlaw.v1.Decision
+	(Severity)(0),                     // 4: podlaw.v1.Severity
+	(OriginKind)(0),                   // 5: podlaw.v1.OriginKind
+	(*EvaluateRequest)(nil),           // 6: podlaw.v1.EvaluateRequest
+	(*User)(nil),                      // 7: podlaw.v1.User
+	(*KubernetesObject)(nil),          // 8: podlaw.v1.KubernetesObject
+	(*NodeState)(nil),                 // 9: podlaw.v1.NodeState
+	(*DiskInfo)(nil),                  // 10: podlaw.v1.DiskInfo
+	(*EvaluateResponse)(nil),          // 11: podlaw.v1.EvaluateResponse
+	(*BatchEvaluateRequest)(nil),      // 12: podlaw.v1.BatchEvaluateRequest
+	(*BatchEvaluateResponse)(nil),     // 13: podlaw.v1.BatchEvaluateResponse
+	(*BatchResult)(nil),               // 14: podlaw.v1.BatchResult
+	(*EvaluateManifestsRequest)(nil),  // 15: podlaw.v1.EvaluateManifestsRequest
+	(*ManifestFile)(nil),              // 16: podlaw.v1.ManifestFile
+	(*EvaluateManifestsResponse)(nil), // 17: podlaw.v1.EvaluateManifestsResponse
+	(*Notice)(nil),                    // 18: podlaw.v1.Notice
+	(*ObjectAnswer)(nil),              // 19: podlaw.v1.ObjectAnswer
+	(*VersionComparison)(nil),         // 20: podlaw.v1.VersionComparison
+	(*VerdictDifference)(nil),         // 21: podlaw.v1.VerdictDifference
+	(*TextEdit)(nil),                  // 22: podlaw.v1.TextEdit
+	(*Answer)(nil),                    // 23: podlaw.v1.Answer
+	(*NodeReport)(nil),                // 24: podlaw.v1.NodeReport
+	(*PodOnNode)(nil),                 // 25: podlaw.v1.PodOnNode
+	(*Unknown)(nil),                   // 26: podlaw.v1.Unknown
+	(*QualityOfService)(nil),          // 27: podlaw.v1.QualityOfService
+	(*Fit)(nil),                       // 28: podlaw.v1.Fit
+	(*ResourceFit)(nil),               // 29: podlaw.v1.ResourceFit
+	(*ContainerOnNode)(nil),           // 30: podlaw.v1.ContainerOnNode
+	(*Cgroup)(nil),                    // 31: podlaw.v1.Cgroup
+	(*LocalStorage)(nil),              // 32: podlaw.v1.LocalStorage
+	(*StorageTerm)(nil),               // 33: podlaw.v1.StorageTerm
+	(*StorageUse)(nil),                // 34: podlaw.v1.StorageUse
+	(*StorageCheck)(nil),              // 35: podlaw.v1.StorageCheck
+	(*Eviction)(nil),                  // 36: podlaw.v1.Eviction
+	(*EvictionRank)(nil),              // 37: podlaw.v1.EvictionRank
+	(*Orders)(nil),                    // 38: podlaw.v1.Orders
+	(*Outcome)(nil),                   // 39: podlaw.v1.Outcome
+	(*Verdict)(nil),                   // 40: podlaw.v1.Verdict
+	(*RuleReference)(nil),             // 41: podlaw.v1.RuleReference
+	(*Comparison)(nil),                // 42: podlaw.v1.Comparison
+	(*Explanation)(nil),               // 43: podlaw.v1.Explanation
+	(*Finding)(nil),                   // 44: podlaw.v1.Finding
+	(*ObjectReference)(nil),           // 45: podlaw.v1.ObjectReference
+	(*Change)(nil),                    // 46: podlaw.v1.Change
+	(*Place)(nil),                     // 47: podlaw.v1.Place
+	(*Origin)(nil),                    // 48: podlaw.v1.Origin
+	(*Value)(nil),                     // 49: podlaw.v1.Value
+	(*Conclusions)(nil),               // 50: podlaw.v1.Conclusions
+	(*OtherConclusion)(nil),           // 51: podlaw.v1.OtherConclusion
+	(*Firing)(nil),                    // 52: podlaw.v1.Firing
+	(*Check)(nil),                     // 53: podlaw.v1.Check
+	(*DescribePolicyRequest)(nil),     // 54: podlaw.v1.DescribePolicyRequest
+	(*DescribePolicyResponse)(nil),    // 55: podlaw.v1.DescribePolicyResponse
+	(*PolicyDescription)(nil),         // 56: podlaw.v1.PolicyDescription
+	(*MinorDescription)(nil),          // 57: podlaw.v1.MinorDescription
+	(*QuestionDescription)(nil),       // 58: podlaw.v1.QuestionDescription
+	(*RuleSetDescription)(nil),        // 59: podlaw.v1.RuleSetDescription
+	nil,                               // 60: podlaw.v1.NodeState.MemoriesEntry
+	nil,                               // 61: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	nil,                               // 62: podlaw.v1.PodOnNode.RequestsEntry
+	nil,                               // 63: podlaw.v1.PodOnNode.LimitsEntry
+	nil,                               // 64: podlaw.v1.PodOnNode.MemoryVolumesEntry
+	nil,                               // 65: podlaw.v1.ContainerOnNode.RequestsEntry
+	nil,                               // 66: podlaw.v1.ContainerOnNode.LimitsEntry
+	nil,                               // 67: podlaw.v1.Explanation.MoreEntry
+	nil,                               // 68: podlaw.v1.Conclusions.PodRequestsEntry
+	nil,                               // 69: podlaw.v1.Conclusions.PodLimitsEntry
+	nil,                               // 70: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	nil,                               // 71: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	nil,                               // 72: podlaw.v1.Conclusions.MoreEntry
+	nil,                               // 73: podlaw.v1.OtherConclusion.EntriesEntry
+	nil,                               // 74: podlaw.v1.Firing.BindingsEntry
+	(*v1.Pod)(nil),                    // 75: podlaw.core.v1.Pod
+	(*v1.PersistentVolumeClaim)(nil),  // 76: podlaw.core.v1.PersistentVolumeClaim
+	(*v1.LimitRange)(nil),             // 77: podlaw.core.v1.LimitRange
+	(*v1.Node)(nil),                   // 78: podlaw.core.v1.Node
+	(*status.Status)(nil),             // 79: google.rpc.Status
 }
 var file_podlaw_v1_policy_proto_depIdxs = []int32{
-	7,   // 0: podlaw.v1.EvaluateRequest.pod:type_name -> podlaw.v1.KubernetesObject
-	7,   // 1: podlaw.v1.EvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	8,   // 0: podlaw.v1.EvaluateRequest.pod:type_name -> podlaw.v1.KubernetesObject
+	8,   // 1: podlaw.v1.EvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
 	0,   // 2: podlaw.v1.EvaluateRequest.operation:type_name -> podlaw.v1.Operation
 	1,   // 3: podlaw.v1.EvaluateRequest.trace:type_name -> podlaw.v1.TraceLevel
-	7,   // 4: podlaw.v1.EvaluateRequest.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
-	7,   // 5: podlaw.v1.EvaluateRequest.old_object:type_name -> podlaw.v1.KubernetesObject
-	8,   // 6: podlaw.v1.EvaluateRequest.node:type_name -> podlaw.v1.NodeState
-	7,   // 7: podlaw.v1.EvaluateRequest.namespace:type_name -> podlaw.v1.KubernetesObject
-	6,   // 8: podlaw.v1.EvaluateRequest.user:type_name -> podlaw.v1.User
-	7,   // 9: podlaw.v1.EvaluateRequest.owner:type_name -> podlaw.v1.KubernetesObject
-	7,   // 10: podlaw.v1.EvaluateRequest.priority_class:type_name -> podlaw.v1.KubernetesObject
-	7,   // 11: podlaw.v1.EvaluateRequest.runtime_class:type_name -> podlaw.v1.KubernetesObject
-	7,   // 12: podlaw.v1.EvaluateRequest.resource_quotas:type_name -> podlaw.v1.KubernetesObject
-	73,  // 13: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
-	74,  // 14: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
-	75,  // 15: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
-	76,  // 16: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
-	7,   // 17: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
-	7,   // 18: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
-	9,   // 19: podlaw.v1.NodeState.disk_info:type_name -> podlaw.v1.DiskInfo
-	58,  // 20: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
-	38,  // 21: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
-	36,  // 22: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
-	21,  // 23: podlaw.v1.EvaluateResponse.answers:type_name -> podlaw.v1.Answer
-	22,  // 24: podlaw.v1.EvaluateResponse.node_report:type_name -> podlaw.v1.NodeReport
-	5,   // 25: podlaw.v1.BatchEvaluateRequest.requests:type_name -> podlaw.v1.EvaluateRequest
-	7,   // 26: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	13,  // 27: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
-	10,  // 28: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
-	77,  // 29: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
-	15,  // 30: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
-	1,   // 31: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
-	8,   // 32: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
-	17,  // 33: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
-	59,  // 34: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
-	22,  // 35: podlaw.v1.EvaluateManifestsResponse.node_report:type_name -> podlaw.v1.NodeReport
-	45,  // 36: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
-	38,  // 37: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
-	36,  // 38: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
-	20,  // 39: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
-	21,  // 40: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
-	18,  // 41: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
-	19,  // 42: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
-	39,  // 43: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
-	45,  // 44: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
-	38,  // 45: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
-	23,  // 46: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
-	42,  // 47: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
-	43,  // 48: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
-	25,  // 49: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
-	60,  // 50: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
-	61,  // 51: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
-	26,  // 52: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
-	29,  // 53: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	28,  // 54: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
-	62,  // 55: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
-	30,  // 56: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
-	34,  // 57: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
-	35,  // 58: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
-	42,  // 59: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
-	24,  // 60: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
-	2,   // 61: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
-	27,  // 62: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
-	29,  // 63: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	63,  // 64: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
-	64,  // 65: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
-	31,  // 66: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
-	32,  // 67: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
-	31,  // 68: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
-	33,  // 69: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
-	2,   // 70: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
-	37,  // 71: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
-	42,  // 72: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
-	47,  // 73: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
-	48,  // 74: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
-	42,  // 75: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
-	47,  // 76: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
-	48,  // 77: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
-	7,   // 78: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
-	50,  // 79: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
-	7,   // 80: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
-	7,   // 81: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	51,  // 82: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
-	23,  // 83: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
-	65,  // 84: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
-	3,   // 85: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
-	39,  // 86: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
-	41,  // 87: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
-	40,  // 88: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
-	43,  // 89: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
-	44,  // 90: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
-	45,  // 91: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
-	4,   // 92: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
-	39,  // 93: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
-	46,  // 94: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
-	45,  // 95: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
-	46,  // 96: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
-	66,  // 97: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
-	67,  // 98: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
-	68,  // 99: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	69,  // 100: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	70,  // 101: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
-	71,  // 102: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
-	39,  // 103: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
-	72,  // 104: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
-	40,  // 105: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
-	39,  // 106: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
-	41,  // 107: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
-	40,  // 108: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
-	54,  // 109: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
-	55,  // 110: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
-	56,  // 111: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
-	57,  // 112: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
-	49,  // 113: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
-	5,   // 114: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
-	11,  // 115: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
-	14,  // 116: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
-	52,  // 117: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
-	10,  // 118: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
-	12,  // 119: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
-	16,  // 120: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
-	53,  // 121: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
-	118, // [118:122] is the sub-list for method output_type
-	114, // [114:118] is the sub-list for method input_type
-	114, // [114:114] is the sub-list for extension type_name
-	114, // [114:114] is the sub-list for extension extendee
-	0,   // [0:114] is the sub-list for field type_name
+	8,   // 4: podlaw.v1.EvaluateRequest.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
+	8,   // 5: podlaw.v1.EvaluateRequest.old_object:type_name -> podlaw.v1.KubernetesObject
+	9,   // 6: podlaw.v1.EvaluateRequest.node:type_name -> podlaw.v1.NodeState
+	8,   // 7: podlaw.v1.EvaluateRequest.namespace:type_name -> podlaw.v1.KubernetesObject
+	7,   // 8: podlaw.v1.EvaluateRequest.user:type_name -> podlaw.v1.User
+	8,   // 9: podlaw.v1.EvaluateRequest.owner:type_name -> podlaw.v1.KubernetesObject
+	8,   // 10: podlaw.v1.EvaluateRequest.priority_class:type_name -> podlaw.v1.KubernetesObject
+	8,   // 11: podlaw.v1.EvaluateRequest.runtime_class:type_name -> podlaw.v1.KubernetesObject
+	8,   // 12: podlaw.v1.EvaluateRequest.resource_quotas:type_name -> podlaw.v1.KubernetesObject
+	75,  // 13: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
+	76,  // 14: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
+	77,  // 15: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
+	78,  // 16: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
+	8,   // 17: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
+	8,   // 18: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
+	10,  // 19: podlaw.v1.NodeState.disk_info:type_name -> podlaw.v1.DiskInfo
+	60,  // 20: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
+	40,  // 21: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
+	38,  // 22: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
+	23,  // 23: podlaw.v1.EvaluateResponse.answers:type_name -> podlaw.v1.Answer
+	24,  // 24: podlaw.v1.EvaluateResponse.node_report:type_name -> podlaw.v1.NodeReport
+	2,   // 25: podlaw.v1.EvaluateResponse.outcome:type_name -> podlaw.v1.Admission
+	6,   // 26: podlaw.v1.BatchEvaluateRequest.requests:type_name -> podlaw.v1.EvaluateRequest
+	8,   // 27: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	14,  // 28: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
+	11,  // 29: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
+	79,  // 30: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
+	16,  // 31: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
+	1,   // 32: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
+	9,   // 33: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
+	19,  // 34: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
+	61,  // 35: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	24,  // 36: podlaw.v1.EvaluateManifestsResponse.node_report:type_name -> podlaw.v1.NodeReport
+	2,   // 37: podlaw.v1.EvaluateManifestsResponse.outcome:type_name -> podlaw.v1.Admission
+	18,  // 38: podlaw.v1.EvaluateManifestsResponse.not_checked:type_name -> podlaw.v1.Notice
+	18,  // 39: podlaw.v1.EvaluateManifestsResponse.warnings:type_name -> podlaw.v1.Notice
+	47,  // 40: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
+	47,  // 41: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
+	40,  // 42: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
+	38,  // 43: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
+	22,  // 44: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
+	23,  // 45: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
+	20,  // 46: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
+	2,   // 47: podlaw.v1.ObjectAnswer.outcome:type_name -> podlaw.v1.Admission
+	21,  // 48: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
+	41,  // 49: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
+	47,  // 50: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
+	40,  // 51: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
+	25,  // 52: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
+	44,  // 53: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
+	45,  // 54: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
+	27,  // 55: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
+	62,  // 56: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
+	63,  // 57: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
+	28,  // 58: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
+	31,  // 59: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	30,  // 60: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
+	64,  // 61: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
+	32,  // 62: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
+	36,  // 63: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
+	37,  // 64: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
+	44,  // 65: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
+	26,  // 66: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
+	3,   // 67: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
+	29,  // 68: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
+	31,  // 69: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	65,  // 70: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
+	66,  // 71: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
+	33,  // 72: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
+	34,  // 73: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
+	33,  // 74: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
+	35,  // 75: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
+	3,   // 76: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
+	39,  // 77: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
+	44,  // 78: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
+	49,  // 79: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
+	50,  // 80: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
+	44,  // 81: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
+	49,  // 82: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
+	50,  // 83: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
+	8,   // 84: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
+	52,  // 85: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
+	8,   // 86: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
+	8,   // 87: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	53,  // 88: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
+	25,  // 89: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
+	67,  // 90: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
+	4,   // 91: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
+	41,  // 92: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
+	43,  // 93: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
+	42,  // 94: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
+	45,  // 95: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
+	46,  // 96: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
+	47,  // 97: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
+	5,   // 98: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
+	41,  // 99: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
+	48,  // 100: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
+	47,  // 101: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
+	48,  // 102: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
+	68,  // 103: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
+	69,  // 104: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
+	70,  // 105: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	71,  // 106: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	72,  // 107: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
+	73,  // 108: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
+	41,  // 109: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
+	74,  // 110: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
+	42,  // 111: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
+	41,  // 112: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
+	43,  // 113: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
+	42,  // 114: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
+	56,  // 115: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
+	57,  // 116: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
+	58,  // 117: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
+	59,  // 118: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
+	51,  // 119: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
+	6,   // 120: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
+	12,  // 121: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
+	15,  // 122: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
+	54,  // 123: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
+	11,  // 124: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
+	13,  // 125: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
+	17,  // 126: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
+	55,  // 127: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
+	124, // [124:128] is the sub-list for method output_type
+	120, // [120:124] is the sub-list for method input_type
+	120, // [120:120] is the sub-list for extension type_name
+	120, // [120:120] is the sub-list for extension extendee
+	0,   // [0:120] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_v1_policy_proto_init() }
@@ -6020,16 +6239,16 @@ func file_podlaw_v1_policy_proto_init() {
 		(*BatchResult_Response)(nil),
 		(*BatchResult_Error)(nil),
 	}
-	file_podlaw_v1_policy_proto_msgTypes[23].OneofWrappers = []any{}
 	file_podlaw_v1_policy_proto_msgTypes[24].OneofWrappers = []any{}
-	file_podlaw_v1_policy_proto_msgTypes[30].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[25].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[31].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_podlaw_v1_policy_proto_rawDesc), len(file_podlaw_v1_policy_proto_rawDesc)),
-			NumEnums:      5,
-			NumMessages:   68,
+			NumEnums:      6,
+			NumMessages:   69,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -23,3 +23,13 @@ class Notice:
     def place(self) -> str:
         """The file, with the line if it is known."""
         return f"{self.file}:{self.line}" if self.line else self.file
+
+    @property
+    def label(self) -> str:
+        """The title with the unit."""
+        return in_unit(self.title, self.unit)
+
+
+def in_unit(title: str, unit: str) -> str:
+    """Return a title with the name of its unit, unless it is the title of the unit."""
+    return f"{title} ({unit})" if unit and unit not in title.split(" ") else title

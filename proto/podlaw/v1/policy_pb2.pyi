@@ -20,6 +20,13 @@ class TraceLevel(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
     TRACE_LEVEL_CHECKS: _ClassVar[TraceLevel]
     TRACE_LEVEL_FIRINGS: _ClassVar[TraceLevel]
 
+class Admission(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
+    __slots__ = ()
+    ADMISSION_UNSPECIFIED: _ClassVar[Admission]
+    ADMISSION_ADMITTED: _ClassVar[Admission]
+    ADMISSION_REJECTED: _ClassVar[Admission]
+    ADMISSION_NOT_CHECKED: _ClassVar[Admission]
+
 class Decision(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
     __slots__ = ()
     DECISION_UNSPECIFIED: _ClassVar[Decision]
@@ -45,6 +52,10 @@ OPERATION_UPDATE: Operation
 TRACE_LEVEL_UNSPECIFIED: TraceLevel
 TRACE_LEVEL_CHECKS: TraceLevel
 TRACE_LEVEL_FIRINGS: TraceLevel
+ADMISSION_UNSPECIFIED: Admission
+ADMISSION_ADMITTED: Admission
+ADMISSION_REJECTED: Admission
+ADMISSION_NOT_CHECKED: Admission
 DECISION_UNSPECIFIED: Decision
 DECISION_YES: Decision
 DECISION_NO: Decision
@@ -173,16 +184,20 @@ class DiskInfo(_message.Message):
     def __init__(self, has_dedicated_image_fs: bool = ..., has_dedicated_container_fs: bool = ...) -> None: ...
 
 class EvaluateResponse(_message.Message):
-    __slots__ = ("verdict", "orders", "answers", "node_report")
+    __slots__ = ("verdict", "orders", "answers", "node_report", "outcome", "reason")
     VERDICT_FIELD_NUMBER: _ClassVar[int]
     ORDERS_FIELD_NUMBER: _ClassVar[int]
     ANSWERS_FIELD_NUMBER: _ClassVar[int]
     NODE_REPORT_FIELD_NUMBER: _ClassVar[int]
+    OUTCOME_FIELD_NUMBER: _ClassVar[int]
+    REASON_FIELD_NUMBER: _ClassVar[int]
     verdict: Verdict
     orders: Orders
     answers: _containers.RepeatedCompositeFieldContainer[Answer]
     node_report: NodeReport
-    def __init__(self, verdict: _Optional[_Union[Verdict, _Mapping]] = ..., orders: _Optional[_Union[Orders, _Mapping]] = ..., answers: _Optional[_Iterable[_Union[Answer, _Mapping]]] = ..., node_report: _Optional[_Union[NodeReport, _Mapping]] = ...) -> None: ...
+    outcome: Admission
+    reason: str
+    def __init__(self, verdict: _Optional[_Union[Verdict, _Mapping]] = ..., orders: _Optional[_Union[Orders, _Mapping]] = ..., answers: _Optional[_Iterable[_Union[Answer, _Mapping]]] = ..., node_report: _Optional[_Union[NodeReport, _Mapping]] = ..., outcome: _Optional[_Union[Admission, str]] = ..., reason: _Optional[str] = ...) -> None: ...
 
 class BatchEvaluateRequest(_message.Message):
     __slots__ = ("requests", "limit_ranges", "max_answer_bytes")
@@ -241,7 +256,7 @@ class ManifestFile(_message.Message):
     def __init__(self, name: _Optional[str] = ..., text: _Optional[str] = ...) -> None: ...
 
 class EvaluateManifestsResponse(_message.Message):
-    __slots__ = ("objects", "errors", "skipped", "notes", "node_report")
+    __slots__ = ("objects", "errors", "skipped", "notes", "node_report", "outcome", "not_checked", "warnings")
     class SkippedEntry(_message.Message):
         __slots__ = ("key", "value")
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -254,15 +269,33 @@ class EvaluateManifestsResponse(_message.Message):
     SKIPPED_FIELD_NUMBER: _ClassVar[int]
     NOTES_FIELD_NUMBER: _ClassVar[int]
     NODE_REPORT_FIELD_NUMBER: _ClassVar[int]
+    OUTCOME_FIELD_NUMBER: _ClassVar[int]
+    NOT_CHECKED_FIELD_NUMBER: _ClassVar[int]
+    WARNINGS_FIELD_NUMBER: _ClassVar[int]
     objects: _containers.RepeatedCompositeFieldContainer[ObjectAnswer]
     errors: _containers.RepeatedScalarFieldContainer[str]
     skipped: _containers.ScalarMap[str, int]
     notes: _containers.RepeatedScalarFieldContainer[str]
     node_report: NodeReport
-    def __init__(self, objects: _Optional[_Iterable[_Union[ObjectAnswer, _Mapping]]] = ..., errors: _Optional[_Iterable[str]] = ..., skipped: _Optional[_Mapping[str, int]] = ..., notes: _Optional[_Iterable[str]] = ..., node_report: _Optional[_Union[NodeReport, _Mapping]] = ...) -> None: ...
+    outcome: Admission
+    not_checked: _containers.RepeatedCompositeFieldContainer[Notice]
+    warnings: _containers.RepeatedCompositeFieldContainer[Notice]
+    def __init__(self, objects: _Optional[_Iterable[_Union[ObjectAnswer, _Mapping]]] = ..., errors: _Optional[_Iterable[str]] = ..., skipped: _Optional[_Mapping[str, int]] = ..., notes: _Optional[_Iterable[str]] = ..., node_report: _Optional[_Union[NodeReport, _Mapping]] = ..., outcome: _Optional[_Union[Admission, str]] = ..., not_checked: _Optional[_Iterable[_Union[Notice, _Mapping]]] = ..., warnings: _Optional[_Iterable[_Union[Notice, _Mapping]]] = ...) -> None: ...
+
+class Notice(_message.Message):
+    __slots__ = ("title", "text", "place", "name")
+    TITLE_FIELD_NUMBER: _ClassVar[int]
+    TEXT_FIELD_NUMBER: _ClassVar[int]
+    PLACE_FIELD_NUMBER: _ClassVar[int]
+    NAME_FIELD_NUMBER: _ClassVar[int]
+    title: str
+    text: str
+    place: Place
+    name: str
+    def __init__(self, title: _Optional[str] = ..., text: _Optional[str] = ..., place: _Optional[_Union[Place, _Mapping]] = ..., name: _Optional[str] = ...) -> None: ...
 
 class ObjectAnswer(_message.Message):
-    __slots__ = ("title", "kind", "place", "verdict", "errors", "orders", "edits", "answers", "shortages", "comparison")
+    __slots__ = ("title", "kind", "place", "verdict", "errors", "orders", "edits", "answers", "shortages", "comparison", "outcome", "reason")
     TITLE_FIELD_NUMBER: _ClassVar[int]
     KIND_FIELD_NUMBER: _ClassVar[int]
     PLACE_FIELD_NUMBER: _ClassVar[int]
@@ -273,6 +306,8 @@ class ObjectAnswer(_message.Message):
     ANSWERS_FIELD_NUMBER: _ClassVar[int]
     SHORTAGES_FIELD_NUMBER: _ClassVar[int]
     COMPARISON_FIELD_NUMBER: _ClassVar[int]
+    OUTCOME_FIELD_NUMBER: _ClassVar[int]
+    REASON_FIELD_NUMBER: _ClassVar[int]
     title: str
     kind: str
     place: Place
@@ -283,7 +318,9 @@ class ObjectAnswer(_message.Message):
     answers: _containers.RepeatedCompositeFieldContainer[Answer]
     shortages: _containers.RepeatedScalarFieldContainer[str]
     comparison: VersionComparison
-    def __init__(self, title: _Optional[str] = ..., kind: _Optional[str] = ..., place: _Optional[_Union[Place, _Mapping]] = ..., verdict: _Optional[_Union[Verdict, _Mapping]] = ..., errors: _Optional[_Iterable[str]] = ..., orders: _Optional[_Union[Orders, _Mapping]] = ..., edits: _Optional[_Iterable[_Union[TextEdit, _Mapping]]] = ..., answers: _Optional[_Iterable[_Union[Answer, _Mapping]]] = ..., shortages: _Optional[_Iterable[str]] = ..., comparison: _Optional[_Union[VersionComparison, _Mapping]] = ...) -> None: ...
+    outcome: Admission
+    reason: str
+    def __init__(self, title: _Optional[str] = ..., kind: _Optional[str] = ..., place: _Optional[_Union[Place, _Mapping]] = ..., verdict: _Optional[_Union[Verdict, _Mapping]] = ..., errors: _Optional[_Iterable[str]] = ..., orders: _Optional[_Union[Orders, _Mapping]] = ..., edits: _Optional[_Iterable[_Union[TextEdit, _Mapping]]] = ..., answers: _Optional[_Iterable[_Union[Answer, _Mapping]]] = ..., shortages: _Optional[_Iterable[str]] = ..., comparison: _Optional[_Union[VersionComparison, _Mapping]] = ..., outcome: _Optional[_Union[Admission, str]] = ..., reason: _Optional[str] = ...) -> None: ...
 
 class VersionComparison(_message.Message):
     __slots__ = ("kubernetes", "allowed", "differences", "cause", "errors")

@@ -4,7 +4,7 @@ import { counted } from "./dom.js";
 
 /** The states of objects in words, those with trouble first. */
 export const STATES = {
-  failed: "no answer",
+  failed: "not checked",
   refused: "rejected",
   warned: "admitted, with warnings",
   admitted: "admitted",
@@ -12,8 +12,8 @@ export const STATES = {
 const ORDER = Object.keys(STATES);
 
 /** Returns "failed", "refused", "warned" or "admitted". */
-export function stateOf({ verdict, shortages }) {
-  if (!verdict) return "failed";
+export function stateOf({ verdict, shortages, reason }) {
+  if (!verdict || reason) return "failed";
   if (!verdict.allowed) return "refused";
   return ownFindings(verdict).length || shortages.length ? "warned" : "admitted";
 }
@@ -34,11 +34,14 @@ export function ordered(objects) {
 }
 
 /** Says in a sentence what Kubernetes does with the objects. */
-export function summary(objects) {
-  if (!objects.length) return "Nothing to evaluate yet";
-  const refused = objects.filter((one) => ["refused", "failed"].includes(stateOf(one)));
+export function summary(objects, { errors = [], notChecked = [] } = {}) {
+  const refused = objects.filter((one) => stateOf(one) === "refused");
   if (refused.length > 1) return `Kubernetes rejects ${refused.length} of ${counted(objects.length, "object")}`;
   if (refused.length) return `Kubernetes rejects ${named(refused[0])}`;
+  if (errors.length) return "Not checked: part of the input cannot be read";
+  const unchecked = notChecked.length + objects.filter((object) => stateOf(object) === "failed").length;
+  if (unchecked) return `Not checked: ${unchecked} of ${counted(objects.length + notChecked.length, "object")}`;
+  if (!objects.length) return "Nothing to evaluate yet";
   return `Kubernetes admits ${objects.length === 1 ? named(objects[0]) : `all ${objects.length} objects`}`;
 }
 
@@ -69,7 +72,12 @@ export function differences({ verdict, comparison }) {
 }
 
 /** Returns what else to say about manifests: errors, remarks, and kinds that were skipped. */
-export function notes({ errors, notes: remarks, skipped }) {
+export function notes({ errors, notes: remarks, skipped, notChecked = [], warnings = [] }) {
   const kinds = Object.entries(skipped).map(([kind, count]) => `${count} ${kind}`);
-  return [...errors, ...remarks, ...(kinds.length ? [`Skipped: ${kinds.join(", ")}`] : [])];
+  const about = ({ place, title }) => `${place.file}${place.line ? `:${place.line}` : ""}: ${title}`;
+  const notices = [
+    ...notChecked.map((notice) => `${about(notice)}: not checked: ${notice.text}`),
+    ...warnings.map((notice) => `${about(notice)}: ${notice.text}`),
+  ];
+  return [...errors, ...notices, ...remarks, ...(kinds.length ? [`Skipped: ${kinds.join(", ")}`] : [])];
 }

@@ -136,7 +136,7 @@ function show() {
   const differ = objects.filter((one) => differences(one).length).length;
   const compared = `Kubernetes ${state.other} gives ${differ ? `other answers for ${counted(differ, "object")}` : "the same answers"}.`;
   const remarks = error ? problems : [...(other ? [compared] : []), ...notes(now)];
-  const text = error ?? summary(objects);
+  const text = error ?? summary(objects, now);
   if (part("summary").textContent !== text) part("summary").textContent = text; // a screen reader reads each change
   part("notes").replaceChildren(...remarks.map((remark) => h("li", {}, linked(remark))));
   part("objects").inert = Boolean(error);

@@ -62,6 +62,6 @@ find("filter").append(
   ),
   h("span", { id: "count", role: "status" }),
 );
-find("summary").textContent = summary(objects);
+find("summary").textContent = summary(objects, report);
 find("notes").append(...notes(report).map((text) => h("li", {}, text)));
 render();

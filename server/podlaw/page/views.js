@@ -13,7 +13,7 @@ export const VIEWS = {
   node: { title: "On the node", content: onNode },
 };
 
-const SIGNS = { failed: "✗", refused: "✗", warned: "!", admitted: "✓" };
+const SIGNS = { failed: "?", refused: "✗", warned: "!", admitted: "✓" };
 const COLUMNS = ["", "You wrote", "Copied", "Added", "Checked"];
 const ORIGINS = { ORIGIN_KIND_DECLARED: 1, ORIGIN_KIND_COPIED: 2, ORIGIN_KIND_FILLED: 3 };
 const KINDS = ["", "written", "copied", "added"];
@@ -276,7 +276,8 @@ export function viewButtons({ names, view }, rules, changed) {
 
 /** Returns the card of an object: its verdict, findings and fix, and the chosen view. */
 export function card(object, view, tools) {
-  const { verdict, errors, title, shortages } = object;
+  const { verdict, errors, title, shortages, reason } = object;
+  const unnamed = shortages.filter((text) => !verdict.findings.some(({ summary }) => summary.includes(text)));
   const state = stateOf(object);
   const head = [
     h("span", { class: "sign" }, SIGNS[state]),
@@ -293,7 +294,8 @@ export function card(object, view, tools) {
     if (!element.open || element.childElementCount > 1) return;
     element.append(
       ...errors.map((text) => h("p", { class: "finding refusal" }, sentence(text))),
-      ...shortages.map((text) => h("p", { class: "finding warning" }, text)),
+      ...(verdict && reason ? [h("p", { class: "finding warning" }, sentence(reason))] : []),
+      ...unnamed.map((text) => h("p", { class: "finding warning" }, text)),
       ...(verdict
         ? [...findings(object, tools), content(object, view, tools), result(verdict, tools)].filter(Boolean)
         : []),

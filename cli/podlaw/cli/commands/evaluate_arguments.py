@@ -10,6 +10,7 @@ from podlaw.cli.command import Command
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
     options.manifests(parser)
+    options.strict(parser)
     options.output(parser, "text", "json", "yaml", "sarif", "github", "junit", "html")
     parser.add_argument(
         "-v", "--verbose", action="count", default=0, help="also show rules, Kubernetes' messages and admitted objects"

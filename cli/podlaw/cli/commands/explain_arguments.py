@@ -10,6 +10,7 @@ from podlaw.cli.command import Command
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
     options.manifests(parser)
+    options.strict(parser)
     options.output(parser, "text", "json", "yaml")
 
 
