@@ -3,8 +3,30 @@
 kinds:
 - {kind: Pod, apiVersions: [v1]}
 - {kind: PersistentVolumeClaim, apiVersions: [v1]}
-- {kind: LimitRange, apiVersions: [v1]}
-- {kind: ResourceQuota, apiVersions: [v1]}
+
+- kind: LimitRange
+  apiVersions: [v1]
+  fields:
+    apiVersion: any
+    kind: any
+    metadata: [name, generateName, namespace, labels, annotations, finalizers, ownerReferences, uid, resourceVersion,
+      generation, creationTimestamp, deletionTimestamp, deletionGracePeriodSeconds, managedFields, selfLink]
+    spec:
+      limits: [type, min, max, default, defaultRequest, maxLimitRequestRatio]
+
+- kind: ResourceQuota
+  apiVersions: [v1]
+  fields:
+    apiVersion: any
+    kind: any
+    metadata: [name, generateName, namespace, labels, annotations, finalizers, ownerReferences, uid, resourceVersion,
+      generation, creationTimestamp, deletionTimestamp, deletionGracePeriodSeconds, managedFields, selfLink]
+    spec:
+      hard: any
+      scopes: any
+      scopeSelector:
+        matchExpressions: [scopeName, operator, values]
+    status: [hard, used]
 
 - kind: Deployment
   apiVersions: [apps/v1]
@@ -169,3 +191,17 @@ harmless:
 - machine.openshift.io/*
 - keda.sh/ScaledObject
 - skaffold/*
+
+# What a variable such as ${NAME} means in a Pod, claim, LimitRange or ResourceQuota, by the key that it stands under.
+variables:
+  # Any valid name gives the same answer.
+  names: [name, generateName, namespace]
+  # Only ResourceQuotas depend on these.
+  classes: [priorityClassName, runtimeClassName, storageClassName, volumeAttributesClassName]
+  # One resource is unknown. A Pod is still evaluated if it has known amounts of an `independent` resource.
+  amounts: [requests, limits, overhead, hard, min, max, default, defaultRequest, maxLimitRequestRatio]
+  independent: [cpu, memory]
+  # The object cannot be evaluated. These keys also lead to all others.
+  fields: [metadata, spec, containers, initContainers, resources, restartPolicy, resizePolicy, resourceName, volumes,
+    emptyDir, sizeLimit, ephemeral, volumeClaimTemplate, accessModes, activeDeadlineSeconds, priority, type, scopes,
+    scopeSelector, matchExpressions, scopeName, operator, values]

@@ -62,7 +62,7 @@ def readable(options: argparse.Namespace) -> Documents | None:
 def checked(documents: Documents, options: argparse.Namespace) -> Documents | None:
     """Report the errors of reading; return None if there is nothing else to say."""
     write_errors(documents.errors)
-    if documents.subjects or getattr(options, "allow_empty", False):
+    if documents.subjects or documents.has_variables or getattr(options, "allow_empty", False):
         return documents
     if not documents.errors:
         kinds = documents.skipped_kinds

@@ -53,6 +53,8 @@ class Kinds:
         kinds = [Kind(entry["kind"], entry["apiVersions"], entry) for entry in self._joined("kinds")]
         self.by_group = {(group, kind.name): kind for kind in kinds for group in kind.groups}
         self.built_in = {kind.name: kind for kind in kinds if kind.is_built_in}
+        roles = (entry for table in self.tables for entry in table.get("variables", {}).items())
+        self.variable_roles: dict[str, str] = {key: role for role, keys in roles for key in keys}
         self._pod_fields = {steps_of(path) for path in self._joined("podFields")}
         self._create_pods, self._harmless = set(self._joined("createPods")), set(self._joined("harmless"))
 

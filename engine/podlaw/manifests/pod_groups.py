@@ -8,7 +8,9 @@ from typing import Any, Final
 from podlaw.manifests.json_path import Steps, at, path_text, steps_of, text_at
 from podlaw.manifests.kinds import Kind
 from podlaw.manifests.subjects import ShapeError, object_at, objects_at
+from podlaw.manifests.variables import VARIABLE
 
+MAX_TEMPLATES: Final = 1000
 _WHOLE_NUMBER: Final = re.compile(r"(-?[0-9]{1,19})(?:\.0*)?")
 
 
@@ -42,11 +44,18 @@ class PodGroup:
 
     def number(self, key: str) -> int | None:
         """Return the first whole number at the paths under a key; annotations have theirs as text."""
+        return next((int(match[1]) for text in self._texts(key) if (match := _WHOLE_NUMBER.fullmatch(text))), None)
+
+    def _texts(self, key: str) -> list[str]:
         paths = self.entry.get(key, ())
-        for path in [paths] if isinstance(paths, str) else paths:
-            if match := _WHOLE_NUMBER.fullmatch(str(at(self.value, steps_of(path)))):
-                return int(match[1])
-        return None
+        return [str(at(self.value, steps_of(path))) for path in ([paths] if isinstance(paths, str) else paths)]
+
+    @property
+    def unknown_count(self) -> str:
+        """Why the number of Pods is unknown, "" if it is known."""
+        texts = (text for key in ("replicas", "minReplicas", "podsPerReplica") for text in self._texts(key))
+        variable = VARIABLE.search(" ".join(texts))
+        return f"the number of Pods depends on the variable {variable[0][:100]}" if variable else ""
 
     @property
     def replicas(self) -> int | None:
@@ -68,14 +77,17 @@ class PodGroup:
         return max(count if total is None else min(count, total - (self.number("finished") or 0)), 0)
 
 
-def pod_groups(kind: Kind, workload: dict[str, Any]) -> Iterator[PodGroup]:
-    """Yield the groups of Pods in a workload; raise :class:`ShapeError`."""
+def pod_groups(kind: Kind, workload: dict[str, Any]) -> list[PodGroup]:
+    """Return the groups of Pods in a workload; raise :class:`ShapeError`."""
+    groups: list[PodGroup] = []
     for entry in kind.entry["pods"]:
         if path := _keys(entry.get("each", "")):
-            for index, item in enumerate(objects_at(workload, *path)):
-                yield PodGroup(entry, item, (*path, index))
+            groups += (PodGroup(entry, item, (*path, index)) for index, item in enumerate(objects_at(workload, *path)))
         else:
-            yield PodGroup(entry, workload)
+            groups.append(PodGroup(entry, workload))
+    if not 0 < len(groups) <= MAX_TEMPLATES:
+        raise ShapeError(f"has {len(groups)} Pod templates; podlaw reads 1 to {MAX_TEMPLATES}")
+    return groups
 
 
 def is_stopped(entry: Mapping[str, Any], value: Any) -> bool:

@@ -8,6 +8,7 @@ from typing import Any, Final
 from podlaw.manifests.classes import CLASSES, RUNTIME_CLASS, depends_on
 from podlaw.manifests.json_path import at, changed, text_at
 from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, POD, QUOTA, Subject, without_usage
+from podlaw.manifests.variables import VARIABLE, without_resources
 
 NAMESPACE: Final = "Namespace"
 SURROUNDINGS: Final = {NAMESPACE: "", **{kind: entry.group for kind, entry in CLASSES.items()}}
@@ -83,6 +84,9 @@ class ClusterState:
             "limitRanges": [limit_range.value for limit_range in self.limits_of(subject, LIMIT_RANGE)],
             "resourceQuotas": list(map(without_usage, quotas)) if is_counted else quotas,
         }
+        of_ranges = (limit_range.unknown_resources for limit_range in self.limits_of(subject, LIMIT_RANGE))
+        if unknown := subject.unknown_resources.union(*of_ranges):
+            inputs = without_resources(inputs, unknown)
         value = subject.value
         for kind, name in self.references(subject):
             input_name = CLASSES[kind].input if kind in CLASSES else "namespace"
@@ -130,6 +134,12 @@ class ClusterState:
         """Return why "admitted" could be wrong for a subject; "" if all that it depends on is known."""
         if subject.unchecked or subject.kind in LIMITING:
             return subject.unchecked
+        if subject.unknown_usage and self.limits_of(subject, QUOTA):
+            return subject.unknown_usage
+        if VARIABLE.search(subject.namespace):
+            limited = {*self.limit_ranges, *self.quotas} - {EVERYWHERE}
+            if limited and subject.namespace not in limited:
+                return "its namespace is a variable, so its limits are unknown"
         for kind in (*LIMITING, *self.deciding_classes(subject)):
             if reason := self.gaps.get((kind, subject.namespace)) or self.gaps.get((kind, EVERYWHERE)):
                 return reason

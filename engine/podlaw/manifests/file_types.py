@@ -1,0 +1,53 @@
+"""Tells manifests from the other YAML and JSON files of a repository."""
+
+import re
+from typing import Any, Final
+
+from podlaw.engine.syntax.encodings import file_text
+from podlaw.manifests.json_path import text_at
+from podlaw.manifests.kinds import Kinds
+
+_API_VERSION: Final = re.compile(
+    r"""(?:^|[{,])[ \t]*["']?apiVersion["']?[ \t:]+["']?(?:(?:[\w.-]+/)?v\d|\{\{)""", re.MULTILINE
+)
+_KIND: Final = re.compile(r"""(?:^|[{,-])[ \t]*["']?kind["']?[ \t:]+["']?(\w+|\{\{)""", re.MULTILINE)
+_BODY: Final = re.compile(r"\b(?:metadata|spec)\b")
+_DIRECTIVE: Final = re.compile(r"^(?:\{\{|\{%|%\{|<%)", re.MULTILINE)
+_EXPRESSION: Final = re.compile(r"""[^"'#]*(?:\{\{|\{%|%\{|<%)|\s*\$\{?\w+\}?\s*$|[^{]*\{\{[^}"]*\"""")
+
+
+def lacks_objects(data: bytes) -> bool:
+    """Whether it is plain without parsing that a file has no Kubernetes object; large data files cost nothing."""
+    letters = data.replace(b"\0", b"")  # also finds the words in UTF-16 and UTF-32
+    return b"kind" not in letters and b"apiVersion" not in letters
+
+
+def is_object(value: Any) -> bool:
+    """Whether a document is meant to be a Kubernetes object; a key ``kind`` alone, as in Helm values, is not enough."""
+    if not isinstance(value, dict):
+        return False
+    has_body = any(key in value for key in ("metadata", "spec", "items"))
+    return bool(text_at(value, "apiVersion") or (text_at(value, "kind") and has_body))
+
+
+class UnreadableFile:
+    """What the text of a file that is no YAML suggests."""
+
+    def __init__(self, data: bytes, kinds: Kinds) -> None:
+        """Take the content and the table of kinds."""
+        self._text = file_text(data).replace("\0", "")
+        names = set(_KIND.findall(self._text))
+        self.has_known_kind = "containers:" in self._text or any(
+            name in names and (kind.is_built_in or group in self._text)
+            for (group, name), kind in kinds.by_group.items()
+        )
+
+    @property
+    def is_manifest(self) -> bool:
+        """Whether it is meant to have Kubernetes objects."""
+        return bool(_API_VERSION.search(self._text) or (self.has_known_kind and _BODY.search(self._text)))
+
+    def is_template(self, error_line: int) -> bool:
+        """Whether the syntax of a template language, such as Helm's or Jinja, caused the error in a line."""
+        lines = [line for line in self._text.split("\n", error_line)[:error_line] if line.strip()]
+        return bool(error_line and _DIRECTIVE.search(self._text)) or any(map(_EXPRESSION.match, lines[-2:]))

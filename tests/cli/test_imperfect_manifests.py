@@ -1,0 +1,100 @@
+"""Variables, misspellings, and files that are no manifests."""
+
+import pytest
+
+from podlaw.manifests.documents import Reader
+from podlaw.manifests.subjects import Source
+from tests.cli.test_saved_files import LIMITS, POD
+
+SMALL = POD.replace("3Gi", "1Gi")
+QUOTA = "apiVersion: v1\nkind: ResourceQuota\nmetadata: {name: budget}\nspec:\n  hard: {limits.cpu: 1}\n"
+DEPLOYMENT = """apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec: {replicas: 1, template: {spec: {containers: [{name: app, image: app, resources: {limits: {cpu: 1}}}]}}}
+"""
+ADMITTED, NOT_CHECKED, REJECTED = (0, 0), (0, 1), (1, 1)
+
+
+def read(text, is_discovered=True):
+    reader = Reader("")
+    reader.source(Source("m.yaml", text.encode(), is_discovered=is_discovered))
+    return reader.documents
+
+
+@pytest.mark.parametrize(
+    ("documents", "statuses"),
+    [
+        *(([LIMITS, POD.replace("3Gi", text)], NOT_CHECKED) for text in ("${M}", "${M:=3Gi}", "$(m)", "$M", "${M}Mi")),
+        ([POD.replace("3Gi", "${M}")], NOT_CHECKED),
+        ([LIMITS, POD.replace("3Gi", "3G$")], REJECTED),
+        ([LIMITS, QUOTA, POD.replace("3Gi", "3Gi, cpu: ${CPU}")], REJECTED),
+        ([LIMITS, QUOTA, POD.replace("3Gi", "1Gi, cpu: ${CPU}")], NOT_CHECKED),
+        ([LIMITS.replace("1Gi", "${M}"), POD], NOT_CHECKED),
+        ([LIMITS.replace("1Gi", "1Gi, cpu: ${CPU}"), QUOTA, SMALL], NOT_CHECKED),
+        ([LIMITS.replace("1Gi", "1Gi, cpu: ${CPU}"), POD], REJECTED),
+        ([QUOTA.replace(": 1", ": ${CPU}"), DEPLOYMENT], NOT_CHECKED),
+        ([LIMITS, SMALL.replace("checkout", "${APP_NAME}").replace("app", "${APP}")], ADMITTED),
+        ([LIMITS, POD.replace("checkout", "${APP}")], REJECTED),
+        ([LIMITS, POD.replace("checkout", "a, namespace: ${TEAM}")], NOT_CHECKED),
+        ([DEPLOYMENT.replace("replicas: 1", "replicas: ${N}").replace("web", "${APP}")], ADMITTED),
+        ([QUOTA, DEPLOYMENT.replace("replicas: 1", "replicas: ${N}")], NOT_CHECKED),
+    ],
+)
+def test_variables_are_unknown(podlaw, tmp_path, documents, statuses):
+    (tmp_path / "all.yaml").write_text("---\n".join(documents))
+    assert tuple(podlaw("evaluate", *flags, "-f", tmp_path).status for flags in ([], ["--strict"])) == statuses
+
+
+@pytest.mark.parametrize(
+    ("text", "right", "wrong", "line", "hint"),
+    [
+        (DEPLOYMENT, "Deployment", "deployment", 2, "mean Deployment"),
+        (DEPLOYMENT, "Deployment", "Deploymnt", 2, "mean Deployment"),
+        (DEPLOYMENT, "kind", "Kind", 1, "`kind` is missing"),
+        (DEPLOYMENT, "apps/v1", "v1", 1, "use apiVersion: apps/v1"),
+        (DEPLOYMENT, "apps/v1", "extensions/v1beta1", 1, "in 1.16"),
+        (LIMITS, "LimitRange", "LimitRanges", 2, "mean LimitRange"),
+        (LIMITS, "max", "maximum", 4, 'mean "max"'),
+        (LIMITS, "bounds", "bounds, namepsace: a", 3, 'mean "namespace"'),
+        (QUOTA, "hard", "hrad", 5, 'mean "hard"'),
+        (POD, "spec:", "spec: 1\nspec:", 5, "the last one counts"),
+    ],
+)
+def test_warnings(text, right, wrong, line, hint):
+    assert not read(text).warnings
+    (warning,) = read(text.replace(right, wrong)).warnings
+    assert warning.line == line
+    assert hint in warning.text
+
+
+@pytest.mark.parametrize(
+    "text", ['{\n// kind: of\n"a": 1}', '["north", "kind"]', "\0GITCRYPT\0kind", "a: {{ .kind }}", "just text"]
+)
+def test_other_files_are_skipped_unless_they_are_named(text):
+    assert (read(text).skipped, read(text).errors) == ({"other file": 1}, [])
+    assert read(text, is_discovered=False).errors
+
+
+def test_helm_values_are_no_workload():
+    assert read("kind: DaemonSet\nimage: agent\n").skipped == {"other file": 1}
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        POD[:-4],
+        POD.replace("  containers", "\tcontainers"),
+        POD.replace("checkout", '"{{ a }}"').replace("spec:", " spec: ["),
+        '{"apiVersion": "v1", "kind": "ConfigMap"',
+        POD.encode("utf-16-le").decode(),
+    ],
+)
+def test_a_broken_manifest_stays_an_error(text):
+    assert read(text).errors
+
+
+@pytest.mark.parametrize("text", [POD.replace("3Gi", "{{ .Values.m }}"), "{{- if .a }}\n" + POD, POD + "{% endif %}"])
+def test_a_template_is_not_checked(text):
+    assert (len(read(text).unchecked), read(text).errors) == (1, [])
+    assert "helm template" in read(text, is_discovered=False).errors[0]
