@@ -14,7 +14,7 @@ COMPILE := $(BIN)/pip-compile --quiet --generate-hashes --no-emit-index-url --no
 # durable_rules calls a function that Python 3.13 no longer has under this name.
 RENAMED := CPPFLAGS="$${CPPFLAGS:-} -DPyEval_CallObject=PyObject_CallObject"
 
-.PHONY: install example test test-all test-long test-install test-cluster test-page test-clients test-image test-ray lint types check mutate second-opinion record differential proto picture pictures wheel image lock clean
+.PHONY: install example test test-all test-long test-install test-cluster test-repositories test-page test-clients test-image test-ray lint types check mutate second-opinion record differential proto picture pictures wheel image lock clean
 
 install: $(READY)
 
@@ -49,6 +49,11 @@ test-long: install
 test-cluster: install
 	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && \
 		PODLAW_API_SERVER="$$programs" timeout 20m $(BIN)/python -m pytest -m cluster tests/cluster tests/webhook
+
+# Tests with the real Helm and Kustomize.
+test-repositories: install
+	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && \
+		PODLAW_API_SERVER="$$programs" timeout 10m $(BIN)/python -m pytest -m renderers tests/repositories
 
 # Tests of the page in a browser. They install Chromium if they can.
 test-page: install

@@ -4,14 +4,15 @@ import argparse
 import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, nullcontext
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from podlaw.cli.asking import LocalClient
-from podlaw.cli.progress import watched
+from podlaw.cli.progress import logged
 from podlaw.cli.reading import read
 from podlaw.cli.results import is_clean
 from podlaw.cli.rules_folder import rules_folder
-from podlaw.cli.settings import read_settings
+from podlaw.cli.settings import settings_for
 from podlaw.cli.style import Style
 from podlaw.cli.text import write_errors
 from podlaw.engine import Policy
@@ -38,10 +39,10 @@ def show(
 
         wanted.trace, later = pb.TRACE_LEVEL_CHECKS, LATER
     found = list(answers_for(documents, options, wanted, later)) if documents.subjects else []
-    if documents.quotas:
+    for part in (part for part in documents.parts if part.quotas):
         from podlaw.messages.together import shortages_together
 
-        documents.remarks += shortages_together(found)
+        documents.remarks += shortages_together([answer for answer in found if answer.unit == part.unit])
     is_strict = getattr(options, "strict", False)
     if options.output == "text":
         sys.stdout.write("".join(f"{line}\n" for line in as_text(found, documents, Style.of(sys.stdout))))
@@ -54,21 +55,29 @@ def show(
 
 def readable(options: argparse.Namespace) -> Documents | None:
     """Read the manifests that the options name and report errors; return None if there is nothing to evaluate."""
-    settings = read_settings(options.config)
-    options.kubernetes = options.kubernetes or settings.kubernetes
+    settings = settings_for(options)
+    options.kubernetes = settings.kubernetes
     return checked(read(options.filename, options.namespace, settings), options)
 
 
 def checked(documents: Documents, options: argparse.Namespace) -> Documents | None:
     """Report the errors of reading; return None if there is nothing else to say."""
     write_errors(documents.errors)
-    if documents.subjects or documents.has_variables or getattr(options, "allow_empty", False):
+    if (
+        (documents.subjects and not documents.emptiness)
+        or documents.has_variables
+        or getattr(options, "allow_empty", False)
+    ):
         return documents
+    for part in documents.parts:
+        part.subjects = [replace(limit, unchecked="there is no Pod or claim to apply it to") for limit in part.subjects]
     if not documents.errors:
         kinds = documents.skipped_kinds
-        documents.errors.append(f"nothing to evaluate{f', only {kinds}' if kinds else ''}")
+        reason = f": {documents.emptiness}" if documents.emptiness else f", only {kinds}" if kinds else ""
+        documents.errors.append(f"nothing to evaluate{reason}")
         write_errors(documents.errors)
-    has_report = documents.unchecked or documents.warnings or getattr(options, "output", "text") != "text"
+    is_text = getattr(options, "output", "text") == "text"
+    has_report = documents.subjects or documents.unchecked or documents.warnings or not is_text
     return documents if has_report else None
 
 
@@ -82,8 +91,7 @@ def answers_for(
     wanted.kubernetes = options.kubernetes
     with client_for(options) as door:
         found = answers(documents, wanted, door.ask, later)
-        # on a terminal, the output itself shows the progress
-        yield from found if sys.stdout.isatty() else watched(found, len(documents.subjects), "evaluated")
+        yield from logged(found, len(documents.subjects), "evaluated")
 
 
 def client_for(options: argparse.Namespace) -> "AbstractContextManager[LocalClient | RemoteClient]":

@@ -1,4 +1,4 @@
-"""Shows progress on standard error, if that is a terminal."""
+"""Shows progress on standard error: in one line of a terminal, or now and then in a log."""
 
 import sys
 import time
@@ -6,13 +6,27 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import Final, TypeVar
 
 _CLEAR: Final = "\r\033[K"
+_FEW: Final = 5
+LOG_SECONDS: Final = 10
 
 Item = TypeVar("Item")
 
 
 def watched(items: Iterable[Item], total: int, what: str) -> Iterator[Item]:
-    """Yield the items, and show how many of ``total`` are done."""
+    """Yield the items, and show on a terminal how many of ``total`` are done."""
     return _shown(items, lambda number, _: f"{what}: {number} of {total}")
+
+
+def logged(items: Iterable[Item], total: int, what: str) -> Iterator[Item]:
+    """Yield the items as :func:`watched` does; without a terminal, write a line now and then."""
+    last = 0.0
+    for number, item in enumerate(watched(items, total, what) if total > _FEW else items, 1):
+        yield item
+        now = time.monotonic()
+        last = last or now
+        if now - last >= LOG_SECONDS and not sys.stderr.isatty():
+            sys.stderr.write(f"podlaw: {what}: {number} of {total}\n")
+            last = now
 
 
 def estimated(items: Iterable[Item], size: Callable[[Item], int], total: int, before: int) -> Iterator[Item]:

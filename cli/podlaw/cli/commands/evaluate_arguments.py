@@ -16,6 +16,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "-v", "--verbose", action="count", default=0, help="also show rules, Kubernetes' messages and admitted objects"
     )
     parser.add_argument("--allow-empty", action="store_true", help="do not fail if there is nothing to evaluate")
+    parser.add_argument("--changed", action="store_true", help="only evaluate what the CHANGED files affect")
+    parser.add_argument("changed_files", metavar="CHANGED", nargs="*", help="the files for --changed")
     parser.add_argument(
         "--orders",
         action="store_true",
@@ -29,7 +31,7 @@ COMMAND: Final = Command(
     add_arguments,
     (
         "podlaw evaluate -f deployment.yaml limits.yaml",
-        "podlaw evaluate -f manifests/ -o github",
+        "podlaw evaluate -f . -o github",
         "kustomize build . | podlaw evaluate -f -",
     ),
 )

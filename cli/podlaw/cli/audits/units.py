@@ -1,0 +1,56 @@
+"""Lets an audit treat each unit of a repository as a cluster."""
+
+import argparse
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import chain
+from pathlib import Path
+from typing import Any, Final
+
+from podlaw.cli.reading import read
+from podlaw.cli.settings import settings_for
+from podlaw.cli.sources import SUFFIXES, inside
+from podlaw.cli.units.discovery import MARKERS
+from podlaw.manifests.decoder import encode
+from podlaw.manifests.documents import Documents
+from podlaw.manifests.state import is_surrounding
+from podlaw.manifests.subjects import LIMITING
+
+_MAX_PLAIN: Final = 16 * 1024 * 1024
+"""More bytes of plain files are taken for the export of a cluster, which must not be held in memory."""
+
+
+def repository(options: argparse.Namespace) -> tuple[Sequence[str], Documents]:
+    """Return the names that are read as a repository, and its units; no names if the input has no units."""
+    paths = [path for path in map(Path, options.filename or ()) if path.is_dir() or path.suffix in SUFFIXES]
+    if options.nodes or not any(path.is_dir() or path.name in MARKERS for path in paths):
+        return (), Documents()
+    settings = replace(settings_for(options), limit_ranges=())
+    listings = {path: inside(path, {*SUFFIXES, *MARKERS}) if path.is_dir() else [path] for path in paths}
+    files = list(filter(Path.is_file, chain.from_iterable(listings.values())))
+    is_rendered = settings.render and any(file.name in MARKERS for file in files)
+    is_small = sum(file.stat().st_size for file in files) <= _MAX_PLAIN
+    if not is_rendered and not (is_small and len({file.parent for file in files}) > 1):
+        return (), Documents()
+    names = [str(path) for path in paths if listings[path]]
+    documents = read(names, "", settings)
+    return (names, documents) if documents.units or settings.exclude else ((), Documents())
+
+
+def exported(documents: Documents, folder: Path) -> Iterator[tuple[str, str]]:
+    """Write each unit to a file in a folder; yield the files with the names of the units."""
+    for number, part in enumerate(documents.parts):
+        if part.used_namespaces:
+            file = folder / f"unit-{number}.jsonl"
+            file.write_bytes(b"".join(encode(value) + b"\n" for value in _objects(part)))
+            yield str(file), part.unit
+
+
+def _objects(unit: Documents) -> Iterator[Any]:
+    """Yield the objects that are evaluated, and what surrounds them, including what other units share."""
+    state = unit.state
+    yield from ({**value, "kind": kind} for (kind, _), value in state.surroundings.items())
+    places = {subject.place for subject in unit.subjects if subject.kind not in LIMITING}
+    own = (s for s in state.objects if s.place in places and s.kind not in LIMITING and not is_surrounding(s))
+    for subject in chain(*state.limit_ranges.values(), *state.quotas.values(), own):
+        yield {**subject.value, "kind": subject.kind}

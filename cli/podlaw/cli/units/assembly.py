@@ -1,0 +1,197 @@
+"""Reads each unit into documents of its own, and gives it the limits that are meant for all."""
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import closing
+from dataclasses import replace
+from itertools import chain
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from podlaw.cli.kustomize import full_path, patch_files
+from podlaw.cli.progress import logged
+from podlaw.cli.settings import Settings, UnitSettings
+from podlaw.cli.sources import file_source, sources
+from podlaw.cli.units.changes import Changes
+from podlaw.cli.units.discovery import MARKERS, Discovery, Layout
+from podlaw.cli.units.environments import environments
+from podlaw.cli.units.files import Files, real
+from podlaw.cli.units.programs import RenderError
+from podlaw.cli.units.rendering import Job, Renderer
+from podlaw.cli.units.screen import NOT_RENDERED
+from podlaw.cli.units.sharing import Shared
+from podlaw.cli.units.source_maps import kind_of
+from podlaw.cli.units.totals import emptiness, total
+from podlaw.manifests.documents import Documents, Reader
+from podlaw.manifests.notices import Notice
+from podlaw.manifests.state import EVERYWHERE
+from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, Source
+
+PLAIN: Final = "plain files"
+"""The unit of the files that belong to no other."""
+_DEFINITION: Final = "CustomResourceDefinition"
+"""Objects of this kind are most of the text in many renderings, and no answer depends on them."""
+
+
+class _Unit(NamedTuple):
+    settings: UnitSettings
+    jobs: list[Job]
+    plain: list[Source]
+
+
+class Assembly:
+    """Reads the named files and folders."""
+
+    def __init__(
+        self, names: Sequence[str], namespace: str, settings: Settings, reader: Callable[[str], Reader]
+    ) -> None:
+        """Take the names, the default namespace, the settings, and what returns a reader for a namespace."""
+        self._names = names
+        self._namespace = namespace
+        self._settings = settings
+        self._reader = reader
+        self._files = Files(is_relative=not (names and Path(names[0]).is_absolute()))
+        self._discovery = Discovery(settings, self._files)
+        self._renderer = Renderer(self._discovery, names)
+        self._changes = Changes(settings, names)
+
+    def documents(self) -> Documents:
+        """Return the documents of the only unit, or the sum of all."""
+        declared = [(unit, self._discovery.layout(unit.paths)) for unit in self._declared()]
+        taken = [real(name) for unit, _ in declared for name in (*unit.paths, *unit.values)]
+        layout = self._discovery.layout(self._names, taken)
+        configured = list(sources(self._settings.limit_ranges))
+        rest, *folders = self._plain_units(layout, configured)
+        common = self._common(layout, rest, configured)
+        units = [self._unit(unit, own) for unit, own in declared]
+        units += [self._unit(UnitSettings(self._files.label(path)), Layout([path])) for path in layout.rendered]
+        for own in (layout, *(own for _, own in declared)):
+            self._note_unlisted(own.unlisted, rest)
+        self._note_values(layout, rest)
+        parts = [rest, *folders, *self._rendered([unit for unit in units if self._is_affected(unit)])]
+        for part in parts:
+            common.give(part)
+            _count_unused(part)
+        for part in (rest, *folders):
+            self._changes.narrow(part)
+        if len(parts) == 1:
+            rest.unit = ""
+        documents = total(parts) if rest.unit else rest
+        documents.emptiness = emptiness(documents, [source for _, source in layout.plain])
+        return documents
+
+    def _declared(self) -> Iterator[UnitSettings]:
+        """Yield the units of the settings that have a path among or below the names."""
+        named = {path.parent if path.name in MARKERS else path for path in map(real, self._names)}
+        for unit in self._settings.units:
+            if any(not named.isdisjoint((path, *path.parents)) for path in map(real, (*unit.paths, *unit.values))):
+                yield unit
+
+    def _unit(self, settings: UnitSettings, layout: Layout) -> _Unit:
+        settings = replace(settings, namespace=settings.namespace or self._namespace)
+        jobs = [Job(folder, settings, self._discovery.kustomizations.closure([folder])) for folder in layout.rendered]
+        return _Unit(settings, jobs, [source for _, source in layout.plain])
+
+    def _is_affected(self, unit: _Unit) -> bool:
+        rendered = (path for job in unit.jobs for path in self._renderer.inputs(job))
+        return self._changes.touch(chain(rendered, (real(source.label) for source in unit.plain)))
+
+    def _read(self, given: Sequence[Source], unit: str = "", namespace: str = "") -> Documents:
+        reader = self._reader(namespace or self._namespace)
+        patches = set(patch_files(source for source in given if not source.origin))
+        for source in given if unit != PLAIN else logged(given, len(given), "read"):
+            if patches and not source.origin and full_path(Path(source.label)) in patches:
+                reader.documents.skipped["Kustomize patch"] += 1
+            elif source.origin and kind_of(source.data) == _DEFINITION:
+                reader.documents.skipped[_DEFINITION] += 1
+            else:
+                reader.source(source)
+        reader.documents.unit, reader.documents.ignored = unit, self._settings.ignored
+        return reader.documents
+
+    def _plain_units(self, layout: Layout, configured: Sequence[Source]) -> list[Documents]:
+        """Return the plain files that stay together, then each separate folder, with the limits of those above."""
+        given = [source for _, source in layout.plain]
+        known = {real(source.label) for source in given} if configured else set()
+        given += [source._replace(is_discovered=False) for source in configured if real(source.label) not in known]
+        pooled = self._read(given, PLAIN)
+        names = environments(pooled)
+        if not names:
+            return [pooled]
+        grouped: dict[str, list[Source]] = defaultdict(list, {PLAIN: []})
+        above: dict[str, dict[str, None]] = defaultdict(dict)
+        for source in given:
+            folders = Path(source.label).parents if source.is_discovered else ()
+            own, *outer = *(names[folder] for folder in folders if folder in names), PLAIN
+            grouped[own].append(source)
+            above[own] |= dict.fromkeys(outer)
+        units = {name: self._read(group, name) for name, group in logged(grouped.items(), len(grouped), "read")}
+        shared = {name: Shared(unit, unit.state.objects, unit.errors) for name, unit in units.items()}
+        for name, unit in units.items():
+            for other in filter(shared.__contains__, above[name]):
+                shared[other].give(unit)
+        return list(units.values())
+
+    def _common(self, layout: Layout, rest: Documents, configured: Sequence[Source]) -> Shared:
+        """Return what applies to all units: the settings, named files, and named folders that only hold limits."""
+        working = {s.source.label for s in rest.subjects if s.source and s.kind not in LIMITING}
+        mixed = {name for name, source in layout.plain if source.label in working}
+        units = (*layout.rendered, *(real(path) for unit in self._settings.units for path in unit.paths))
+        around_units = {folder for path in units for folder in (path, *path.parents)}
+        mixed |= {name for name in self._names if real(name) in around_units}
+        labels = {source.label for name, source in layout.plain if not source.is_discovered or name not in mixed}
+        objects = [subject for subject in rest.state.objects if subject.source and subject.source.label in labels]
+        errors = [error for error in rest.errors if error.partition(":")[0] in labels]
+        settings = self._read(configured)
+        objects += [subject for subject in settings.state.objects if subject.kind != LIMIT_RANGE]
+        objects += chain.from_iterable(self._read(configured, "", EVERYWHERE).limit_ranges.values())
+        return Shared(rest, objects, errors + settings.errors)
+
+    def _rendered(self, units: Sequence[_Unit]) -> Iterator[Documents]:
+        with closing(self._renderer.render([job for unit in units for job in unit.jobs])) as results:
+            for unit in units:
+                own = [(job, next(results)) for job in unit.jobs]
+                objects = [source for _, result in own if isinstance(result, list) for source in result]
+                documents = self._read([*unit.plain, *objects], unit.settings.name, unit.settings.namespace)
+                for job, result in own:
+                    if isinstance(result, RenderError):
+                        self._note_failure(job, result, documents)
+                    elif not result:
+                        documents.emptiness = f"the rendering of {self._files.label(job.folder)} is empty"
+                yield documents
+
+    def _note_failure(self, job: Job, error: RenderError, documents: Documents) -> None:
+        """Note that a folder is not checked. If a broken manifest is the cause, that is an error."""
+        title = f"{'Kustomization' if job.parts else 'Chart'} {self._files.label(job.folder)}"
+        documents.unchecked.append(Notice(title, str(error), self._files.label(job.file), name=NOT_RENDERED))
+        documents.state.add_gap(LIMIT_RANGE, f"{title} is not rendered, and may contain limits")
+        files = [file for part in job.parts for file in part.resources] if error.detail else []
+        broken = (file for file in files if self._files.data(file) and not self._files.documents(file))
+        unread = [file_source(Path(self._files.label(file)))._replace(is_discovered=True) for file in broken]
+        documents.errors += self._read(unread).errors
+
+    def _note_unlisted(self, unlisted: Iterable[Source], rest: Documents) -> None:
+        """Note the files that no kustomization uses: they may be patches, or may be applied by hand."""
+        configured = set(map(real, self._settings.limit_ranges))
+        for source in unlisted:
+            reader = self._reader(self._namespace)
+            reader.source(source)
+            content = reader.documents
+            rest.errors += content.errors
+            if (content.subjects or content.unchecked) and real(source.label) not in configured:
+                reason = "no kustomization deploys it: name it with -f, or exclude it"
+                rest.unchecked.append(Notice(f"File {source.label}", reason, source.label))
+            else:
+                rest.skipped.update(content.skipped)
+
+    def _note_values(self, layout: Layout, rest: Documents) -> None:
+        for label in map(self._files.label, layout.values):
+            rest.unchecked.append(Notice(f"Values {label}", "name them for a unit in podlaw.yaml", label))
+
+
+def _count_unused(documents: Documents) -> None:
+    """Count the Namespaces and classes that no object refers to as skipped."""
+    state = documents.state
+    used = {key for subject in documents.subjects for key in state.references(subject)}
+    own = {(subject.kind, subject.name) for subject in state.objects}
+    documents.skipped.update(key[0] for key in state.surroundings if key in own and key not in used)

@@ -1,0 +1,123 @@
+"""Runs Helm and Kustomize on untrusted files: without a shell, plugins or network, and within limits."""
+
+import os
+import resource
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from pathlib import Path
+from signal import SIGKILL
+from threading import Event
+from typing import IO, Final
+
+from podlaw.manifests.documents import FILE
+
+MAX_SECONDS: Final = 120
+MAX_OUTPUT: Final = FILE.size
+MAX_MEMORY: Final = 4 * 1024**3
+_MAX_MESSAGE: Final = 300
+_NO_CONNECTION: Final = "http://127.0.0.1:0"
+"""A proxy that cannot exist: nothing listens on port 0."""
+_INHERITED: Final = ("HOME", "XDG_", "ASDF_", "MISE_", "AQUA_")
+"""The beginnings of the variables that version managers need to start a program."""
+
+
+class RenderError(Exception):
+    """Why a unit cannot be rendered, with the remedy; ``detail`` is what a program said."""
+
+    def __init__(self, reason: str, detail: str = "") -> None:
+        """Take the reason, and the message of the program."""
+        super().__init__(f"{reason} ({detail})" if detail else reason)
+        self.detail = detail
+
+
+def _search_path() -> str:
+    """Return the PATH without relative folders, which would lead into the repository."""
+    return os.pathsep.join(folder for folder in os.get_exec_path() if Path(folder).is_absolute())
+
+
+def installed(name: str) -> str | None:
+    """Return the path of a program, None if it is missing."""
+    return shutil.which(name, path=_search_path())
+
+
+@dataclass(frozen=True, slots=True)
+class Runner:
+    """Runs programs in the temporary ``folder``, until ``cancelled`` is set."""
+
+    folder: Path
+    allow_remote: bool
+    cancelled: Event
+
+    def run(self, command: Sequence[str], on_failure: str) -> bytes:
+        """Return the output of a program; raise :class:`RenderError`, with ``on_failure`` if the program fails."""
+        name = Path(command[0]).name
+        with tempfile.TemporaryFile() as output, tempfile.TemporaryFile() as messages:
+            try:
+                process = subprocess.Popen(  # noqa: S603 - a program from the PATH, without a shell
+                    command,
+                    stdin=subprocess.DEVNULL,
+                    stdout=output,
+                    stderr=messages,
+                    cwd=self.folder,
+                    env=self._environment(),
+                    start_new_session=True,
+                )
+            except (OSError, ValueError) as error:
+                raise RenderError(f"{name} does not start: repair it, or use --no-render", str(error)) from None
+            try:
+                self._wait(process, name, (output, messages))
+            finally:
+                if process.returncode is None:
+                    os.killpg(process.pid, SIGKILL)
+                    process.wait()
+            output.seek(0)
+            messages.seek(0)
+            if process.returncode:
+                raise RenderError(on_failure, _cause(messages.read()) or f"status {process.returncode}")
+            return output.read()
+
+    def _wait(self, process: "subprocess.Popen[bytes]", name: str, streams: Sequence[IO[bytes]]) -> None:
+        if sys.platform == "linux":
+            with suppress(OSError, ValueError):  # it has ended, or has a lower limit
+                resource.prlimit(process.pid, resource.RLIMIT_DATA, (MAX_MEMORY, MAX_MEMORY))
+        deadline = time.monotonic() + MAX_SECONDS
+        while True:
+            has_ended = process.poll() is not None
+            if sum(os.fstat(stream.fileno()).st_size for stream in streams) > MAX_OUTPUT:
+                raise RenderError(f"{name} writes more than {MAX_OUTPUT >> 20} MiB: split the unit")
+            if has_ended:
+                return
+            if self.cancelled.wait(0.02) or time.monotonic() > deadline:
+                raise RenderError(f"{name} takes more than {MAX_SECONDS} s: pipe its output to `-f -`")
+
+    def _environment(self) -> dict[str, str]:
+        always = {
+            "PATH": _search_path(),
+            "KUBECONFIG": os.devnull,
+            "HELM_PLUGINS": str(self.folder / "no-plugins"),
+            "HELM_NO_PLUGINS": "1",
+            "GIT_TERMINAL_PROMPT": "0",
+        }
+        if self.allow_remote:
+            return os.environ | always
+        offline = {
+            "HTTP_PROXY": _NO_CONNECTION,
+            "HTTPS_PROXY": _NO_CONNECTION,
+            "GIT_ALLOW_PROTOCOL": "none",
+            **{f"HELM_{kind}_HOME": str(self.folder / "helm") for kind in ("CACHE", "CONFIG", "DATA")},
+        }
+        return {name: value for name, value in os.environ.items() if name.startswith(_INHERITED)} | always | offline
+
+
+def _cause(messages: bytes) -> str:
+    """Return the cause of a failure in one line. Both programs name it last, after the steps that led there."""
+    lines = messages[-100 * _MAX_MESSAGE :].decode(errors="replace").splitlines()
+    text = " ".join(" ".join(line for line in lines if not line.startswith(("# Warning", "Use --debug"))).split())
+    text = text.rpartition("recursed accumulation of path ")[2].removeprefix("Error: ").replace(f"{Path.cwd()}/", "")
+    return text if len(text) <= _MAX_MESSAGE else f"...{text[-_MAX_MESSAGE:]}"

@@ -1,0 +1,79 @@
+"""Renders charts and kustomizations, several at a time."""
+
+import os
+import tempfile
+from collections.abc import Generator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from threading import Event
+from typing import Final, NamedTuple
+
+from podlaw.cli.progress import logged
+from podlaw.cli.settings import UnitSettings
+from podlaw.cli.units.charts import CHART, require_inside, template, with_local_dependencies
+from podlaw.cli.units.discovery import Discovery
+from podlaw.cli.units.files import real
+from podlaw.cli.units.kustomizations import Kustomization, build
+from podlaw.cli.units.programs import RenderError, Runner
+from podlaw.cli.units.source_maps import ChartMap, KustomizationMap
+from podlaw.manifests.subjects import Source
+
+_MAX_PROGRAMS: Final = 4
+
+
+class Job(NamedTuple):
+    """A folder to render for a unit; ``parts`` are its kustomizations, none for a chart."""
+
+    folder: Path
+    unit: UnitSettings
+    parts: Sequence[Kustomization]
+
+    @property
+    def file(self) -> Path:
+        """The file that defines the rendering."""
+        return self.parts[0].file if self.parts else self.folder / CHART
+
+
+class Renderer:
+    """Renders jobs. Charts may read the current folder, the named ones, and the Git repositories around them."""
+
+    def __init__(self, discovery: Discovery, names: Sequence[str]) -> None:
+        """Take what knows the files, and the names that the user gave."""
+        self._settings = discovery.settings
+        self._files = discovery.files
+        self._cancelled = Event()
+        self._roots = [_repository(real(name)) for name in (".", *names, self._settings.file.parent)]
+
+    def inputs(self, job: Job) -> list[Path]:
+        """Return the files and folders that a job reads."""
+        if job.parts:
+            return [path for part in job.parts for path in part.paths]
+        return [*with_local_dependencies(job.folder, self._files), *map(real, job.unit.values)]
+
+    def render(self, jobs: Sequence[Job]) -> Generator[list[Source] | RenderError, None, None]:
+        """Yield the objects of each job, or why there are none."""
+        pool = ThreadPoolExecutor(min(os.cpu_count() or 1, _MAX_PROGRAMS))
+        try:
+            yield from logged(pool.map(self._result, jobs), len(jobs), "rendered")
+        finally:
+            self._cancelled.set()
+            pool.shutdown(cancel_futures=True)
+
+    def _result(self, job: Job) -> list[Source] | RenderError:
+        with tempfile.TemporaryDirectory(prefix="podlaw-") as folder:
+            runner = Runner(real(folder), self._settings.allow_remote, self._cancelled)
+            roots = [*self._roots, job.folder]
+            try:
+                if job.parts:
+                    require_inside([chart for part in job.parts for chart in part.charts], roots)
+                    output = build(job.parts, runner)
+                    return list(KustomizationMap(self._files, job.parts).sources(output, runner.folder))
+                require_inside(self.inputs(job), roots)
+                output = template(job.folder, job.unit, self._settings.kubernetes, self._files, runner)
+                return list(ChartMap(self._files).sources(output, job.folder))
+            except RenderError as error:
+                return error
+
+
+def _repository(path: Path) -> Path:
+    return next((folder for folder in (path, *path.parents) if os.path.lexists(folder / ".git")), path)
