@@ -449,8 +449,14 @@ type EvaluateRequest struct {
 	// The ResourceQuotas of the namespace, in the order in which they apply. What counts is their status, as in
 	// Kubernetes: hard and used. Each is validated as LimitRanges are.
 	ResourceQuotas []*KubernetesObject `protobuf:"bytes,22,rep,name=resource_quotas,json=resourceQuotas,proto3" json:"resource_quotas,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// For the question "workloads": up to 10,000 objects of one namespace, in the order in which they are applied,
+	// and the Namespace itself. The verdict lists all findings; the root of each names its object, such as
+	// "objects[3]". EvaluateManifests asks this question for you.
+	Objects []*NamespaceObject `protobuf:"bytes,23,rep,name=objects,proto3" json:"objects,omitempty"`
+	// For the same question: how many nodes run a Pod of each DaemonSet. Default: not known.
+	NodeCount     uint32 `protobuf:"varint,24,opt,name=node_count,json=nodeCount,proto3" json:"node_count,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *EvaluateRequest) Reset() {
@@ -637,6 +643,184 @@ func (x *EvaluateRequest) GetResourceQuotas() []*KubernetesObject {
 	return nil
 }
 
+func (x *EvaluateRequest) GetObjects() []*NamespaceObject {
+	if x != nil {
+		return x.Objects
+	}
+	return nil
+}
+
+func (x *EvaluateRequest) GetNodeCount() uint32 {
+	if x != nil {
+		return x.NodeCount
+	}
+	return 0
+}
+
+// An object of any kind, with the Pods and claims that it creates.
+type NamespaceObject struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The object. If it has a uid, it is stored: the usage of the ResourceQuotas includes what its status reports.
+	Object *KubernetesObject `protobuf:"bytes,1,opt,name=object,proto3" json:"object,omitempty"`
+	// Its Pods and claims. For a Pod or claim, also the object itself.
+	Templates []*EvaluatedTemplate `protobuf:"bytes,2,rep,name=templates,proto3" json:"templates,omitempty"`
+	// For an update or a change of scale: the stored object, with its status and its own templates.
+	Stored        *NamespaceObject `protobuf:"bytes,3,opt,name=stored,proto3" json:"stored,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NamespaceObject) Reset() {
+	*x = NamespaceObject{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NamespaceObject) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NamespaceObject) ProtoMessage() {}
+
+func (x *NamespaceObject) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NamespaceObject.ProtoReflect.Descriptor instead.
+func (*NamespaceObject) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *NamespaceObject) GetObject() *KubernetesObject {
+	if x != nil {
+		return x.Object
+	}
+	return nil
+}
+
+func (x *NamespaceObject) GetTemplates() []*EvaluatedTemplate {
+	if x != nil {
+		return x.Templates
+	}
+	return nil
+}
+
+func (x *NamespaceObject) GetStored() *NamespaceObject {
+	if x != nil {
+		return x.Stored
+	}
+	return nil
+}
+
+// A Pod or claim, with parts of the verdict on it alone.
+type EvaluatedTemplate struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The Pod or claim after its defaults.
+	Object *KubernetesObject `protobuf:"bytes,1,opt,name=object,proto3" json:"object,omitempty"`
+	// How many of it the workload asks for.
+	Copies uint32 `protobuf:"varint,2,opt,name=copies,proto3" json:"copies,omitempty"`
+	// The conclusion podRequests.
+	PodRequests map[string]string `protobuf:"bytes,3,rep,name=pod_requests,json=podRequests,proto3" json:"pod_requests,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// The conclusion podLimits.
+	PodLimits map[string]string `protobuf:"bytes,4,rep,name=pod_limits,json=podLimits,proto3" json:"pod_limits,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// The requested amounts of the conclusion quotaAmounts, by "QUOTA/RESOURCE".
+	QuotaUsage map[string]string `protobuf:"bytes,5,rep,name=quota_usage,json=quotaUsage,proto3" json:"quota_usage,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// The name of the first finding that rejects it; "" if it is admitted.
+	Rejection string `protobuf:"bytes,6,opt,name=rejection,proto3" json:"rejection,omitempty"`
+	// The findings that reject it without LimitRanges.
+	Errors        []*Finding `protobuf:"bytes,7,rep,name=errors,proto3" json:"errors,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *EvaluatedTemplate) Reset() {
+	*x = EvaluatedTemplate{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *EvaluatedTemplate) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*EvaluatedTemplate) ProtoMessage() {}
+
+func (x *EvaluatedTemplate) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use EvaluatedTemplate.ProtoReflect.Descriptor instead.
+func (*EvaluatedTemplate) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *EvaluatedTemplate) GetObject() *KubernetesObject {
+	if x != nil {
+		return x.Object
+	}
+	return nil
+}
+
+func (x *EvaluatedTemplate) GetCopies() uint32 {
+	if x != nil {
+		return x.Copies
+	}
+	return 0
+}
+
+func (x *EvaluatedTemplate) GetPodRequests() map[string]string {
+	if x != nil {
+		return x.PodRequests
+	}
+	return nil
+}
+
+func (x *EvaluatedTemplate) GetPodLimits() map[string]string {
+	if x != nil {
+		return x.PodLimits
+	}
+	return nil
+}
+
+func (x *EvaluatedTemplate) GetQuotaUsage() map[string]string {
+	if x != nil {
+		return x.QuotaUsage
+	}
+	return nil
+}
+
+func (x *EvaluatedTemplate) GetRejection() string {
+	if x != nil {
+		return x.Rejection
+	}
+	return ""
+}
+
+func (x *EvaluatedTemplate) GetErrors() []*Finding {
+	if x != nil {
+		return x.Errors
+	}
+	return nil
+}
+
 // A user or service account, as in an AdmissionReview.
 type User struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -650,7 +834,7 @@ type User struct {
 
 func (x *User) Reset() {
 	*x = User{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[1]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -662,7 +846,7 @@ func (x *User) String() string {
 func (*User) ProtoMessage() {}
 
 func (x *User) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[1]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -675,7 +859,7 @@ func (x *User) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use User.ProtoReflect.Descriptor instead.
 func (*User) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{1}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *User) GetUsername() string {
@@ -716,7 +900,7 @@ type KubernetesObject struct {
 
 func (x *KubernetesObject) Reset() {
 	*x = KubernetesObject{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[2]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -728,7 +912,7 @@ func (x *KubernetesObject) String() string {
 func (*KubernetesObject) ProtoMessage() {}
 
 func (x *KubernetesObject) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[2]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -741,7 +925,7 @@ func (x *KubernetesObject) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KubernetesObject.ProtoReflect.Descriptor instead.
 func (*KubernetesObject) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{2}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *KubernetesObject) GetForm() isKubernetesObject_Form {
@@ -887,7 +1071,7 @@ type NodeState struct {
 
 func (x *NodeState) Reset() {
 	*x = NodeState{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[3]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -899,7 +1083,7 @@ func (x *NodeState) String() string {
 func (*NodeState) ProtoMessage() {}
 
 func (x *NodeState) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[3]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -912,7 +1096,7 @@ func (x *NodeState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeState.ProtoReflect.Descriptor instead.
 func (*NodeState) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{3}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *NodeState) GetNode() *KubernetesObject {
@@ -1012,7 +1196,7 @@ type DiskInfo struct {
 
 func (x *DiskInfo) Reset() {
 	*x = DiskInfo{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[4]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1024,7 +1208,7 @@ func (x *DiskInfo) String() string {
 func (*DiskInfo) ProtoMessage() {}
 
 func (x *DiskInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[4]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1037,7 +1221,7 @@ func (x *DiskInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DiskInfo.ProtoReflect.Descriptor instead.
 func (*DiskInfo) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{4}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *DiskInfo) GetHasDedicatedImageFs() bool {
@@ -1076,7 +1260,7 @@ type EvaluateResponse struct {
 
 func (x *EvaluateResponse) Reset() {
 	*x = EvaluateResponse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[5]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1088,7 +1272,7 @@ func (x *EvaluateResponse) String() string {
 func (*EvaluateResponse) ProtoMessage() {}
 
 func (x *EvaluateResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[5]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1101,7 +1285,7 @@ func (x *EvaluateResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EvaluateResponse.ProtoReflect.Descriptor instead.
 func (*EvaluateResponse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{5}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *EvaluateResponse) GetVerdict() *Verdict {
@@ -1161,7 +1345,7 @@ type BatchEvaluateRequest struct {
 
 func (x *BatchEvaluateRequest) Reset() {
 	*x = BatchEvaluateRequest{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[6]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1173,7 +1357,7 @@ func (x *BatchEvaluateRequest) String() string {
 func (*BatchEvaluateRequest) ProtoMessage() {}
 
 func (x *BatchEvaluateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[6]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1186,7 +1370,7 @@ func (x *BatchEvaluateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchEvaluateRequest.ProtoReflect.Descriptor instead.
 func (*BatchEvaluateRequest) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{6}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *BatchEvaluateRequest) GetRequests() []*EvaluateRequest {
@@ -1221,7 +1405,7 @@ type BatchEvaluateResponse struct {
 
 func (x *BatchEvaluateResponse) Reset() {
 	*x = BatchEvaluateResponse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[7]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1233,7 +1417,7 @@ func (x *BatchEvaluateResponse) String() string {
 func (*BatchEvaluateResponse) ProtoMessage() {}
 
 func (x *BatchEvaluateResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[7]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1246,7 +1430,7 @@ func (x *BatchEvaluateResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchEvaluateResponse.ProtoReflect.Descriptor instead.
 func (*BatchEvaluateResponse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{7}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *BatchEvaluateResponse) GetResults() []*BatchResult {
@@ -1272,7 +1456,7 @@ type BatchResult struct {
 
 func (x *BatchResult) Reset() {
 	*x = BatchResult{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[8]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1284,7 +1468,7 @@ func (x *BatchResult) String() string {
 func (*BatchResult) ProtoMessage() {}
 
 func (x *BatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[8]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1297,7 +1481,7 @@ func (x *BatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchResult.ProtoReflect.Descriptor instead.
 func (*BatchResult) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{8}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *BatchResult) GetResult() isBatchResult_Result {
@@ -1374,7 +1558,7 @@ type EvaluateManifestsRequest struct {
 
 func (x *EvaluateManifestsRequest) Reset() {
 	*x = EvaluateManifestsRequest{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[9]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1386,7 +1570,7 @@ func (x *EvaluateManifestsRequest) String() string {
 func (*EvaluateManifestsRequest) ProtoMessage() {}
 
 func (x *EvaluateManifestsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[9]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1399,7 +1583,7 @@ func (x *EvaluateManifestsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EvaluateManifestsRequest.ProtoReflect.Descriptor instead.
 func (*EvaluateManifestsRequest) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{9}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *EvaluateManifestsRequest) GetFiles() []*ManifestFile {
@@ -1486,7 +1670,7 @@ type ManifestFile struct {
 
 func (x *ManifestFile) Reset() {
 	*x = ManifestFile{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[10]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1498,7 +1682,7 @@ func (x *ManifestFile) String() string {
 func (*ManifestFile) ProtoMessage() {}
 
 func (x *ManifestFile) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[10]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1511,7 +1695,7 @@ func (x *ManifestFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ManifestFile.ProtoReflect.Descriptor instead.
 func (*ManifestFile) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{10}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ManifestFile) GetName() string {
@@ -1553,7 +1737,7 @@ type EvaluateManifestsResponse struct {
 
 func (x *EvaluateManifestsResponse) Reset() {
 	*x = EvaluateManifestsResponse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[11]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1565,7 +1749,7 @@ func (x *EvaluateManifestsResponse) String() string {
 func (*EvaluateManifestsResponse) ProtoMessage() {}
 
 func (x *EvaluateManifestsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[11]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1578,7 +1762,7 @@ func (x *EvaluateManifestsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EvaluateManifestsResponse.ProtoReflect.Descriptor instead.
 func (*EvaluateManifestsResponse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{11}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *EvaluateManifestsResponse) GetObjects() []*ObjectAnswer {
@@ -1654,7 +1838,7 @@ type Notice struct {
 
 func (x *Notice) Reset() {
 	*x = Notice{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[12]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1666,7 +1850,7 @@ func (x *Notice) String() string {
 func (*Notice) ProtoMessage() {}
 
 func (x *Notice) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[12]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1679,7 +1863,7 @@ func (x *Notice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Notice.ProtoReflect.Descriptor instead.
 func (*Notice) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{12}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *Notice) GetTitle() string {
@@ -1744,7 +1928,7 @@ type ObjectAnswer struct {
 
 func (x *ObjectAnswer) Reset() {
 	*x = ObjectAnswer{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[13]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1756,7 +1940,7 @@ func (x *ObjectAnswer) String() string {
 func (*ObjectAnswer) ProtoMessage() {}
 
 func (x *ObjectAnswer) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[13]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1769,7 +1953,7 @@ func (x *ObjectAnswer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectAnswer.ProtoReflect.Descriptor instead.
 func (*ObjectAnswer) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{13}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *ObjectAnswer) GetTitle() string {
@@ -1875,7 +2059,7 @@ type VersionComparison struct {
 
 func (x *VersionComparison) Reset() {
 	*x = VersionComparison{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[14]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1887,7 +2071,7 @@ func (x *VersionComparison) String() string {
 func (*VersionComparison) ProtoMessage() {}
 
 func (x *VersionComparison) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[14]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1900,7 +2084,7 @@ func (x *VersionComparison) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VersionComparison.ProtoReflect.Descriptor instead.
 func (*VersionComparison) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{14}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *VersionComparison) GetKubernetes() string {
@@ -1955,7 +2139,7 @@ type VerdictDifference struct {
 
 func (x *VerdictDifference) Reset() {
 	*x = VerdictDifference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[15]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1967,7 +2151,7 @@ func (x *VerdictDifference) String() string {
 func (*VerdictDifference) ProtoMessage() {}
 
 func (x *VerdictDifference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[15]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1980,7 +2164,7 @@ func (x *VerdictDifference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerdictDifference.ProtoReflect.Descriptor instead.
 func (*VerdictDifference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{15}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *VerdictDifference) GetKind() string {
@@ -2026,7 +2210,7 @@ type TextEdit struct {
 
 func (x *TextEdit) Reset() {
 	*x = TextEdit{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[16]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2038,7 +2222,7 @@ func (x *TextEdit) String() string {
 func (*TextEdit) ProtoMessage() {}
 
 func (x *TextEdit) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[16]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2051,7 +2235,7 @@ func (x *TextEdit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextEdit.ProtoReflect.Descriptor instead.
 func (*TextEdit) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{16}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *TextEdit) GetPlace() *Place {
@@ -2093,7 +2277,7 @@ type Answer struct {
 
 func (x *Answer) Reset() {
 	*x = Answer{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2105,7 +2289,7 @@ func (x *Answer) String() string {
 func (*Answer) ProtoMessage() {}
 
 func (x *Answer) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2118,7 +2302,7 @@ func (x *Answer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Answer.ProtoReflect.Descriptor instead.
 func (*Answer) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{17}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Answer) GetQuestion() string {
@@ -2167,7 +2351,7 @@ type NodeReport struct {
 
 func (x *NodeReport) Reset() {
 	*x = NodeReport{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2179,7 +2363,7 @@ func (x *NodeReport) String() string {
 func (*NodeReport) ProtoMessage() {}
 
 func (x *NodeReport) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2192,7 +2376,7 @@ func (x *NodeReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeReport.ProtoReflect.Descriptor instead.
 func (*NodeReport) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{18}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *NodeReport) GetName() string {
@@ -2263,7 +2447,7 @@ type PodOnNode struct {
 
 func (x *PodOnNode) Reset() {
 	*x = PodOnNode{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2275,7 +2459,7 @@ func (x *PodOnNode) String() string {
 func (*PodOnNode) ProtoMessage() {}
 
 func (x *PodOnNode) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2288,7 +2472,7 @@ func (x *PodOnNode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PodOnNode.ProtoReflect.Descriptor instead.
 func (*PodOnNode) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{19}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *PodOnNode) GetObject() *ObjectReference {
@@ -2411,7 +2595,7 @@ type Unknown struct {
 
 func (x *Unknown) Reset() {
 	*x = Unknown{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2423,7 +2607,7 @@ func (x *Unknown) String() string {
 func (*Unknown) ProtoMessage() {}
 
 func (x *Unknown) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2436,7 +2620,7 @@ func (x *Unknown) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unknown.ProtoReflect.Descriptor instead.
 func (*Unknown) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{20}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Unknown) GetPart() string {
@@ -2475,7 +2659,7 @@ type QualityOfService struct {
 
 func (x *QualityOfService) Reset() {
 	*x = QualityOfService{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2487,7 +2671,7 @@ func (x *QualityOfService) String() string {
 func (*QualityOfService) ProtoMessage() {}
 
 func (x *QualityOfService) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2500,7 +2684,7 @@ func (x *QualityOfService) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QualityOfService.ProtoReflect.Descriptor instead.
 func (*QualityOfService) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{21}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *QualityOfService) GetQosClass() string {
@@ -2539,7 +2723,7 @@ type Fit struct {
 
 func (x *Fit) Reset() {
 	*x = Fit{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2551,7 +2735,7 @@ func (x *Fit) String() string {
 func (*Fit) ProtoMessage() {}
 
 func (x *Fit) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2564,7 +2748,7 @@ func (x *Fit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Fit.ProtoReflect.Descriptor instead.
 func (*Fit) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{22}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Fit) GetFits() Decision {
@@ -2607,7 +2791,7 @@ type ResourceFit struct {
 
 func (x *ResourceFit) Reset() {
 	*x = ResourceFit{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2619,7 +2803,7 @@ func (x *ResourceFit) String() string {
 func (*ResourceFit) ProtoMessage() {}
 
 func (x *ResourceFit) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2632,7 +2816,7 @@ func (x *ResourceFit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResourceFit.ProtoReflect.Descriptor instead.
 func (*ResourceFit) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{23}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *ResourceFit) GetResource() string {
@@ -2689,7 +2873,7 @@ type ContainerOnNode struct {
 
 func (x *ContainerOnNode) Reset() {
 	*x = ContainerOnNode{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2701,7 +2885,7 @@ func (x *ContainerOnNode) String() string {
 func (*ContainerOnNode) ProtoMessage() {}
 
 func (x *ContainerOnNode) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2714,7 +2898,7 @@ func (x *ContainerOnNode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContainerOnNode.ProtoReflect.Descriptor instead.
 func (*ContainerOnNode) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{24}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *ContainerOnNode) GetName() string {
@@ -2781,7 +2965,7 @@ type Cgroup struct {
 
 func (x *Cgroup) Reset() {
 	*x = Cgroup{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2793,7 +2977,7 @@ func (x *Cgroup) String() string {
 func (*Cgroup) ProtoMessage() {}
 
 func (x *Cgroup) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2806,7 +2990,7 @@ func (x *Cgroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cgroup.ProtoReflect.Descriptor instead.
 func (*Cgroup) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{25}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Cgroup) GetCpuMax() string {
@@ -2900,7 +3084,7 @@ type LocalStorage struct {
 
 func (x *LocalStorage) Reset() {
 	*x = LocalStorage{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2912,7 +3096,7 @@ func (x *LocalStorage) String() string {
 func (*LocalStorage) ProtoMessage() {}
 
 func (x *LocalStorage) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2925,7 +3109,7 @@ func (x *LocalStorage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LocalStorage.ProtoReflect.Descriptor instead.
 func (*LocalStorage) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{26}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *LocalStorage) GetBudget() string {
@@ -2987,7 +3171,7 @@ type StorageTerm struct {
 
 func (x *StorageTerm) Reset() {
 	*x = StorageTerm{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2999,7 +3183,7 @@ func (x *StorageTerm) String() string {
 func (*StorageTerm) ProtoMessage() {}
 
 func (x *StorageTerm) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3012,7 +3196,7 @@ func (x *StorageTerm) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StorageTerm.ProtoReflect.Descriptor instead.
 func (*StorageTerm) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{27}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *StorageTerm) GetPart() string {
@@ -3062,7 +3246,7 @@ type StorageUse struct {
 
 func (x *StorageUse) Reset() {
 	*x = StorageUse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3074,7 +3258,7 @@ func (x *StorageUse) String() string {
 func (*StorageUse) ProtoMessage() {}
 
 func (x *StorageUse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3087,7 +3271,7 @@ func (x *StorageUse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StorageUse.ProtoReflect.Descriptor instead.
 func (*StorageUse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{28}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *StorageUse) GetPart() string {
@@ -3148,7 +3332,7 @@ type StorageCheck struct {
 
 func (x *StorageCheck) Reset() {
 	*x = StorageCheck{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3160,7 +3344,7 @@ func (x *StorageCheck) String() string {
 func (*StorageCheck) ProtoMessage() {}
 
 func (x *StorageCheck) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3173,7 +3357,7 @@ func (x *StorageCheck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StorageCheck.ProtoReflect.Descriptor instead.
 func (*StorageCheck) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{29}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *StorageCheck) GetCheck() string {
@@ -3244,7 +3428,7 @@ type Eviction struct {
 
 func (x *Eviction) Reset() {
 	*x = Eviction{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3256,7 +3440,7 @@ func (x *Eviction) String() string {
 func (*Eviction) ProtoMessage() {}
 
 func (x *Eviction) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3269,7 +3453,7 @@ func (x *Eviction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Eviction.ProtoReflect.Descriptor instead.
 func (*Eviction) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{30}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Eviction) GetEvicted() Decision {
@@ -3337,7 +3521,7 @@ type EvictionRank struct {
 
 func (x *EvictionRank) Reset() {
 	*x = EvictionRank{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3349,7 +3533,7 @@ func (x *EvictionRank) String() string {
 func (*EvictionRank) ProtoMessage() {}
 
 func (x *EvictionRank) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3362,7 +3546,7 @@ func (x *EvictionRank) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EvictionRank.ProtoReflect.Descriptor instead.
 func (*EvictionRank) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{31}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *EvictionRank) GetSignal() string {
@@ -3452,7 +3636,7 @@ type Orders struct {
 
 func (x *Orders) Reset() {
 	*x = Orders{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3464,7 +3648,7 @@ func (x *Orders) String() string {
 func (*Orders) ProtoMessage() {}
 
 func (x *Orders) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3477,7 +3661,7 @@ func (x *Orders) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Orders.ProtoReflect.Descriptor instead.
 func (*Orders) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{32}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *Orders) GetTried() int32 {
@@ -3535,7 +3719,7 @@ type Outcome struct {
 
 func (x *Outcome) Reset() {
 	*x = Outcome{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3547,7 +3731,7 @@ func (x *Outcome) String() string {
 func (*Outcome) ProtoMessage() {}
 
 func (x *Outcome) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3560,7 +3744,7 @@ func (x *Outcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
 func (*Outcome) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{33}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Outcome) GetOrder() []string {
@@ -3682,7 +3866,7 @@ type Verdict struct {
 
 func (x *Verdict) Reset() {
 	*x = Verdict{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3694,7 +3878,7 @@ func (x *Verdict) String() string {
 func (*Verdict) ProtoMessage() {}
 
 func (x *Verdict) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3707,7 +3891,7 @@ func (x *Verdict) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verdict.ProtoReflect.Descriptor instead.
 func (*Verdict) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{34}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Verdict) GetAllowed() bool {
@@ -3868,7 +4052,7 @@ type RuleReference struct {
 
 func (x *RuleReference) Reset() {
 	*x = RuleReference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3880,7 +4064,7 @@ func (x *RuleReference) String() string {
 func (*RuleReference) ProtoMessage() {}
 
 func (x *RuleReference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3893,7 +4077,7 @@ func (x *RuleReference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleReference.ProtoReflect.Descriptor instead.
 func (*RuleReference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{35}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *RuleReference) GetRuleset() string {
@@ -3971,7 +4155,7 @@ type Comparison struct {
 
 func (x *Comparison) Reset() {
 	*x = Comparison{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3983,7 +4167,7 @@ func (x *Comparison) String() string {
 func (*Comparison) ProtoMessage() {}
 
 func (x *Comparison) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3996,7 +4180,7 @@ func (x *Comparison) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Comparison.ProtoReflect.Descriptor instead.
 func (*Comparison) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{36}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Comparison) GetLeft() string {
@@ -4066,7 +4250,7 @@ type Explanation struct {
 
 func (x *Explanation) Reset() {
 	*x = Explanation{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4078,7 +4262,7 @@ func (x *Explanation) String() string {
 func (*Explanation) ProtoMessage() {}
 
 func (x *Explanation) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4091,7 +4275,7 @@ func (x *Explanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Explanation.ProtoReflect.Descriptor instead.
 func (*Explanation) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{37}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Explanation) GetLimitRange() string {
@@ -4213,7 +4397,7 @@ type Finding struct {
 
 func (x *Finding) Reset() {
 	*x = Finding{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4225,7 +4409,7 @@ func (x *Finding) String() string {
 func (*Finding) ProtoMessage() {}
 
 func (x *Finding) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4238,7 +4422,7 @@ func (x *Finding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Finding.ProtoReflect.Descriptor instead.
 func (*Finding) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{38}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Finding) GetName() string {
@@ -4368,7 +4552,7 @@ type ObjectReference struct {
 
 func (x *ObjectReference) Reset() {
 	*x = ObjectReference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4380,7 +4564,7 @@ func (x *ObjectReference) String() string {
 func (*ObjectReference) ProtoMessage() {}
 
 func (x *ObjectReference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4393,7 +4577,7 @@ func (x *ObjectReference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReference.ProtoReflect.Descriptor instead.
 func (*ObjectReference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{39}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *ObjectReference) GetKind() string {
@@ -4432,7 +4616,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4444,7 +4628,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4457,7 +4641,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{40}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Change) GetPath() string {
@@ -4496,7 +4680,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4508,7 +4692,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4521,7 +4705,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{41}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Place) GetFile() string {
@@ -4567,7 +4751,7 @@ type Origin struct {
 
 func (x *Origin) Reset() {
 	*x = Origin{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4579,7 +4763,7 @@ func (x *Origin) String() string {
 func (*Origin) ProtoMessage() {}
 
 func (x *Origin) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4592,7 +4776,7 @@ func (x *Origin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Origin.ProtoReflect.Descriptor instead.
 func (*Origin) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{42}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Origin) GetKind() OriginKind {
@@ -4658,7 +4842,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4670,7 +4854,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4683,7 +4867,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{43}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Value) GetPath() string {
@@ -4751,7 +4935,7 @@ type Conclusions struct {
 
 func (x *Conclusions) Reset() {
 	*x = Conclusions{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4763,7 +4947,7 @@ func (x *Conclusions) String() string {
 func (*Conclusions) ProtoMessage() {}
 
 func (x *Conclusions) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4776,7 +4960,7 @@ func (x *Conclusions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Conclusions.ProtoReflect.Descriptor instead.
 func (*Conclusions) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{44}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Conclusions) GetQosClass() string {
@@ -4845,7 +5029,7 @@ type OtherConclusion struct {
 
 func (x *OtherConclusion) Reset() {
 	*x = OtherConclusion{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4857,7 +5041,7 @@ func (x *OtherConclusion) String() string {
 func (*OtherConclusion) ProtoMessage() {}
 
 func (x *OtherConclusion) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4870,7 +5054,7 @@ func (x *OtherConclusion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OtherConclusion.ProtoReflect.Descriptor instead.
 func (*OtherConclusion) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{45}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *OtherConclusion) GetText() string {
@@ -4924,7 +5108,7 @@ type Firing struct {
 
 func (x *Firing) Reset() {
 	*x = Firing{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4936,7 +5120,7 @@ func (x *Firing) String() string {
 func (*Firing) ProtoMessage() {}
 
 func (x *Firing) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4949,7 +5133,7 @@ func (x *Firing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Firing.ProtoReflect.Descriptor instead.
 func (*Firing) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{46}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Firing) GetStage() string {
@@ -5018,7 +5202,7 @@ type Check struct {
 
 func (x *Check) Reset() {
 	*x = Check{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5030,7 +5214,7 @@ func (x *Check) String() string {
 func (*Check) ProtoMessage() {}
 
 func (x *Check) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5043,7 +5227,7 @@ func (x *Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check.ProtoReflect.Descriptor instead.
 func (*Check) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{47}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Check) GetStage() string {
@@ -5083,7 +5267,7 @@ type DescribePolicyRequest struct {
 
 func (x *DescribePolicyRequest) Reset() {
 	*x = DescribePolicyRequest{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5095,7 +5279,7 @@ func (x *DescribePolicyRequest) String() string {
 func (*DescribePolicyRequest) ProtoMessage() {}
 
 func (x *DescribePolicyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5108,7 +5292,7 @@ func (x *DescribePolicyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribePolicyRequest.ProtoReflect.Descriptor instead.
 func (*DescribePolicyRequest) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{48}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{50}
 }
 
 // The description of the policy.
@@ -5122,7 +5306,7 @@ type DescribePolicyResponse struct {
 
 func (x *DescribePolicyResponse) Reset() {
 	*x = DescribePolicyResponse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5134,7 +5318,7 @@ func (x *DescribePolicyResponse) String() string {
 func (*DescribePolicyResponse) ProtoMessage() {}
 
 func (x *DescribePolicyResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5147,7 +5331,7 @@ func (x *DescribePolicyResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribePolicyResponse.ProtoReflect.Descriptor instead.
 func (*DescribePolicyResponse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{49}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *DescribePolicyResponse) GetPolicy() *PolicyDescription {
@@ -5182,7 +5366,7 @@ type PolicyDescription struct {
 
 func (x *PolicyDescription) Reset() {
 	*x = PolicyDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5194,7 +5378,7 @@ func (x *PolicyDescription) String() string {
 func (*PolicyDescription) ProtoMessage() {}
 
 func (x *PolicyDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5207,7 +5391,7 @@ func (x *PolicyDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PolicyDescription.ProtoReflect.Descriptor instead.
 func (*PolicyDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{50}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *PolicyDescription) GetVersion() string {
@@ -5280,7 +5464,7 @@ type MinorDescription struct {
 
 func (x *MinorDescription) Reset() {
 	*x = MinorDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5292,7 +5476,7 @@ func (x *MinorDescription) String() string {
 func (*MinorDescription) ProtoMessage() {}
 
 func (x *MinorDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5305,7 +5489,7 @@ func (x *MinorDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinorDescription.ProtoReflect.Descriptor instead.
 func (*MinorDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{51}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *MinorDescription) GetKubernetes() string {
@@ -5337,7 +5521,7 @@ type QuestionDescription struct {
 
 func (x *QuestionDescription) Reset() {
 	*x = QuestionDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5349,7 +5533,7 @@ func (x *QuestionDescription) String() string {
 func (*QuestionDescription) ProtoMessage() {}
 
 func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5362,7 +5546,7 @@ func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QuestionDescription.ProtoReflect.Descriptor instead.
 func (*QuestionDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{52}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *QuestionDescription) GetName() string {
@@ -5403,7 +5587,7 @@ type RuleSetDescription struct {
 
 func (x *RuleSetDescription) Reset() {
 	*x = RuleSetDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5415,7 +5599,7 @@ func (x *RuleSetDescription) String() string {
 func (*RuleSetDescription) ProtoMessage() {}
 
 func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5428,7 +5612,7 @@ func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleSetDescription.ProtoReflect.Descriptor instead.
 func (*RuleSetDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{53}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *RuleSetDescription) GetName() string {
@@ -5463,7 +5647,7 @@ var File_podlaw_v1_policy_proto protoreflect.FileDescriptor
 
 const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\n" +
-	"\x16podlaw/v1/policy.proto\x12\tpodlaw.v1\x1a\x17google/rpc/status.proto\x1a\x19podlaw/core/v1/core.proto\"\xf7\a\n" +
+	"\x16podlaw/v1/policy.proto\x12\tpodlaw.v1\x1a\x17google/rpc/status.proto\x1a\x19podlaw/core/v1/core.proto\"\xcc\b\n" +
 	"\x0fEvaluateRequest\x12-\n" +
 	"\x03pod\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x03pod\x12>\n" +
 	"\flimit_ranges\x18\x02 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\vlimitRanges\x12\x1e\n" +
@@ -5490,7 +5674,33 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x05owner\x18\x13 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x05owner\x12B\n" +
 	"\x0epriority_class\x18\x14 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\rpriorityClass\x12@\n" +
 	"\rruntime_class\x18\x15 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\fruntimeClass\x12D\n" +
-	"\x0fresource_quotas\x18\x16 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\x0eresourceQuotas\":\n" +
+	"\x0fresource_quotas\x18\x16 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\x0eresourceQuotas\x124\n" +
+	"\aobjects\x18\x17 \x03(\v2\x1a.podlaw.v1.NamespaceObjectR\aobjects\x12\x1d\n" +
+	"\n" +
+	"node_count\x18\x18 \x01(\rR\tnodeCount\"\xb6\x01\n" +
+	"\x0fNamespaceObject\x123\n" +
+	"\x06object\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x06object\x12:\n" +
+	"\ttemplates\x18\x02 \x03(\v2\x1c.podlaw.v1.EvaluatedTemplateR\ttemplates\x122\n" +
+	"\x06stored\x18\x03 \x01(\v2\x1a.podlaw.v1.NamespaceObjectR\x06stored\"\xd4\x04\n" +
+	"\x11EvaluatedTemplate\x123\n" +
+	"\x06object\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x06object\x12\x16\n" +
+	"\x06copies\x18\x02 \x01(\rR\x06copies\x12P\n" +
+	"\fpod_requests\x18\x03 \x03(\v2-.podlaw.v1.EvaluatedTemplate.PodRequestsEntryR\vpodRequests\x12J\n" +
+	"\n" +
+	"pod_limits\x18\x04 \x03(\v2+.podlaw.v1.EvaluatedTemplate.PodLimitsEntryR\tpodLimits\x12M\n" +
+	"\vquota_usage\x18\x05 \x03(\v2,.podlaw.v1.EvaluatedTemplate.QuotaUsageEntryR\n" +
+	"quotaUsage\x12\x1c\n" +
+	"\trejection\x18\x06 \x01(\tR\trejection\x12*\n" +
+	"\x06errors\x18\a \x03(\v2\x12.podlaw.v1.FindingR\x06errors\x1a>\n" +
+	"\x10PodRequestsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a<\n" +
+	"\x0ePodLimitsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a=\n" +
+	"\x0fQuotaUsageEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\":\n" +
 	"\x04User\x12\x1a\n" +
 	"\busername\x18\x01 \x01(\tR\busername\x12\x16\n" +
 	"\x06groups\x18\x02 \x03(\tR\x06groups\"\xc3\x02\n" +
@@ -6003,7 +6213,7 @@ func file_podlaw_v1_policy_proto_rawDescGZIP() []byte {
 }
 
 var file_podlaw_v1_policy_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 69)
+var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 74)
 var file_podlaw_v1_policy_proto_goTypes = []any{
 	(Operation)(0),                    // 0: podlaw.v1.Operation
 	(TraceLevel)(0),                   // 1: podlaw.v1.TraceLevel
@@ -6012,214 +6222,228 @@ var file_podlaw_v1_policy_proto_goTypes = []any{
 	(Severity)(0),                     // 4: podlaw.v1.Severity
 	(OriginKind)(0),                   // 5: podlaw.v1.OriginKind
 	(*EvaluateRequest)(nil),           // 6: podlaw.v1.EvaluateRequest
-	(*User)(nil),                      // 7: podlaw.v1.User
-	(*KubernetesObject)(nil),          // 8: podlaw.v1.KubernetesObject
-	(*NodeState)(nil),                 // 9: podlaw.v1.NodeState
-	(*DiskInfo)(nil),                  // 10: podlaw.v1.DiskInfo
-	(*EvaluateResponse)(nil),          // 11: podlaw.v1.EvaluateResponse
-	(*BatchEvaluateRequest)(nil),      // 12: podlaw.v1.BatchEvaluateRequest
-	(*BatchEvaluateResponse)(nil),     // 13: podlaw.v1.BatchEvaluateResponse
-	(*BatchResult)(nil),               // 14: podlaw.v1.BatchResult
-	(*EvaluateManifestsRequest)(nil),  // 15: podlaw.v1.EvaluateManifestsRequest
-	(*ManifestFile)(nil),              // 16: podlaw.v1.ManifestFile
-	(*EvaluateManifestsResponse)(nil), // 17: podlaw.v1.EvaluateManifestsResponse
-	(*Notice)(nil),                    // 18: podlaw.v1.Notice
-	(*ObjectAnswer)(nil),              // 19: podlaw.v1.ObjectAnswer
-	(*VersionComparison)(nil),         // 20: podlaw.v1.VersionComparison
-	(*VerdictDifference)(nil),         // 21: podlaw.v1.VerdictDifference
-	(*TextEdit)(nil),                  // 22: podlaw.v1.TextEdit
-	(*Answer)(nil),                    // 23: podlaw.v1.Answer
-	(*NodeReport)(nil),                // 24: podlaw.v1.NodeReport
-	(*PodOnNode)(nil),                 // 25: podlaw.v1.PodOnNode
-	(*Unknown)(nil),                   // 26: podlaw.v1.Unknown
-	(*QualityOfService)(nil),          // 27: podlaw.v1.QualityOfService
-	(*Fit)(nil),                       // 28: podlaw.v1.Fit
-	(*ResourceFit)(nil),               // 29: podlaw.v1.ResourceFit
-	(*ContainerOnNode)(nil),           // 30: podlaw.v1.ContainerOnNode
-	(*Cgroup)(nil),                    // 31: podlaw.v1.Cgroup
-	(*LocalStorage)(nil),              // 32: podlaw.v1.LocalStorage
-	(*StorageTerm)(nil),               // 33: podlaw.v1.StorageTerm
-	(*StorageUse)(nil),                // 34: podlaw.v1.StorageUse
-	(*StorageCheck)(nil),              // 35: podlaw.v1.StorageCheck
-	(*Eviction)(nil),                  // 36: podlaw.v1.Eviction
-	(*EvictionRank)(nil),              // 37: podlaw.v1.EvictionRank
-	(*Orders)(nil),                    // 38: podlaw.v1.Orders
-	(*Outcome)(nil),                   // 39: podlaw.v1.Outcome
-	(*Verdict)(nil),                   // 40: podlaw.v1.Verdict
-	(*RuleReference)(nil),             // 41: podlaw.v1.RuleReference
-	(*Comparison)(nil),                // 42: podlaw.v1.Comparison
-	(*Explanation)(nil),               // 43: podlaw.v1.Explanation
-	(*Finding)(nil),                   // 44: podlaw.v1.Finding
-	(*ObjectReference)(nil),           // 45: podlaw.v1.ObjectReference
-	(*Change)(nil),                    // 46: podlaw.v1.Change
-	(*Place)(nil),                     // 47: podlaw.v1.Place
-	(*Origin)(nil),                    // 48: podlaw.v1.Origin
-	(*Value)(nil),                     // 49: podlaw.v1.Value
-	(*Conclusions)(nil),               // 50: podlaw.v1.Conclusions
-	(*OtherConclusion)(nil),           // 51: podlaw.v1.OtherConclusion
-	(*Firing)(nil),                    // 52: podlaw.v1.Firing
-	(*Check)(nil),                     // 53: podlaw.v1.Check
-	(*DescribePolicyRequest)(nil),     // 54: podlaw.v1.DescribePolicyRequest
-	(*DescribePolicyResponse)(nil),    // 55: podlaw.v1.DescribePolicyResponse
-	(*PolicyDescription)(nil),         // 56: podlaw.v1.PolicyDescription
-	(*MinorDescription)(nil),          // 57: podlaw.v1.MinorDescription
-	(*QuestionDescription)(nil),       // 58: podlaw.v1.QuestionDescription
-	(*RuleSetDescription)(nil),        // 59: podlaw.v1.RuleSetDescription
-	nil,                               // 60: podlaw.v1.NodeState.MemoriesEntry
-	nil,                               // 61: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
-	nil,                               // 62: podlaw.v1.PodOnNode.RequestsEntry
-	nil,                               // 63: podlaw.v1.PodOnNode.LimitsEntry
-	nil,                               // 64: podlaw.v1.PodOnNode.MemoryVolumesEntry
-	nil,                               // 65: podlaw.v1.ContainerOnNode.RequestsEntry
-	nil,                               // 66: podlaw.v1.ContainerOnNode.LimitsEntry
-	nil,                               // 67: podlaw.v1.Explanation.MoreEntry
-	nil,                               // 68: podlaw.v1.Conclusions.PodRequestsEntry
-	nil,                               // 69: podlaw.v1.Conclusions.PodLimitsEntry
-	nil,                               // 70: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	nil,                               // 71: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	nil,                               // 72: podlaw.v1.Conclusions.MoreEntry
-	nil,                               // 73: podlaw.v1.OtherConclusion.EntriesEntry
-	nil,                               // 74: podlaw.v1.Firing.BindingsEntry
-	(*v1.Pod)(nil),                    // 75: podlaw.core.v1.Pod
-	(*v1.PersistentVolumeClaim)(nil),  // 76: podlaw.core.v1.PersistentVolumeClaim
-	(*v1.LimitRange)(nil),             // 77: podlaw.core.v1.LimitRange
-	(*v1.Node)(nil),                   // 78: podlaw.core.v1.Node
-	(*status.Status)(nil),             // 79: google.rpc.Status
+	(*NamespaceObject)(nil),           // 7: podlaw.v1.NamespaceObject
+	(*EvaluatedTemplate)(nil),         // 8: podlaw.v1.EvaluatedTemplate
+	(*User)(nil),                      // 9: podlaw.v1.User
+	(*KubernetesObject)(nil),          // 10: podlaw.v1.KubernetesObject
+	(*NodeState)(nil),                 // 11: podlaw.v1.NodeState
+	(*DiskInfo)(nil),                  // 12: podlaw.v1.DiskInfo
+	(*EvaluateResponse)(nil),          // 13: podlaw.v1.EvaluateResponse
+	(*BatchEvaluateRequest)(nil),      // 14: podlaw.v1.BatchEvaluateRequest
+	(*BatchEvaluateResponse)(nil),     // 15: podlaw.v1.BatchEvaluateResponse
+	(*BatchResult)(nil),               // 16: podlaw.v1.BatchResult
+	(*EvaluateManifestsRequest)(nil),  // 17: podlaw.v1.EvaluateManifestsRequest
+	(*ManifestFile)(nil),              // 18: podlaw.v1.ManifestFile
+	(*EvaluateManifestsResponse)(nil), // 19: podlaw.v1.EvaluateManifestsResponse
+	(*Notice)(nil),                    // 20: podlaw.v1.Notice
+	(*ObjectAnswer)(nil),              // 21: podlaw.v1.ObjectAnswer
+	(*VersionComparison)(nil),         // 22: podlaw.v1.VersionComparison
+	(*VerdictDifference)(nil),         // 23: podlaw.v1.VerdictDifference
+	(*TextEdit)(nil),                  // 24: podlaw.v1.TextEdit
+	(*Answer)(nil),                    // 25: podlaw.v1.Answer
+	(*NodeReport)(nil),                // 26: podlaw.v1.NodeReport
+	(*PodOnNode)(nil),                 // 27: podlaw.v1.PodOnNode
+	(*Unknown)(nil),                   // 28: podlaw.v1.Unknown
+	(*QualityOfService)(nil),          // 29: podlaw.v1.QualityOfService
+	(*Fit)(nil),                       // 30: podlaw.v1.Fit
+	(*ResourceFit)(nil),               // 31: podlaw.v1.ResourceFit
+	(*ContainerOnNode)(nil),           // 32: podlaw.v1.ContainerOnNode
+	(*Cgroup)(nil),                    // 33: podlaw.v1.Cgroup
+	(*LocalStorage)(nil),              // 34: podlaw.v1.LocalStorage
+	(*StorageTerm)(nil),               // 35: podlaw.v1.StorageTerm
+	(*StorageUse)(nil),                // 36: podlaw.v1.StorageUse
+	(*StorageCheck)(nil),              // 37: podlaw.v1.StorageCheck
+	(*Eviction)(nil),                  // 38: podlaw.v1.Eviction
+	(*EvictionRank)(nil),              // 39: podlaw.v1.EvictionRank
+	(*Orders)(nil),                    // 40: podlaw.v1.Orders
+	(*Outcome)(nil),                   // 41: podlaw.v1.Outcome
+	(*Verdict)(nil),                   // 42: podlaw.v1.Verdict
+	(*RuleReference)(nil),             // 43: podlaw.v1.RuleReference
+	(*Comparison)(nil),                // 44: podlaw.v1.Comparison
+	(*Explanation)(nil),               // 45: podlaw.v1.Explanation
+	(*Finding)(nil),                   // 46: podlaw.v1.Finding
+	(*ObjectReference)(nil),           // 47: podlaw.v1.ObjectReference
+	(*Change)(nil),                    // 48: podlaw.v1.Change
+	(*Place)(nil),                     // 49: podlaw.v1.Place
+	(*Origin)(nil),                    // 50: podlaw.v1.Origin
+	(*Value)(nil),                     // 51: podlaw.v1.Value
+	(*Conclusions)(nil),               // 52: podlaw.v1.Conclusions
+	(*OtherConclusion)(nil),           // 53: podlaw.v1.OtherConclusion
+	(*Firing)(nil),                    // 54: podlaw.v1.Firing
+	(*Check)(nil),                     // 55: podlaw.v1.Check
+	(*DescribePolicyRequest)(nil),     // 56: podlaw.v1.DescribePolicyRequest
+	(*DescribePolicyResponse)(nil),    // 57: podlaw.v1.DescribePolicyResponse
+	(*PolicyDescription)(nil),         // 58: podlaw.v1.PolicyDescription
+	(*MinorDescription)(nil),          // 59: podlaw.v1.MinorDescription
+	(*QuestionDescription)(nil),       // 60: podlaw.v1.QuestionDescription
+	(*RuleSetDescription)(nil),        // 61: podlaw.v1.RuleSetDescription
+	nil,                               // 62: podlaw.v1.EvaluatedTemplate.PodRequestsEntry
+	nil,                               // 63: podlaw.v1.EvaluatedTemplate.PodLimitsEntry
+	nil,                               // 64: podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
+	nil,                               // 65: podlaw.v1.NodeState.MemoriesEntry
+	nil,                               // 66: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	nil,                               // 67: podlaw.v1.PodOnNode.RequestsEntry
+	nil,                               // 68: podlaw.v1.PodOnNode.LimitsEntry
+	nil,                               // 69: podlaw.v1.PodOnNode.MemoryVolumesEntry
+	nil,                               // 70: podlaw.v1.ContainerOnNode.RequestsEntry
+	nil,                               // 71: podlaw.v1.ContainerOnNode.LimitsEntry
+	nil,                               // 72: podlaw.v1.Explanation.MoreEntry
+	nil,                               // 73: podlaw.v1.Conclusions.PodRequestsEntry
+	nil,                               // 74: podlaw.v1.Conclusions.PodLimitsEntry
+	nil,                               // 75: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	nil,                               // 76: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	nil,                               // 77: podlaw.v1.Conclusions.MoreEntry
+	nil,                               // 78: podlaw.v1.OtherConclusion.EntriesEntry
+	nil,                               // 79: podlaw.v1.Firing.BindingsEntry
+	(*v1.Pod)(nil),                    // 80: podlaw.core.v1.Pod
+	(*v1.PersistentVolumeClaim)(nil),  // 81: podlaw.core.v1.PersistentVolumeClaim
+	(*v1.LimitRange)(nil),             // 82: podlaw.core.v1.LimitRange
+	(*v1.Node)(nil),                   // 83: podlaw.core.v1.Node
+	(*status.Status)(nil),             // 84: google.rpc.Status
 }
 var file_podlaw_v1_policy_proto_depIdxs = []int32{
-	8,   // 0: podlaw.v1.EvaluateRequest.pod:type_name -> podlaw.v1.KubernetesObject
-	8,   // 1: podlaw.v1.EvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	10,  // 0: podlaw.v1.EvaluateRequest.pod:type_name -> podlaw.v1.KubernetesObject
+	10,  // 1: podlaw.v1.EvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
 	0,   // 2: podlaw.v1.EvaluateRequest.operation:type_name -> podlaw.v1.Operation
 	1,   // 3: podlaw.v1.EvaluateRequest.trace:type_name -> podlaw.v1.TraceLevel
-	8,   // 4: podlaw.v1.EvaluateRequest.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
-	8,   // 5: podlaw.v1.EvaluateRequest.old_object:type_name -> podlaw.v1.KubernetesObject
-	9,   // 6: podlaw.v1.EvaluateRequest.node:type_name -> podlaw.v1.NodeState
-	8,   // 7: podlaw.v1.EvaluateRequest.namespace:type_name -> podlaw.v1.KubernetesObject
-	7,   // 8: podlaw.v1.EvaluateRequest.user:type_name -> podlaw.v1.User
-	8,   // 9: podlaw.v1.EvaluateRequest.owner:type_name -> podlaw.v1.KubernetesObject
-	8,   // 10: podlaw.v1.EvaluateRequest.priority_class:type_name -> podlaw.v1.KubernetesObject
-	8,   // 11: podlaw.v1.EvaluateRequest.runtime_class:type_name -> podlaw.v1.KubernetesObject
-	8,   // 12: podlaw.v1.EvaluateRequest.resource_quotas:type_name -> podlaw.v1.KubernetesObject
-	75,  // 13: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
-	76,  // 14: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
-	77,  // 15: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
-	78,  // 16: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
-	8,   // 17: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
-	8,   // 18: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
-	10,  // 19: podlaw.v1.NodeState.disk_info:type_name -> podlaw.v1.DiskInfo
-	60,  // 20: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
-	40,  // 21: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
-	38,  // 22: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
-	23,  // 23: podlaw.v1.EvaluateResponse.answers:type_name -> podlaw.v1.Answer
-	24,  // 24: podlaw.v1.EvaluateResponse.node_report:type_name -> podlaw.v1.NodeReport
-	2,   // 25: podlaw.v1.EvaluateResponse.outcome:type_name -> podlaw.v1.Admission
-	6,   // 26: podlaw.v1.BatchEvaluateRequest.requests:type_name -> podlaw.v1.EvaluateRequest
-	8,   // 27: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	14,  // 28: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
-	11,  // 29: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
-	79,  // 30: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
-	16,  // 31: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
-	1,   // 32: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
-	9,   // 33: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
-	19,  // 34: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
-	61,  // 35: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
-	24,  // 36: podlaw.v1.EvaluateManifestsResponse.node_report:type_name -> podlaw.v1.NodeReport
-	2,   // 37: podlaw.v1.EvaluateManifestsResponse.outcome:type_name -> podlaw.v1.Admission
-	18,  // 38: podlaw.v1.EvaluateManifestsResponse.not_checked:type_name -> podlaw.v1.Notice
-	18,  // 39: podlaw.v1.EvaluateManifestsResponse.warnings:type_name -> podlaw.v1.Notice
-	47,  // 40: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
-	47,  // 41: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
-	40,  // 42: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
-	38,  // 43: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
-	22,  // 44: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
-	23,  // 45: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
-	20,  // 46: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
-	2,   // 47: podlaw.v1.ObjectAnswer.outcome:type_name -> podlaw.v1.Admission
-	21,  // 48: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
-	41,  // 49: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
-	47,  // 50: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
-	40,  // 51: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
-	25,  // 52: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
-	44,  // 53: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
-	45,  // 54: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
-	27,  // 55: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
-	62,  // 56: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
-	63,  // 57: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
-	28,  // 58: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
-	31,  // 59: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	30,  // 60: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
-	64,  // 61: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
-	32,  // 62: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
-	36,  // 63: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
-	37,  // 64: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
-	44,  // 65: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
-	26,  // 66: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
-	3,   // 67: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
-	29,  // 68: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
-	31,  // 69: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	65,  // 70: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
-	66,  // 71: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
-	33,  // 72: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
-	34,  // 73: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
-	33,  // 74: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
-	35,  // 75: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
-	3,   // 76: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
-	39,  // 77: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
-	44,  // 78: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
-	49,  // 79: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
-	50,  // 80: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
-	44,  // 81: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
-	49,  // 82: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
-	50,  // 83: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
-	8,   // 84: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
-	52,  // 85: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
-	8,   // 86: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
-	8,   // 87: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	53,  // 88: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
-	25,  // 89: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
-	67,  // 90: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
-	4,   // 91: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
-	41,  // 92: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
-	43,  // 93: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
-	42,  // 94: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
-	45,  // 95: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
-	46,  // 96: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
-	47,  // 97: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
-	5,   // 98: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
-	41,  // 99: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
-	48,  // 100: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
-	47,  // 101: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
-	48,  // 102: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
-	68,  // 103: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
-	69,  // 104: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
-	70,  // 105: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	71,  // 106: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	72,  // 107: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
-	73,  // 108: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
-	41,  // 109: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
-	74,  // 110: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
-	42,  // 111: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
-	41,  // 112: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
-	43,  // 113: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
-	42,  // 114: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
-	56,  // 115: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
-	57,  // 116: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
-	58,  // 117: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
-	59,  // 118: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
-	51,  // 119: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
-	6,   // 120: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
-	12,  // 121: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
-	15,  // 122: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
-	54,  // 123: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
-	11,  // 124: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
-	13,  // 125: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
-	17,  // 126: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
-	55,  // 127: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
-	124, // [124:128] is the sub-list for method output_type
-	120, // [120:124] is the sub-list for method input_type
-	120, // [120:120] is the sub-list for extension type_name
-	120, // [120:120] is the sub-list for extension extendee
-	0,   // [0:120] is the sub-list for field type_name
+	10,  // 4: podlaw.v1.EvaluateRequest.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
+	10,  // 5: podlaw.v1.EvaluateRequest.old_object:type_name -> podlaw.v1.KubernetesObject
+	11,  // 6: podlaw.v1.EvaluateRequest.node:type_name -> podlaw.v1.NodeState
+	10,  // 7: podlaw.v1.EvaluateRequest.namespace:type_name -> podlaw.v1.KubernetesObject
+	9,   // 8: podlaw.v1.EvaluateRequest.user:type_name -> podlaw.v1.User
+	10,  // 9: podlaw.v1.EvaluateRequest.owner:type_name -> podlaw.v1.KubernetesObject
+	10,  // 10: podlaw.v1.EvaluateRequest.priority_class:type_name -> podlaw.v1.KubernetesObject
+	10,  // 11: podlaw.v1.EvaluateRequest.runtime_class:type_name -> podlaw.v1.KubernetesObject
+	10,  // 12: podlaw.v1.EvaluateRequest.resource_quotas:type_name -> podlaw.v1.KubernetesObject
+	7,   // 13: podlaw.v1.EvaluateRequest.objects:type_name -> podlaw.v1.NamespaceObject
+	10,  // 14: podlaw.v1.NamespaceObject.object:type_name -> podlaw.v1.KubernetesObject
+	8,   // 15: podlaw.v1.NamespaceObject.templates:type_name -> podlaw.v1.EvaluatedTemplate
+	7,   // 16: podlaw.v1.NamespaceObject.stored:type_name -> podlaw.v1.NamespaceObject
+	10,  // 17: podlaw.v1.EvaluatedTemplate.object:type_name -> podlaw.v1.KubernetesObject
+	62,  // 18: podlaw.v1.EvaluatedTemplate.pod_requests:type_name -> podlaw.v1.EvaluatedTemplate.PodRequestsEntry
+	63,  // 19: podlaw.v1.EvaluatedTemplate.pod_limits:type_name -> podlaw.v1.EvaluatedTemplate.PodLimitsEntry
+	64,  // 20: podlaw.v1.EvaluatedTemplate.quota_usage:type_name -> podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
+	46,  // 21: podlaw.v1.EvaluatedTemplate.errors:type_name -> podlaw.v1.Finding
+	80,  // 22: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
+	81,  // 23: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
+	82,  // 24: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
+	83,  // 25: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
+	10,  // 26: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
+	10,  // 27: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
+	12,  // 28: podlaw.v1.NodeState.disk_info:type_name -> podlaw.v1.DiskInfo
+	65,  // 29: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
+	42,  // 30: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
+	40,  // 31: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
+	25,  // 32: podlaw.v1.EvaluateResponse.answers:type_name -> podlaw.v1.Answer
+	26,  // 33: podlaw.v1.EvaluateResponse.node_report:type_name -> podlaw.v1.NodeReport
+	2,   // 34: podlaw.v1.EvaluateResponse.outcome:type_name -> podlaw.v1.Admission
+	6,   // 35: podlaw.v1.BatchEvaluateRequest.requests:type_name -> podlaw.v1.EvaluateRequest
+	10,  // 36: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	16,  // 37: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
+	13,  // 38: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
+	84,  // 39: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
+	18,  // 40: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
+	1,   // 41: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
+	11,  // 42: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
+	21,  // 43: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
+	66,  // 44: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	26,  // 45: podlaw.v1.EvaluateManifestsResponse.node_report:type_name -> podlaw.v1.NodeReport
+	2,   // 46: podlaw.v1.EvaluateManifestsResponse.outcome:type_name -> podlaw.v1.Admission
+	20,  // 47: podlaw.v1.EvaluateManifestsResponse.not_checked:type_name -> podlaw.v1.Notice
+	20,  // 48: podlaw.v1.EvaluateManifestsResponse.warnings:type_name -> podlaw.v1.Notice
+	49,  // 49: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
+	49,  // 50: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
+	42,  // 51: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
+	40,  // 52: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
+	24,  // 53: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
+	25,  // 54: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
+	22,  // 55: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
+	2,   // 56: podlaw.v1.ObjectAnswer.outcome:type_name -> podlaw.v1.Admission
+	23,  // 57: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
+	43,  // 58: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
+	49,  // 59: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
+	42,  // 60: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
+	27,  // 61: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
+	46,  // 62: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
+	47,  // 63: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
+	29,  // 64: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
+	67,  // 65: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
+	68,  // 66: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
+	30,  // 67: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
+	33,  // 68: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	32,  // 69: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
+	69,  // 70: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
+	34,  // 71: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
+	38,  // 72: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
+	39,  // 73: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
+	46,  // 74: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
+	28,  // 75: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
+	3,   // 76: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
+	31,  // 77: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
+	33,  // 78: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	70,  // 79: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
+	71,  // 80: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
+	35,  // 81: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
+	36,  // 82: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
+	35,  // 83: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
+	37,  // 84: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
+	3,   // 85: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
+	41,  // 86: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
+	46,  // 87: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
+	51,  // 88: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
+	52,  // 89: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
+	46,  // 90: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
+	51,  // 91: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
+	52,  // 92: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
+	10,  // 93: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
+	54,  // 94: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
+	10,  // 95: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
+	10,  // 96: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	55,  // 97: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
+	27,  // 98: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
+	72,  // 99: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
+	4,   // 100: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
+	43,  // 101: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
+	45,  // 102: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
+	44,  // 103: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
+	47,  // 104: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
+	48,  // 105: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
+	49,  // 106: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
+	5,   // 107: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
+	43,  // 108: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
+	50,  // 109: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
+	49,  // 110: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
+	50,  // 111: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
+	73,  // 112: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
+	74,  // 113: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
+	75,  // 114: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	76,  // 115: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	77,  // 116: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
+	78,  // 117: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
+	43,  // 118: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
+	79,  // 119: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
+	44,  // 120: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
+	43,  // 121: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
+	45,  // 122: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
+	44,  // 123: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
+	58,  // 124: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
+	59,  // 125: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
+	60,  // 126: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
+	61,  // 127: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
+	53,  // 128: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
+	6,   // 129: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
+	14,  // 130: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
+	17,  // 131: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
+	56,  // 132: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
+	13,  // 133: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
+	15,  // 134: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
+	19,  // 135: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
+	57,  // 136: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
+	133, // [133:137] is the sub-list for method output_type
+	129, // [129:133] is the sub-list for method input_type
+	129, // [129:129] is the sub-list for extension type_name
+	129, // [129:129] is the sub-list for extension extendee
+	0,   // [0:129] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_v1_policy_proto_init() }
@@ -6227,7 +6451,7 @@ func file_podlaw_v1_policy_proto_init() {
 	if File_podlaw_v1_policy_proto != nil {
 		return
 	}
-	file_podlaw_v1_policy_proto_msgTypes[2].OneofWrappers = []any{
+	file_podlaw_v1_policy_proto_msgTypes[4].OneofWrappers = []any{
 		(*KubernetesObject_Manifest)(nil),
 		(*KubernetesObject_Text)(nil),
 		(*KubernetesObject_Pod)(nil),
@@ -6235,20 +6459,20 @@ func file_podlaw_v1_policy_proto_init() {
 		(*KubernetesObject_LimitRange)(nil),
 		(*KubernetesObject_Node)(nil),
 	}
-	file_podlaw_v1_policy_proto_msgTypes[8].OneofWrappers = []any{
+	file_podlaw_v1_policy_proto_msgTypes[10].OneofWrappers = []any{
 		(*BatchResult_Response)(nil),
 		(*BatchResult_Error)(nil),
 	}
-	file_podlaw_v1_policy_proto_msgTypes[24].OneofWrappers = []any{}
-	file_podlaw_v1_policy_proto_msgTypes[25].OneofWrappers = []any{}
-	file_podlaw_v1_policy_proto_msgTypes[31].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[26].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[27].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[33].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_podlaw_v1_policy_proto_rawDesc), len(file_podlaw_v1_policy_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   69,
+			NumMessages:   74,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

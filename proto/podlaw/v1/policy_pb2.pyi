@@ -69,7 +69,7 @@ ORIGIN_KIND_COPIED: OriginKind
 ORIGIN_KIND_FILLED: OriginKind
 
 class EvaluateRequest(_message.Message):
-    __slots__ = ("pod", "limit_ranges", "kubernetes", "operation", "subresource", "trace", "persistent_volume_claim", "old_object", "policy", "facets", "question", "orders", "max_answer_bytes", "advice", "node", "namespace", "time", "user", "owner", "priority_class", "runtime_class", "resource_quotas")
+    __slots__ = ("pod", "limit_ranges", "kubernetes", "operation", "subresource", "trace", "persistent_volume_claim", "old_object", "policy", "facets", "question", "orders", "max_answer_bytes", "advice", "node", "namespace", "time", "user", "owner", "priority_class", "runtime_class", "resource_quotas", "objects", "node_count")
     POD_FIELD_NUMBER: _ClassVar[int]
     LIMIT_RANGES_FIELD_NUMBER: _ClassVar[int]
     KUBERNETES_FIELD_NUMBER: _ClassVar[int]
@@ -92,6 +92,8 @@ class EvaluateRequest(_message.Message):
     PRIORITY_CLASS_FIELD_NUMBER: _ClassVar[int]
     RUNTIME_CLASS_FIELD_NUMBER: _ClassVar[int]
     RESOURCE_QUOTAS_FIELD_NUMBER: _ClassVar[int]
+    OBJECTS_FIELD_NUMBER: _ClassVar[int]
+    NODE_COUNT_FIELD_NUMBER: _ClassVar[int]
     pod: KubernetesObject
     limit_ranges: _containers.RepeatedCompositeFieldContainer[KubernetesObject]
     kubernetes: str
@@ -114,7 +116,58 @@ class EvaluateRequest(_message.Message):
     priority_class: KubernetesObject
     runtime_class: KubernetesObject
     resource_quotas: _containers.RepeatedCompositeFieldContainer[KubernetesObject]
-    def __init__(self, pod: _Optional[_Union[KubernetesObject, _Mapping]] = ..., limit_ranges: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., kubernetes: _Optional[str] = ..., operation: _Optional[_Union[Operation, str]] = ..., subresource: _Optional[str] = ..., trace: _Optional[_Union[TraceLevel, str]] = ..., persistent_volume_claim: _Optional[_Union[KubernetesObject, _Mapping]] = ..., old_object: _Optional[_Union[KubernetesObject, _Mapping]] = ..., policy: _Optional[str] = ..., facets: _Optional[_Iterable[str]] = ..., question: _Optional[str] = ..., orders: bool = ..., max_answer_bytes: _Optional[int] = ..., advice: bool = ..., node: _Optional[_Union[NodeState, _Mapping]] = ..., namespace: _Optional[_Union[KubernetesObject, _Mapping]] = ..., time: _Optional[str] = ..., user: _Optional[_Union[User, _Mapping]] = ..., owner: _Optional[_Union[KubernetesObject, _Mapping]] = ..., priority_class: _Optional[_Union[KubernetesObject, _Mapping]] = ..., runtime_class: _Optional[_Union[KubernetesObject, _Mapping]] = ..., resource_quotas: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ...) -> None: ...
+    objects: _containers.RepeatedCompositeFieldContainer[NamespaceObject]
+    node_count: int
+    def __init__(self, pod: _Optional[_Union[KubernetesObject, _Mapping]] = ..., limit_ranges: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., kubernetes: _Optional[str] = ..., operation: _Optional[_Union[Operation, str]] = ..., subresource: _Optional[str] = ..., trace: _Optional[_Union[TraceLevel, str]] = ..., persistent_volume_claim: _Optional[_Union[KubernetesObject, _Mapping]] = ..., old_object: _Optional[_Union[KubernetesObject, _Mapping]] = ..., policy: _Optional[str] = ..., facets: _Optional[_Iterable[str]] = ..., question: _Optional[str] = ..., orders: bool = ..., max_answer_bytes: _Optional[int] = ..., advice: bool = ..., node: _Optional[_Union[NodeState, _Mapping]] = ..., namespace: _Optional[_Union[KubernetesObject, _Mapping]] = ..., time: _Optional[str] = ..., user: _Optional[_Union[User, _Mapping]] = ..., owner: _Optional[_Union[KubernetesObject, _Mapping]] = ..., priority_class: _Optional[_Union[KubernetesObject, _Mapping]] = ..., runtime_class: _Optional[_Union[KubernetesObject, _Mapping]] = ..., resource_quotas: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., objects: _Optional[_Iterable[_Union[NamespaceObject, _Mapping]]] = ..., node_count: _Optional[int] = ...) -> None: ...
+
+class NamespaceObject(_message.Message):
+    __slots__ = ("object", "templates", "stored")
+    OBJECT_FIELD_NUMBER: _ClassVar[int]
+    TEMPLATES_FIELD_NUMBER: _ClassVar[int]
+    STORED_FIELD_NUMBER: _ClassVar[int]
+    object: KubernetesObject
+    templates: _containers.RepeatedCompositeFieldContainer[EvaluatedTemplate]
+    stored: NamespaceObject
+    def __init__(self, object: _Optional[_Union[KubernetesObject, _Mapping]] = ..., templates: _Optional[_Iterable[_Union[EvaluatedTemplate, _Mapping]]] = ..., stored: _Optional[_Union[NamespaceObject, _Mapping]] = ...) -> None: ...
+
+class EvaluatedTemplate(_message.Message):
+    __slots__ = ("object", "copies", "pod_requests", "pod_limits", "quota_usage", "rejection", "errors")
+    class PodRequestsEntry(_message.Message):
+        __slots__ = ("key", "value")
+        KEY_FIELD_NUMBER: _ClassVar[int]
+        VALUE_FIELD_NUMBER: _ClassVar[int]
+        key: str
+        value: str
+        def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
+    class PodLimitsEntry(_message.Message):
+        __slots__ = ("key", "value")
+        KEY_FIELD_NUMBER: _ClassVar[int]
+        VALUE_FIELD_NUMBER: _ClassVar[int]
+        key: str
+        value: str
+        def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
+    class QuotaUsageEntry(_message.Message):
+        __slots__ = ("key", "value")
+        KEY_FIELD_NUMBER: _ClassVar[int]
+        VALUE_FIELD_NUMBER: _ClassVar[int]
+        key: str
+        value: str
+        def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
+    OBJECT_FIELD_NUMBER: _ClassVar[int]
+    COPIES_FIELD_NUMBER: _ClassVar[int]
+    POD_REQUESTS_FIELD_NUMBER: _ClassVar[int]
+    POD_LIMITS_FIELD_NUMBER: _ClassVar[int]
+    QUOTA_USAGE_FIELD_NUMBER: _ClassVar[int]
+    REJECTION_FIELD_NUMBER: _ClassVar[int]
+    ERRORS_FIELD_NUMBER: _ClassVar[int]
+    object: KubernetesObject
+    copies: int
+    pod_requests: _containers.ScalarMap[str, str]
+    pod_limits: _containers.ScalarMap[str, str]
+    quota_usage: _containers.ScalarMap[str, str]
+    rejection: str
+    errors: _containers.RepeatedCompositeFieldContainer[Finding]
+    def __init__(self, object: _Optional[_Union[KubernetesObject, _Mapping]] = ..., copies: _Optional[int] = ..., pod_requests: _Optional[_Mapping[str, str]] = ..., pod_limits: _Optional[_Mapping[str, str]] = ..., quota_usage: _Optional[_Mapping[str, str]] = ..., rejection: _Optional[str] = ..., errors: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ...) -> None: ...
 
 class User(_message.Message):
     __slots__ = ("username", "groups")
