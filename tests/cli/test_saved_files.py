@@ -8,6 +8,7 @@ import pytest
 import yaml
 
 from podlaw import api
+from podlaw.cli.nodes.files import NodeFiles
 from podlaw.cli.settings import read_settings
 from podlaw.engine.syntax.rule_files import rule_files
 from podlaw.manifests.decoder import ManifestError, decode_all
@@ -75,7 +76,19 @@ def test_json_in_an_audit(podlaw, tmp_path, save, form):
     assert "2 Pods and claims would be rejected" in podlaw("audit", "-f", file).out
 
 
-@forms(MANIFEST_FORMS)
+def test_the_library_warns_about_a_duplicate_key(policy):
+    with pytest.warns(UserWarning, match="pod: line 6: the key 'memory' appears twice"):
+        assert not api.evaluate(MANIFEST_FORMS["duplicate"](POD), LIMITS, rules=policy, advice=False).allowed
+
+
+@forms(FORMS)
+def test_node(tmp_path, save):
+    files = NodeFiles()
+    (file := tmp_path / "pods.yaml").write_bytes(save(POD))
+    assert (files.objects(str(file), "Pod"), files.errors) == ([yaml.safe_load(POD)], [])
+
+
+@forms(FORMS)
 def test_library(policy, save):
     assert not api.evaluate(save(POD), save(LIMITS), rules=policy, advice=False).allowed
 

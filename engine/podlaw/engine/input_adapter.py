@@ -13,7 +13,7 @@ from podlaw.engine.syntax.types import QUANTITIES, QUANTITY
 from podlaw.engine.values.own_names import unqualified
 from podlaw.engine.verdict import WARNING, Finding, Request, RuleReference
 
-_NOT_CHECKED = RuleReference("inputs", "", "not checked", 0, "", 0)
+NOT_CHECKED = RuleReference("inputs", "", "not checked", 0, "", 0)
 
 
 class InputAdapter:
@@ -38,7 +38,7 @@ class InputAdapter:
             schema = next((schema for schema in self._shipped if name in schema.inputs), None)
             if schema is not None and inputs.pop(name) and _may_decide(schema, name):
                 message = f"{name}: not checked, because these rules lack this input; the shipped rules have it"
-                warnings.append(Finding(WARNING, message, "", message, "", "", _NOT_CHECKED, {}, (), False))
+                warnings.append(Finding(WARNING, message, "", message, "", "", NOT_CHECKED, {}, (), False))
         return replace(request, inputs=inputs), tuple(warnings)
 
     def _with_own(self, given: Mapping[str, Any]) -> dict[str, Any]:

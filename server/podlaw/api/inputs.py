@@ -1,5 +1,6 @@
 """Turns the arguments of the library into Kubernetes objects."""
 
+import warnings
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from decimal import Decimal
@@ -36,10 +37,13 @@ def invalid(argument: str, description: str) -> RequestError:
 def _documents(text: str | bytes, argument: str) -> list[Any]:
     data = text.encode(errors="surrogatepass") if isinstance(text, str) else text
     try:
-        return [document.value for document in decode_all(data, REQUEST)]
+        documents = list(decode_all(data, REQUEST))
     except ManifestError as error:
         place = f"line {error.line}, column {error.column}: " if error.line else ""
         raise invalid(argument, place + error.message) from None
+    for key in (key for document in documents for key in document.duplicates):
+        warnings.warn(f"{argument}: line {key.line}: {key}", stacklevel=4)
+    return [document.value for document in documents]
 
 
 def _items(value: object, argument: str, kind: str) -> Iterator[dict[str, Any]]:

@@ -1,0 +1,21 @@
+"""Finds the names under ``ignore`` in the settings that hide nothing."""
+
+from collections.abc import Iterable, Iterator
+from typing import Final
+
+from podlaw.analysis.orders import RANDOM_ORDER
+from podlaw.engine import Policy
+from podlaw.engine.inspection import finding_names
+from podlaw.manifests.misspellings import WARNINGS, closest
+from podlaw.manifests.notices import Notice
+
+UNKNOWN_FINDING: Final = "settings/unknown-finding"
+
+
+def unknown_names(ignored: Iterable[str], policy: Policy, file: str) -> Iterator[Notice]:
+    """Yield a warning for each name that no finding has."""
+    known = sorted({*finding_names(policy), *WARNINGS, RANDOM_ORDER.finding, UNKNOWN_FINDING})
+    for name in ignored:
+        if name not in known:
+            hint = f"did you mean {meant}?" if (meant := closest(name, known, 0.7)) else "-v shows the names"
+            yield Notice("ignore", f'there is no finding "{name[:100]}"; {hint}', file, name=UNKNOWN_FINDING)
