@@ -2,7 +2,7 @@ name: podlaw
 description: Checks whether Kubernetes accepts the resources in manifests, and annotates the pull request.
 inputs:
   files:
-    description: Files and folders with manifests and LimitRanges, separated by blanks.
+    description: Files and folders with manifests, charts and kustomizations, separated by blanks.
     default: .
   arguments:
     description: Further arguments of `podlaw evaluate`.

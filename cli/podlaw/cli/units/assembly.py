@@ -180,13 +180,13 @@ class Assembly:
             rest.errors += content.errors
             if (content.subjects or content.unchecked) and real(source.label) not in configured:
                 reason = "no kustomization deploys it: name it with -f, or exclude it"
-                rest.unchecked.append(Notice(f"File {source.label}", reason, source.label))
+                rest.unchecked.append(Notice("Manifest", reason, source.label))
             else:
                 rest.skipped.update(content.skipped)
 
     def _note_values(self, layout: Layout, rest: Documents) -> None:
         for label in map(self._files.label, layout.values):
-            rest.unchecked.append(Notice(f"Values {label}", "name them for a unit in podlaw.yaml", label))
+            rest.unchecked.append(Notice("Values file", "name it for a unit in podlaw.yaml", label))
 
 
 def _count_unused(documents: Documents) -> None:

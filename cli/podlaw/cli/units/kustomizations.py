@@ -156,7 +156,12 @@ def build(parts: Sequence[Kustomization], runner: Runner) -> bytes:
     }
     text = json.dumps(wrapper, default=str, ensure_ascii=False)
     (runner.folder / KUSTOMIZATIONS[0]).write_bytes(os.fsencode(text))
-    return runner.run(command, "`kustomize build` fails: correct or exclude it")
+    try:
+        return runner.run(command, "`kustomize build` fails: correct or exclude it")
+    except RenderError as error:
+        if "is not in or below" in error.detail:
+            raise RenderError(f"needs --load-restrictor: {_PIPE}") from None
+        raise
 
 
 def _program() -> list[str]:

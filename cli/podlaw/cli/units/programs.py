@@ -1,6 +1,7 @@
 """Runs Helm and Kustomize on untrusted files: without a shell, plugins or network, and within limits."""
 
 import os
+import re
 import resource
 import shutil
 import subprocess
@@ -21,6 +22,7 @@ MAX_SECONDS: Final = 120
 MAX_OUTPUT: Final = FILE.size
 MAX_MEMORY: Final = 4 * 1024**3
 _MAX_MESSAGE: Final = 300
+_STEPS: Final = re.compile(r"^(.*(accumulation of path|target for path|resources from) '[^']*'|Error): ")
 _NO_CONNECTION: Final = "http://127.0.0.1:0"
 """A proxy that cannot exist: nothing listens on port 0."""
 _INHERITED: Final = ("HOME", "XDG_", "ASDF_", "MISE_", "AQUA_")
@@ -119,5 +121,5 @@ def _cause(messages: bytes) -> str:
     """Return the cause of a failure in one line. Both programs name it last, after the steps that led there."""
     lines = messages[-100 * _MAX_MESSAGE :].decode(errors="replace").splitlines()
     text = " ".join(" ".join(line for line in lines if not line.startswith(("# Warning", "Use --debug"))).split())
-    text = text.rpartition("recursed accumulation of path ")[2].removeprefix("Error: ").replace(f"{Path.cwd()}/", "")
+    text = _STEPS.sub("", text).partition("': must build at directory")[0].replace(f"{Path.cwd()}/", "")
     return text if len(text) <= _MAX_MESSAGE else f"...{text[-_MAX_MESSAGE:]}"

@@ -25,7 +25,8 @@ def unit_lines(answers: Iterable[Answer], documents: Documents, style: Style, de
     for notice in documents.unchecked:
         if notice.name != NOT_RENDERED or notice.unit in outcomes:
             outcomes[notice.unit][Outcome.NOT_CHECKED] += 1
-    units = sorted(outcomes, key=lambda unit: (not outcomes[unit][Outcome.REJECTED], unit)) if documents.units else []
+    units = sorted(outcomes) if documents.units else []
+    units.sort(key=lambda unit: (not outcomes[unit][Outcome.REJECTED], not outcomes[unit][Outcome.ADMITTED]))
     for unit in units if detail else units[:MAX_UNITS]:
         counts = outcomes[unit]
         is_unsure = counts[Outcome.NOT_CHECKED] or documents.errors

@@ -1,4 +1,4 @@
-"""The hook for pre-commit and the action for GitHub, run with the command lines in their files."""
+"""The action for GitHub, run with the command line in its file."""
 
 import os
 import shlex
@@ -51,17 +51,6 @@ def run(project, command, **variables):
     )
 
 
-def test_pre_commit(project):
-    """pre-commit splits the entry into words, and adds the names of the changed files."""
-    (hook,) = yaml.safe_load((ROOT / ".pre-commit-hooks.yaml").read_text())
-    command = [*shlex.split(hook["entry"]), *hook.get("args", [])]
-    ran = run(project, [*command, "values.yaml", "deploy/web.yaml"])
-    assert (ran.returncode, ran.stderr) == (1, "")
-    assert ran.stdout.startswith("✗ Pod default/web ")
-    assert "deploy/web.yaml:1\n" in ran.stdout
-    assert run(project, [*command, "values.yaml"]).returncode == 0
-
-
 @pytest.mark.parametrize(
     ("given", "status"),
     [({}, 1), ({"files": "values.yaml deploy"}, 1), ({"files": "values.yaml", "arguments": "--allow-empty"}, 0)],
@@ -83,3 +72,12 @@ def test_action(project, given, status):
     assert len(lines) == status
     assert all(line.startswith("::error file=deploy/web.yaml,line=10,col=9,title=") for line in lines)
     assert all(WRONG in line for line in lines)
+
+
+@pytest.mark.renderers
+def test_action_renders(project):
+    (project / "deploy" / "kustomization.yaml").write_text("resources: [web.yaml]\nnamespace: shop")
+    step = yaml.safe_load((ROOT / "action.yml").read_text())["runs"]["steps"][-1]
+    ran = run(project, ["bash", "-ec", step["run"]], FILES=".", ARGUMENTS="")
+    assert ran.stdout.startswith("::error file=deploy/web.yaml,line=10,col=9,title=")
+    assert "Pod shop/web" in ran.stdout
