@@ -162,6 +162,9 @@ createPods:
 - build.openshift.io/BuildConfig
 - /BuildConfig
 - elasticsearch.k8s.elastic.co/Elasticsearch
+- grafana.integreatly.org/Grafana
+- integreatly.org/Grafana
+- kfdef.apps.kubeflow.org/KfDef
 - kibana.k8s.elastic.co/Kibana
 - kubevirt.io/VirtualMachine
 - monitoring.coreos.com/Alertmanager
@@ -189,6 +192,8 @@ harmless:
 - source.toolkit.fluxcd.io/*
 - image.openshift.io/*
 - machine.openshift.io/*
+- config.openshift.io/*
+- kafka.strimzi.io/KafkaTopic
 - keda.sh/ScaledObject
 - skaffold/*
 

@@ -98,3 +98,20 @@ def test_a_broken_manifest_stays_an_error(text):
 def test_a_template_is_not_checked(text):
     assert (len(read(text).unchecked), read(text).errors) == (1, [])
     assert "helm template" in read(text, is_discovered=False).errors[0]
+
+
+@pytest.mark.parametrize(
+    ("name", "warning"),
+    [
+        ("storage/lone-limits", "did you mean storage/lone-limit?"),
+        ("a, finding: storage/lone-limit", "appears twice"),
+        ("storage/lone-limit", ""),
+        ("manifest/api-version", ""),
+    ],
+)
+def test_warnings_about_settings(podlaw, tmp_path, name, warning):
+    (settings := tmp_path / "podlaw.yaml").write_text(f"ignore: [{{finding: {name}, reason: known}}]")
+    (file := tmp_path / "pod.yaml").write_text(SMALL)
+    ran = podlaw("evaluate", "--strict", "--config", settings, "-f", file)
+    assert ran.status == bool(warning)
+    assert warning in " ".join(ran.out.split())

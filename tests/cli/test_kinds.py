@@ -122,7 +122,7 @@ def test_parameters_cannot_fill_the_memory():
 
 def house(tmp_path, key):
     (folder := tmp_path / "house").mkdir()
-    (folder / "policy.yaml").write_text("policy: house\nversion: 0.1.0\nextends: kubernetes\n")
+    (folder / "policy.yaml").write_text("policy: house\nversion: 0.1.0\nextends: kubernetes-resources\n")
     (folder / "kinds.yaml").write_text(
         f"kinds:\n- {{kind: App, apiVersions: [a.io/v1], pods: [{{{key}: spec.pod}}]}}\n"
     )
@@ -132,3 +132,10 @@ def house(tmp_path, key):
 def test_an_error_in_a_table_has_its_place(tmp_path):
     with pytest.raises(PolicyError, match=r"house/kinds.yaml:2.*tempalte"):
         load_kinds(house(tmp_path, "tempalte"))
+
+
+def test_users_add_kinds(podlaw, tmp_path):
+    text, rules = f"{LIMITS}---\n{json.dumps(manifest('a.io/v1', 'App', pod=template()))}", house(tmp_path, "template")
+    (file := tmp_path / "all.yaml").write_text(text)
+    assert "not checked" in podlaw("evaluate", "-f", file).out
+    assert podlaw("evaluate", "--rules", rules, "-f", file).status == 1
