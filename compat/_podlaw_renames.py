@@ -43,6 +43,7 @@ NAMES = {
     "engine.policy:Policy.vocabulary": "podlaw.authoring.vocabulary:vocabulary",
     "engine.verdict:Verdict.violations": "podlaw.engine.verdict:Verdict.refusals",
     "engine.verdict:Violation": "podlaw.engine.verdict:Finding",
+    "fleet.question:EVERYWHERE": "podlaw.manifests.state:EVERYWHERE",
     "manifests.workloads:STATEFUL_SET": "_podlaw_retired.workloads:STATEFUL_SET",
     "manifests.workloads:WORKLOADS": "_podlaw_retired.workloads:WORKLOADS",
     "manifests.workloads:Workload": "_podlaw_retired.workloads:Workload",

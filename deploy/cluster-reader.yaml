@@ -14,10 +14,17 @@ rules:
 - apiGroups: [batch]
   resources: [jobs, cronjobs]
   verbs: [get, list]
-# Only for rules of your own that read them. PriorityClasses belong to no namespace: they need a ClusterRoleBinding.
+# Only for rules of your own that read them.
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get, list]
+# For default classes and overhead. Classes belong to no namespace: they need a ClusterRoleBinding.
 - apiGroups: [scheduling.k8s.io]
   resources: [priorityclasses]
+  verbs: [get, list]
+- apiGroups: [node.k8s.io]
+  resources: [runtimeclasses]
+  verbs: [get, list]
+- apiGroups: [storage.k8s.io]
+  resources: [storageclasses]
   verbs: [get, list]

@@ -18,6 +18,16 @@ rules:
 - apiGroups: [""]
   resources: [namespaces, limitranges, resourcequotas]
   verbs: [list, watch]
+# For default classes and overhead, which ResourceQuotas count.
+- apiGroups: [scheduling.k8s.io]
+  resources: [priorityclasses]
+  verbs: [list, watch]
+- apiGroups: [node.k8s.io]
+  resources: [runtimeclasses]
+  verbs: [list, watch]
+- apiGroups: [storage.k8s.io]
+  resources: [storageclasses]
+  verbs: [list, watch]
 # To name the workloads that a new LimitRange or ResourceQuota concerns.
 - apiGroups: [apps]
   resources: [deployments, statefulsets, daemonsets]

@@ -13,6 +13,9 @@ PLURALS = {
     "Namespace": "namespaces",
     "LimitRange": "limitranges",
     "ResourceQuota": "resourcequotas",
+    "PriorityClass": "priorityclasses",
+    "RuntimeClass": "runtimeclasses",
+    "StorageClass": "storageclasses",
     "Deployment": "deployments",
     "StatefulSet": "statefulsets",
 }
@@ -24,6 +27,7 @@ class FakeCluster:
     def __init__(self) -> None:
         self.requests: list[str] = []
         self.is_refusing = False
+        self.forbidden: tuple[str, ...] = ()
         self.is_awake = Event()
         """Until this is set again, the server is silent when a client wants a list."""
         self.is_awake.set()
@@ -98,7 +102,7 @@ class _Handler(BaseHTTPRequestHandler):
         url = urlsplit(self.path)
         query = parse_qs(url.query)
         self.cluster.requests.append(self.path)
-        if self.cluster.is_refusing:
+        if self.cluster.is_refusing or url.path.endswith(self.cluster.forbidden):
             self._answer(403, {"message": "no"})
         elif url.path == "/version":
             self._answer(200, {"gitVersion": self.cluster.version} if self.cluster.version else "<html>")

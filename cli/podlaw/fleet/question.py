@@ -1,12 +1,14 @@
 """What an audit asks: one answer about each object, or two that are compared."""
 
+from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, Final
+from typing import Any
 
-EVERYWHERE: Final = "*"
-"""The namespace of LimitRanges that apply to all namespaces."""
+from podlaw.manifests.classes import PRIORITY_CLASS
+from podlaw.manifests.state import NAMESPACE, ClusterState
+from podlaw.manifests.subjects import LIMIT_RANGE, QUOTA
 
 Place = tuple[str, str]
 """A cluster, "" if there is only one, and a namespace."""
@@ -30,7 +32,8 @@ class Question:
 
     ``time`` is the time of all requests. ``around`` contains the inputs for each namespace, such as its LimitRanges,
     and ``classes`` the PriorityClasses by cluster and name. ``versions`` are those of clusters; they count where a side
-    names none.
+    names none. ``other_classes`` are kept by cluster and kind, and ``gaps`` by cluster, kind and namespace. Warnings
+    with ``ignored`` names are no difference.
     """
 
     sides: tuple[Side, ...]
@@ -38,3 +41,21 @@ class Question:
     around: Mapping[Place, Mapping[str, Any]] = field(default_factory=dict)
     classes: Mapping[Place, Any] = field(default_factory=dict)
     versions: Mapping[str, str] = field(default_factory=dict)
+    other_classes: Mapping[tuple[str, str], list[Any]] = field(default_factory=dict)
+    gaps: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
+    ignored: tuple[str, ...] = ()
+
+    def states(self) -> Mapping[str, ClusterState]:
+        """Return the state of each cluster; it is empty for any other name."""
+        states: dict[str, ClusterState] = defaultdict(ClusterState)
+        for (cluster, namespace), inputs in self.around.items():
+            states[cluster].add_values(LIMIT_RANGE, inputs.get("limitRanges", ()), namespace)
+            states[cluster].add_values(QUOTA, inputs.get("resourceQuotas", ()), namespace)
+            states[cluster].add_values(NAMESPACE, filter(None, [inputs.get("namespace")]))
+        for (cluster, _), value in self.classes.items():
+            states[cluster].add_values(PRIORITY_CLASS, [value])
+        for (cluster, kind), values in self.other_classes.items():
+            states[cluster].add_values(kind, values)
+        for (cluster, kind, namespace), reason in self.gaps.items():
+            states[cluster].add_gap(kind, reason, namespace)
+        return states

@@ -1,12 +1,13 @@
 """What surrounds an object. Files, clusters, audits and the webhook fill it; every request is made from it."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
 from podlaw.manifests.classes import CLASSES, RUNTIME_CLASS, depends_on
 from podlaw.manifests.json_path import at, changed, text_at
+from podlaw.manifests.names import owner_of
 from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, POD, QUOTA, Subject, without_usage
 from podlaw.manifests.variables import VARIABLE, without_resources
 
@@ -16,6 +17,9 @@ SURROUNDINGS: Final = {NAMESPACE: "", **{kind: entry.group for kind, entry in CL
 
 OBJECT_INPUTS: Final = {POD: "pod", CLAIM: "persistentVolumeClaim"}
 """The inputs of the rules that are the evaluated object, by its kind."""
+
+NOT_CHECKED: Final = "inputs/not-checked"
+"""The warning about an input that a copy of older rules lacks."""
 
 EVERYWHERE: Final = "*"
 """The namespace of a LimitRange, ResourceQuota or gap that applies to all namespaces."""
@@ -56,6 +60,19 @@ class ClusterState:
             known.append(stored)
         elif (used := at(stored.value, ("status", "used"))) is not None:
             known[:] = [_with_usage(other, used) if other.name == stored.name else other for other in known]
+
+    def add_values(self, kind: str, values: Iterable[Any], namespace: str = "") -> None:
+        """Add surrounding objects whose kind is known, as they are."""
+        for value in values:
+            subject = Subject(kind, value, "", namespace)
+            if kind in LIMITING:
+                self._limiting(kind).setdefault(namespace, []).append(subject)
+            else:
+                self.add_stored(subject)
+
+    def add_missing_runtime_class(self, name: str) -> None:
+        """Note that the cluster lacks a class. Rules see one with another name, and reject Pods that name it."""
+        self.surroundings[RUNTIME_CLASS, name] = {"metadata": {"name": ""}}
 
     def add_gap(self, kind: str, reason: str, namespace: str = EVERYWHERE) -> None:
         """Note that objects of a kind are not known: what depends on them is not checked."""
@@ -98,6 +115,10 @@ class ClusterState:
             inputs[OBJECT_INPUTS[subject.kind]] = value
         if subject.owner is not None:
             inputs["owner"] = subject.owner.manifest
+        elif subject.kind == POD and (owner := owner_of(value)):
+            inputs["owner"] = owner
+        if subject.may_exist and subject.owner is None:  # a stored Pod keeps its overhead if its class changes
+            inputs.pop("runtimeClass", None)
         return inputs
 
     def references(self, subject: Subject) -> Iterator[tuple[str, str]]:

@@ -8,9 +8,10 @@ from pathlib import Path
 from podlaw.api.inputs import Manifest, invalid, objects_in
 from podlaw.engine import Policy, PolicyError, Problem
 from podlaw.engine.syntax.rule_files import shipped_folder
+from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import LIMIT_RANGE, POD, Subject
 from podlaw.messages import evaluation
-from podlaw.messages.subjects import request_about
+from podlaw.messages.subjects import request_with
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -39,11 +40,10 @@ def evaluate(
     pods = list(objects_in(pod, "pod", POD))
     if len(pods) != 1:
         raise invalid("pod", f"must be one Pod, not {len(pods)}")
-    request = request_about(
-        Subject(POD, pods[0], place="", namespace=""),
-        pb.EvaluateRequest(kubernetes=kubernetes, advice=advice),
-        objects_in(limit_ranges or (), "limit_ranges", LIMIT_RANGE),
-    )
+    state = ClusterState()
+    state.add_values(LIMIT_RANGE, objects_in(limit_ranges or (), "limit_ranges", LIMIT_RANGE))
+    inputs = state.inputs_for(Subject(POD, pods[0], place="", namespace=""))
+    request = request_with(inputs, pb.EvaluateRequest(kubernetes=kubernetes, advice=advice))
     return evaluation.evaluate(request, rules if isinstance(rules, Policy) else load_rules(rules)).verdict
 
 

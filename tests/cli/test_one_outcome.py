@@ -1,0 +1,168 @@
+"""The same objects have the same outcome in every command, every RPC and the webhook."""
+
+import asyncio
+import json
+
+import grpc
+import pytest
+
+from podlaw.cli.arguments import parser
+from podlaw.cli.supplied import supplied
+from podlaw.cluster.connection import connect
+from podlaw.engine import Policy
+from podlaw.fleet.answers import without_defaults
+from podlaw.manifests.classes import CLASSES
+from podlaw.messages.evaluation import evaluate
+from podlaw.messages.subjects import request_with
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.v1.policy_pb2_grpc import PolicyServiceStub
+from podlaw.webhook.view import View
+from tests.cli.situations import CPU, DEFAULT, SITUATIONS, in_shop, pod, workload
+from tests.cluster.fake_cluster import fake_cluster
+from tests.serving import wait_until
+from tests.webhook.in_process import answered
+
+BY_STATUS = {0: "admitted", 1: "rejected"}
+BY_ENUM = {pb.ADMISSION_ADMITTED: "admitted", pb.ADMISSION_REJECTED: "rejected"}
+
+
+def saved(folder, *objects, name="all.yaml"):
+    file = folder / name
+    file.write_text("".join(f"---\n{json.dumps(value)}\n" for value in objects))
+    return file
+
+
+def outcome_of(allowed):
+    allowed = list(allowed)
+    assert allowed
+    return "admitted" if all(allowed) else "rejected"
+
+
+def in_cluster(podlaw, policy, folder, situation, forbidden=()):
+    """Return the outcomes of all that reads a cluster."""
+    created = workload(situation.subject)
+    with fake_cluster(folder, *situation.around, created) as cluster:
+        cluster.forbidden = forbidden
+        access = ("--kubeconfig", cluster.kubeconfig, "--context", "fake")
+        why = podlaw("why", "sts", "-n", "shop", *access, "-o", "json")
+        audit = podlaw("audit", *access)
+        view = View(connect(str(cluster.kubeconfig)))
+        view.start()
+        try:
+            wait_until(lambda: view.is_complete)
+            request = {"uid": "1", "kind": {"kind": "StatefulSet"}, "namespace": "shop", "object": created}
+            warnings = " ".join(answered(policy, {"request": request}, view).warnings)
+        finally:
+            asyncio.run(view.stop(0))
+    assert why.status == audit.status
+    return {
+        "why": json.loads(why.out)["outcome"],
+        "audit of a cluster": {"✓": "admitted", "✗": "rejected", "?": "not checked"}[audit.out[0]],
+        "webhook": next((word for word in ("rejected", "not checked") if word in warnings), "admitted"),
+    }
+
+
+@pytest.mark.parametrize("name", SITUATIONS)
+def test_one_outcome(podlaw, policy, server, tmp_path, name):
+    situation = SITUATIONS[name]
+    file = saved(tmp_path, *situation.around, situation.subject)
+    commands = (["evaluate"], ["explain"], ["audit"], ["evaluate", "--server", server.address])
+    outcomes = {" ".join(words): BY_STATUS[podlaw(*words, "-f", file).status] for words in commands}
+    case = json.loads(podlaw("record", "-f", file).out)
+    outcomes["record"] = outcome_of([case["expect"]["admission"]["allowed"]])
+    options = parser().parse_args(["rules", "diff", "rules", "rules", "-f", str(file)])
+    outcomes["rules diff"] = outcome_of(policy.evaluate(entry.request).allowed for entry in supplied(options, policy))
+    with grpc.insecure_channel(server.address) as channel:
+        stub, request = PolicyServiceStub(channel), request_with(case["input"], pb.EvaluateRequest())
+        manifests = pb.EvaluateManifestsRequest(files=[{"name": "all.yaml", "text": file.read_text()}])
+        responses = {
+            "Evaluate": stub.Evaluate(request),
+            "BatchEvaluate": stub.BatchEvaluate(pb.BatchEvaluateRequest(requests=[request])).results[0].response,
+            "EvaluateManifests": stub.EvaluateManifests(manifests),
+        }
+    outcomes |= {method: BY_ENUM[response.outcome] for method, response in responses.items()}
+    outcomes |= in_cluster(podlaw, policy, tmp_path, situation)
+    assert outcomes == dict.fromkeys(outcomes, situation.outcome)
+
+
+@pytest.mark.parametrize("name", SITUATIONS)
+def test_a_role_without_classes(podlaw, policy, tmp_path, name):
+    forbidden = ("priorityclasses", "runtimeclasses", "storageclasses")
+    needs_no_class = name in ("quota", "other-priority", "empty-storage", "other-storage")
+    outcomes = in_cluster(podlaw, policy, tmp_path, SITUATIONS[name], forbidden)
+    assert outcomes == dict.fromkeys(outcomes, SITUATIONS[name].outcome if needs_no_class else "not checked")
+
+
+def test_unreadable_quotas_give_no_tick(podlaw, tmp_path):
+    with fake_cluster(tmp_path, workload(pod("1"))) as cluster:
+        cluster.forbidden = ("resourcequotas",)
+        ran = podlaw("why", "sts", "-n", "shop", "--kubeconfig", cluster.kubeconfig)
+    assert (ran.status, "✓" in ran.out) == (2, False)
+    assert "not checked: the ResourceQuotas" in ran.out
+
+
+@pytest.mark.parametrize("command", ["evaluate", "explain", "audit", "record", "upgrade --from 1.35 --to 1.35"])
+def test_an_unknown_overhead_is_named(podlaw, tmp_path, command):
+    ran = podlaw(*command.split(), "-f", saved(tmp_path, *CPU, pod("1", runtimeClassName="gvisor")))
+    assert "RuntimeClass gvisor was not found" in " ".join((ran.out + ran.err).split())
+
+
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+def test_a_stored_pod_whose_class_has_changed(podlaw, tmp_path, command):
+    stored = pod("100m", runtimeClassName="kata", overhead={"cpu": "100m"})
+    assert podlaw(command, "-f", saved(tmp_path, *CPU, stored)).status == 1
+    stored["metadata"]["uid"] = "1"
+    assert podlaw(command, "-f", saved(tmp_path, *CPU, stored)).status == 0
+
+
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+@pytest.mark.parametrize(("cpu", "status"), [("500m", 0), ("1", 1)])
+def test_the_limit_ranges_of_the_settings(podlaw, tmp_path, command, cpu, status):
+    limits = in_shop("LimitRange", "bounds", {"limits": [{"type": "Container", "max": {"cpu": "500m"}}]})
+    saved(tmp_path, limits, name="limits.yaml")
+    settings = saved(tmp_path, {"limitRanges": ["limits.yaml"]}, name="podlaw.yaml")
+    assert podlaw(command, "--config", settings, "-f", saved(tmp_path, pod(cpu))).status == status
+
+
+def test_several_default_classes():
+    priorities = {name: {"globalDefault": True, "value": value} for name, value in (("a", 9), ("b", 2))}
+    assert CLASSES["PriorityClass"].default(priorities) == "b"
+    years = {"a": 2024, "c": 2025, "b": 2025}
+    storage = {
+        name: {"metadata": DEFAULT | {"creationTimestamp": f"{year}-01-01T00:00:00Z"}} for name, year in years.items()
+    }
+    assert CLASSES["StorageClass"].default(storage) == "b"
+
+
+def test_an_audit_asks_for_defaults_only_if_a_pod_has_some(policy, monkeypatch):
+    monkeypatch.setattr(Policy, "evaluate", lambda *_: pytest.fail("evaluated"))
+    assert without_defaults(pod("1"), policy, "") == pod("1")
+
+
+@pytest.mark.long
+def test_rules_see_the_owner(podlaw, tmp_path):
+    rules = tmp_path / "house"
+    rules.mkdir()
+    (rules / "policy.yaml").write_text(
+        "policy: house\nversion: 1.0.0\nextends: kubernetes-resources >=0.1.0 <1.0.0\n"
+        "stages: [{stage: houseRules, after: runtimeClassCheck, code: 403, rulesets: [owners]}]\n"
+    )
+    (rules / "facts.yaml").write_text(
+        "kinds: {Owner: {fields: {size: {type: optional int64, path: spec.replicas, about: Its replicas.}}}}\n"
+    )
+    (rules / "owners.yaml").write_text(
+        "ruleset: owners\nversion: 1.0.0\nrules:\n"
+        "- {name: alone, when: pod.name is not empty and owner is absent, deny: has no owner}\n"
+        "- {name: many, when: pod.name is not empty and (owner.size otherwise 0) > 3, deny: has too many replicas}\n"
+    )
+    owned = pod("1")
+    owned["metadata"]["ownerReferences"] = [
+        {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "web", "uid": "1", "controller": True}
+    ]
+    for value, status in ((pod("1"), 1), (owned, 0), (workload(pod("1"), 3), 0), (workload(pod("1"), 4), 1)):
+        given = ("--rules", rules, "-f", saved(tmp_path, value))
+        for command in ("evaluate", "audit"):
+            ran = podlaw(command, *given)
+            assert ran.status == status, ran.err
+        assert json.loads(podlaw("record", *given).out)["expect"]["admission"]["allowed"] == (not status)
+    assert evaluate(pb.EvaluateRequest(pod={"text": json.dumps(owned)}), Policy.load(rules)).verdict.allowed
