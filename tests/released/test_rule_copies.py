@@ -85,3 +85,13 @@ def test_digests_do_not_depend_on_python_names(monkeypatch):
     monkeypatch.setitem(FORMAT, renamed, FORMAT[Type])
     assert published_digest(renamed("text", None, False, None)) == published_digest(Type("text"))
     assert published_digest(renamed("text", None, True, None)) != published_digest(Type("text"))
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+def test_a_quota_that_old_rules_cannot_check_gives_no_tick(podlaw, copies, tmp_path, command):
+    file = tmp_path / "all.json"
+    file.write_text(json.dumps({"kind": "List", "items": [POD | {"kind": "Pod"}, QUOTA | {"kind": "ResourceQuota"}]}))
+    shown = podlaw(command, "--rules", copies["44580e0"], "-f", file).out
+    assert "not checked" in shown
+    assert "✓" not in shown
