@@ -13,6 +13,7 @@ MODULES = {
     "cli.cases.replaying": "podlaw.conformance.replaying",
     "cli.decision_writer": "podlaw.conformance.decision_writer",
     "engine.quantity": "podlaw.engine.values.quantity",
+    "messages.together": "_podlaw_retired.together",
 }
 """Modules that are gone from their place."""
 

@@ -17,7 +17,7 @@ from podlaw.cli.style import Style
 from podlaw.cli.text import write_errors
 from podlaw.engine import Policy
 from podlaw.manifests.documents import Documents
-from podlaw.messages.answers import Answer, answers
+from podlaw.messages.answers import Answer, single_answers, with_namespaces
 from podlaw.v1 import policy_pb2 as pb
 
 if TYPE_CHECKING:
@@ -39,10 +39,6 @@ def show(
 
         wanted.trace, later = pb.TRACE_LEVEL_CHECKS, LATER
     found = list(answers_for(documents, options, wanted, later)) if documents.subjects else []
-    for part in (part for part in documents.parts if part.quotas):
-        from podlaw.messages.together import shortages_together
-
-        documents.remarks += shortages_together([answer for answer in found if answer.unit == part.unit])
     is_strict = getattr(options, "strict", False)
     if options.output == "text":
         sys.stdout.write("".join(f"{line}\n" for line in as_text(found, documents, Style.of(sys.stdout))))
@@ -90,8 +86,8 @@ def answers_for(
     """Evaluate all objects, here or on a server, as :func:`podlaw.messages.answers.answers` does."""
     wanted.kubernetes = options.kubernetes
     with client_for(options) as door:
-        found = answers(documents, wanted, door.ask, later)
-        yield from logged(found, len(documents.subjects), "evaluated")
+        singles = logged(single_answers(documents, wanted, door.ask, later), len(documents.subjects), "evaluated")
+        yield from with_namespaces(singles, documents, door.ask)
 
 
 def client_for(options: argparse.Namespace) -> "AbstractContextManager[LocalClient | RemoteClient]":

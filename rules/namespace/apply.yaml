@@ -1,0 +1,169 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: apply
+version: 0.1.0
+about: What the API server rejects when the objects are applied in order.
+
+rules:
+- name: invalid template
+  about: The API server validates a template as it is written. LimitRanges apply only to the Pods.
+  source: validation.ValidatePodTemplateSpec, apps/validation.validateVolumeClaimTemplates
+  for each: {object: objects}
+  let: {error: "item(object.templateErrors, 0)"}
+  when: error is present
+  deny: "{error}"
+  explain:
+    summary: >-
+      message "`kubectl apply` itself rejects this {object.kind}, because its template is invalid"
+      + (if object.hasRejectedTemplate then "" else ": " + error)
+  examples:
+  - given: {template: {errors: [{stage: validation, field: "spec.containers[0].resources.limits", message: Limit must be set}]}}
+    denies: ["spec.containers[0].resources.limits: Limit must be set"]
+  - given: {podSpec: {activeDeadlineSeconds: 60}}
+    denies: ["spec.activeDeadlineSeconds: activeDeadlineSeconds in ReplicaSet is not Supported"]
+  - given: {object: {kind: Job}, podSpec: {activeDeadlineSeconds: 60}}
+    silent: true
+  - given: {template: {errors: [{stage: runtimeClassCheck}, {stage: validation, field: metadata.name}]}}
+    silent: true
+  - given: {template: {errors: [{stage: validation, field: "spec.resources.requests[cpu]"}]}, podSpec: {}}
+    silent: true
+  - given: {object: {apiVersion: argoproj.io/v1alpha1, kind: Rollout}, template: {errors: [{stage: validation}]}}
+    silent: true
+
+- name: no progress
+  source: apps/validation.ValidateRollingUpdateDeployment
+  for each: {object: objects}
+  when: object.cannotProgress
+  deny: may not be 0 when `maxSurge` is 0
+  explain:
+    summary: '"`kubectl apply` itself rejects this Deployment, because maxSurge and maxUnavailable are both 0. Set one of them to 1"'
+  examples:
+  - given: {rollingUpdate: {maxSurge: 0, maxUnavailable: 0%}}
+    denies: ["may not be 0 when `maxSurge` is 0"]
+  - given: {rollingUpdate: {maxSurge: 0}}
+    silent: true
+
+- name: exceeded quota
+  source: resourcequota.CheckRequest
+  for each: {object: objects, demand: demands where demand.object = object}
+  let:
+    key: item(demand.exceededAtOnce, 0) otherwise ""
+    exceeded: list of other for other in demand.exceededAtOnce where quotaOf(other) = quotaOf(key)
+  when: key is not empty
+  deny: >-
+    exceeded quota: {quotaOf(key)}, requested: {listed(demand.applied, exceeded)}, used: {listed(demand.usedBefore, exceeded)},
+    limited: {listed(hard, exceeded)}
+  explain:
+    summary: >-
+      message "`kubectl apply` rejects this {object.kind}: "
+      + message "it needs {amountOf(demand.applied, key)} {resourceOf(key)}, but ResourceQuota {quotaOf(key)} allows {amountOf(hard, key)}"
+      + (if amountOf(demand.usedBefore, key) > 0 then message ", with {amountOf(demand.usedBefore, key)} in use by then" else "")
+      + ". " + raiseQuota(demand.exceededAtOnce, larger(restNeed, demand.usedBefore + demand.applied))
+    subject: quotaOf(key)
+    resource: resourceOf(key)
+    atLeast: restNeed[key]
+  examples:
+  - about: a rejected object leaves room for the next
+    given:
+      hard: {requests.storage: 10Gi}
+      object: {kind: PersistentVolumeClaim, metadata: {name: a}, templates: [{object: {kind: PersistentVolumeClaim}, quotaUsage: {q/requests.storage: 6Gi}}]}
+      second: {kind: PersistentVolumeClaim, metadata: {name: b}, templates: [{object: {kind: PersistentVolumeClaim}, quotaUsage: {q/requests.storage: 6Gi}}]}
+      third: {kind: PersistentVolumeClaim, metadata: {name: c}, templates: [{object: {kind: PersistentVolumeClaim}, quotaUsage: {q/requests.storage: 4Gi}}]}
+    denies: ["exceeded quota: q, requested: requests.storage=6Gi, used: requests.storage=6Gi, limited: requests.storage=10Gi"]
+  - given:
+      hard: {services.nodeports: 1, services.loadbalancers: 0}
+      object: {kind: Service}
+      spec: {type: LoadBalancer, ports: [{}, {}]}
+    denies:
+    - >-
+      exceeded quota: q, requested: services.loadbalancers=1,services.nodeports=2, used:
+      services.loadbalancers=0,services.nodeports=0, limited: services.loadbalancers=0,services.nodeports=1
+  - given:
+      hard: {services.nodeports: 1}
+      object: {kind: Service}
+      spec: {type: LoadBalancer, allocateLoadBalancerNodePorts: false, ports: [{}, {}, {nodePort: 30000}]}
+    silent: true
+  - about: every namespace has the ConfigMap kube-root-ca.crt
+    given: {hard: {configmaps: 1}, object: {kind: ConfigMap}}
+    denies: ["exceeded quota: q, requested: configmaps=1, used: configmaps=1, limited: configmaps=1"]
+  - given: {hard: {count/serviceaccounts: 1}, object: {kind: ServiceAccount, metadata: {name: default}}}
+    silent: true
+  - given: {hard: {count/policies.kyverno.io: 0}, object: {apiVersion: kyverno.io/v1, kind: Policy}}
+    denies:
+    - >-
+      exceeded quota: q, requested: count/policies.kyverno.io=1, used: count/policies.kyverno.io=0, limited:
+      count/policies.kyverno.io=0
+  - about: a stored object needs no room again
+    given: {hard: {secrets: 1}, used: {secrets: 2}, object: {kind: Secret, metadata: {name: web, uid: a}}}
+    silent: true
+  - given: {hard: {count/secrets: 0}, resourceQuotas.0.spec: {scopes: [PriorityClass]}, object: {kind: Secret}}
+    silent: true
+  - about: a hook that is not deleted stays
+    given:
+      hard: {secrets: 1}
+      object: {kind: Secret, metadata: {name: a, annotations: {helm.sh/hook: "pre-install"}}}
+      second: {kind: Secret}
+    denies: ["exceeded quota: q, requested: secrets=1, used: secrets=1, limited: secrets=1"]
+  - about: admission has rejected this Pod already
+    given: {hard: {cpu: 0}, object: {kind: Pod}, template: {rejection: quota-limits/exceeded}, podSpec: {}}
+    silent: true
+
+define:
+  templateErrors:
+    about: Why the templates of a workload are invalid. Nothing validates those of custom resources, or the name of a future Pod.
+    given: {object: Object}
+    is: >-
+      if not object.isBuiltIn or object.kind = "Pod" then []
+      else (list of (if error.field is empty then "" else error.field + ": ") + error.message
+      for template in object.created for error in template.errors where isAboutTemplate(error, template))
+      + (list of message "spec.activeDeadlineSeconds: activeDeadlineSeconds in {object.controllerKind} is not Supported"
+      for template in object.created where template.deadline is present and object.kind not in ["Job", "CronJob", "PodTemplate"])
+  controllerKind:
+    about: The kind that owns the Pods of a workload.
+    given: {object: Object}
+    is: if object.kind = "Deployment" then "ReplicaSet" else object.kind
+  isAboutTemplate:
+    about: >-
+      Whether the template has the error of its Pod, too. Only a Pod gets requests from its limits, and pod-level defaults,
+      which can make its pod-level requests invalid.
+    given: {error: Error, template: Template}
+    is: >-
+      error.stage in ["defaulting", "validation"] and not startsWith(error.field, "metadata")
+      and not (template.kind = "Pod" and startsWith(error.field, "spec.resources.requests"))
+  cannotProgress:
+    about: Whether a Deployment may neither add nor remove a Pod.
+    given: {object: Object}
+    is: matches((object.strategy.maxSurge + " " + object.strategy.maxUnavailable) otherwise "", "0%? 0%?")
+  isInvalid:
+    about: Whether the API server rejects a workload before it checks the ResourceQuotas.
+    given: {object: Object}
+    is: object.templateErrors is not empty or object.cannotProgress
+  hasRejectedTemplate:
+    about: Whether admission rejects a Pod or claim of an object even if it comes alone.
+    given: {object: Object}
+    is: any template in object.templates where template.rejection is not empty
+  charged:
+    about: What the API server tries to add to the usage when the object is applied. The ResourceQuotas exist already.
+    given: {demand: Demand}
+    is: >-
+      if demand.object.isInvalid or demand.object.phases is not empty or demand.object.kind = "ResourceQuota"
+      or (any template in demand.object.templates where template.kind = demand.object.kind and template.rejection is not empty)
+      then {} else demand.applied
+  chargedBefore:
+    about: For each demand, what the accepted objects before it have added.
+    is: sumsWithin(list of demand.charged for demand in demands, minus(hard, only(usedNow, list of key for key in keys of hard)))
+  usedBefore:
+    about: The usage when an object is applied, if no controller has acted yet.
+    given: {demand: Demand}
+    is: usedNow + (item(chargedBefore, demand.position) otherwise {})
+  exceededAtOnce:
+    about: The keys for which the API server rejects an object.
+    given: {demand: Demand}
+    is: exceededBy(demand.charged, demand.usedBefore + demand.charged)
+  exceededBy:
+    about: The keys to which something adds, and whose total is above the limit.
+    given: {added: quantities, total: quantities}
+    is: list of key for key in keys of hard where amountOf(added, key) > 0 and amountOf(total, key) > hard[key]
+  listed:
+    about: Amounts as the messages about quotas list them.
+    given: {amounts: quantities, names: list of text}
+    is: 'join(list of message "{resourceOf(key)}={amountOf(amounts, key)}" for key in names, ",")'

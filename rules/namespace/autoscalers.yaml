@@ -1,0 +1,138 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: autoscalers
+version: 0.1.0
+about: Whether an autoscaler can measure its workload, and scale it to its maximum.
+for each: {object: objects, demand: demands where demand.object = object}
+
+rules:
+- name: maximum
+  source: podautoscaler.reconcileAutoscaler, resourcequota.CheckRequest
+  let:
+    short: exceededBy(demand.scaling, usedAtFullScale)
+    room: roomIn(demand.perReplica, usedAtRest, demand.replicas)
+    limit: if room < object.mostReplicas then message "has room for {room}" else "has no room for that if the other autoscalers scale up, too"
+  when: demand.hasAllPods and short is not empty
+  warn: >-
+    {object.autoscalerTitle} scales to {object.mostReplicas} replicas, but ResourceQuota {quotaOf(firstOf(short))} {limit}.
+    {raiseQuota(short, scaleNeed)}{demand.lowerMaximum}
+  explain: {subject: quotaOf(firstOf(short)), resource: resourceOf(firstOf(short)), atLeast: "scaleNeed[firstOf(short)]"}
+  examples:
+  - given: {hard: {cpu: 5}, template: {}, autoscaler: {maxReplicas: 10}}
+    warns:
+    - >-
+      HorizontalPodAutoscaler second scales to 10 replicas, but ResourceQuota q has room for 5. Raise cpu of q to 10 (13 covers all
+      updates and scaling), or lower the maximum to 4
+  - given:
+      hard: {cpu: 3}
+      template: {}
+      autoscaler: {maxReplicas: 2}
+      third: {kind: StatefulSet, templates: [{copies: 1, quotaUsage: {q/cpu: 1}}]}
+      objects.3: {kind: HorizontalPodAutoscaler, metadata: {name: db}, spec: {scaleTargetRef: {kind: StatefulSet, name: third}, maxReplicas: 3}}
+    warns:
+    - >-
+      HorizontalPodAutoscaler second scales to 2 replicas, but ResourceQuota q has no room for that if the other autoscalers scale
+      up, too. Raise cpu of q to 5 (6 covers all updates and scaling)
+    - >-
+      HorizontalPodAutoscaler db scales to 3 replicas, but ResourceQuota q has room for 2. Raise cpu of q to 5 (6 covers all
+      updates and scaling)
+  - given: {hard: {cpu: 5}, template: {}, autoscaler: {maxReplicas: 5}}
+    silent: true
+
+- name: update at full scale
+  about: Autoscalers can take the room that the update of any workload needs.
+  let:
+    need: scaleNeed + demand.fullSurge
+    short: exceededBy(demand.fullSurge, usedAtFullScale + demand.fullSurge)
+    isStuck: roomIn(demand.perReplica, usedAtFullScale, 0) = 0 and unavailableOf(object, object.mostReplicas) = 0
+    result: if isStuck then "stuck" else "slow"
+  when: >-
+    demand.hasAllPods and short is not empty and exceededBy(demand.perReplica, usedAtFullScale) is empty
+    and exceededBy(demand.surge, usedAtRest + demand.surge) is empty
+  warn: >-
+    with the autoscalers at their maximum, a rolling update will be {result}: it needs {shortage(short, need)}.
+    {raiseQuota(short, need)}{demand.lowerMaximum}
+  explain: {subject: quotaOf(firstOf(short)), resource: resourceOf(firstOf(short)), atLeast: "need[firstOf(short)]"}
+  examples:
+  - given: {hard: {cpu: 3}, template: {}, autoscaler: {maxReplicas: 3}}
+    warns:
+    - >-
+      with the autoscalers at their maximum, a rolling update will be stuck: it needs 4 cpu, but ResourceQuota q allows 3. Raise
+      cpu of q to 4, or lower the maximum to 2
+  - given: {hard: {cpu: 4}, template: {}, autoscaler: {maxReplicas: 3}, rollingUpdate: {maxSurge: 2}}
+    warns:
+    - >-
+      with the autoscalers at their maximum, a rolling update will be slow: it needs 5 cpu, but ResourceQuota q allows 4. Raise cpu
+      of q to 5, or lower the maximum to 2
+  - given: {hard: {cpu: 5}, template: {}, autoscaler: {maxReplicas: 4}}
+    silent: true
+  - given: {hard: {cpu: 3}, template: {}, autoscaler: {maxReplicas: 4}}
+    silent: true
+  - given: {hard: {cpu: 1}, template: {}}
+    silent: true
+
+- name: missing request
+  source: podautoscaler.calculateRequests
+  for each:
+    object: objects
+    metric: object.utilizations
+    pod: object.created where pod.kind = "Pod"
+  let:
+    measured: >-
+      list of container for container in pod.containers + (list of init for init in pod.initContainers where init.restartPolicy = "Always")
+      where metric.container in ["", container.name]
+    lacking: first container in measured where container.resources.requests[metric.name] is absent
+    usesPodLevel: metric.container is empty and pod.resources.requests is not empty
+    problem: message "{object.autoscalerTitle} cannot scale on {metric.name} utilization"
+  first:
+  - when: usesPodLevel and pod.podRequests[metric.name] is absent
+    warn: "{problem}: the Pod has no {metric.name} request. Set one"
+  - when: not usesPodLevel and lacking is present
+    warn: "{problem}: container {lacking.name} has no {metric.name} request. Set one"
+  - when: metric.container is not empty and measured is empty
+    warn: "{problem}: the Pod has no container {metric.container}"
+  examples:
+  - given: {podSpec: {containers: [{name: app}]}, autoscaler: {}}
+    warns: ["HorizontalPodAutoscaler second cannot scale on cpu utilization: container app has no cpu request. Set one"]
+  - given:
+      podSpec: {initContainers: [{name: init}, {name: proxy, restartPolicy: Always}]}
+      autoscaler: {metrics: [{resource: {name: memory, target: {averageUtilization: 70}}}]}
+    warns: ["HorizontalPodAutoscaler second cannot scale on memory utilization: container proxy has no memory request. Set one"]
+  - given: {podSpec: {resources: {requests: {memory: 1Gi}}}, autoscaler: {}}
+    warns: ["HorizontalPodAutoscaler second cannot scale on cpu utilization: the Pod has no cpu request. Set one"]
+  - given:
+      podSpec: {containers: [{name: app}]}
+      autoscaler: {metrics: [{containerResource: {name: cpu, container: main, target: {averageUtilization: 70}}}]}
+    warns: ["HorizontalPodAutoscaler second cannot scale on cpu utilization: the Pod has no container main"]
+  - given: {podSpec: {containers: [{name: app, resources: {requests: {cpu: 1}}}]}, autoscaler: {}}
+    silent: true
+  - given:
+      template: {podRequests: {cpu: 1}}
+      podSpec: {resources: {requests: {cpu: 1}}, containers: [{name: app}]}
+      autoscaler: {}
+    silent: true
+  - given: {podSpec: {containers: [{name: app}]}, autoscaler: {metrics: [{resource: {name: cpu, target: {averageValue: 1}}}]}}
+    silent: true
+
+define:
+  autoscalerTitle:
+    about: The kind and the name of what scales a workload.
+    given: {object: Object}
+    is: (object.autoscaler.object.kind + " " + object.autoscaler.object.name) otherwise ""
+  utilizations:
+    about: The metrics of a workload that are relative to requests. Without any metric, the target is a share of the cpu request.
+    given: {object: Object}
+    is: >-
+      if object.autoscaler is absent or object.autoscaler.object.keda is present then []
+      else if object.autoscaler.object.metrics is empty then [ResourceMetric(name: "cpu", container: "", utilization: absent)]
+      else (list of metric.ofPod for metric in object.autoscaler.object.metrics where metric.ofPod.utilization is present)
+      + (list of metric.ofContainer for metric in object.autoscaler.object.metrics where metric.ofContainer.utilization is present)
+  usedAtFullScale:
+    about: The usage with each autoscaler at its maximum.
+    is: usedAtRest + (sum of demand.scaling for demand in demands where demand.isRunning)
+  lowerMaximum:
+    about: The advice to lower the maximum to what fits and can still be updated.
+    given: {demand: Demand}
+    is: >-
+      join(list of message ", or lower the maximum to {number}"
+      for number in [updatable(demand.object, roomIn(demand.perReplica, scaleNeed, demand.object.mostReplicas))]
+      where number > demand.replicas, "")

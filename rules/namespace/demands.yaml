@@ -1,0 +1,308 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: demands
+version: 0.1.0
+about: What each object needs of the ResourceQuotas, with all that its controller creates.
+
+rules:
+- name: HorizontalPodAutoscaler
+  source: podautoscaler.reconcileAutoscaler
+  for each: {object: objects}
+  when: object.kind = "HorizontalPodAutoscaler"
+  note:
+    autoscalers:
+      object: object
+      kind: object.target.kind
+      name: object.target.name
+      least: object.minReplicas otherwise 1
+      most: object.maxReplicas
+  examples:
+  - given: {template: {}, autoscaler: {minReplicas: 2, maxReplicas: 10}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 2, duringUpdates: 3, atFullScale: 10, peak: 13, raiseTo: 13}
+  - given: {template: {}, autoscaler: {maxReplicas: 4}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 1, duringUpdates: 2, atFullScale: 4, peak: 5, raiseTo: 5}
+  - given: {template: {copies: 9}, autoscaler: {maxReplicas: 4}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 4, duringUpdates: 5, atFullScale: 4, peak: 5, raiseTo: 5}
+  - about: 0 replicas turn it off
+    given: {hard: {cpu: 0}, template: {copies: 0}, autoscaler: {maxReplicas: 4}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, hard: 0, atRest: 0, duringUpdates: 0, atFullScale: 0, peak: 0}
+  - given: {template: {}}
+    silent: true
+
+- name: ScaledObject
+  source: KEDA, ScaledObject specification
+  for each: {object: objects}
+  when: object.keda is present
+  note:
+    autoscalers:
+      object: object
+      kind: if object.keda.target.kind is empty then "Deployment" else object.keda.target.kind
+      name: object.keda.target.name
+      least: object.keda.minReplicas
+      most: object.keda.maxReplicas otherwise 100
+  examples:
+  - given: {template: {copies: 0}, third: {byKind: {ScaledObject: {spec: {scaleTargetRef: {name: web}}}}}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 0, duringUpdates: 0, atFullScale: 100, peak: 125, raiseTo: 125}
+  - given: {template: {}}
+    silent: true
+
+- name: numbered claim
+  source: statefulset.createPersistentVolumeClaims
+  for each: {object: objects}
+  let: {ordinal: value(quantity(lastPart(object.name)))}
+  when: object.kind = "PersistentVolumeClaim" and ordinal is present
+  note:
+    numberedClaims: {stem: stemOf(object.name), ordinal: ordinal}
+  examples:
+  - given:
+      object: {kind: StatefulSet}
+      template: {copies: 2, object: {kind: PersistentVolumeClaim, metadata: {name: data-web-0}}, quotaUsage: {}}
+      second: {kind: PersistentVolumeClaim, metadata: {name: data-web-1}}
+      third: {kind: PersistentVolumeClaim, metadata: {name: data-web-2}}
+    concludes:
+      quotaNeeds:
+      - {quota: "", resource: persistentvolumeclaims, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1, raiseTo: 1}
+  - given: {object: {kind: PersistentVolumeClaim}}
+    silent: true
+
+- name: demand
+  for each: {object: objects}
+  when: object.isLastOfItsName and not object.isCountedByOwner
+  note:
+    demands:
+      object: object
+      replicas: object.replicas
+      perReplica: object.replicaUsage
+      current: if object.existing is present then object.existing.currentUsage else {}
+      applied: if object.existing is present then minus(object.ownUsage, object.existing.ownUsage) else object.ownUsage
+      atRest: object.ownUsage + controlledUsage(object, 1) + object.replicasUsage
+      surge: multipliedBy(object.replicaUsage, surgeOf(object, object.replicas))
+      scaling: multipliedBy(object.replicaUsage, object.mostReplicas - object.replicas)
+      fullSurge: multipliedBy(object.replicaUsage, surgeOf(object, object.mostReplicas))
+      history: object.keptUsage
+  examples:
+  - about: the later of two objects with one name counts
+    given: {template: {copies: 9}, second: {kind: Deployment, metadata: {name: web}, templates: [{copies: 4, quotaUsage: {q/cpu: 1}}]}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 4, duringUpdates: 5, atFullScale: 4, peak: 5, raiseTo: 5}
+  - about: a workload stands for what it owns
+    given:
+      template: {}
+      second: {kind: ReplicaSet, metadata: {ownerReferences: [{kind: Deployment, name: web}]}, templates: [{copies: 1, quotaUsage: {q/cpu: 1}}]}
+      third: {kind: Pod, metadata: {ownerReferences: [{kind: ReplicaSet, name: web-5d8f}]}, templates: [{object: {kind: Pod}}]}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 1, duringUpdates: 2, atFullScale: 1, peak: 2, raiseTo: 2}
+  - given: {object: {kind: Job, metadata: {name: web, ownerReferences: [{kind: CronJob, name: gone}]}}, template: {}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1, raiseTo: 1}
+  - about: existing Pods are part of the usage
+    given: {hard: {cpu: 9}, used: {cpu: 5}, object: {metadata: {name: web, uid: a}}, template: {copies: 3}, status: {replicas: 2}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, hard: 9, atRest: 6, duringUpdates: 7, atFullScale: 6, peak: 7}
+  - given: {hard: {cpu: 9}, used: {cpu: 1}, object: {kind: StatefulSet}, template: {}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, hard: 9, atRest: 2, duringUpdates: 2, atFullScale: 2, peak: 2}
+  - given: {hard: {cpu: 9}, used: {cpu: 0}, object: {metadata: {name: web, uid: a}}, template: {copies: 3}, status: {replicas: 2}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, hard: 9, atRest: 3, duringUpdates: 4, atFullScale: 3, peak: 4}
+  - given:
+      hard: {cpu: 9}
+      used: {cpu: 5}
+      object: {apiVersion: argoproj.io/v1alpha1, kind: Rollout, metadata: {name: web, uid: a}}
+      template: {}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, hard: 9, atRest: 5, duringUpdates: 5, atFullScale: 5, peak: 5}
+  - given: {object: {kind: DaemonSet}, template: {}, nodeCount: 3}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 3, duringUpdates: 3, atFullScale: 3, peak: 3, raiseTo: 3}
+  - given: {object: {kind: DaemonSet, metadata: {name: web, uid: a}}, template: {}, status: {desiredNumberScheduled: 2}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 2, duringUpdates: 2, atFullScale: 2, peak: 2, raiseTo: 2}
+
+tables:
+  controlledResource:
+    by: [kind]
+    gives: text
+    rows:
+      Deployment: count/replicasets.apps
+      StatefulSet: count/controllerrevisions.apps
+      DaemonSet: count/controllerrevisions.apps
+      CronJob: count/jobs.batch
+    otherwise: none
+
+define:
+  minus:
+    about: The difference of amounts.
+    given: {amounts: quantities, others: quantities}
+    is: amounts + multipliedBy(others, -1)
+  quotaOf:
+    about: The ResourceQuota of a key.
+    given: {key: text}
+    is: upTo(key, "/")
+  resourceOf:
+    about: The resource of a key.
+    given: {key: text}
+    is: after(key, "/")
+  prefixed:
+    about: Amounts with a text before each name.
+    given: {prefix: text, amounts: quantities}
+    is: 'map of key: amounts[after(key, prefix)] for key in (list of prefix + name for name in keys of amounts)'
+  lastPart:
+    about: What follows the last dash in a name.
+    given: {name: text}
+    is: item(split(name, "-"), size(split(name, "-")) - 1) otherwise ""
+  stemOf:
+    about: A name up to its last dash.
+    given: {name: text}
+    is: withoutEnd(name, lastPart(name))
+  hasScopes:
+    about: Whether a ResourceQuota counts only some Pods or claims, and nothing else.
+    given: {quota: ResourceQuota}
+    is: quota.scopes is not empty or quota.expressions is not empty
+  unscopedKeys:
+    about: The keys that can count objects of any kind.
+    is: >-
+      list of key for key in keys of (sum of prefixed(quota.name + "/", quota.hard) for quota in resourceQuotas where not quota.hasScopes)
+  counted:
+    about: A number of objects, under the keys of some resources.
+    given: {resources: list of text, number: int64}
+    is: 'map of key: decimalQuantity(number) for key in unscopedKeys where resourceOf(key) in resources'
+  group:
+    about: The API group of an object.
+    given: {object: Object}
+    is: if contains(object.apiVersion, "/") then upTo(object.apiVersion, "/") else ""
+  pluralOf:
+    about: The resource name of a kind in lower case, by the rules of English.
+    given: {kind: text}
+    is: >-
+      if kind = "endpoints" then kind else if matches(kind, ".*(s|x|ch|sh)") then kind + "es"
+      else if matches(kind, ".*[^aeiou]y") then withoutEnd(kind, "y") + "ies" else kind + "s"
+  countNames:
+    about: The resources under which a ResourceQuota counts the objects of a kind.
+    given: {plural: text, apiGroup: text}
+    is: >-
+      if plural in neverCounted then []
+      else if apiGroup is empty then [plural, "count/" + plural] else [message "count/{plural}.{apiGroup}"]
+  isBuiltIn:
+    about: Whether an object is not a custom resource with the kind of a workload or Service.
+    given: {object: Object}
+    is: not contains(object.group, ".")
+  isLastOfItsName:
+    about: Whether no later object of the input replaces this one.
+    given: {object: Object}
+    is: >-
+      object.name is empty or (no other in objects
+      where other.kind = object.kind and other.name = object.name and other.group = object.group and other.position > object.position)
+  isCountedByOwner:
+    about: Whether a workload of the input stands for this object, directly or through a ReplicaSet or Job.
+    given: {object: Object}
+    is: >-
+      object.templates is not empty and (any owner in object.owners where isWorkload(owner.kind, owner.name)
+      or owner.kind in ["ReplicaSet", "Job"]
+      and isWorkload(if owner.kind = "Job" then "CronJob" else "Deployment", withoutEnd(stemOf(owner.name), "-")))
+  isWorkload:
+    about: Whether the input has such an object, and it creates Pods or claims.
+    given: {kind: text, name: text}
+    is: any other in objects where other.kind = kind and other.name = name and other.templates is not empty
+  existing:
+    about: The object as the cluster has it now.
+    given: {object: Object}
+    is: if object.stored is present or object.uid is empty and object.currentReplicas = 0 then object.stored else object
+  autoscaler:
+    about: What scales a workload. A HorizontalPodAutoscaler leaves one with 0 replicas alone.
+    given: {object: Object}
+    is: >-
+      last scaler in autoscalers where scaler.kind = object.kind and scaler.name = object.name
+      and (scaler.object.keda is present or (any template in object.templates where template.copies > 0))
+  nodes:
+    about: On how many nodes a DaemonSet runs, if that is known.
+    given: {object: Object}
+    is: if object.existing.desiredNodes is present then object.existing.desiredNodes else nodeCount
+  copiesOf:
+    about: How many copies of a template exist at rest.
+    given: {object: Object, template: Template}
+    is: >-
+      if object.kind = "DaemonSet" then object.nodes otherwise 1
+      else if object.autoscaler is present then smaller(larger(template.copies, object.autoscaler.least), object.autoscaler.most)
+      else template.copies
+  created:
+    about: The Pods and claims that a controller creates for an object.
+    given: {object: Object}
+    is: list of template for template in object.templates where template.kind != object.kind
+  replicas:
+    about: How many Pods a workload has at rest.
+    given: {object: Object}
+    is: sum of copiesOf(object, template) for template in object.created where template.kind != "PersistentVolumeClaim"
+  mostReplicas:
+    about: How many it has at full scale.
+    given: {object: Object}
+    is: object.autoscaler.most otherwise object.replicas
+  usage:
+    about: What a Pod or claim adds to the ResourceQuotas and to the whole namespace.
+    given: {template: Template}
+    is: >-
+      template.quotaUsage + prefixed("/requests.", template.podRequests + only(template.resources.requests, ["storage"]))
+      + prefixed("/limits.", only(template.podLimits, ["cpu", "memory", "ephemeral-storage"]))
+      + (map of key: decimalQuantity(1) for key in ["/" + pluralOf(lowercased(template.kind))] where template.kind is not empty)
+  replicaUsage:
+    about: What one Pod of a workload needs, with its claims.
+    given: {object: Object}
+    is: sum of template.usage for template in object.created
+  usageOfCopies:
+    about: What copies of a template need. A StatefulSet creates no claim that the input has already.
+    given: {template: Template, copies: int64}
+    is: >-
+      multipliedBy(template.usage, copies - (count of claim in numberedClaims where claim.stem = stemOf(template.name)
+      and claim.ordinal < copies and template.kind = "PersistentVolumeClaim"))
+  replicasUsage:
+    about: What all Pods of a workload need, with their claims.
+    given: {object: Object}
+    is: sum of usageOfCopies(template, copiesOf(object, template)) for template in object.created
+  controlledUsage:
+    about: What a number of the ReplicaSets, ControllerRevisions or Jobs of a workload need.
+    given: {object: Object, number: int64}
+    is: if object.kind = "CronJob" and object.replicas = 0 then {} else counted([controlledResource[object.kind]], number)
+  ownUsage:
+    about: What the object itself needs (generic.objectCountEvaluator, core.serviceEvaluator).
+    given: {object: Object}
+    is: >-
+      if object.kind in ["Pod", "PersistentVolumeClaim"]
+      then (sum of template.usage for template in object.templates where template.kind = object.kind)
+      else if object.kind + "/" + object.name in ["ConfigMap/kube-root-ca.crt", "ServiceAccount/default"] then {}
+      else counted(countNames(pluralOf(lowercased(object.kind)), object.group), 1)
+      + (if object.serviceType = "LoadBalancer" then counted(["services.loadbalancers"], 1) else {})
+      + (if object.serviceType in ["LoadBalancer", "NodePort"] then counted(["services.nodeports"], object.nodePorts) else {})
+  nodePorts:
+    about: How many node ports a Service of a type with node ports gets.
+    given: {object: Object}
+    is: count of port in object.ports where (object.allocatesNodePorts otherwise true) or port.nodePort != 0
+  currentCopies:
+    about: How many copies of a template a stored object has. A custom resource is taken to have all.
+    given: {object: Object, template: Template}
+    is: >-
+      if object.kind = "Pod" or not object.isBuiltIn then template.copies
+      else object.currentReplicas + object.currentNodes + object.activePods + size(object.activeJobs) * template.copies
+  currentUsage:
+    about: What a stored object holds.
+    given: {object: Object}
+    is: >-
+      object.ownUsage + controlledUsage(object, if object.kind = "CronJob" then size(object.activeJobs) else 1)
+      + (sum of usageOfCopies(template, currentCopies(object, template)) for template in object.created)

@@ -1,0 +1,206 @@
+facts: 1
+about: >-
+  The facts about a namespace - its objects, and what admission says about each Pod and claim alone. Amounts are listed by
+  key, QUOTA/RESOURCE. A key without a quota, such as /requests.cpu, stands for the whole namespace.
+
+inputs:
+  objects: {type: list of Object, about: "The Namespace and its objects, in the order in which they are applied."}
+  resourceQuotas: {type: list of ResourceQuota, about: The ResourceQuotas. They exist before the objects.}
+  limitRanges: {type: list of LimitRange, about: The LimitRanges.}
+  nodeCount: {type: optional int64, about: How many nodes run a Pod of each DaemonSet.}
+
+notes:
+  autoscalers: {type: list of Autoscaler, about: The autoscalers.}
+  numberedClaims: {type: list of NumberedClaim, about: The claims whose names end in a number.}
+  demands: {type: list of Demand, about: What each object needs.}
+
+conclusions:
+  quotaNeeds: {type: list of QuotaNeed, about: What the namespace needs of each resource.}
+
+kinds:
+  Object:
+    about: An object of any kind. A custom resource has its spec and status only under byKind.
+    fields:
+      apiVersion: {type: text, path: apiVersion, about: Its API group and version.}
+      kind: {type: text, path: kind, about: Its kind.}
+      name: {type: text, path: metadata.name, about: Its name.}
+      uid: {type: text, path: metadata.uid, about: Not empty if it is stored in a cluster.}
+      labels: {type: map of text, path: metadata.labels, about: Its labels.}
+      annotations: {type: map of text, path: metadata.annotations, about: Its annotations.}
+      owners: {type: list of Reference, path: metadata.ownerReferences, about: Its owners.}
+      stored: {type: optional Object, path: stored, about: The stored object that it replaces.}
+      templates: {type: list of Template, path: templates, about: "The Pods and claims that it creates. For a Pod or claim, also itself."}
+      strategy: {type: Strategy, path: spec.strategy, about: How a Deployment replaces its Pods.}
+      updateStrategy: {type: Strategy, path: spec.updateStrategy, about: How a DaemonSet does.}
+      revisionHistoryLimit: {type: optional int64, path: spec.revisionHistoryLimit, about: How many old revisions it keeps.}
+      schedule: {type: text, path: spec.schedule, about: When a CronJob runs.}
+      successfulJobsKept: {type: optional int64, path: spec.successfulJobsHistoryLimit, about: How many successful Jobs it keeps.}
+      failedJobsKept: {type: optional int64, path: spec.failedJobsHistoryLimit, about: How many failed Jobs it keeps.}
+      jobLifetime: {type: optional int64, path: spec.jobTemplate.spec.ttlSecondsAfterFinished, about: For how many seconds at most.}
+      jobCompletions: {type: optional int64, path: spec.jobTemplate.spec.completions, about: How many Pods of each Job must succeed.}
+      completions: {type: optional int64, path: spec.completions, about: How many Pods of a Job must succeed.}
+      serviceType: {type: text, path: spec.type, about: The type of a Service.}
+      ports: {type: list of Port, path: spec.ports, about: Its ports.}
+      allocatesNodePorts: {type: optional boolean, path: spec.allocateLoadBalancerNodePorts, about: Whether a load balancer gets node ports.}
+      target: {type: Reference, path: spec.scaleTargetRef, about: What a HorizontalPodAutoscaler scales.}
+      minReplicas: {type: optional int64, path: spec.minReplicas, about: Its minimum.}
+      maxReplicas: {type: int64, path: spec.maxReplicas, about: Its maximum.}
+      metrics: {type: list of Metric, path: spec.metrics, about: Its metrics.}
+      keda: {type: optional ScaledObject, path: byKind.ScaledObject.spec, about: The spec of a ScaledObject.}
+      currentReplicas: {type: int64, path: status.replicas, about: How many Pods a workload has.}
+      currentNodes: {type: int64, path: status.currentNumberScheduled, about: How many Pods a DaemonSet has.}
+      desiredNodes: {type: optional int64, path: status.desiredNumberScheduled, about: How many it wants.}
+      activePods: {type: int64, path: byKind.Job.status.active, about: How many Pods a Job runs.}
+      activeJobs: {type: list of Reference, path: byKind.CronJob.status.active, about: The Jobs that a CronJob runs.}
+  Reference:
+    about: The name of another object.
+    fields:
+      kind: {type: text, path: kind, about: Its kind.}
+      name: {type: text, path: name, about: Its name.}
+  Strategy:
+    about: How a workload replaces its Pods.
+    fields:
+      type: {type: text, path: type, about: "RollingUpdate, Recreate or OnDelete."}
+      maxSurge: {type: optional text, path: rollingUpdate.maxSurge, reading: number or text, about: How many extra Pods there may be.}
+      maxUnavailable: {type: optional text, path: rollingUpdate.maxUnavailable, reading: number or text, about: How many may be missing.}
+  Port:
+    about: A port of a Service.
+    fields:
+      nodePort: {type: int64, path: nodePort, about: "The node port that it asks for, or 0."}
+  Metric:
+    about: A metric of a HorizontalPodAutoscaler.
+    fields:
+      ofPod: {type: optional ResourceMetric, path: resource, about: A resource of the whole Pod.}
+      ofContainer: {type: optional ResourceMetric, path: containerResource, about: A resource of one container.}
+  ResourceMetric:
+    about: The usage of a resource as a metric.
+    fields:
+      name: {type: text, path: name, about: The resource.}
+      container: {type: text, path: container, about: The container. Empty for the whole Pod.}
+      utilization: {type: optional int64, path: target.averageUtilization, about: "The target, in percent of the request."}
+  ScaledObject:
+    about: The spec of KEDA's autoscaler.
+    fields:
+      target: {type: Reference, path: scaleTargetRef, about: What it scales.}
+      minReplicas: {type: int64, path: minReplicaCount, about: Its minimum.}
+      maxReplicas: {type: optional int64, path: maxReplicaCount, about: Its maximum.}
+  Template:
+    about: A Pod or claim after its defaults, with what admission says about it alone.
+    fields:
+      kind: {type: text, path: object.kind, about: Pod or PersistentVolumeClaim.}
+      name: {type: text, path: object.metadata.name, about: Its name.}
+      labels: {type: map of text, path: object.metadata.labels, about: Its labels.}
+      annotations: {type: map of text, path: object.metadata.annotations, about: Its annotations.}
+      containers: {type: list of Container, path: object.spec.containers, about: Its containers.}
+      initContainers: {type: list of Container, path: object.spec.initContainers, about: Its init containers.}
+      resources: {type: Resources, path: object.spec.resources, about: "The pod-level resources, or those of a claim."}
+      deadline: {type: optional int64, path: object.spec.activeDeadlineSeconds, about: How long a Pod may run.}
+      podRequests: {type: quantities, path: podRequests, about: "The requests of the whole Pod, with its overhead."}
+      podLimits: {type: quantities, path: podLimits, about: Its limits.}
+      copies: {type: int64, path: copies, about: How many of it the workload asks for.}
+      quotaUsage: {type: quantities, path: quotaUsage, about: "What it adds to the ResourceQuotas, by key."}
+      rejection: {type: text, path: rejection, about: The name of the finding that rejects it. Empty if it is admitted.}
+      errors: {type: list of Error, path: errors, about: Why it would be rejected without LimitRanges.}
+  Container:
+    about: A container.
+    fields:
+      name: {type: text, path: name, about: Its name.}
+      restartPolicy: {type: text, path: restartPolicy, about: Always for a sidecar.}
+      resources: {type: Resources, path: resources, about: Its resources.}
+  Resources:
+    about: Requests and limits.
+    fields:
+      requests: {type: quantities, path: requests, about: The requests.}
+      limits: {type: quantities, path: limits, about: The limits.}
+  Error:
+    about: A rejection of a Pod or claim.
+    fields:
+      stage: {type: text, path: stage, about: The stage of admission.}
+      field: {type: text, path: field, about: The field.}
+      message: {type: text, path: message, about: The message of Kubernetes.}
+  ResourceQuota:
+    about: A v1.ResourceQuota.
+    fields:
+      name: {type: text, path: metadata.name, about: Its name.}
+      hard: {type: quantities, path: spec.hard, about: "The limits, by resource."}
+      scopes: {type: list of text, path: spec.scopes, about: The scopes that limit which objects count.}
+      expressions: {type: list of ScopeExpression, path: spec.scopeSelector.matchExpressions, about: The same as expressions.}
+      used: {type: quantities, path: status.used, about: "What the namespace uses, by resource."}
+  ScopeExpression:
+    about: A condition of a ResourceQuota on the objects that count.
+    fields:
+      scope: {type: text, path: scopeName, about: The scope.}
+  LimitRange:
+    about: A v1.LimitRange.
+    fields:
+      name: {type: text, path: metadata.name, about: Its name.}
+      items: {type: list of LimitRangeItem, path: spec.limits, about: Its items.}
+  LimitRangeItem:
+    about: An item of a LimitRange.
+    fields:
+      type: {type: text, path: type, about: What it limits.}
+      minimums: {type: list of text, path: min, reading: names, about: The resources with a minimum.}
+      maximums: {type: list of text, path: max, reading: names, about: The resources with a maximum.}
+      ratios: {type: list of text, path: maxLimitRequestRatio, reading: names, about: The resources with a maximum ratio.}
+  Autoscaler:
+    about: What scales a workload.
+    fields:
+      object: {type: Object, about: The HorizontalPodAutoscaler or ScaledObject.}
+      kind: {type: text, about: The kind of the workload.}
+      name: {type: text, about: Its name.}
+      least: {type: int64, about: The fewest replicas.}
+      most: {type: int64, about: The most replicas.}
+  NumberedClaim:
+    about: A claim that a StatefulSet may use instead of creating one.
+    fields:
+      stem: {type: text, about: Its name without the number.}
+      ordinal: {type: int64, about: The number.}
+  Demand:
+    about: What an object needs, by key.
+    fields:
+      object: {type: Object, about: The object.}
+      replicas: {type: int64, about: How many Pods it has at rest.}
+      perReplica: {type: quantities, about: What one Pod and its claims need.}
+      current: {type: quantities, about: What it holds already.}
+      applied: {type: quantities, about: What the API server adds at once when it is applied.}
+      atRest: {type: quantities, about: What it needs with all replicas.}
+      surge: {type: quantities, about: What an update adds to that.}
+      scaling: {type: quantities, about: What its autoscaler can add.}
+      fullSurge: {type: quantities, about: What an update adds at full scale.}
+      history: {type: quantities, about: What the objects that it keeps add.}
+  QuotaNeed:
+    about: What a namespace needs of one resource, including what other objects use already.
+    fields:
+      quota: {type: text, about: The ResourceQuota. Empty for the whole namespace.}
+      resource: {type: text, about: "The resource, such as requests.cpu."}
+      hard: {type: optional quantity, about: What the ResourceQuota allows.}
+      atRest: {type: quantity, about: With all replicas.}
+      duringUpdates: {type: quantity, about: "While all workloads are updated, with Helm hooks and kept objects."}
+      atFullScale: {type: quantity, about: With each autoscaler at its maximum.}
+      peak: {type: quantity, about: During updates at full scale.}
+      raiseTo: {type: optional quantity, about: "The peak, if the ResourceQuota allows less or a new one can limit the resource."}
+      unsetIn: {type: optional text, about: "An object that a ResourceQuota for this resource rejects, because a container does not set it."}
+
+examples:
+  shorthands:
+    hard: resourceQuotas.0.spec.hard
+    used: resourceQuotas.0.status.used
+    object: objects.0
+    spec: objects.0.spec
+    status: objects.0.status
+    rollingUpdate: objects.0.spec.strategy.rollingUpdate
+    template: objects.0.templates.0
+    podMetadata: objects.0.templates.0.object.metadata
+    podSpec: objects.0.templates.0.object.spec
+    autoscaler: objects.1.spec
+    second: objects.1
+    third: objects.2
+  bases:
+    resourceQuotas.0: {metadata: {name: q}}
+    limitRanges.0: {metadata: {name: bounds}}
+    objects.0: {kind: Deployment, metadata: {name: web}}
+    objects.0.templates.0: {copies: 1, quotaUsage: {q/cpu: 1}}
+    objects.0.templates.0.object: {kind: Pod}
+    objects.1: {kind: HorizontalPodAutoscaler, metadata: {name: second}}
+    objects.1.spec: {scaleTargetRef: {kind: Deployment, name: web}}
+    objects.2: {metadata: {name: third}}

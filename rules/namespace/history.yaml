@@ -1,0 +1,128 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: history
+version: 0.1.0
+about: Finished Jobs, their Pods and old revisions count until they are deleted.
+for each: {object: objects, demand: demands where demand.object = object}
+explain:
+  subject: quotaOf(firstOf(short))
+  resource: resourceOf(firstOf(short))
+  bound: hard[firstOf(short)]
+  atLeast: need[firstOf(short)]
+let:
+  need: restNeed + historyGrowth
+  short: exceededBy(demand.history, usedAtRest + historyGrowth)
+
+rules:
+- name: Jobs
+  source: cronjob.cleanupFinishedJobs
+  when: demand.hasAllPods and short is not empty and object.kind = "CronJob"
+  warn: >-
+    it keeps up to {numberOf(object.keptJobs, "finished Job")}, so later runs will not start: they need {shortage(short, need)}.
+    {raiseQuota(short, need)}, or lower successfulJobsHistoryLimit and failedJobsHistoryLimit
+  examples:
+  - given: {hard: {count/jobs.batch: 4}, object: {kind: CronJob}, template: {}}
+    warns:
+    - >-
+      it keeps up to 4 finished Jobs, so later runs will not start: they need 5 count/jobs.batch, but ResourceQuota q allows 4.
+      Raise count/jobs.batch of q to 5, or lower successfulJobsHistoryLimit and failedJobsHistoryLimit
+  - given:
+      hard: {count/pods: 3}
+      object: {kind: CronJob}
+      template: {quotaUsage: {q/count/pods: 1}}
+      spec: {schedule: "*/5 * * * *", jobTemplate: {spec: {completions: 2, ttlSecondsAfterFinished: 300}}}
+    warns:
+    - >-
+      it keeps up to 1 finished Job, so later runs will not start: they need 4 count/pods, but ResourceQuota q allows 3. Raise
+      count/pods of q to 4, or lower successfulJobsHistoryLimit and failedJobsHistoryLimit
+  - given: {hard: {count/jobs.batch: 5}, object: {kind: CronJob}, template: {}}
+    silent: true
+  - given:
+      hard: {count/jobs.batch: 1}
+      object: {kind: CronJob}
+      template: {}
+      spec: {schedule: "@hourly", jobTemplate: {spec: {ttlSecondsAfterFinished: 3599}}}
+    silent: true
+  - about: a suspended CronJob
+    given: {hard: {count/jobs.batch: 1}, object: {kind: CronJob}, template: {copies: 0}}
+    silent: true
+
+- name: finished Pods
+  source: core.PodUsageFunc
+  when: demand.hasAllPods and short is not empty and object.kind = "Job"
+  warn: "its finished Pods still count, so it will not complete: that needs {shortage(short, need)}. {raiseQuota(short, need)}"
+  examples:
+  - given: {hard: {count/pods: 2}, object: {kind: Job}, template: {quotaUsage: {q/count/pods: 1}}, spec: {completions: 3}}
+    warns:
+    - >-
+      its finished Pods still count, so it will not complete: that needs 3 count/pods, but ResourceQuota q allows 2. Raise
+      count/pods of q to 3
+  - given: {hard: {pods: 2}, object: {kind: Job}, template: {quotaUsage: {q/pods: 1}}, spec: {completions: 3}}
+    silent: true
+
+- name: revisions
+  about: The oldest revision is deleted only after an update has created a new one.
+  source: deployment.cleanupDeployment, statefulset.truncateHistory, daemon.cleanupHistory
+  when: demand.hasAllPods and short is not empty and object.kind not in ["CronJob", "Job"]
+  let: {fewer: 'if object.keptRevisions > 0 then ", or lower revisionHistoryLimit" else ""'}
+  warn: >-
+    it keeps {numberOf(object.keptRevisions, "old revision")}, and a later update will be stuck: it needs {shortage(short, need)}.
+    {raiseQuota(short, need)}{fewer}
+  examples:
+  - given: {hard: {count/replicasets.apps: 2}, spec: {revisionHistoryLimit: 1}}
+    warns:
+    - >-
+      it keeps 1 old revision, and a later update will be stuck: it needs 3 count/replicasets.apps, but ResourceQuota q allows 2.
+      Raise count/replicasets.apps of q to 3, or lower revisionHistoryLimit
+  - given: {hard: {count/replicasets.apps: 1}, spec: {revisionHistoryLimit: 0}}
+    warns:
+    - >-
+      it keeps 0 old revisions, and a later update will be stuck: it needs 2 count/replicasets.apps, but ResourceQuota q allows 1.
+      Raise count/replicasets.apps of q to 2
+  - given: {hard: {count/replicasets.apps: 12}, object: {}}
+    silent: true
+  - given: {hard: {count/replicasets.apps: 12}, used: {count/replicasets.apps: 11}, object: {metadata: {name: web, uid: a}}}
+    silent: true
+
+define:
+  keptRevisions:
+    about: How many old ReplicaSets or ControllerRevisions a workload keeps.
+    given: {object: Object}
+    is: object.revisionHistoryLimit otherwise 10
+  interval:
+    about: A number of seconds that lies between any two runs of a schedule.
+    given: {schedule: text}
+    is: >-
+      if matches(schedule, "[0-9]+ +[0-9]+ .*|@(daily|midnight|weekly|monthly|yearly|annually)") then 86400
+      else if matches(schedule, "[0-9]+ .*|@hourly") then 3600
+      else if matches(schedule, "[*]/([2-6]|10|12|15|20|30) .*") then 60 * value(quantity(after(upTo(schedule, " "), "/")))
+      else 60
+  historyLimit:
+    about: How many finished Jobs a CronJob keeps if they do not expire.
+    given: {object: Object}
+    is: (object.successfulJobsKept otherwise 3) + (object.failedJobsKept otherwise 1)
+  keptJobs:
+    about: How many finished Jobs can exist when the next one starts.
+    given: {object: Object}
+    is: smaller(object.historyLimit, (object.jobLifetime div interval(object.schedule)) otherwise object.historyLimit)
+  finishedPods:
+    about: What a number of finished Pods of a workload need.
+    given: {object: Object, number: int64}
+    is: >-
+      multipliedBy(only(object.replicaUsage, list of key for key in keys of hard where resourceOf(key) = "count/pods"), number)
+  keptUsage:
+    about: What the objects that a workload keeps need at most.
+    given: {object: Object}
+    is: >-
+      if object.kind not in ["Job", "CronJob"] then controlledUsage(object, object.keptRevisions + 1)
+      else if object.replicas = 0 then {}
+      else if object.kind = "Job" then finishedPods(object, (object.completions otherwise object.replicas) - object.replicas)
+      else controlledUsage(object, object.keptJobs)
+      + finishedPods(object, (object.keptJobs + 1) * (object.jobCompletions otherwise object.replicas) - object.replicas)
+  storedHistory:
+    about: What the stored workloads may keep.
+    is: sum of demand.history for demand in lasting where demand.object.existing is present
+  historyGrowth:
+    about: What kept objects can still add. Usage that the input does not explain is taken to be the history of stored workloads.
+    is: >-
+      minus(sum of demand.history for demand in lasting,
+      map of key: smaller(storedHistory[key], amountOf(usedByOthers, key)) for key in keys of storedHistory)

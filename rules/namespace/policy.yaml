@@ -1,0 +1,26 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/policy.schema.json
+policy: kubernetes-namespace
+version: 0.1.0
+about: Whether the workloads of a namespace get all their Pods, can be updated and can scale, and how much quota that takes.
+kubernetes: ["1.35", "1.34", "1.36", "1.37"]
+operations: [CREATE]
+
+questions:
+- question: workloads
+  about: What happens when the objects of a namespace are applied together, and how much quota they need.
+  stages: [demands, apply, controllers]
+  needs: [objects]
+  answers: [quotaNeeds]
+  as given: true
+
+stages:
+- stage: demands
+  about: What each object needs, and all of them together.
+  rulesets: [demands, quota-needs]
+- stage: apply
+  about: What the API server rejects at once, in the order of the input.
+  code: 403
+  rulesets: [apply]
+- stage: controllers
+  about: What runs short later, or depends on timing.
+  rulesets: [quota-room, rolling-updates, autoscalers, history, quota-keys, sidecars]

@@ -1,0 +1,121 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: quota-keys
+version: 0.1.0
+about: Limits of a ResourceQuota that do not do what their author expects.
+for each: {quota: resourceQuotas, name: keys of quota.hard}
+explain:
+  subject: quota.name
+  resource: name
+  at: message "spec.hard[{name}]"
+
+rules:
+- name: counts nothing
+  about: The API server accepts any name with a slash.
+  source: core.podEvaluator.MatchingResources, core.pvcEvaluator.MatchingResources, generic.ObjectCountQuotaResourceNameFor
+  let:
+    reason: if startsWith(name, "count/") then countError(quota, name) else resourceError(quota, name)
+  when: contains(name, "/") and reason is not empty
+  warn: "Kubernetes counts nothing under {name}: {reason}"
+  examples:
+  - given: {hard: {example.com/gpu: 1, limits.nvidia.com/gpu: 1}}
+    warns:
+    - "Kubernetes counts nothing under example.com/gpu: write requests.example.com/gpu"
+    - "Kubernetes counts nothing under limits.nvidia.com/gpu: add requests.nvidia.com/gpu, unless an add-on such as HAMi reads this key"
+  - given: {hard: {count/deployments: 1, count/ingress.networking.k8s.io: 1, count/Secret: 1, count/widgets: 1, count/nodes: 1}}
+    warns:
+    - "Kubernetes counts nothing under count/deployments: write count/deployments.apps"
+    - "Kubernetes counts nothing under count/ingress.networking.k8s.io: write count/ingresses.networking.k8s.io"
+    - "Kubernetes counts nothing under count/Secret: write count/secrets"
+    - "Kubernetes counts nothing under count/widgets: write count/PLURAL.GROUP in lower case"
+    - "Kubernetes counts nothing under count/nodes: quotas do not apply to nodes"
+  - given: {hard: {fast/requests.storage: 1}}
+    warns:
+    - >-
+      Kubernetes counts nothing under fast/requests.storage: write CLASS.storageclass.storage.k8s.io/ and then requests.storage or
+      persistentvolumeclaims
+  - given: {hard: {count/secrets: 1, count/pods: 1}, resourceQuotas.0.spec: {scopes: [PriorityClass]}}
+    warns: ["Kubernetes counts nothing under count/secrets: a ResourceQuota with scopes counts only Pods and claims"]
+  - given: {hard: {cpu: 1, requests.nvidia.com/gpu: 1, limits.nvidia.com/gpu: 1, fast.storageclass.storage.k8s.io/requests.storage: 1}}
+    silent: true
+  - given: {hard: {count/jobs.batch: 1, count/jobs.batch.volcano.sh: 1, count/widgets.example.com: 1}}
+    silent: true
+
+- name: below usage
+  source: resourcequota.CheckRequest
+  when: quota.used[name] is present and quota.used[name] > quota.hard[name]
+  warn: >-
+    it allows {quota.hard[name]} {name}, but the namespace uses {quota.used[name]}. What is deleted cannot be created again.
+    Raise it to at least {quota.used[name]}
+  examples:
+  - given: {hard: {cpu: 1}, used: {cpu: 2}}
+    warns: ["it allows 1 cpu, but the namespace uses 2. What is deleted cannot be created again. Raise it to at least 2"]
+  - given: {hard: {cpu: 2}, used: {cpu: 2}}
+    silent: true
+
+tables:
+  groupOfResource:
+    by: [plural]
+    gives: text
+    rows:
+      controllerrevisions: apps
+      cronjobs: batch
+      daemonsets: apps
+      deployments: apps
+      endpointslices: discovery.k8s.io
+      horizontalpodautoscalers: autoscaling
+      ingresses: networking.k8s.io
+      jobs: batch
+      leases: coordination.k8s.io
+      networkpolicies: networking.k8s.io
+      poddisruptionbudgets: policy
+      replicasets: apps
+      rolebindings: rbac.authorization.k8s.io
+      roles: rbac.authorization.k8s.io
+      statefulsets: apps
+
+define:
+  coreResources:
+    about: The resources without an API group that a ResourceQuota can count.
+    is: >-
+      ["configmaps", "endpoints", "limitranges", "persistentvolumeclaims", "pods", "podtemplates", "replicationcontrollers",
+      "resourcequotas", "secrets", "serviceaccounts", "services"]
+  neverCounted:
+    about: Events, and common resources outside of namespaces.
+    is: >-
+      ["events", "namespaces", "nodes", "persistentvolumes", "clusterroles", "clusterrolebindings", "customresourcedefinitions",
+      "priorityclasses", "runtimeclasses", "storageclasses"]
+  countName:
+    about: The name under which a built-in resource is counted.
+    given: {plural: text}
+    is: if plural in coreResources then "count/" + plural else "count/" + plural + "." + groupOfResource[plural]
+  countedWord:
+    about: The resource in the name of an object count, without its group.
+    given: {name: text}
+    is: lowercased(upTo(after(name, "/"), "."))
+  meantName:
+    about: The name of an object count with the plural and the group of a built-in resource. Empty if there is none.
+    given: {name: text}
+    is: countName(countedWord(name)) otherwise countName(pluralOf(countedWord(name))) otherwise ""
+  countError:
+    about: Why an object count counts nothing, or empty. The group of a custom resource has a dot.
+    given: {quota: ResourceQuota, name: text}
+    is: >-
+      if countedWord(name) in neverCounted then "quotas do not apply to " + countedWord(name)
+      else if meantName(name) not in ["", name] and (not contains(after(name, "."), ".") or after(name, ".") = after(meantName(name), "."))
+      then "write " + meantName(name)
+      else if meantName(name) is empty and not matches(name, "count/[a-z0-9-]+([.][a-z0-9-]+){2,}")
+      then "write count/PLURAL.GROUP in lower case"
+      else if quota.hasScopes and name not in ["count/pods", "count/persistentvolumeclaims"]
+      then "a ResourceQuota with scopes counts only Pods and claims" else ""
+  resourceError:
+    about: Why another name with a slash counts nothing, or empty.
+    given: {quota: ResourceQuota, name: text}
+    is: >-
+      if matches(name, ".+[.]storageclass[.]storage[.]k8s[.]io/(requests[.]storage|persistentvolumeclaims)")
+      or matches(name, ".+[.]deviceclass[.]resource[.]k8s[.]io/devices|openshift[.]io/.+") then ""
+      else if contains(lowercased(name), "storageclass") or endsWith(name, "/requests.storage")
+      then "write CLASS.storageclass.storage.k8s.io/ and then requests.storage or persistentvolumeclaims"
+      else if startsWith(name, "requests.") then ""
+      else if not startsWith(name, "limits.") then "write requests." + name
+      else if quota.hard["requests." + after(name, ".")] is present then ""
+      else "add requests." + after(name, ".") + ", unless an add-on such as HAMi reads this key"

@@ -1,0 +1,128 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: quota-needs
+version: 0.1.0
+about: What all objects of a namespace need together.
+
+rules:
+- name: need
+  for each: {key: sorted(list of name for name in keys of (hard + peakNeed))}
+  let:
+    peak: amountOf(peakNeed, key)
+    unset: first object in objects where quotaOf(key) is empty and isUnsetIn(object, resourceOf(key))
+  conclude:
+    quotaNeeds: >-
+      QuotaNeed(quota: quotaOf(key), resource: resourceOf(key), hard: hard[key], atRest: amountOf(restNeed, key),
+      duringUpdates: amountOf(updateNeed, key), atFullScale: amountOf(scaleNeed, key), peak: peak,
+      raiseTo: if unset is absent and peak > amountOf(hard, key) then peak else absent, unsetIn: unset.kind + " " + unset.name)
+  keep: each
+  examples:
+  - given:
+      object: {kind: Pod}
+      template: {quotaUsage: {}, podRequests: {cpu: 1}, podLimits: {cpu: 2}}
+      podSpec: {containers: [{resources: {requests: {cpu: 1}}}]}
+    concludes:
+      quotaNeeds:
+      - {quota: "", resource: limits.cpu, atRest: 2, duringUpdates: 2, atFullScale: 2, peak: 2, unsetIn: Pod web}
+      - {quota: "", resource: pods, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1, raiseTo: 1}
+      - {quota: "", resource: requests.cpu, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1, raiseTo: 1}
+  - given:
+      object: {kind: PersistentVolumeClaim, templates: [{object: {kind: PersistentVolumeClaim, spec: {resources: {requests: {storage: 1Gi}}}}}]}
+    concludes:
+      quotaNeeds:
+      - {quota: "", resource: persistentvolumeclaims, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1, raiseTo: 1}
+      - {quota: "", resource: requests.storage, atRest: 1Gi, duringUpdates: 1Gi, atFullScale: 1Gi, peak: 1Gi, raiseTo: 1Gi}
+  - given:
+      hard: {cpu: 4}
+      template: {}
+      second: {kind: Job, metadata: {name: migrate, annotations: {helm.sh/hook: "post-upgrade"}}, templates: [{copies: 2, quotaUsage: {q/cpu: 1}}]}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, hard: 4, atRest: 1, duringUpdates: 4, atFullScale: 1, peak: 4}
+  - given: {hard: {count/replicasets.apps: 5}, object: {}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: count/replicasets.apps, hard: 5, atRest: 1, duringUpdates: 12, atFullScale: 1, peak: 12, raiseTo: 12}
+
+define:
+  amountOf:
+    about: The amount of a key, or 0.
+    given: {amounts: quantities, key: text}
+    is: amounts[key] otherwise 0
+  hard:
+    about: The limits of all ResourceQuotas.
+    is: sum of prefixed(quota.name + "/", quota.hard) for quota in resourceQuotas
+  reportedUsage:
+    about: The usage in the status of all ResourceQuotas.
+    is: sum of prefixed(quota.name + "/", quota.used) for quota in resourceQuotas
+  heldByInput:
+    about: What the objects of the input hold already.
+    is: sum of demand.current for demand in demands
+  usedNow:
+    about: >-
+      The usage before the objects are applied. Where the status has none, it is that of the stored objects, and of the
+      ConfigMap and the ServiceAccount that every namespace gets.
+    is: >-
+      replaced(heldByInput + counted(["configmaps", "count/configmaps", "count/serviceaccounts"], 1),
+      map of key: reportedUsage[key] for key in keys of reportedUsage where reportedUsage[key] > 0)
+  usedByOthers:
+    about: The usage of objects that are not in the input.
+    is: minus(usedNow, heldByInput)
+  phases:
+    about: The phases in which a Helm hook exists. Empty for other objects, and for hooks that stay after the installation.
+    given: {object: Object}
+    is: >-
+      if object.kind not in ["Job", "Pod"] and contains(object.annotations["helm.sh/hook"] otherwise "", "install")
+      and not contains(object.annotations["helm.sh/hook-delete-policy"] otherwise "", "hook-succeeded") then []
+      else list of phase for phase in helmPhases where contains(object.annotations["helm.sh/hook"] otherwise "", phase)
+  helmPhases:
+    about: The phases in which Helm runs hooks.
+    is: >-
+      ["pre-install", "post-install", "pre-upgrade", "post-upgrade", "pre-rollback", "post-rollback", "pre-delete", "post-delete", "test"]
+  lasting:
+    about: The demands of all objects but hooks.
+    is: list of demand for demand in demands where demand.object.phases is empty
+  whileRunning:
+    about: What a Job or Pod gives back when it ends.
+    given: {demand: Demand}
+    is: >-
+      map of key: demand.atRest[key] for key in keys of demand.atRest
+      where demand.object.kind in ["Job", "Pod"] and not startsWith(resourceOf(key), "count/")
+  hooksIn:
+    about: What the hooks of a phase keep until its end. Helm runs their Jobs and Pods one after the other.
+    given: {phase: text}
+    is: sum of minus(demand.atRest, demand.whileRunning) for demand in demands where phase in demand.object.phases
+  hookUsage:
+    about: The same for all phases, each with its name before the keys.
+    is: sum of prefixed(phase + " ", hooksIn(phase)) for phase in helmPhases
+  duringHook:
+    about: The usage while a hook runs. The release does not exist before its installation and after its deletion.
+    given: {demand: Demand, release: quantities}
+    is: >-
+      max of (if phase in ["pre-install", "post-delete"] then usedByOthers else release) + demand.whileRunning
+      + (map of key: hookUsage[phase + " " + key] for key in keys of demand.atRest) for phase in demand.object.phases
+  withHooks:
+    about: The largest usage of a release and its hooks.
+    given: {release: quantities}
+    is: larger(release, max of duringHook(demand, release) for demand in demands)
+  restNeed:
+    about: What the namespace needs with all replicas.
+    is: usedByOthers + (sum of demand.atRest for demand in lasting)
+  scaleNeed:
+    about: What it needs with each autoscaler at its maximum.
+    is: restNeed + (sum of demand.scaling for demand in lasting)
+  updateNeed:
+    about: What it needs while all workloads are updated.
+    is: withHooks(restNeed + historyGrowth + (sum of demand.surge for demand in lasting))
+  peakNeed:
+    about: What it needs for that at full scale.
+    is: withHooks(scaleNeed + historyGrowth + (sum of demand.fullSurge for demand in lasting))
+  isUnsetIn:
+    about: Whether a container lacks a resource that a ResourceQuota would require (core.podEvaluator.Constraints).
+    given: {object: Object, resource: text}
+    is: >-
+      matches(resource, "(requests|limits)[.](cpu|memory)") and (any template in object.templates where template.resources.byName is empty
+      and (any container in template.containers + template.initContainers where container.resources.byName[resource] is absent))
+  byName:
+    about: Requests and limits by their names in a ResourceQuota.
+    given: {resources: Resources}
+    is: prefixed("requests.", resources.requests) + prefixed("limits.", resources.limits)

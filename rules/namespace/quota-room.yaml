@@ -1,0 +1,229 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: quota-room
+version: 0.1.0
+about: Whether the ResourceQuotas have room for all replicas, and for all objects together.
+for each: {object: objects, demand: demands where demand.object = object}
+explain:
+  subject: quotaOf(firstOf(short))
+  resource: resourceOf(firstOf(short))
+  bound: hard[firstOf(short)]
+  atLeast: need[firstOf(short)]
+
+rules:
+- name: needed
+  about: If a ResourceQuota rejects even the first Pod or claim, room for that one is not enough.
+  let:
+    need: larger(restNeed, duringHook(demand, restNeed))
+    short: exceededBy(demand.atRest, need)
+  when: short is not empty and (any template in object.templates where template.rejection = "quota-limits/exceeded")
+  warn: "the namespace needs {shortage(short, need)}. {raiseQuota(short, need)}"
+  examples:
+  - given: {hard: {cpu: 2}, template: {copies: 3, quotaUsage: {q/cpu: 3}, rejection: quota-limits/exceeded}}
+    warns: ["the namespace needs 9 cpu, but ResourceQuota q allows 2. Raise cpu of q to 9 (12 covers all updates and scaling)"]
+  - given: {hard: {cpu: 2}, template: {copies: 3, rejection: limit-range/maximum}}
+    silent: true
+
+- name: replicas
+  source: replicaset.manageReplicas, resourcequota.CheckRequest
+  let:
+    need: restNeed
+    short: exceededBy(demand.growth, usedAtRest)
+    tightest: >-
+      first key in short where roomIn(only(demand.perReplica, [key]), usedNow + demand.growth, demand.replicas) = demand.roomAlone
+  when: demand.isRunning and demand.isShortAlone and tightest is present
+  warn: >-
+    ResourceQuota {quotaOf(tightest)} has room for {demand.roomAlone} of {demand.replicas} replicas{demand.unlessClaimsExist}.
+    {raiseQuota(short, need)}{demand.fewerReplicas}
+  examples:
+  - given: {hard: {cpu: 5}, template: {copies: 6}}
+    warns: ["ResourceQuota q has room for 5 of 6 replicas. Raise cpu of q to 6 (8 covers all updates and scaling), or run 4 replicas"]
+  - given: {hard: {cpu: 1}, template: {copies: 2}}
+    warns: ["ResourceQuota q has room for 1 of 2 replicas. Raise cpu of q to 2 (3 covers all updates and scaling)"]
+  - given: {hard: {cpu: 2, pods: 1}, object: {kind: StatefulSet}, template: {copies: 3, quotaUsage: {q/cpu: 1, q/pods: 1}}}
+    warns: ["ResourceQuota q has room for 1 of 3 replicas. Raise cpu of q to 3 and pods of q to 3, or run 1 replica"]
+  - given:
+      hard: {requests.storage: 1Gi}
+      object: {kind: StatefulSet, metadata: {name: web, uid: a}}
+      template: {copies: 2}
+      objects.0.templates.1: {copies: 2, object: {kind: PersistentVolumeClaim}, quotaUsage: {q/requests.storage: 1Gi}}
+    warns:
+    - >-
+      ResourceQuota q has room for 1 of 2 replicas, if their claims do not exist yet. Raise requests.storage of q to 2Gi, or run 1
+      replica
+  - given: {hard: {cpu: 3}, template: {copies: 3}}
+    silent: true
+  - given: {hard: {cpu: 3}, used: {cpu: 3}, object: {metadata: {name: web, uid: a}}, template: {copies: 3}, status: {replicas: 3}}
+    silent: true
+
+- name: together
+  about: Controllers compete for what is left, also with the objects that are applied after their workloads.
+  let:
+    need: restNeed
+    short: >-
+      list of key for key in exceededBy(demand.growth, usedAtRest)
+      where object.kind = "ResourceQuota" or decimalQuantity(demand.position) >= (firstToCreate[key] otherwise decimalQuantity(size(demands)))
+  when: demand.isRunning and not demand.isShortAlone and short is not empty
+  warn: >-
+    all objects together need {shortage(short, usedAtRest)}, so what is created last is rejected.
+    {raiseQuota(short, need)}{demand.fewerReplicas}
+  examples:
+  - given:
+      hard: {cpu: 2}
+      object: {kind: StatefulSet}
+      template: {copies: 2}
+      second: {kind: Pod, templates: [{object: {kind: Pod}, quotaUsage: {q/cpu: 1}}]}
+    warns:
+    - >-
+      all objects together need 3 cpu, but ResourceQuota q allows 2, so what is created last is rejected. Raise cpu of q to 3, or
+      run 1 replica
+    - "all objects together need 3 cpu, but ResourceQuota q allows 2, so what is created last is rejected. Raise cpu of q to 3"
+  - about: a Pod before all workloads is safe
+    given:
+      hard: {cpu: 2}
+      object: {kind: Pod, templates: [{object: {kind: Pod}, quotaUsage: {q/cpu: 1}}]}
+      second: {kind: Job, templates: [{copies: 2, quotaUsage: {q/cpu: 1}}]}
+    warns: ["all objects together need 3 cpu, but ResourceQuota q allows 2, so what is created last is rejected. Raise cpu of q to 3"]
+  - given: {hard: {count/replicasets.apps: 0}, template: {}}
+    warns:
+    - >-
+      all objects together need 1 count/replicasets.apps, but ResourceQuota q allows 0, so what is created last is rejected. Raise
+      count/replicasets.apps of q to 1 (12 covers all updates and scaling)
+  - given: {hard: {cpu: 3}, template: {copies: 2}, second: {kind: Pod, templates: [{object: {kind: Pod}, quotaUsage: {q/cpu: 1}}]}}
+    silent: true
+
+- name: Helm hook
+  source: Helm, action.execHook
+  let:
+    need: duringHook(demand, restNeed)
+    short: exceededBy(demand.atRest, duringHook(demand, usedAtRest))
+  when: not object.hasRejectedTemplate and short is not empty
+  warn: "while this Helm hook runs, the namespace needs {shortage(short, need)}. {raiseQuota(short, need)}"
+  examples:
+  - given:
+      hard: {cpu: 2}
+      template: {}
+      second: {kind: Job, metadata: {name: a, annotations: {helm.sh/hook: "pre-install,pre-upgrade"}}, templates: [{copies: 2, quotaUsage: {q/cpu: 1}}]}
+    warns:
+    - >-
+      while this Helm hook runs, the namespace needs 3 cpu, but ResourceQuota q allows 2. Raise cpu of q to 3 (4 covers all updates
+      and scaling)
+  - given:
+      hard: {cpu: 2}
+      template: {}
+      second: {kind: Job, metadata: {name: a, annotations: {helm.sh/hook: "pre-install"}}, templates: [{copies: 2, quotaUsage: {q/cpu: 1}}]}
+    silent: true
+  - about: hooks run one after the other
+    given:
+      hard: {cpu: 2}
+      object: {kind: Job, metadata: {name: a, annotations: {helm.sh/hook: "post-install"}}, templates: [{copies: 2, quotaUsage: {q/cpu: 1}}]}
+      second: {kind: Job, metadata: {name: b, annotations: {helm.sh/hook: "post-install"}}, templates: [{copies: 2, quotaUsage: {q/cpu: 1}}]}
+    silent: true
+  - given:
+      hard: {count/jobs.batch: 0}
+      object: {apiVersion: batch/v1, kind: Job, metadata: {name: a, annotations: {helm.sh/hook: "test"}}}
+    warns:
+    - "while this Helm hook runs, the namespace needs 1 count/jobs.batch, but ResourceQuota q allows 0. Raise count/jobs.batch of q to 1"
+
+- name: nodes
+  let:
+    need: restNeed
+    room: copiesWithin(demand.perReplica, leftOf(usedAtRest)) + 1
+    short: exceededBy(demand.perReplica, usedAtRest + multipliedBy(demand.perReplica, room otherwise 0))
+  when: object.kind = "DaemonSet" and object.nodes is absent and demand.hasAllPods and room is present
+  warn: >-
+    ResourceQuota {quotaOf(firstOf(short))} has room for its Pods on {numberOf(room, "node")}, and the number of nodes is not known.
+    `podlaw quota --nodes N` shows what N nodes need
+  examples:
+  - given: {hard: {cpu: 3}, object: {kind: DaemonSet}, template: {}}
+    warns:
+    - >-
+      ResourceQuota q has room for its Pods on 3 nodes, and the number of nodes is not known. `podlaw quota --nodes N` shows what N
+      nodes need
+  - given: {hard: {cpu: 3}, object: {kind: DaemonSet}, template: {}, nodeCount: 3}
+    silent: true
+  - given: {object: {kind: DaemonSet}, template: {}}
+    silent: true
+
+define:
+  firstOf:
+    about: The first of some keys.
+    given: {names: list of text}
+    is: item(names, 0) otherwise ""
+  numberOf:
+    about: A number with its noun.
+    given: {number: int64, noun: text}
+    is: message "{number} {noun}" + (if number = 1 then "" else "s")
+  growth:
+    about: What an object needs beyond what it holds.
+    given: {demand: Demand}
+    is: minus(demand.atRest, demand.current)
+  isRunning:
+    about: Whether an object is no hook, and neither it nor its first Pod or claim is rejected.
+    given: {demand: Demand}
+    is: >-
+      demand.object.phases is empty and not demand.object.isInvalid and not demand.object.hasRejectedTemplate
+      and demand.exceededAtOnce is empty
+  usedAtRest:
+    about: The usage if all objects that are not rejected get what they need.
+    is: usedNow + (sum of demand.growth for demand in demands where demand.isRunning)
+  hasAllPods:
+    about: Whether a workload gets all its Pods.
+    given: {demand: Demand}
+    is: demand.isRunning and exceededBy(demand.growth, usedAtRest) is empty
+  firstToCreate:
+    about: By key, the position of the first demand whose controller adds to it.
+    is: >-
+      map of key: decimalQuantity(min of demand.position for demand in lasting
+      where amountOf(demand.growth, key) > amountOf(demand.applied, key)) for key in keys of hard
+  leftOf:
+    about: What a usage leaves of the ResourceQuotas.
+    given: {total: quantities}
+    is: 'map of key: hard[key] - amountOf(total, key) for key in keys of hard'
+  roomIn:
+    about: How many replicas fit, if a total includes a number of them.
+    given: {replica: quantities, total: quantities, number: int64}
+    is: copiesWithin(replica, leftOf(minus(total, multipliedBy(replica, number)))) otherwise number
+  roomAlone:
+    about: How many replicas fit if no other object grows.
+    given: {demand: Demand}
+    is: roomIn(only(demand.perReplica, exceededBy(demand.growth, usedAtRest)), usedNow + demand.growth, demand.replicas)
+  isShortAlone:
+    about: Whether a workload with one kind of Pod lacks room even then.
+    given: {demand: Demand}
+    is: >-
+      demand.roomAlone < demand.replicas
+      and (count of template in demand.object.created where template.kind != "PersistentVolumeClaim") = 1
+  unlessClaimsExist:
+    about: A stored StatefulSet may have kept the claims of earlier replicas.
+    given: {demand: Demand}
+    is: >-
+      if demand.object.kind = "StatefulSet" and demand.object.existing is present and (any template in demand.object.created
+      where template.kind = "PersistentVolumeClaim" and exceededBy(template.quotaUsage, usedAtRest) is not empty)
+      then ", if their claims do not exist yet" else ""
+  shortage:
+    about: What is needed of the first of some keys, and what is allowed.
+    given: {short: list of text, total: quantities}
+    is: >-
+      message "{amountOf(total, firstOf(short))} {resourceOf(firstOf(short))}, but ResourceQuota {quotaOf(firstOf(short))} "
+      + message "allows {amountOf(hard, firstOf(short))}"
+  raiseQuota:
+    about: The advice to raise some keys to what is needed.
+    given: {short: list of text, need: quantities}
+    is: >-
+      "Raise " + join(list of message "{resourceOf(key)} of {quotaOf(key)} to {amountOf(need, key)}"
+      + (if amountOf(peakNeed, key) > amountOf(need, key) then message " ({amountOf(peakNeed, key)} covers all updates and scaling)" else "")
+      for key in short, " and ")
+  updatable:
+    about: A number of replicas that fits into some room together with the extra Pods of an update.
+    given: {object: Object, room: int64}
+    is: >-
+      larger(room - surgeOf(object, room),
+      if endsWith(object.maxSurge, "%") then (room * 100 div (100 + surgeOf(object, 100))) otherwise 0 else 0)
+  fewerReplicas:
+    about: The advice to run fewer replicas, if that is enough and they can still be updated.
+    given: {demand: Demand}
+    is: >-
+      join(list of ", or run " + numberOf(number, "replica")
+      for number in [updatable(demand.object, roomIn(demand.perReplica, restNeed, demand.replicas))]
+      where number > 0 and number < demand.replicas and demand.object.autoscaler is absent
+      and demand.object.kind in ["Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"], "")

@@ -1,0 +1,122 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: rolling-updates
+version: 0.1.0
+about: Whether a rolling update has room for its extra Pods. Recreate and StatefulSets delete a Pod before they replace it.
+for each: {object: objects, demand: demands where demand.object = object}
+explain:
+  subject: quotaOf(firstOf(short))
+  resource: resourceOf(firstOf(short))
+  bound: hard[firstOf(short)]
+  atLeast: need[firstOf(short)]
+let:
+  start: usedAtRest + demand.shrinkage
+  need: restNeed + demand.shrinkage + demand.surge
+  short: exceededBy(demand.surge, start + demand.surge)
+  room: roomIn(demand.perReplica, start, 0)
+  isStuck: room = 0 and unavailableOf(object, demand.replicas) = 0
+
+rules:
+- name: stuck
+  source: deployment.rolloutRolling, daemon.rollingUpdate
+  when: demand.hasAllPods and short is not empty and isStuck
+  warn: >-
+    a rolling update will be stuck{whileJobsRun(demand, start)}: ResourceQuota {quotaOf(firstOf(short))} has no room for an extra Pod,
+    and maxUnavailable comes to 0. {raiseQuota(short, need)}{otherStrategy(room, demand.replicas)}
+  examples:
+  - given: {hard: {cpu: 3}, template: {copies: 3}}
+    warns:
+    - >-
+      a rolling update will be stuck: ResourceQuota q has no room for an extra Pod, and maxUnavailable comes to 0. Raise cpu of q
+      to 4, or set maxSurge: 0 and maxUnavailable: 1, which stops one Pod first
+  - given: {hard: {cpu: 2}, template: {}, second: {kind: Job, templates: [{copies: 1, quotaUsage: {q/cpu: 1}}]}}
+    warns:
+    - >-
+      a rolling update will be stuck while Jobs run: ResourceQuota q has no room for an extra Pod, and maxUnavailable comes to 0.
+      Raise cpu of q to 3, or set maxSurge: 0 and maxUnavailable: 1, which stops the only Pod first
+  - given: {hard: {cpu: 4}, object: {kind: DaemonSet}, template: {}, spec: {updateStrategy: {rollingUpdate: {maxSurge: 1}}}, nodeCount: 4}
+    warns:
+    - >-
+      a rolling update will be stuck: ResourceQuota q has no room for an extra Pod, and maxUnavailable comes to 0. Raise cpu of q
+      to 5, or set maxSurge: 0 and maxUnavailable: 1, which stops one Pod first
+  - about: smaller Pods cannot start while the stored ones fill the quota
+    given:
+      hard: {cpu: 4}
+      used: {cpu: 4}
+      object: {stored: {kind: Deployment, status: {replicas: 2}, templates: [{quotaUsage: {q/cpu: 2}}]}}
+      template: {copies: 2}
+    warns:
+    - >-
+      a rolling update will be stuck: ResourceQuota q has no room for an extra Pod, and maxUnavailable comes to 0. Raise cpu of q
+      to 5, or set maxSurge: 0 and maxUnavailable: 1, which stops one Pod first
+  - given: {hard: {cpu: 4}, template: {copies: 3}}
+    silent: true
+  - given: {hard: {cpu: 4}, template: {copies: 4}}
+    silent: true
+  - given: {hard: {cpu: 1}, template: {}, spec: {strategy: {type: Recreate}}}
+    silent: true
+  - given: {hard: {cpu: 1}, template: {}, rollingUpdate: {maxSurge: 0}}
+    silent: true
+  - given: {hard: {cpu: 1}, object: {kind: StatefulSet}, template: {}}
+    silent: true
+
+- name: slow
+  about: After a rejection, the ReplicaSet controller waits longer and longer, even if there is room again.
+  source: deployment.rolloutRolling, replicaset.processNextWorkItem
+  when: demand.hasAllPods and short is not empty and not isStuck
+  warn: >-
+    a rolling update will be slow: ResourceQuota {quotaOf(firstOf(short))} has room for {room} of
+    {numberOf(surgeOf(object, demand.replicas), "extra Pod")}. {raiseQuota(short, need)}{otherStrategy(room, demand.replicas)}
+  examples:
+  - given: {hard: {cpu: 4}, template: {copies: 4}}
+    warns:
+    - >-
+      a rolling update will be slow: ResourceQuota q has room for 0 of 1 extra Pod. Raise cpu of q to 5, or set maxSurge: 0 and
+      maxUnavailable: 1, which stops one Pod first
+  - given: {hard: {cpu: 4}, template: {copies: 3}, rollingUpdate: {maxSurge: 67%}}
+    warns: ["a rolling update will be slow: ResourceQuota q has room for 1 of 3 extra Pods. Raise cpu of q to 6, or set maxSurge: 1"]
+  - given: {hard: {cpu: 3}, template: {copies: 3}, rollingUpdate: {maxUnavailable: 33%}}
+    silent: true
+  - given: {hard: {cpu: 4}, template: {copies: 2}, rollingUpdate: {maxSurge: 5}}
+    silent: true
+
+define:
+  maxSurge:
+    about: How many extra Pods an update may create, as a number or percentage.
+    given: {object: Object}
+    is: >-
+      if object.kind = "Deployment" and object.strategy.type != "Recreate" then object.strategy.maxSurge otherwise "25%"
+      else if object.updateStrategy.type != "OnDelete" then object.updateStrategy.maxSurge otherwise "0" else "0"
+  scaled:
+    about: A number, or a percentage of the replicas (intstr.GetScaledValueFromIntOrPercent). A rounding of 99 rounds up.
+    given: {setting: text, number: int64, rounding: int64}
+    is: >-
+      (if endsWith(setting, "%") then (value(quantity(upTo(setting, "%"))) * number + rounding) div 100 else value(quantity(setting)))
+      otherwise 0
+  surgeOf:
+    about: How many extra Pods an update creates. There are never more new Pods than replicas.
+    given: {object: Object, number: int64}
+    is: smaller(scaled(object.maxSurge, number, 99), number)
+  unavailableOf:
+    about: How many old Pods an update with extra Pods may delete first.
+    given: {object: Object, number: int64}
+    is: if object.kind = "Deployment" then scaled(object.strategy.maxUnavailable otherwise "25%", number, 0) else 0
+  shrinkage:
+    about: What the stored Pods need beyond those that replace them. It is not free when the update starts.
+    given: {demand: Demand}
+    is: >-
+      if demand.object.stored is absent then {}
+      else multipliedBy(minus(larger(demand.object.stored.replicaUsage, demand.perReplica), demand.perReplica),
+      smaller(demand.replicas, demand.object.stored.currentReplicas))
+  usedByJobs:
+    about: What Jobs and CronJobs use while they run.
+    is: sum of demand.atRest for demand in demands where demand.isRunning and demand.object.kind in ["Job", "CronJob"]
+  whileJobsRun:
+    about: Says so if there is room once the Jobs have ended.
+    given: {demand: Demand, total: quantities}
+    is: if roomIn(demand.perReplica, minus(total, usedByJobs), 0) > 0 then " while Jobs run" else ""
+  otherStrategy:
+    about: The advice to create only the extra Pods that fit, with its cost.
+    given: {room: int64, number: int64}
+    is: >-
+      if room > 0 then message ", or set maxSurge: {room}"
+      else ", or set maxSurge: 0 and maxUnavailable: 1, which " + (if number = 1 then "stops the only Pod first" else "stops one Pod first")

@@ -1,0 +1,60 @@
+"""Converts the objects of a namespace in a request to inputs of the rules."""
+
+from functools import cache
+from typing import Any, Final
+
+from podlaw.engine import FieldViolation, Policy
+from podlaw.engine.syntax.rule_files import shipped_folder
+from podlaw.manifests.json_path import text_at
+from podlaw.manifests.reasons import TOO_MANY
+from podlaw.messages.objects import read
+from podlaw.v1 import policy_pb2 as pb
+
+QUESTION: Final = "workloads"
+MAX_OBJECTS: Final = 10_000
+
+
+def namespace_inputs(message: pb.EvaluateRequest, errors: list[FieldViolation]) -> dict[str, Any]:
+    """Return the inputs ``objects`` and ``nodeCount``, and add the errors in them."""
+    if len(message.objects) > MAX_OBJECTS:
+        text = f"holds {len(message.objects)} objects; at most {MAX_OBJECTS} are taken"
+        errors.append(FieldViolation("objects", text, TOO_MANY))
+        return {}
+    objects = [_object(sent, f"objects[{number}]", errors) for number, sent in enumerate(message.objects)]
+    return {"objects": objects, "nodeCount": message.node_count or None}
+
+
+def answering(policy: Policy, question: str) -> Policy:
+    """Return the policy for a question: a copy of the rules without ``namespace/`` uses the shipped folder."""
+    return (_shipped() or policy) if question == QUESTION and question not in policy.outline.questions() else policy
+
+
+@cache
+def _shipped() -> Policy | None:
+    folder = shipped_folder()
+    return Policy.load(folder) if folder is not None else None
+
+
+def _object(sent: pb.NamespaceObject, path: str, errors: list[FieldViolation]) -> dict[str, Any]:
+    """Return an object for the rules. Fields of a custom resource can have any type, so they are under its kind."""
+    value = read(sent.object, path, "", errors)
+    is_custom = "." in text_at(value, "apiVersion")
+    return {
+        **value,
+        **({"spec": None, "status": None} if is_custom else {}),
+        "byKind": {text_at(value, "kind"): value},
+        "templates": [_template(item, f"{path}.templates[{n}]", errors) for n, item in enumerate(sent.templates)],
+        "stored": _object(sent.stored, f"{path}.stored", errors) if sent.HasField("stored") else None,
+    }
+
+
+def _template(sent: pb.EvaluatedTemplate, path: str, errors: list[FieldViolation]) -> dict[str, Any]:
+    return {
+        "object": read(sent.object, f"{path}.object", "", errors),
+        "copies": sent.copies,
+        "podRequests": dict(sent.pod_requests),
+        "podLimits": dict(sent.pod_limits),
+        "quotaUsage": dict(sent.quota_usage),
+        "rejection": sent.rejection,
+        "errors": [{"stage": error.stage, "field": error.field, "message": error.message} for error in sent.errors],
+    }

@@ -1,0 +1,66 @@
+"""Builds the question about a whole namespace from the verdicts on its Pods and claims."""
+
+import json
+from collections.abc import Iterable, Mapping
+from typing import Any, Final
+
+from podlaw.manifests.decoder import encode
+from podlaw.manifests.state import NAMESPACE, ClusterState
+from podlaw.manifests.subjects import LIMIT_RANGE, POD, QUOTA, Subject
+from podlaw.messages.namespace_inputs import QUESTION
+from podlaw.v1 import policy_pb2 as pb
+
+AMOUNTS: Final = "quotaAmounts"
+TEMPLATE_FACETS: Final = ("object", "podRequests", "podLimits", AMOUNTS)
+"""The parts of a verdict that :func:`evaluated_template` reads."""
+
+_SENT: Final = ("apiVersion", "metadata", "spec", "status")
+_BULKY: Final = ("template", "managedFields")
+_APPLIED: Final = "kubectl.kubernetes.io/last-applied-configuration"
+
+
+def evaluated_template(subject: Subject, verdict: pb.Verdict, alone: pb.Verdict | None = None) -> pb.EvaluatedTemplate:
+    """Return a Pod or claim with its verdict; ``alone`` is its verdict without LimitRanges."""
+    rejections, conclusions = _rejections(verdict), verdict.conclusions
+    amounts = json.loads(conclusions.more[AMOUNTS].json) if AMOUNTS in conclusions.more else ()
+    manifest = (verdict.pod if subject.kind == POD else verdict.persistent_volume_claim).manifest
+    is_readable = manifest and all(finding.rule.file for finding in rejections)
+    return pb.EvaluatedTemplate(
+        object=pb.KubernetesObject(manifest=manifest if is_readable else encode({"kind": subject.kind})),
+        copies=1 if subject.owner is None else min(subject.owner.wanted, 2**31 - 1),
+        pod_requests=conclusions.pod_requests,
+        pod_limits=conclusions.pod_limits,
+        quota_usage={f"{amount['quota']}/{amount['resource']}": amount["requested"] for amount in amounts},
+        rejection=rejections[0].name if rejections else "",
+        errors=_rejections(alone) if alone is not None else (),
+    )
+
+
+def _rejections(verdict: pb.Verdict) -> list[pb.Finding]:
+    return [finding for finding in verdict.findings if finding.severity == pb.SEVERITY_REFUSED]
+
+
+def namespace_object(
+    kind: str, value: Mapping[str, Any], templates: Iterable[pb.EvaluatedTemplate] = ()
+) -> pb.NamespaceObject:
+    """Return an object of any kind without its data, so that no Secret is sent to a server."""
+    kept = {key: _without(value[key], _BULKY) for key in _SENT if key in value}
+    if isinstance(metadata := kept.get("metadata"), dict) and "annotations" in metadata:
+        metadata["annotations"] = _without(metadata["annotations"], (_APPLIED,))
+    return pb.NamespaceObject(object=pb.KubernetesObject(manifest=encode({"kind": kind, **kept})), templates=templates)
+
+
+def _without(value: Any, keys: tuple[str, ...]) -> Any:
+    return {key: inner for key, inner in value.items() if key not in keys} if isinstance(value, dict) else value
+
+
+def namespace_request(
+    state: ClusterState, namespace: str, objects: Iterable[pb.NamespaceObject], kubernetes: str
+) -> pb.EvaluateRequest:
+    """Return the question about objects that are applied to a namespace in this order."""
+    request = pb.EvaluateRequest(question=QUESTION, kubernetes=kubernetes, objects=objects, facets=["quotaNeeds"])
+    if (NAMESPACE, namespace) in state.surroundings:
+        request.objects.append(namespace_object(NAMESPACE, state.surroundings[NAMESPACE, namespace]))
+    for kind, field in ((LIMIT_RANGE, request.limit_ranges), (QUOTA, request.resource_quotas)):
+        field.extend(pb.KubernetesObject(manifest=encode(limit.value)) for limit in state.limits_in(namespace, kind))
+    return request

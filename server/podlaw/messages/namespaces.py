@@ -1,0 +1,149 @@
+"""Asks the rules about each namespace as a whole, and finds the object that each finding is about."""
+
+import json
+import re
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Final
+
+from podlaw.manifests.state import EVERYWHERE, ClusterState, is_surrounding
+from podlaw.manifests.subjects import LIMITING, QUOTA, Subject
+from podlaw.messages.namespace_request import evaluated_template, namespace_object, namespace_request
+from podlaw.messages.subjects import request_with
+from podlaw.v1 import policy_pb2 as pb
+
+Evaluated = tuple[Subject, pb.Verdict | None]
+Evaluate = Callable[[pb.EvaluateRequest], pb.Verdict | list[tuple[str, str]]]
+"""Returns the verdict on a request, or its errors as pairs of a field and a text."""
+
+APPLY: Final = "apply"
+CONTROLLERS: Final = "controllers"
+"""The stages of the findings: what the API server rejects at once, and what runs short later."""
+
+_ROOT: Final = re.compile(r"(objects|resourceQuotas)\[(\d+)\]\.?(.*)", re.DOTALL)
+_NODE: Final = "Node"
+_NEEDS: Final = "quotaNeeds"
+
+
+@dataclass(slots=True)
+class Member:
+    """An object of a namespace, its findings, and why it is not checked.
+
+    ``positions`` are those of its Pods and claims, or its own, among the evaluated subjects.
+    """
+
+    subject: Subject
+    positions: list[int] = field(default_factory=list)
+    findings: list[pb.Finding] = field(default_factory=list)
+    gap: str = ""
+
+
+class Namespaces:
+    """The objects of a state by namespace; :meth:`check` gives them their findings."""
+
+    def __init__(
+        self, state: ClusterState, evaluated: Sequence[Evaluated], evaluate: Evaluate, node_count: int = 0
+    ) -> None:
+        """Take the verdict on each subject alone."""
+        self._state, self._evaluated, self._evaluate = state, evaluated, evaluate
+        self._kubernetes = next((verdict.kubernetes for _, verdict in evaluated if verdict is not None), "")
+        self._by_name: dict[tuple[str, ...], list[Member]] = defaultdict(list)
+        self.members: dict[str, list[Member]] = defaultdict(list)
+        self._node_count = node_count or len({subject.name for subject in state.objects if subject.kind == _NODE})
+        for subject in state.objects:
+            if subject.kind not in ("", _NODE) and not is_surrounding(subject):
+                self._add(subject)
+        for position, (subject, _) in enumerate(evaluated):
+            self._member(subject).positions.append(position)
+
+    def _add(self, subject: Subject) -> Member:
+        member = Member(subject)
+        self.members[subject.namespace].append(member)
+        self._by_name[subject.namespace, subject.kind, subject.name, subject.place].append(member)
+        return member
+
+    def _member(self, subject: Subject) -> Member:
+        """Return the object that a subject is, or is created by."""
+        if subject.owner is not None:
+            subject = replace(subject, kind=subject.owner.kind, value=subject.owner.manifest, owner=None)
+        for member in reversed(self._by_name[subject.namespace, subject.kind, subject.name, subject.place]):
+            path = member.subject.path
+            if subject.path[: len(path)] == path and subject.source is member.subject.source:
+                return member
+        return self._add(replace(subject, path=()))
+
+    @property
+    def names(self) -> list[str]:
+        """The names of the namespaces."""
+        return [name for name in self.members if name != EVERYWHERE]
+
+    def checked(self) -> Iterator[Member]:
+        """Check each namespace that has a ResourceQuota or a workload; yield the objects with findings or a gap."""
+        with_workloads = {subject.namespace for subject, _ in self._evaluated if subject.owner is not None}
+        for name in self.names:
+            if name in with_workloads or self._state.limits_in(name, QUOTA):
+                self.check(name)
+        return (member for members in self.members.values() for member in members if member.findings or member.gap)
+
+    def check(self, namespace: str) -> list[dict[str, str]]:
+        """Ask about one namespace, and return the quota that it needs. Malformed objects are left out, with a gap."""
+        members = list(self.members[namespace])
+        verdict = self._ask(namespace, members)
+        if isinstance(verdict, list) and _mark_malformed(members, verdict):
+            members = [member for member in members if not member.gap]
+            verdict = self._ask(namespace, members)
+        if isinstance(verdict, list):
+            reason = ": ".join(filter(None, verdict[0]))
+            for member in members:
+                member.gap = f"its namespace as a whole could not be evaluated: {reason}" if member.positions else ""
+            return []
+        quotas = self._state.limits_in(namespace, QUOTA)
+        for finding in verdict.findings:
+            if root := _ROOT.match(finding.root):
+                number = int(root[2])
+                _attach(finding, members[number] if root[1] == "objects" else self._member(quotas[number]))
+        conclusions = verdict.conclusions.more
+        return json.loads(conclusions[_NEEDS].json) if _NEEDS in conclusions else []
+
+    def _ask(self, namespace: str, members: Sequence[Member]) -> pb.Verdict | list[tuple[str, str]]:
+        objects = (namespace_object(m.subject.kind, m.subject.value, self._templates(m)) for m in members)
+        request = namespace_request(self._state, namespace, objects, self._kubernetes)
+        request.node_count = self._node_count
+        return self._evaluate(request)
+
+    def _templates(self, member: Member) -> Iterator[pb.EvaluatedTemplate]:
+        for subject, verdict in map(self._evaluated.__getitem__, member.positions):
+            if verdict is not None and subject.kind not in LIMITING:
+                yield evaluated_template(subject, verdict, self._alone(subject, verdict))
+
+    def _alone(self, subject: Subject, verdict: pb.Verdict) -> pb.Verdict | None:
+        """Return the verdict on a template in a file without the defaults of LimitRanges."""
+        if subject.owner is None or subject.source is None:
+            return None
+        if not verdict.conclusions.annotation:
+            return verdict
+        wanted = pb.EvaluateRequest(kubernetes=self._kubernetes, facets=["annotation"])
+        alone = self._evaluate(request_with(ClusterState().inputs_for(subject), wanted))
+        return None if isinstance(alone, list) else alone
+
+
+def shortages_among(findings: Iterable[pb.Finding]) -> list[str]:
+    """Return what findings say about room for all replicas, without the advice that follows."""
+    return [finding.summary.partition(". ")[0] for finding in findings if finding.name == "quota-room/replicas"]
+
+
+def _mark_malformed(members: Sequence[Member], errors: Sequence[tuple[str, str]]) -> bool:
+    """Give each object that an error is about a gap; return whether there is one."""
+    for path, text in errors:
+        if (root := _ROOT.match(path)) and root[1] == "objects" and int(root[2]) < len(members):
+            members[int(root[2])].gap = f"{root[3]} {text}".strip()
+    return any(member.gap for member in members)
+
+
+def _attach(finding: pb.Finding, member: Member) -> None:
+    subject = member.subject
+    finding.root = ""
+    finding.object.CopyFrom(pb.ObjectReference(kind=subject.kind, namespace=subject.namespace, name=subject.name))
+    if finding not in member.findings:  # a ResourceQuota can apply to all namespaces
+        member.findings.append(finding)
