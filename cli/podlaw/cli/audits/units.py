@@ -2,7 +2,6 @@
 
 import argparse
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from itertools import chain
 from pathlib import Path
 from typing import Any, Final
@@ -25,7 +24,7 @@ def repository(options: argparse.Namespace) -> tuple[Sequence[str], Documents]:
     paths = [path for path in map(Path, options.filename or ()) if path.is_dir() or path.suffix in SUFFIXES]
     if options.nodes or not any(path.is_dir() or path.name in MARKERS for path in paths):
         return (), Documents()
-    settings = replace(settings_for(options), limit_ranges=())
+    settings = settings_for(options)
     listings = {path: inside(path, {*SUFFIXES, *MARKERS}) if path.is_dir() else [path] for path in paths}
     files = list(filter(Path.is_file, chain.from_iterable(listings.values())))
     is_rendered = settings.render and any(file.name in MARKERS for file in files)
@@ -40,10 +39,18 @@ def repository(options: argparse.Namespace) -> tuple[Sequence[str], Documents]:
 def exported(documents: Documents, folder: Path) -> Iterator[tuple[str, str]]:
     """Write each unit to a file in a folder; yield the files with the names of the units."""
     for number, part in enumerate(documents.parts):
-        if part.used_namespaces:
+        if part.subjects:
             file = folder / f"unit-{number}.jsonl"
             file.write_bytes(b"".join(encode(value) + b"\n" for value in _objects(part)))
             yield str(file), part.unit
+
+
+def unanswered(documents: Documents) -> Iterator[tuple[str, ...]]:
+    """Yield the facts of a tally about what was not read or not checked."""
+    for error in documents.errors:
+        place, _, reason = error.partition(": ")
+        yield "failed", place, "", reason
+    yield from (("unchecked", notice.label, notice.text) for notice in documents.unchecked)
 
 
 def _objects(unit: Documents) -> Iterator[Any]:

@@ -18,6 +18,7 @@ from podlaw.manifests.subjects import Source
 MARKERS: Final = (CHART, *KUSTOMIZATIONS)
 """The files that make a folder a chart or a kustomization."""
 _CHART_FOLDERS: Final = ("templates", "charts", "crds", "ci", "tests", "unittests")
+_PATCH: Final = re.compile(r"(?<![a-z])patch")
 _MANIFEST: Final = re.compile(rb"^(apiVersion|\s*\{?\s*\"apiVersion\"):", re.MULTILINE)
 
 
@@ -74,7 +75,7 @@ class Discovery:
                     if chart not in used and self.files.mapping(chart / CHART).get("type") != "library":
                         rendered[chart] = None
                         layout.values += [path] if _is_further_values(path.relative_to(chart)) else []
-                elif not is_named and _is_unlisted(path, managed):
+                elif not is_named and self._is_unlisted(path, managed, named):
                     layout.unlisted.append(source)
                 else:
                     layout.plain.append((name, source))
@@ -87,6 +88,18 @@ class Discovery:
             return [Path(name)] if name != "-" and os.path.isfile(name) else None  # noqa: PTH113
         listing = inside(Path(name), {*SUFFIXES, *MARKERS}, self.settings.excludes)
         return listing if (listing or self.settings.exclude) and len(listing) <= MAX_FILES else None
+
+    def _is_unlisted(self, path: Path, managed: set[Path], named: set[Path]) -> bool:
+        """Whether a file lies beside the files of a kustomization, or below it.
+
+        Below a kustomization in a named folder, which may be the whole repository, only patches count.
+        """
+        if path.parent in managed:
+            return True
+        folder = next((above for above in path.parents if above in managed and self.kustomizations.at(above)), None)
+        if folder is None or not named.isdisjoint(path.parents[: path.parents.index(folder)]):
+            return False
+        return folder not in named or bool(_PATCH.search(str(path.relative_to(folder))))
 
     def _chart_around(self, folder: Path) -> Path | None:
         """Return the nearest chart at or above a folder."""
@@ -119,8 +132,3 @@ def _is_further_values(path: Path) -> bool:
     """Whether a path in a chart looks like the values of an environment."""
     is_default = str(path) == "values.yaml" or path.parts[0] in _CHART_FOLDERS
     return "values" in str(path) and path.suffix != ".json" and not is_default
-
-
-def _is_unlisted(path: Path, managed: set[Path]) -> bool:
-    """Whether a file lies beside the files of a kustomization, or in a folder of patches there."""
-    return path.parent in managed or any("patch" in folder.name and folder.parent in managed for folder in path.parents)

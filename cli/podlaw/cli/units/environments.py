@@ -56,7 +56,7 @@ def _named(folders: set[Path], contents: Mapping[Path, set[Identity]], only_limi
     namesakes: dict[str, list[Path]] = defaultdict(list)
     for folder in folders:
         namesakes[folder.name].append(folder)
-    names = {}
+    names: dict[Path, str] = {}
     for name, group in namesakes.items():
         identities = [identity for folder in group for identity in contents.get(folder, ())]
         is_one = len(group) > 1 and len(set(identities)) == len(identities) and not only_limits.isdisjoint(group)

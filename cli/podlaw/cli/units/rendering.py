@@ -42,7 +42,7 @@ class Renderer:
         self._settings = discovery.settings
         self._files = discovery.files
         self._cancelled = Event()
-        self._roots = [_repository(real(name)) for name in (".", *names, self._settings.file.parent)]
+        self._roots = [_repository(real(name)) for name in (".", *names, str(self._settings.file.parent))]
 
     def inputs(self, job: Job) -> list[Path]:
         """Return the files and folders that a job reads."""

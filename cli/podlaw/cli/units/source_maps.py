@@ -199,7 +199,7 @@ def _translated(path: FieldPath, rendered: Any, written: Any) -> FieldPath:
             steps.append(names.index(name))
         else:
             steps.append(step)
-        written = at(written, steps[-1:])
+        written = at(written, (steps[-1],))
     return tuple(steps)
 
 

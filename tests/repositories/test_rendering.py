@@ -1,0 +1,193 @@
+"""Charts and kustomizations, with the real programs."""
+
+import json
+import shutil
+import subprocess
+import textwrap
+import threading
+from functools import partial
+from http.server import HTTPServer, SimpleHTTPRequestHandler
+from pathlib import Path
+
+import pytest
+
+from tests.repositories.manifests import CHART, MEMORY_LINE, deployment, limit_range, rejections, words
+
+pytestmark = pytest.mark.renderers
+
+OVERLAYS = {
+    "base/kustomization.yaml": "resources: [all.yaml]",
+    "base/all.yaml": f"{limit_range()}---\n{deployment('512Mi')}",
+    "dev/kustomization.yaml": "resources: [../base]",
+    "prod/kustomization.yaml": "resources: [../base]\nnamePrefix: prod-\npatches:\n- path: more.yaml",
+    "prod/more.yaml": deployment(),
+}
+WEB = {
+    "web/Chart.yaml": CHART,
+    "web/values.yaml": "memory: 3Gi",
+    "web/templates/web.yaml": deployment("{{ .Values.memory }}", "{{ .Release.Name }}"),
+    "limits.yaml": limit_range(),
+}
+OPERATION = "- op: replace\n  path: /spec/template/spec/containers/0/resources/limits/memory\n  value: 3Gi"
+PATCHES = "resources: [../base]\npatches:\n- target: {kind: Deployment}\n  "
+
+
+@pytest.fixture
+def server(tmp_path):
+    """The address of a server of the files in tmp_path, and the requests that it got."""
+    requests = []
+
+    class Handler(SimpleHTTPRequestHandler):
+        def log_message(self, *_):
+            requests.append(self.path)
+
+    with HTTPServer(("127.0.0.1", 0), partial(Handler, directory=tmp_path)) as http:
+        threading.Thread(target=http.serve_forever, args=(0.01,), daemon=True).start()
+        yield f"http://127.0.0.1:{http.server_port}", requests
+        http.shutdown()
+
+
+@pytest.mark.parametrize("program", ["kustomize", "kubectl"])
+def test_one_line_for_each_overlay(repository, tmp_path, monkeypatch, program):
+    (tmp_path / program).symlink_to(shutil.which(program))
+    monkeypatch.setenv("PATH", str(tmp_path))
+    text = words(repository(OVERLAYS))
+    assert text.startswith("✗ Deployment default/prod-web (prod) base/all.yaml:7 ")
+    assert f"Set in prod/more.yaml:{MEMORY_LINE}" in text
+    assert "✗ prod 1 admitted, 1 rejected ✓ dev 2 admitted" in text
+
+
+@pytest.mark.parametrize(
+    ("kustomization", "patch", "place"),
+    [
+        (f"{PATCHES}path: more.yaml", OPERATION, ("prod/more.yaml", 3)),
+        (f"{PATCHES}patch: |\n{textwrap.indent(OPERATION, '    ')}", "", ("prod/kustomization.yaml", 3)),
+        (OVERLAYS["prod/kustomization.yaml"], limit_range("1Mi"), ("base/all.yaml", 6 + MEMORY_LINE)),
+    ],
+)
+def test_findings_point_at_what_sets_the_amount(repository, kustomization, patch, place):
+    files = OVERLAYS | {"prod/kustomization.yaml": kustomization, "prod/more.yaml": patch}
+    assert rejections(repository(files, "-o", "sarif")) == [place]
+
+
+@pytest.mark.parametrize("command", ["explain", "record", "audit", "evaluate -o junit"])
+def test_other_commands_render(repository, command):
+    assert "prod-web" in repository(OVERLAYS, command=command).out
+    assert "prod-web" not in repository({}, "--no-render", command=command).out
+
+
+@pytest.mark.parametrize(
+    ("changed", "status"), [("base/all.yaml", 1), ("prod/more.yaml", 1), ("dev/kustomization.yaml", 0)]
+)
+def test_a_change_affects_the_overlays_that_use_the_file(repository, changed, status):
+    assert repository(OVERLAYS, "--changed", changed).status == status
+
+
+def test_an_unused_patch_is_not_checked(repository):
+    ran = repository(OVERLAYS | {"prod/kustomization.yaml": "resources: [../base]"})
+    assert (ran.status, "not checked: no kustomization deploys it" in words(ran)) == (0, True)
+
+
+def test_a_broken_manifest_stays_an_error(repository):
+    ran = repository(OVERLAYS | {"base/all.yaml": deployment("[1Gi"), "other.yaml": deployment()})
+    assert (ran.status, ran.err.count("podlaw: base/all.yaml:")) == (2, 1)
+
+
+def test_a_cycle_is_reported(repository):
+    assert "cycle" in words(repository({"a/Kustomization": "bases: [../b]", "b/kustomization.yml": "bases: [../a]"}))
+
+
+@pytest.mark.parametrize("name", [".", "web", "web/Chart.yaml", "web/templates/web.yaml"])
+def test_named_limits_apply_to_a_chart(repository, name):
+    ran = repository(WEB, "-o", "sarif", "-f", name, "limits.yaml")
+    assert rejections(ran) == [("web/templates/web.yaml", MEMORY_LINE)]
+
+
+def test_what_is_not_applied_to_a_chart_is_said(repository):
+    text = words(repository(WEB | {"web/values-prod.yaml": "memory: 8Gi"}))
+    assert "limits.yaml:1, were not applied to 1 object" in text
+    assert "web/values-prod.yaml not checked" in text
+    assert "were not applied" not in words(repository({"limits.yaml": limit_range(namespace="other")}))
+
+
+def test_an_empty_chart_is_no_success(repository):
+    assert repository(WEB | {"web/templates/web.yaml": ""}).status == 2
+
+
+def test_units_of_the_settings(repository):
+    units = [
+        {"name": "dev", "paths": ["web", "limits.yaml"], "values": ["web/values,dev.yaml"]},
+        {"name": "prod", "paths": ["web", "limits.yaml"], "namespace": "shop", "release": "front"},
+    ]
+    text = words(repository(WEB | {"web/values,dev.yaml": "memory: 1Gi", "podlaw.yaml": json.dumps({"units": units})}))
+    assert "✗ Deployment shop/front (prod)" in text
+    assert "✗ prod 1 admitted, 1 rejected ✓ dev 2 admitted ✓ 3 others" in text
+
+
+def test_dependencies(repository, server, tmp_path):
+    url, requests = server
+    chart = CHART.replace("web", "all") + "dependencies: [{name: web, version: 0.1.0, repository: '%s'}]"
+    arguments = ("-o", "sarif", "-f", "all", "limits.yaml")
+    ran = repository(WEB | {"all/Chart.yaml": chart % "file://../web"}, *arguments)
+    assert rejections(ran) == [("web/templates/web.yaml", MEMORY_LINE)]
+    for command in (["package", "web", "-d"], ["repo", "index"]):
+        subprocess.run([shutil.which("helm"), *command, tmp_path], check=True, capture_output=True)
+    assert "use --allow-remote" in words(repository({"all/Chart.yaml": chart % url}))
+    assert not requests
+    assert rejections(repository({}, *arguments, "--allow-remote")) == [("all/Chart.yaml", 1)]
+    assert [path.name for path in Path("all").iterdir()] == ["Chart.yaml"]
+
+
+@pytest.mark.parametrize(
+    "field",
+    [
+        "resources: ['URL']",
+        "Resources: ['URL']",
+        "patches: [{path: 'URL'}]",
+        "configMapGenerator: [{name: a, files: ['key=URL']}]",
+        'transformers: ["apiVersion: builtin\\nkind: PatchTransformer\\nmetadata: {name: a}\\npath: URL"]',
+    ],
+)
+def test_remote_files_only_on_request(repository, server, tmp_path, field):
+    url, requests = server
+    (tmp_path / "web.yaml").write_text(deployment())
+    files = {"a/kustomization.yaml": field.replace("URL", f"{url}/web.yaml"), "b/kustomization.yaml": "bases: [../a]"}
+    assert "Kustomization b: not checked: has remote resources: use --allow-remote" in words(repository(files))
+    assert not requests
+    repository({}, "--allow-remote")
+    assert requests
+
+
+def test_a_remote_schema_is_not_fetched(repository, server):
+    url, requests = server
+    assert repository(WEB | {"web/values.schema.json": json.dumps({"$ref": f"{url}/schema.json"})}).status == 0
+    assert not requests
+
+
+def test_a_chart_cannot_read_outside_of_the_repository(repository, tmp_path):
+    assert repository(WEB).status == 0
+    (tmp_path / "outside.txt").write_text("text")
+    Path("web/link").symlink_to(tmp_path / "outside.txt")
+    assert "not checked: reads files outside of the repository" in words(repository({}))
+
+
+@pytest.mark.parametrize(
+    ("field", "text"),
+    [
+        ("helmCharts: [{name: web, releaseName: front}]", "✗ Deployment default/front"),
+        ("helmCharts: [{name: web, releaseName: --debug}]", "not checked: could pass any option to Helm"),
+        ("helmCharts: [{name: other}]", "not checked: has remote charts"),
+        ("generators: ['{apiVersion: example.com/v1, kind: Secrets}']", "not checked: needs a Kustomize plugin"),
+    ],
+)
+def test_generators(repository, field, text):
+    kustomization = f"resources: [limits.yaml]\nhelmGlobals: {{chartHome: .}}\n{field}"
+    assert text in words(repository(WEB | {"kustomization.yaml": kustomization}))
+
+
+@pytest.mark.parametrize(
+    ("name", "is_read"), [("dev/old/a.yaml", False), ("patches/a.yaml", False), ("dispatch/a.yaml", True)]
+)
+def test_files_below_a_kustomization(repository, name, is_read):
+    files = OVERLAYS | {"kustomization.yaml": "resources: [dev]", name: deployment(name="extra")}
+    assert ("Deployment default/extra" in repository(files, "-v").out) == is_read

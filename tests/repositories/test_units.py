@@ -1,0 +1,136 @@
+"""Plain folders, settings, empty input and changed files: all that needs neither Helm nor Kustomize."""
+
+import pytest
+
+from podlaw.cli import progress
+from podlaw.cli.units import programs
+from tests.repositories.manifests import CHART, MEMORY_LINE, deployment, limit_range, rejections, words
+
+KUSTOMIZATION = {"app/kustomization.yaml": "resources: [web.yaml]", "app/web.yaml": deployment()}
+
+
+@pytest.mark.parametrize(
+    ("app", "limits"),
+    [
+        ("{}/web.yaml", "{}/limits.yaml"),
+        ("{}/apps/web.yaml", "{}/policy/a.yaml"),
+        ("apps/{}/a.yaml", "policy/{}/a.yaml"),
+    ],
+)
+def test_environments_have_their_own_limits(repository, app, limits):
+    files = {app.format(name): deployment() for name in ("dev", "prod")}
+    files |= {limits.format("dev"): limit_range("1Gi"), limits.format("prod"): limit_range("8Gi")}
+    assert rejections(repository(files, "-o", "sarif")) == [(app.format("dev"), MEMORY_LINE)]
+    assert "dev 1 admitted, 1 rejected" in words(repository({}))
+    audit = repository({}, command="audit")
+    assert (audit.status, "dev" in audit.out) == (1, True)
+
+
+def test_common_limits_apply_unless_an_environment_replaces_them(repository):
+    files = {"dev/a.yaml": deployment(), "prod/a.yaml": deployment(), "prod/b.yaml": limit_range("8Gi")}
+    assert rejections(repository(files | {"limits.yaml": limit_range()}, "-o", "sarif")) == [
+        ("dev/a.yaml", MEMORY_LINE)
+    ]
+
+
+def test_folders_that_only_repeat_their_namespace_stay_together(repository):
+    namespace = "---\n{apiVersion: v1, kind: Namespace, metadata: {name: default}}"
+    assert repository({"a/a.yaml": deployment() + namespace, "b/b.yaml": limit_range() + namespace}).status == 1
+
+
+@pytest.mark.parametrize(
+    ("pattern", "status"),
+    [("old", 0), ("a/old/", 0), ("/a", 0), ("**/old/**", 0), ("a/**/old", 0), ("w*.yaml", 0), ("/old", 1), ("ol", 1)],
+)
+def test_exclude(repository, pattern, status):
+    files = {"a/old/web.yaml": deployment(), "limits.yaml": limit_range(), "podlaw.yaml": f"exclude: ['{pattern}']"}
+    assert repository(files).status == status
+
+
+@pytest.mark.parametrize(("namespace", "status"), [("", 1), ("shop", 1), ("other", 0)])
+@pytest.mark.parametrize("name", [".", "web.yaml"])
+def test_limit_ranges_of_the_settings(repository, namespace, status, name):
+    files = {"web.yaml": deployment(namespace="shop"), "limits.yaml": limit_range(namespace=namespace)}
+    ran = repository(files | {"podlaw.yaml": "limitRanges: [limits.yaml]"}, "-f", name)
+    assert (ran.status, "applies to nothing" in words(ran)) == (status, not status)
+
+
+@pytest.mark.parametrize(
+    ("settings", "message"),
+    [
+        ("units: [{paths: [gone]}]", "units.0: there is no file 'gone'"),
+        ("units: [{paths: [.]}, {paths: [.]}]", "units.1: another unit"),
+        ("units: [{paths: [.], release: --debug}]", "units.0.release"),
+        ("allowRemote: true", "allowRemote"),
+    ],
+)
+def test_wrong_settings(repository, settings, message):
+    ran = repository({"podlaw.yaml": settings})
+    assert (ran.status, message in ran.err) == (2, True)
+
+
+@pytest.mark.parametrize("empty", ["", "---\n# Source: a.yaml\n", "{apiVersion: v1, kind: List, items: []}"])
+def test_no_empty_success(repository, empty):
+    ran = repository({"out.yaml": empty, "limits.yaml": limit_range()}, "-f", "out.yaml", "limits.yaml")
+    assert (ran.status, "admitted" in ran.out) == (2, False)
+    assert "out.yaml has no objects" in ran.err
+    assert repository({}, "-f", "out.yaml", "limits.yaml", "--allow-empty").status == 0
+    assert repository({"podlaw.yaml": "limitRanges: [limits.yaml]"}, "-f", "out.yaml").status == 2
+    assert repository({}, "-f", "limits.yaml").status == 0
+
+
+def test_the_screen_does_not_grow_with_the_units(repository):
+    def lines(count):
+        files = {f"e{n}/a.yaml": f"{deployment()}---\n{limit_range(namespace=f'n{n}')}" for n in range(count)}
+        return len(repository(files).out.splitlines())
+
+    assert lines(20) == lines(40) < 24
+
+
+def test_missing_programs(repository, monkeypatch):
+    monkeypatch.setenv("PATH", ".")
+    ran = repository(KUSTOMIZATION | {"chart/Chart.yaml": CHART, "limits.yaml": limit_range()})
+    assert ran.status == 2
+    assert "Chart chart: not checked: install helm" in words(ran)
+    assert "Kustomization app: not checked: install kustomize or kubectl" in words(ran)
+    assert repository({}, "--no-render").status == 1
+    assert repository({"small.yaml": deployment("1Gi")}).status == 0
+    assert repository({}, "--strict").status == 1
+
+
+@pytest.mark.parametrize(
+    ("limit", "message"),
+    [("MAX_SECONDS", "takes more than"), ("MAX_OUTPUT", "writes more than")],
+)
+def test_limits_of_programs(repository, tmp_path, monkeypatch, limit, message):
+    (tmp_path / "kustomize").write_text("#!/bin/sh\necho a; sleep 60\n")
+    (tmp_path / "kustomize").chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
+    monkeypatch.setattr(programs, limit, 0)
+    assert f"not checked: kustomize {message}" in words(repository(KUSTOMIZATION))
+
+
+@pytest.mark.parametrize(
+    ("changed", "rejected"), [("a.yaml", ["a.yaml"]), ("limits.yaml", ["a.yaml", "b.yaml"]), ("data.yaml", [])]
+)
+def test_changed_files(repository, changed, rejected):
+    files = {"a.yaml": deployment(), "b.yaml": deployment(name="b"), "limits.yaml": limit_range(), "data.yaml": "a: 1"}
+    ran = repository(files, "--changed", "--allow-empty", "-o", "sarif", changed)
+    assert [file for file, _ in rejections(ran)] == rejected
+    assert repository({}, "-v", changed).status == 2
+
+
+def test_progress_in_a_log(repository, monkeypatch):
+    monkeypatch.setattr(progress, "LOG_SECONDS", 0)
+    assert repository({"a.yaml": deployment()}).err == "podlaw: read: 1 of 1\npodlaw: evaluated: 1 of 1\n"
+
+
+def test_other_commands_use_the_limits_of_each_unit(repository):
+    files = {f"{name}/a.yaml": deployment(namespace="shop") for name in ("dev", "prod")}
+    files |= {"limits.yaml": limit_range(), "podlaw.yaml": "limitRanges: [limits.yaml]"}
+    files["prod/limits.yaml"] = limit_range("8Gi", "shop")
+    assert repository(files, command="record").out.count('"allowed":false') == 1
+    audit = words(repository({}, command="audit"))
+    assert ("shop/web in dev" in audit, "in prod" in audit, "?" in audit) == (True, False, False)
+    assert repository({}, "--to", "1.35", command="upgrade").status == 0
+    assert repository({}, command="rules diff shipped shipped").status == 0
