@@ -42,12 +42,20 @@ NAMES = {
     "engine.policy:Policy.reads": "_podlaw_retired.engine:reads",
     "engine.policy:Policy.test": "_podlaw_retired.engine:test",
     "engine.policy:Policy.vocabulary": "podlaw.authoring.vocabulary:vocabulary",
+    "engine.values.functions:keys_of": "_podlaw_retired.functions:keys_of",
+    "engine.values.functions:largest_map": "_podlaw_retired.functions:largest_map",
+    "engine.values.functions:map_of": "_podlaw_retired.functions:map_of",
+    "engine.values.functions:present": "_podlaw_retired.functions:present",
+    "engine.values.functions:remember": "_podlaw_retired.functions:remember",
+    "engine.values.functions:running": "_podlaw_retired.functions:running",
+    "engine.values.functions:sum_maps": "_podlaw_retired.functions:sum_maps",
     "engine.verdict:Verdict.violations": "podlaw.engine.verdict:Verdict.refusals",
     "engine.verdict:Violation": "podlaw.engine.verdict:Finding",
     "fleet.question:EVERYWHERE": "podlaw.manifests.state:EVERYWHERE",
     "manifests.workloads:STATEFUL_SET": "_podlaw_retired.workloads:STATEFUL_SET",
     "manifests.workloads:WORKLOADS": "_podlaw_retired.workloads:WORKLOADS",
     "manifests.workloads:Workload": "_podlaw_retired.workloads:Workload",
+    "messages.findings:rule_message": "podlaw.messages.wire:rule_message",
 }
 """Functions, classes and constants that are gone from their module, and members that are gone from their class."""
 

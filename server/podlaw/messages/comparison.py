@@ -6,7 +6,7 @@ from typing import Any
 from podlaw.analysis.comparison import VerdictComparison, compare
 from podlaw.engine.verdict import DECLARED, REFUSED, WARNING, Finding, Firing, RuleReference, Value, Verdict
 from podlaw.messages.answers import Answer
-from podlaw.messages.findings import rule_message
+from podlaw.messages.wire import rule_message
 from podlaw.v1 import policy_pb2 as pb
 
 

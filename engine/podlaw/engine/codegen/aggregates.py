@@ -1,0 +1,41 @@
+"""Generates the functions for expressions with loops: `any`, `first`, `sum`, `list` and the like.
+
+Python calls a function with plain loops several times as fast as it runs a generator.
+"""
+
+from typing import NamedTuple
+
+from podlaw.engine.checker.terms import Term
+from podlaw.engine.syntax.types import INT64, NUMBER, QUANTITIES, QUANTITY
+
+
+class Fold(NamedTuple):
+    """The statements before a loop and in it, and the result after it; ``{0}`` is an element, ``{1}`` its key."""
+
+    start: str
+    step: str
+    result: str
+
+
+_FOLDS = {
+    "any": Fold("", "return True", "False"),
+    "every": Fold("", "if not {0}: return False", "True"),
+    "first": Fold("", "return {0}", "None"),
+    "last": Fold("last = None", "last = {0}", "last"),
+    "count": Fold("count = 0", "count += 1", "count"),
+    "map": Fold("entries = {}", "entries[{1}] = {0}", "entries"),
+}
+_NONE = Fold("", "return False", "True")
+_RESULTS = {"list": "tuple(items)", "sum": "sum(items)", "max": "largest(items)", "min": "min(items, default=None)"}
+_SUMS = {QUANTITY: "sum_quantities(items)", INT64: "wrapped(sum(items))", NUMBER: "wrapped(sum(items))"}
+
+
+def fold_of(term: Term) -> Fold:
+    """Return how an aggregate or quantifier combines its elements."""
+    if term.data in _FOLDS or term.operation == "quantifier":
+        return _FOLDS.get(term.data, _NONE)
+    if term.type == QUANTITIES:
+        combine = "added" if term.data == "sum" else "larger"
+        return Fold("total = {}", f"total = combined(total, {{0}}, {combine}) if total else {{{{**{{0}}}}}}", "total")
+    result = _SUMS[term.type] if term.data == "sum" and term.type in _SUMS else _RESULTS[term.data]
+    return Fold("items = []", "items.append({0})", result)

@@ -1,0 +1,151 @@
+"""Generates a function for each kind that reads valid objects; ``fact_reader`` says what is wrong with the others."""
+
+from collections.abc import Callable, Collection, Iterator, Mapping
+from functools import lru_cache
+from types import CodeType
+from typing import Any, NoReturn
+
+from podlaw.engine.runtime.facts import Reading, Record, Top
+from podlaw.engine.runtime.field_readers import MAX_ENTRIES, field_reader
+from podlaw.engine.syntax.facts import FactSchema, Field
+from podlaw.engine.syntax.types import QUANTITIES, TEXT, map_of
+from podlaw.engine.values.minors import covers
+from podlaw.engine.values.quantity import Quantity, QuantityError, parse
+from podlaw.engine.values.quantity.amount import MILLI
+
+Read = Callable[[Any, str, str, int, Top | None], Record]
+"""Takes an object, its root, path and position, and the whole object that it belongs to."""
+
+_MAX_DEPTH = 50
+"""The most steps of a path that are followed: Python limits indentation."""
+
+
+class Unusual(Exception):
+    """The object may be invalid, or has other types than decoded JSON."""
+
+
+class _Strict(Reading):
+    def wrong(self, *_: Any, **__: Any) -> NoReturn:
+        raise Unusual
+
+    refuse = wrong
+
+
+def _are_ascii(texts: Collection[Any]) -> bool:
+    try:
+        return "".join(texts).isascii()
+    except TypeError:
+        return False
+
+
+def _names(value: Any) -> list[str]:
+    try:
+        if type(value) is dict and (joined := "".join(value)).isascii() and " " not in joined:
+            return [*value]
+    except TypeError:
+        pass
+    raise Unusual
+
+
+def _amounts(value: Any) -> dict[str, Quantity] | None:
+    """Return a resource list of texts that rounding does not change, else None."""
+    if type(value) is not dict or len(value) > MAX_ENTRIES:
+        return None
+    amounts = {}
+    try:
+        for name in sorted(value):
+            text = value[name]
+            if type(text) is not str or not str.isascii(name):
+                return None
+            amount = amounts[name] = parse(text)
+            if amount.is_big or amount.exponent < MILLI:
+                return None
+    except (TypeError, QuantityError):
+        return None
+    return amounts
+
+
+@lru_cache(256)
+def _compiled(source: str) -> CodeType:
+    return compile(source, "<reader>", "exec")
+
+
+class GeneratedReaders(dict[str, Read]):
+    """The functions by kind; each is generated when it is first needed."""
+
+    def __init__(self, schema: FactSchema, classes: Mapping[str, type[Record]], minor: str, as_given: bool) -> None:
+        self._kinds, self._classes, self._minor, self._as_given = schema.kinds, classes, minor, as_given
+
+    def __missing__(self, kind: str) -> Read:
+        fields = [field for field in self._kinds[kind].fields.values() if field.path]
+        known = [field for field in fields if covers(field.since, "", self._minor)]
+        lines = [
+            "def read(v0, root, path, position, outer):",
+            "if type(v0) is not dict: raise Unusual",
+            "fact = Kind(); fact.root = root; fact.path = path; fact.position = position; fact.source = v0",
+            "fact.top = top = outer or Top(fact.kind, v0)",
+            *(self._absent(field) for field in fields if field not in known),
+            *self._within(known, 0),
+            "if outer is None: top.title = fact.title",
+            "return fact",
+        ]
+        names: dict[str, Any] = {used.__name__: used for used in (Unusual, Top, _are_ascii, _names, _amounts)}
+        names |= {"Kind": self._classes[kind], "readers": self, "strict": _Strict()}
+        plain = (field for field in fields if not (field.type.of or field.type).kind)
+        names |= {f"read_{field.name}": field_reader(field, self._as_given) for field in plain}
+        exec(_compiled("\n ".join(lines)), names)  # noqa: S102 - names are checked, and texts are quoted
+        return self.setdefault(kind, names["read"])
+
+    def _within(self, fields: list[Field], depth: int) -> Iterator[str]:
+        """Yield the lines for fields whose paths begin alike: each step is looked up once."""
+        value = f"v{depth + 1}"
+        for step in dict.fromkeys(field.path[depth] for field in fields):
+            own = [field for field in fields if field.path[depth] == step]
+            here = [field for field in own if len(field.path) == depth + 1]
+            below = [field for field in own if len(field.path) > depth + 1]
+            yield f"if {step!r} not in v{depth} or ({value} := v{depth}[{step!r}]) is None:"
+            yield f" {'; '.join(map(self._absent, own))}"
+            yield "else:"
+            if any(field.type == QUANTITIES for field in here):
+                yield f" amounts = _amounts({value})"
+            yield from (f" {line}" for field in here for line in self._present(field, value))
+            if below and depth == _MAX_DEPTH:
+                yield " raise Unusual"
+            elif below:
+                yield f" if type({value}) is not dict: raise Unusual"
+                yield from (f" {line}" for line in self._within(below, depth + 1))
+
+    def _absent(self, field: Field) -> str:
+        type_ = field.type
+        if (type_.kind and not field.optional) or _is_own_names(field):
+            return "; ".join(self._present(field, "{}"))
+        if (type_.of or type_).kind:
+            return f"fact.f_{field.name} = {None if type_.kind else []}"
+        return f"fact.f_{field.name} = {field_reader(field, self._as_given)(None, '', Record(), _Strict())!r}"
+
+    def _present(self, field: Field, value: str) -> Iterator[str]:
+        type_, words, target = field.type, ".".join(field.path), f"fact.f_{field.name}"
+        path = f"(path + {'.' + words!r} if path else {words!r})"
+        careful = f"read_{field.name}({value}, '', fact, strict)"
+        if type_.kind:
+            yield f"{target} = readers[{type_.name!r}]({value}, root, {path}, 0, top)"
+        elif type_.of and type_.of.kind:
+            yield f"if type({value}) is not list or len({value}) > {MAX_ENTRIES}: raise Unusual"
+            yield f"{target} = facts = []; inner = readers[{type_.of.name!r}]; at = {path}; n = 0"
+            yield f"for item in {value}: facts.append(inner(item, root, f'{{at}}[{{n}}]', n, top)); n += 1"
+        elif "names" in field.reading:
+            yield f"{target} = _names({'v0' if _is_own_names(field) else value})"
+        elif type_ == TEXT:
+            yield f"{target} = {value} if type({value}) is str and {value}.isascii() else {careful}"
+        elif type_ == map_of(TEXT):
+            is_map = f"type({value}) is dict and len({value}) <= {MAX_ENTRIES}"
+            is_valid = f"{is_map} and _are_ascii([*{value}, *{value}.values()])"
+            yield f"{target} = dict(sorted({value}.items())) if {is_valid} else {careful}"
+        elif type_ == QUANTITIES and set(field.reading) <= {"rounded to milli"}:
+            yield f"{target} = {careful} if amounts is None else amounts.copy()"
+        else:
+            yield f"{target} = {careful}"
+
+
+def _is_own_names(field: Field) -> bool:
+    return field.path == (".",) and "names" in field.reading

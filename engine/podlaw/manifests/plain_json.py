@@ -1,0 +1,50 @@
+"""Decodes and encodes ordinary JSON with msgspec; ``decoder`` handles everything that needs care, and all errors."""
+
+import re
+from typing import Any, Final
+
+import msgspec
+
+from podlaw.engine.syntax.yaml_reader import TooDeep
+from podlaw.manifests import decoder
+from podlaw.manifests.scalars import MAX_DIGITS, number
+
+_decode: Final = msgspec.json.Decoder(dict, float_hook=number).decode
+_encode: Final = msgspec.json.Encoder(decimal_format="number").encode
+_encode_roughly: Final = msgspec.json.Encoder(enc_hook=str).encode
+
+_NO_MARKS: Final = bytes(set(range(256)) - set(b":-{["))
+_ESCAPED_MARK: Final = re.compile(rb"\\u00(?:3a|2d|[57]b)", re.IGNORECASE)
+_FOUR_DIGITS: Final = re.compile(rb"[0-9]{4}")
+
+
+def decode(data: bytes) -> dict[str, Any]:
+    """Return the same as :func:`podlaw.manifests.decoder.decode`, and raise the same errors."""
+    return _plain_object(data) or decoder.decode(data)
+
+
+def _plain_object(data: bytes) -> dict[str, Any] | None:
+    """Return a JSON object in which nothing needs care, else None.
+
+    Encoding it again shows what msgspec has dropped: a repeated key loses its colon, and `-0` its sign.
+    """
+    limits = decoder.REQUEST
+    may_have_long_number = _FOUR_DIGITS.search(data[:: MAX_DIGITS // 4])
+    if len(data) > limits.size or may_have_long_number or (b"\\" in data and _ESCAPED_MARK.search(data)):
+        return None
+    marks = data.translate(None, _NO_MARKS)
+    try:
+        if marks.count(b"{") + marks.count(b"[") > limits.depth:
+            decoder.check_depth(data.decode(), limits.depth)
+        value = _decode(data)
+    except (ValueError, msgspec.DecodeError, TooDeep):
+        return None
+    return value if _encode_roughly(value).translate(None, _NO_MARKS) == marks else None
+
+
+def encode(value: Any) -> bytes:
+    """Return a decoded value as compact JSON; every number keeps its literal."""
+    try:
+        return _encode(value)
+    except TypeError:  # a number that is no integer
+        return decoder.encode(value)
