@@ -4,6 +4,8 @@ import pytest
 
 from podlaw.manifests.documents import Reader
 from podlaw.manifests.subjects import Source
+from podlaw.messages.answers import answers
+from podlaw.v1 import policy_pb2 as pb
 from tests.cli.test_saved_files import LIMITS, POD
 
 SMALL = POD.replace("3Gi", "1Gi")
@@ -55,6 +57,7 @@ def test_variables_are_unknown(podlaw, tmp_path, documents, statuses):
         (DEPLOYMENT, "apps/v1", "v1", 1, "use apiVersion: apps/v1"),
         (DEPLOYMENT, "apps/v1", "extensions/v1beta1", 1, "in 1.16"),
         (LIMITS, "LimitRange", "LimitRanges", 2, "mean LimitRange"),
+        (LIMITS, "Lim", "\uff2c\uff49\uff4d", 2, "mean LimitRange"),
         (LIMITS, "max", "maximum", 4, 'mean "max"'),
         (LIMITS, "bounds", "bounds, namepsace: a", 3, 'mean "namespace"'),
         (QUOTA, "hard", "hrad", 5, 'mean "hard"'),
@@ -74,6 +77,38 @@ def test_warnings(text, right, wrong, line, hint):
 def test_other_files_are_skipped_unless_they_are_named(text):
     assert (read(text).skipped, read(text).errors) == ({"other file": 1}, [])
     assert read(text, is_discovered=False).errors
+
+
+@pytest.mark.parametrize(
+    ("text", "message"),
+    [
+        (POD.replace("3Gi", "${M}"), "depends on the variable ${M}"),
+        (LIMITS.replace("max", "maximum"), "unknown field"),
+        (f"{LIMITS}---\n{SMALL}kind: Pod", "m.yaml:12: the key 'kind' appears twice"),
+    ],
+)
+def test_audit(podlaw, tmp_path, text, message):
+    (tmp_path / "m.yaml").write_text(text)
+    ran = podlaw("audit", "-f", tmp_path)
+    assert ran.status == 0
+    assert message in " ".join(ran.out.split())
+
+
+def test_an_unknown_amount_is_not_a_missing_one():
+    rejection = pb.Finding(severity=pb.SEVERITY_REFUSED, reported=True, summary="Set a cpu limit")
+    documents = read(POD.replace("3Gi", "1Gi, cpu: ${CPU}"))
+    (answer,) = answers(
+        documents, pb.EvaluateRequest(), lambda _: pb.EvaluateResponse(verdict={"findings": [rejection]})
+    )
+    assert (answer.outcome, answer.findings) == ("not checked", [])
+
+
+@pytest.mark.parametrize(
+    ("text", "hint"),
+    [(f"```yaml\n{POD}```", "Markdown"), (POD.replace(" ", "\xa0", 1), "no-break"), (f"// a\n{POD}", "// comments")],
+)
+def test_pasted_text_gets_a_hint(text, hint):
+    assert hint in read(text).errors[0]
 
 
 def test_helm_values_are_no_workload():

@@ -4,11 +4,13 @@ import json
 
 import pytest
 
-from podlaw.engine import PolicyError
+from podlaw.engine import Policy, PolicyError
 from podlaw.manifests.documents import Reader
 from podlaw.manifests.json_path import at
 from podlaw.manifests.kinds import load_kinds
 from podlaw.manifests.subjects import Source
+from podlaw.messages.manifests import evaluate_manifests
+from podlaw.v1 import policy_pb2 as pb
 from tests.cli.test_saved_files import LIMITS
 
 
@@ -139,3 +141,6 @@ def test_users_add_kinds(podlaw, tmp_path):
     (file := tmp_path / "all.yaml").write_text(text)
     assert "not checked" in podlaw("evaluate", "-f", file).out
     assert podlaw("evaluate", "--rules", rules, "-f", file).status == 1
+    assert podlaw("audit", "--rules", rules, "-f", file).status == 1
+    response = evaluate_manifests(pb.EvaluateManifestsRequest(files=[{"name": "m", "text": text}]), Policy.load(rules))
+    assert [answer.verdict.allowed for answer in response.objects] == [True, False]

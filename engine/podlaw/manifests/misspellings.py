@@ -76,7 +76,8 @@ def _unknown_fields(value: Any, fields: Any, path: Steps) -> Iterator[Misspellin
 def closest(word: str, known: Iterable[str], similarity: float) -> str:
     """Return the known word that differs in case, in the order of its letters, or little else; "" if there is none."""
     from difflib import get_close_matches
+    from unicodedata import normalize
 
-    word, words = word[:200].lower(), {other.lower(): other for other in known}
+    word, words = normalize("NFKC", word[:200]).strip().lower(), {other.lower(): other for other in known}
     close = [other for other in words if sorted(other) == sorted(word)] or get_close_matches(word, words, 1, similarity)
     return words[close[0]] if close else ""
