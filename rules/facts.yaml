@@ -112,6 +112,10 @@ conclusions:
   defaultsInForce: {type: map of list of text, about: "For a stored Pod, by the path of a list of requests or limits, the resources that LimitRanger set in it."}
   fits: {type: boolean, about: Whether the Pod fits on the node.}
   fitReasons: {type: list of text, about: "Why the Pod does not fit, in the scheduler's words. Empty if it fits."}
+  knownFitReasons: {type: list of text, about: "For an incomplete Node, the reasons that hold whatever it leaves out."}
+  missingForFit: {type: text, about: The field that an incomplete Node lacks.}
+  arrival: {type: Placement, about: How the Pod of the request reaches the node.}
+  placements: {type: list of Placement, about: Changes of the Pods on the node.}
   fitResources: {type: list of Room, about: "For each resource that the Pod requests, the requested, used and available amounts."}
   emptyDirMemorySize: {type: map of text, about: The size of each emptyDir in memory. Empty for other emptyDirs.}
 
@@ -147,6 +151,9 @@ kinds:
       phase: {type: text, path: status.phase, about: "The phase - Pending, Running, Succeeded or Failed."}
       conditions: {type: list of PodCondition, path: status.conditions, about: The conditions of the Pod.}
       activeDeadline: {type: optional int64, path: spec.activeDeadlineSeconds, about: The seconds that the Pod may run.}
+      presence: {type: text, path: podlaw.presence, about: "Set by podlaw. The Pod of the request is new or running; another Pod can be replaced by it, a duplicate, or unbound."}
+      uid: {type: text, path: metadata.uid, about: Its UID.}
+      priority: {type: optional int64, path: spec.priority, about: "Its priority, which the API server takes from its PriorityClass."}
       priorityClassName: {type: text, path: spec.priorityClassName, about: The name of its PriorityClass.}
       affinities: {type: list of AffinityTerm, path: spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution, about: The Pods that must be near.}
       antiAffinities: {type: list of AffinityTerm, path: spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution, about: The Pods that must not be near.}
@@ -173,9 +180,19 @@ kinds:
   Node:
     about: A v1.Node.
     fields:
+      nodeName: {type: text, path: metadata.name, about: Its name.}
       allocatableList: {type: optional AmountList, path: status.allocatable, about: "The allocatable resources, present even if the list is empty."}
       allocatable: {type: quantities, path: status.allocatable, reading: rounded to milli, about: "The allocatable resources, by name."}
       capacity: {type: quantities, path: status.capacity, reading: rounded to milli, about: "The capacity, by resource."}
+  Placement:
+    about: What is set in a Pod before the rules about nodes see it.
+    fields:
+      index: {type: optional int64, about: Its position among the Pods on the node. Absent if it is not among them.}
+      presence: {type: optional text, path: patch.podlaw.presence, about: How it is on the node.}
+      uid: {type: optional text, path: patch.metadata.uid, about: Its UID.}
+      mirror: {type: optional text, path: [patch, metadata, annotations, kubernetes.io/config.mirror], about: The UID of its static Pod.}
+      priority: {type: optional int64, path: patch.spec.priority, about: Its priority.}
+      qosClass: {type: optional text, path: patch.status.qosClass, about: Its QoS class.}
   Room:
     about: One resource, as requested by a Pod and available on a node.
     fields:

@@ -27,12 +27,18 @@ questions:
   about: Whether the Pod fits on a node beside the Pods that are there, and why not.
   stages: [rangeDefaulting, defaulting, injection, runtimeClass, preparation, runningPods, fit]
   needs: [pod, node]
-  answers: [fits, fitReasons, fitResources]
+  answers: [fits, fitReasons, fitResources, knownFitReasons, missingForFit]
 - question: memoryVolumes
   about: The size of each emptyDir in memory on a node.
   stages: [rangeDefaulting, defaulting, injection, runtimeClass, preparation, memoryVolumes]
   needs: [pod, node]
   answers: [emptyDirMemorySize]
+- question: placement
+  about: How the admitted Pod and the Pods on the node reach the rules about nodes.
+  stages: [conclusions, runningPods, placement]
+  needs one of: [pod, nodePods]
+  answers: [arrival, placements]
+  in reports: false
 
 # Stages run in this order. The first one with a denial gives the answer; the verdict lists denials of later stages as not
 # reported by Kubernetes. `code` is the HTTP status of the API server.
@@ -111,6 +117,11 @@ stages:
 - stage: runningPods
   about: The Pods on the node get the same defaults as when they were created.
   rulesets: [running-pods]
+- stage: placement
+  about: Each Pod is on the node once, with its class and priority.
+  of: nodePods
+  questions only: true
+  rulesets: [placement]
 - stage: fit
   about: The scheduler checks whether the node has enough resources.
   rulesets: [node-fit]

@@ -33,19 +33,12 @@ class Generator:
         draw = Draw(f"{self.seed}/{number}")
         minor = draw.choice(self.minors)
         kind = draw.choices(tuple(KINDS), _WEIGHTS)[0]
-        if kind in node_cases.KINDS and _number(minor) < _number(node_cases.FIRST_MINOR):
-            kind = "Pod create"
         given, facets = KINDS[kind](draw)
         return {"id": f"differential/{self.seed}-{number}", "kubernetes": minor, "input": given, "facets": list(facets)}
 
     def __iter__(self) -> Iterator[dict[str, Any]]:
         """Yield the cases in the order of their numbers, without end."""
         return map(self.case, itertools.count())
-
-
-def _number(minor: str) -> int:
-    """Return the number of a minor version, such as 35 for 1.35."""
-    return int(minor.partition(".")[2])
 
 
 def _create_pod(draw: Draw) -> Made:

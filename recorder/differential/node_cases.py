@@ -10,9 +10,6 @@ from recorder.differential.nodes import node
 from recorder.differential.pods import pod
 from recorder.differential.stored import fill_in, status
 
-FIRST_MINOR: Final = "1.35"
-"""The oldest Kubernetes version whose kubelet podlaw covers."""
-
 _PRIORITIES: Final = (0, 0, 0, 1000, -10, 2_000_000_000, 2_000_001_000)
 _MAX_PODS: Final = 6
 _STORED_AMOUNTS: Final = tuple(amount for amount in UNUSUAL if not str(amount).startswith("-"))

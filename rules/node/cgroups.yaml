@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: cgroups
-version: 0.2.0
+version: 0.3.0
 about: >-
   The cgroup values of a Pod and of its containers. Shares and weights divide the CPU between containers. Quotas and
   memory.max are limits; the Pod has them only if all of its containers are limited.
@@ -282,23 +282,6 @@ define:
     about: The exponent in that formula, for the logarithm of the shares.
     given: {logarithm: float64}
     is: (logarithm * logarithm + float64(125) * logarithm) / float64(612) - float64(7) / float64(34)
-  isCapped:
-    about: >-
-      Whether the Pod has a limit, either at pod level or on every container. Before 1.37, an init container after
-      a sidecar with a limit needs none.
-    given: {pod: Pod, name: text}
-    versions:
-    - until: "1.37"
-      is: >-
-        (pod.podLevelLimits[name] otherwise 0) != 0
-        or ((every container in pod.containers where (container.limits[name] otherwise 0) != 0)
-        and (every container in pod.initContainers where (container.limits[name] otherwise 0) != 0
-        or (any earlier in before(pod.initContainers, container) where earlier.sidecar
-        and (earlier.limits[name] otherwise 0) != 0)))
-    - since: "1.37"
-      is: >-
-        (pod.podLevelLimits[name] otherwise 0) != 0
-        or (every container in pod.allContainers where (container.limits[name] otherwise 0) != 0)
   memoryCap:
     about: The memory limit of the Pod. Absent if it is not limited.
     given: {pod: Pod}
@@ -310,9 +293,9 @@ define:
     given: {pod: Pod}
     is: >-
       map of size: (sum of value(pod.requestsOfPod[name]) for name in keys of pod.requestsOfPod
-      where pageSize(name) = size) for size in distinct(list of pageSize(name) for name in keys of pod.requestsOfPod
-      where pageSize(name) is not empty)
-  pageSize:
+      where pageBytes(name) = size) for size in distinct(list of pageBytes(name) for name in keys of pod.requestsOfPod
+      where pageBytes(name) is not empty)
+  pageBytes:
     about: The page size in the name of a huge page resource. Empty for other resources.
     given: {name: text}
     is: >-

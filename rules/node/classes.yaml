@@ -1,66 +1,55 @@
 ruleset: classes
-version: 0.1.0
+version: 0.2.0
 about: >-
   The QoS class as the kubelet sees it - the one in the status, or else the one that the resources give. An unknown
   class in the status is treated as none of the three.
+tables:
+  tierOf:
+    about: The parent of the cgroups of Pods of a class.
+    by: [class]
+    gives: text
+    rows: {Guaranteed: kubepods, Burstable: kubepods/burstable, BestEffort: kubepods/besteffort}
+    otherwise: ""
+rules:
+- name: reason and tier
+  source: qos.ComputePodQOS, cm.GetPodContainerName
+  let:
+    gaps: >-
+      if pod.isClassedAsAWhole then gapsIn("the Pod", pod.podLevelRequests, pod.podLevelLimits)
+      else list of gap for container in pod.allContainers
+      for gap in gapsIn("container " + container.name, container.requests, container.limits)
+  conclude:
+    cgroupTier: tierOf[pod.class]
+    qosReason: >-
+      if pod.class != pod.computedClass then message "the class in its status is fixed for life; its resources would give {pod.computedClass}"
+      else if pod.class = "BestEffort"
+      then (if pod.isClassedAsAWhole then "the pod-level resources set no" else "no container sets a") + " cpu or memory request or limit"
+      else if gaps is empty
+      then (if pod.isClassedAsAWhole then "the pod-level resources set" else "every container sets") + " cpu and memory limits, and requests equal to them"
+      else "cpu or memory is set, but " + (item(gaps, 0) otherwise "")
+  examples:
+  - given: {container: {}}
+    concludes: {cgroupTier: kubepods/besteffort, qosReason: no container sets a cpu or memory request or limit}
+  - given: {container: {requests: {cpu: 1, memory: 1}, limits: {cpu: 1, memory: 1}}}
+    concludes: {cgroupTier: kubepods, qosReason: "every container sets cpu and memory limits, and requests equal to them"}
+  - given: {container: {requests: {cpu: 1}, limits: {cpu: 1}}}
+    concludes: {cgroupTier: kubepods/burstable, qosReason: "cpu or memory is set, but container app has no memory limit"}
+  - given: {container: {}, podLevel: {requests: {cpu: 1}, limits: {cpu: 2}}}
+    concludes: {qosReason: "cpu or memory is set, but the Pod has a cpu request of 1 and a limit of 2"}
+  - given: {container: {}, pod.status: {qosClass: Guaranteed}}
+    concludes: {qosReason: the class in its status is fixed for life; its resources would give BestEffort}
+  - {kubernetes: "1.36", given: {container: {}, podLevel: {}}, concludes: {qosReason: the pod-level resources set no cpu or memory request or limit}}
+  - {kubernetes: "1.37", given: {container: {}, podLevel: {}}, concludes: {qosReason: no container sets a cpu or memory request or limit}}
 
 define:
   class:
     about: The QoS class of a Pod.
     given: {pod: Pod}
     is: if pod.qosClass is not empty then pod.qosClass else pod.computedClass
-  computedClass:
-    about: >-
-      The class that the resources give. Up to 1.36, it depends on the totals. From 1.37, each pair of request and
-      limit has a class; if they differ, the Pod is Burstable.
-    given: {pod: Pod}
-    versions:
-    - until: "1.37"
-      is: >-
-        if pod.classRequests is empty and pod.classLimits is empty then "BestEffort"
-        else if pod.isLimitedThroughout and (every name in keys of pod.classLimits where (pod.classRequests[name] otherwise 0) = pod.classLimits[name])
-        then "Guaranteed" else "Burstable"
-    - since: "1.37"
-      is: >-
-        if pod.amountClasses is empty then "BestEffort"
-        else if size(distinct(pod.amountClasses)) = 1 then item(pod.amountClasses, 0) otherwise "" else "Burstable"
-  positive:
-    about: The amounts of cpu and memory above zero.
-    given: {amounts: quantities}
-    is: 'map of name: amounts[name] for name in ["cpu", "memory"] where amounts[name] is present and amounts[name] > 0'
-  hasBlock:
-    about: Whether pod-level resources take precedence over those of the containers.
-    given: {pod: Pod}
-    is: gate and pod.resources is present
-  classRequests:
-    about: The requests that determine the class.
-    given: {pod: Pod}
+  gapsIn:
+    about: What keeps requests and limits from being Guaranteed.
+    given: {holder: text, requests: quantities, limits: quantities}
     is: >-
-      if pod.hasBlock then positive(pod.resources.requests otherwise {})
-      else sum of positive(container.requests) for container in pod.allContainers
-  classLimits:
-    about: The limits that determine the class.
-    given: {pod: Pod}
-    is: >-
-      if pod.hasBlock then positive(pod.resources.limits otherwise {})
-      else sum of positive(container.limits) for container in pod.allContainers
-  isLimitedThroughout:
-    about: Whether all relevant lists have limits of both cpu and memory.
-    given: {pod: Pod}
-    is: >-
-      if pod.hasBlock then size(keys of positive(pod.resources.limits otherwise {})) = 2
-      else every container in pod.allContainers where size(keys of positive(container.limits)) = 2
-  amountClasses:
-    about: The class of each relevant pair of request and limit.
-    given: {pod: Pod}
-    is: >-
-      if pod.podLevelRequests is not empty or pod.podLevelLimits is not empty
-      then list of amountClass(pod.podLevelRequests[name], pod.podLevelLimits[name]) for name in ["cpu", "memory"]
-      else list of amountClass(container.requests[name], container.limits[name])
-      for container in pod.allContainers for name in ["cpu", "memory"]
-  amountClass:
-    about: The class of one request and limit. An absent one is 0.
-    given: {request: optional quantity, limit: optional quantity}
-    is: >-
-      if (request otherwise 0) != (limit otherwise 0) then "Burstable"
-      else if (request otherwise 0) = 0 then "BestEffort" else "Guaranteed"
+      list of (if (limits[name] otherwise 0) = 0 then message "{holder} has no {name} limit"
+      else message "{holder} has a {name} request of {requests[name] otherwise 0} and a limit of {limits[name] otherwise 0}")
+      for name in ["cpu", "memory"] where (limits[name] otherwise 0) = 0 or (requests[name] otherwise 0) != (limits[name] otherwise 0)

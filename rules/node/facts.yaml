@@ -17,6 +17,7 @@ inputs:
   signal: {type: optional text, about: The eviction signal.}
   summaryAfterReclaim: {type: optional Summary, about: "The same after the kubelet deleted unused containers and images (default: summary)."}
   at: {type: optional text, about: The time since the first cycle of the eviction manager.}
+  onlyPod: {type: optional boolean, about: Whether to answer about the Pod of the request only.}
   fillIn: {type: optional boolean, about: Whether to add the defaults of a starting kubelet.}
 
 memories:
@@ -30,10 +31,19 @@ notes:
   inForce: {type: list of Threshold, about: The thresholds that apply to this layout of file systems.}
   candidates: {type: list of Threshold, about: The thresholds of which the kubelet handles one.}
   pressures: {type: list of text, about: The signals for which Pods are ranked.}
+  orders: {type: list of Order, about: The eviction orders.}
   ranked: {type: list of Ranked, about: The Pods of the node in the order of eviction.}
 
 conclusions:
   qosClass: {type: text, about: "The QoS class - Guaranteed, Burstable or BestEffort, or the text in the status."}
+  qosReason: {type: text, about: Why the Pod has its class.}
+  cgroupTier: {type: text, about: The parent of the cgroup of the Pod.}
+  containerResources: {type: list of ContainerResources, about: The requests and limits of each container.}
+  podCgroupFiles: {type: CgroupFiles, about: The cgroup files of the Pod.}
+  containerCgroupFiles: {type: map of CgroupFiles, about: The cgroup files by container.}
+  unknown: {type: list of Unknown, about: What the input cannot decide.}
+  ranks: {type: list of Rank, about: The places of Pods in the eviction orders.}
+  outlooks: {type: list of Outlook, about: "For each Pod, whether the kubelet evicts it."}
   isFinished: {type: boolean, about: "Whether the Pod has finished. Finished Pods use nothing, and are neither ranked nor evicted."}
   podRequests: {type: quantities, about: The requests of the Pod.}
   podLimits: {type: quantities, about: The limits of the Pod.}
@@ -78,6 +88,8 @@ kinds:
       configSource: {type: optional text, path: [metadata, annotations, kubernetes.io/config.source], about: The source from which the kubelet got the Pod.}
       mirror: {type: optional text, path: [metadata, annotations, kubernetes.io/config.mirror], about: "The annotation of a mirror Pod, which represents a static Pod in the API."}
       priority: {type: int64, path: spec.priority, about: The priority. The default is 0.}
+      presence: {type: text, path: podlaw.presence, about: "Set by podlaw. The Pod of the request is new or running; another Pod can be replaced by it, a duplicate, or unbound."}
+      givenPriority: {type: optional int64, path: spec.priority, about: "The priority, if the Pod has one."}
       terminationGrace: {type: optional int64, path: spec.terminationGracePeriodSeconds, about: The termination grace period in seconds.}
       tolerations: {type: list of Toleration, path: spec.tolerations, about: The tolerations.}
       priorityClass: {type: text, path: spec.priorityClassName, about: The name of the priority class.}
@@ -94,6 +106,66 @@ kinds:
       name: {type: text, about: "The name of the Pod, with its namespace if the name is not unique."}
       signal: {type: text, about: The eviction signal.}
       pod: {type: Pod, about: The Pod.}
+      usage: {type: exact, about: "Its usage of the resource that runs short - bytes, inodes or processes."}
+      isAboveRequest: {type: boolean, about: Whether it uses more than it requests.}
+      excess: {type: exact, about: "The usage above the request. For inodes, Kubernetes subtracts the storage request in bytes."}
+  Order:
+    about: The eviction order for signals that measure the same.
+    fields:
+      signals: {type: list of text, about: The signals.}
+      places: {type: list of Ranked, about: The Pods in order.}
+  Rank:
+    about: The place of a Pod in an eviction order.
+    fields:
+      index: {type: int64, about: The position of the Pod in nodePods.}
+      signals: {type: list of text, about: The signals with this order.}
+      rank: {type: int64, about: "The place, counted from 1."}
+      podCount: {type: int64, about: The number of ranked Pods.}
+      criterion: {type: text, about: What decides between the Pod and its neighbour.}
+      reason: {type: text, about: Why it has this place.}
+      resource: {type: text, about: The resource that runs short.}
+      request: {type: int64, about: Its request.}
+      usage: {type: optional int64, about: Its usage.}
+      limit: {type: optional int64, about: Its limit.}
+      priority: {type: int64, about: Its priority.}
+  Outlook:
+    about: What the next cycle of the eviction manager does with a Pod.
+    fields:
+      index: {type: int64, about: The position of the Pod in nodePods.}
+      evicted: {type: optional boolean, path: eviction.evicted, about: Whether it is evicted. Absent if unknown.}
+      check: {type: optional text, path: eviction.check, about: The check that evicts it.}
+      signal: {type: optional text, path: eviction.signal, about: "The signal, for node pressure."}
+      message: {type: optional text, path: eviction.message, about: "The kubelet's message, or why the Pod stays."}
+      isProtected: {type: boolean, path: eviction.isProtected, about: Whether it is protected from eviction.}
+      used: {type: optional quantity, path: storage.used, about: The local storage in use.}
+      usageTerms: {type: optional list of StorageTerm, path: storage.usageTerms, about: The parts of that usage.}
+      checks: {type: optional list of StorageLimit, path: storage.checks, about: The checks of local storage.}
+      unknown: {type: list of Unknown, about: What the input cannot decide.}
+  Unknown:
+    about: Something that the input cannot decide.
+    fields:
+      part: {type: text, about: The part of the answer.}
+      input: {type: text, about: The field that is missing or unusable.}
+      reason: {type: text, about: What is wrong with it.}
+  ContainerResources:
+    about: The resources of a container.
+    fields:
+      name: {type: text, about: Its name.}
+      requests: {type: quantities, about: Its requests.}
+      limits: {type: quantities, about: Its limits.}
+  CgroupFiles:
+    about: The files of a cgroup.
+    fields:
+      cpuMax: {type: text, about: "cpu.max, or `no limit`."}
+      memoryMax: {type: text, about: "memory.max, or `no limit`."}
+      cpuShares: {type: int64, about: cpu.shares of cgroup v1.}
+      cpuWeight: {type: int64, about: cpu.weight.}
+      cpuQuota: {type: optional int64, about: The quota of cpu.max.}
+      cpuPeriod: {type: optional int64, about: The period of cpu.max.}
+      memoryMaxBytes: {type: optional int64, about: memory.max in bytes.}
+      memoryMinBytes: {type: optional int64, about: memory.min.}
+      memoryLowBytes: {type: optional int64, about: memory.low.}
+      memoryHighBytes: {type: optional int64, about: memory.high.}
   PodUsage:
     about: The usage of a Pod.
     fields:
@@ -207,6 +279,7 @@ kinds:
   Node:
     about: A v1.Node.
     fields:
+      name: {type: text, path: metadata.name, about: Its name.}
       capacity: {type: quantities, path: status.capacity, about: "The capacity, by resource."}
       allocatableList: {type: optional AmountList, path: status.allocatable, about: "The allocatable resources, present even if the list is empty."}
       allocatable: {type: quantities, path: status.allocatable, about: "The allocatable resources, by name."}
@@ -239,6 +312,7 @@ kinds:
   Summary:
     about: The output of the kubelet's /stats/summary.
     fields:
+      nodeName: {type: text, path: node.nodeName, about: The name of the node.}
       pods: {type: list of PodStats, path: pods, about: "The statistics of Pods, in the kubelet's order."}
       memory: {type: MemoryStats, path: node.memory, about: The memory of the node.}
       systemContainers: {type: list of SystemContainer, path: node.systemContainers, about: The statistics of system containers.}
@@ -274,6 +348,8 @@ kinds:
   PodStats:
     about: The statistics of a Pod.
     fields:
+      name: {type: text, path: podRef.name, about: The name of the Pod.}
+      namespace: {type: text, path: podRef.namespace, about: The namespace of the Pod.}
       uid: {type: text, path: podRef.uid, about: The UID of the Pod.}
       containers: {type: list of ContainerStats, path: containers, about: The statistics of its containers.}
       volumes: {type: list of VolumeStats, path: volume, about: The statistics of its volumes.}

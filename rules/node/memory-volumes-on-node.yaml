@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: memory-volumes-on-node
-version: 0.2.0
+version: 0.3.0
 about: >-
   The size of an emptyDir in memory. It is limited by the node's allocatable memory, by the memory limit of the Pod,
   and by its own sizeLimit.
@@ -9,13 +9,13 @@ rules:
 - name: size of a file system in memory
   source: emptydir.calculateEmptyDirMemorySize
   for each: {volume: 'pod.volumes where volume.emptyDir is present and volume.emptyDir.medium = "Memory"'}
-  let: {size: volume.emptyDir.sizeLimit}
+  let: {size: volume.emptyDir.sizeLimit, largest: largestMemoryVolume(pod.memoryCap otherwise 0)}
   when: node is present
   first:
-  - when: size is present and size > 0 and size <= pod.mostMemory
+  - when: size is present and size > 0 and size <= largest
     conclude: {"emptyDirMemorySize[volume.name]": text(size)}
     keep: last
-  - conclude: {"emptyDirMemorySize[volume.name]": text(pod.mostMemory)}
+  - conclude: {"emptyDirMemorySize[volume.name]": text(largest)}
     keep: last
   examples:
   - about: without limits, the allocatable memory of the node; volumes on disk are not listed
@@ -48,16 +48,11 @@ rules:
   - given: {container: {}, pod.spec.volumes: [{name: scratch, emptyDir: {medium: Memory}}], node.status: {capacity: {memory: 16Gi}, allocatable: {cpu: 1}}}
     concludes: {emptyDirMemorySize: {scratch: "0"}}
 
-define:
-  mostMemory:
-    about: The maximum size of any emptyDir in memory of this Pod.
-    given: {pod: Pod}
-    is: >-
-      if capInBytes(pod) > 0 and exact(capInBytes(pod)) <= amount(memoryForPods) then binaryQuantity(capInBytes(pod)) else memoryForPods
-  capInBytes:
-    about: The memory limit of the Pod in bytes. 0 means none.
-    given: {pod: Pod}
-    is: pod.memoryCap otherwise 0
-  memoryForPods:
-    about: The allocatable memory of the node.
-    is: (if node.allocatableList is present then node.allocatable["memory"] else node.capacity["memory"]) otherwise 0
+- name: size without a node
+  source: emptydir.calculateEmptyDirMemorySize
+  when: node is absent and (any volume in pod.volumes where (volume.emptyDir.medium otherwise "") = "Memory")
+  conclude: {unknown: '[Unknown(part: "memoryVolumes", input: "node.status.capacity.memory", reason: "is missing")]'}
+  examples:
+  - given: {container: {}, pod.spec.volumes: [{name: scratch, emptyDir: {medium: Memory}}]}
+    concludes: {unknown: [{part: memoryVolumes, input: node.status.capacity.memory, reason: is missing}]}
+  - {given: {container: {}, pod.spec.volumes: [{name: scratch, emptyDir: {}}]}, silent: true}

@@ -1,32 +1,13 @@
 ruleset: pods
-version: 0.2.0
+version: 0.3.0
 about: Definitions about Pods, as the kubelet sees them.
 
 define:
-  sidecar:
-    about: Whether an init container is a sidecar, which keeps running beside the regular containers.
-    given: {container: Container}
-    is: container.restartPolicy = "Always"
-  sidecars:
-    about: The sidecars.
-    given: {pod: Pod}
-    is: list of container for container in pod.initContainers where container.sidecar
-  allContainers:
-    about: The regular containers, then the init containers including sidecars.
-    given: {pod: Pod}
-    is: pod.containers + pod.initContainers
-  isFinished:
-    about: Whether the Pod has finished. The kubelet then neither ranks nor evicts it.
-    given: {pod: Pod}
-    is: pod.phase in ["Succeeded", "Failed"]
-  activePods:
-    about: The Pods on the node that have not finished.
-    is: list of pod for pod in nodePods where not pod.isFinished
   nameOnNode:
     about: The name of a Pod, with its namespace if the name is not unique on the node.
     given: {pod: Pod}
     is: >-
-      if any other in nodePods where other.name = pod.name and other.namespace != pod.namespace
+      if any other in nodePods where other.name = pod.name and other.namespace != pod.namespace and other.presence != "duplicate"
       then message "{pod.namespace}/{pod.name}" else pod.name
   isProtected:
     about: >-
@@ -38,40 +19,27 @@ define:
     about: Whether the Pod is protected and has the priority class system-node-critical.
     given: {pod: Pod}
     is: pod.isProtected and pod.priorityClass = "system-node-critical"
-  isPodLevelName:
-    about: Whether a resource can be set at pod level.
-    given: {name: text}
-    is: name in ["cpu", "memory"] or startsWith(name, "hugepages-")
-  podLevel:
-    about: The pod-level amounts with a valid name. None if the feature gate is off.
-    given: {amounts: quantities}
-    is: 'if gate then only(amounts, list of name for name in keys of amounts where isPodLevelName(name)) else {}'
   gate:
     about: Whether pod-level resources are enabled.
     is: kubeletConfig.podLevelResources otherwise true
-  podLevelRequests:
-    about: The pod-level requests with a valid name.
+  podLevelBlock:
+    about: The pod-level resources. Unlike the API server's, the kubelet's feature gate can be off.
     given: {pod: Pod}
-    is: podLevel(pod.resources.requests otherwise {})
-  podLevelLimits:
-    about: The pod-level limits with a valid name.
+    is: if gate then pod.resources else absent
+  activePods:
+    about: The Pods that run on the node.
+    is: list of pod for pod in nodePods where pod.isActive
+  isActive:
+    about: Whether a Pod runs on the node. One that is not known to be there does if it has statistics.
     given: {pod: Pod}
-    is: podLevel(pod.resources.limits otherwise {})
-  effectiveRequests:
-    about: Per resource, the larger of all regular containers and sidecars together, and the largest init step.
-    given: {pod: Pod}
-    is: >-
-      larger(sum of container.requests for container in pod.containers + pod.sidecars,
-      max of (if container.sidecar then standing else container.requests + standing) for container in pod.initContainers
-      with standing as running sum of container.requests where container.sidecar)
-  effectiveLimits:
-    about: The same for limits.
-    given: {pod: Pod}
-    is: >-
-      larger(sum of container.limits for container in pod.containers + pod.sidecars,
-      max of (if container.sidecar then standing else container.limits + standing) for container in pod.initContainers
-      with standing as running sum of container.limits where container.sidecar)
+    is: not pod.isFinished and pod.presence != "duplicate" and (pod.presence not in ["new", "unbound"] or pod.statistics is present)
   statistics:
-    about: The statistics of a Pod. Of two entries, the last counts.
+    about: >-
+      The statistics of a Pod - by UID, by the UID in the annotation of a mirror Pod, or by namespace and name if the Pod
+      or the entry has no UID. Of two entries, the last counts.
     given: {pod: Pod}
-    is: last entry in summary.pods where entry.uid = pod.uid
+    is: >-
+      (last entry in summary.pods where entry.uid = pod.uid and (entry.uid is not empty or entry.name is empty))
+      otherwise ((last entry in summary.pods where entry.uid = (pod.mirror otherwise "") and entry.uid is not empty)
+      otherwise (last entry in summary.pods where entry.name = pod.name and entry.name is not empty
+      and (entry.uid is empty or pod.uid is empty) and namespaceOrDefault(entry.namespace) = namespaceOrDefault(pod.namespace)))

@@ -4,8 +4,29 @@ version: 0.1.0
 about: >-
   What the kubelet does with the Pods on a node - OOM scores, cgroup values, limits on local storage, and eviction.
   Only questions about nodes use this policy.
-kubernetes: ["1.35", "1.36", "1.37"]
+kubernetes: ["1.35", "1.34", "1.36", "1.37"]
 operations: [CREATE]
+
+# The Pod arrives as admission leaves it, and is one of the Pods on the node. A question of ../policy.yaml prepares both.
+handover: {admitted: pod, joins: nodePods, by: placement}
+
+# Definitions of the main policy, with those that they use. In Kubernetes, the API server and the kubelet share this code.
+shares:
+- allContainers
+- sidecars
+- effectiveRequests
+- effectiveLimits
+- podLevelRequests
+- podLevelLimits
+- limitsBeforeOverhead
+- limitedResources
+- computedClass
+- isClassedAsAWhole
+- isCapped
+- isFinished
+- largestMemoryVolume
+- memoryForPods
+- namespaceOrDefault
 
 questions:
 - question: totals
@@ -30,20 +51,20 @@ questions:
   each: {pod: nodePods}
 - question: usage
   about: The usage of each Pod, as the kubelet measures it.
-  stages: [kubeletSettings, usage]
+  stages: [kubeletSettings, summaryOrigin, statistics, usage]
   needs: [nodePods, summary]
 - question: localStorage
   about: Which Pods the kubelet evicts because they exceed their limits on local storage.
-  stages: [kubeletSettings, localStorage]
+  stages: [kubeletSettings, summaryOrigin, statistics, localStorage, evicted]
   needs: [nodePods, summary]
 - question: localStorageReport
   about: The limits on local storage of each Pod, its usage, and the space that is left.
-  stages: [kubeletSettings, localStorage, localStorageReport]
+  stages: [kubeletSettings, summaryOrigin, statistics, localStorage, localStorageReport]
   needs: [nodePods, summary]
   answers: [localStorageReport, localStorageCause, localStorageMessage]
 - question: ranking
   about: Which Pod the kubelet evicts first when a resource runs short.
-  stages: [kubeletSettings, ranking]
+  stages: [kubeletSettings, summaryOrigin, statistics, ranking]
   needs: [nodePods, summary, signal]
   each:
     signal:
@@ -58,7 +79,7 @@ questions:
     - pid.available
 - question: rankingReasons
   about: Why each Pod in the ranking is before the next one.
-  stages: [kubeletSettings, ranking, rankingReasons]
+  stages: [kubeletSettings, summaryOrigin, statistics, ranking, rankingReasons]
   needs: [nodePods, summary, signal]
   answers: [rankingReasons, ranking]
 - question: thresholds
@@ -68,7 +89,7 @@ questions:
   about: >-
     One cycle of the eviction manager - thresholds, conditions and possible evictions. The answer contains the state
     for the next cycle.
-  stages: [kubeletSettings, evictionSettings, localStorage, nodePressure, ranking, nodePressureEviction, kubeletAdmission]
+  stages: [kubeletSettings, summaryOrigin, statistics, evictionSettings, localStorage, nodePressure, ranking, nodePressureEviction, evicted, kubeletAdmission]
   needs: [nodePods, summary, at]
   answers:
   - configError
@@ -87,20 +108,32 @@ questions:
   - history
   - conditionsSeen
   - observationsSeen
+- question: outlook
+  about: For each Pod, whether the kubelet evicts it, and its rank for each signal with the reason.
+  stages: [kubeletSettings, summaryOrigin, statistics, evictionSettings, localStorage, nodePressure, everySignal, ranking, nodePressureEviction, evicted, outlook]
+  needs: [nodePods, summary]
+  answers: [outlooks, ranks, nodeConditions]
+  in reports: false
 
 stages:
 - stage: kubeletSettings
   about: The kubelet checks its settings.
   rulesets: [kubelet-settings]
+- stage: summaryOrigin
+  about: The statistics must be those of this node.
+  rulesets: [summary-origin]
+- stage: statistics
+  about: Statistics are matched with Pods.
+  rulesets: [statistics]
 - stage: totals
   about: The kubelet computes requests, limits and the QoS class.
-  rulesets: [totals]
+  rulesets: [totals, classes]
 - stage: oomScore
   about: The kubelet computes OOM scores.
   rulesets: [oom-score]
 - stage: cgroup
   about: The kubelet and the container runtime set cgroup values.
-  rulesets: [cgroups, memory-volumes-on-node]
+  rulesets: [cgroups, cgroup-files, memory-volumes-on-node]
 - stage: localStorageBudget
   about: What local storage is limited by, and what uses it.
   rulesets: [local-storage-budget]
@@ -119,6 +152,10 @@ stages:
 - stage: nodePressure
   about: The eviction manager compares measurements with thresholds, and tries to reclaim resources.
   rulesets: [thresholds-in-force, observations, node-pressure]
+- stage: everySignal
+  about: Pods are ranked for all signals.
+  questions only: true
+  rulesets: [every-signal]
 - stage: ranking
   about: The eviction manager ranks the Pods.
   rulesets: [ranking, eviction]
@@ -128,6 +165,14 @@ stages:
 - stage: nodePressureEviction
   about: The eviction manager evicts a Pod.
   rulesets: [node-pressure-eviction]
+- stage: evicted
+  about: Findings about single Pods, once all evictions are known.
+  of: nodePods
+  rulesets: [evicted]
+- stage: outlook
+  about: What all this means for each Pod.
+  questions only: true
+  rulesets: [outlook]
 - stage: kubeletAdmission
   about: The kubelet decides which new Pods it admits.
   rulesets: [kubelet-admission]

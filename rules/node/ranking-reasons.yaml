@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: ranking-reasons
-version: 0.1.0
+version: 0.2.0
 about: >-
   Why one Pod is evicted before the next - the first criterion in which they differ. For processes, priority comes
   first, then missing statistics; requests do not count.
@@ -82,37 +82,16 @@ define:
       if resourceOf[one.signal] = "pids" and one.pod.priority != other.pod.priority then "priority"
       else if one.pod.statistics is absent and other.pod.statistics is present then "unmeasured"
       else if resourceOf[one.signal] = "pids"
-      then (if rankedUsage(one) != rankedUsage(other) then "usage" else "none")
-      else if isAboveRequest(one) != isAboveRequest(other) then "aboveRequest"
+      then (if one.usage != other.usage then "usage" else "none")
+      else if one.isAboveRequest != other.isAboveRequest then "aboveRequest"
       else if one.pod.priority != other.pod.priority then "priority"
-      else if excess(one) != excess(other) then "excess" else "none"
+      else if one.excess != other.excess then "excess" else "none"
   valueOf:
     about: The value of a criterion.
     given: {one: Ranked, key: text}
     is: >-
       if key = "unmeasured" then text(one.pod.statistics is absent)
-      else if key = "aboveRequest" then text(isAboveRequest(one))
+      else if key = "aboveRequest" then text(one.isAboveRequest)
       else if key = "priority" then text(one.pod.priority)
-      else if key = "excess" then text(excess(one))
-      else if key = "usage" then text(rankedUsage(one)) else ""
-  rankedUsage:
-    about: The usage of the resource that runs short - bytes, inodes or processes.
-    given: {one: Ranked}
-    is: >-
-      if resourceOf[one.signal] = "memory" then plain(exact(memoryOf(one.pod.statistics)))
-      else if resourceOf[one.signal] = "ephemeral-storage" then plain(diskBytes(one.pod, one.signal))
-      else if resourceOf[one.signal] = "inodes" then plain(diskInodes(one.pod, one.signal))
-      else plain(exact(one.pod.statistics.processes otherwise 0))
-  isAboveRequest:
-    about: Whether the Pod uses more than it requests. There are no requests for inodes.
-    given: {one: Ranked}
-    is: >-
-      one.pod.statistics is present
-      and rankedUsage(one) > plain(amount(rankingRequest(one.pod, resourceOf[one.signal])))
-  excess:
-    about: The usage above the request. For inodes, Kubernetes subtracts the storage request in bytes.
-    given: {one: Ranked}
-    is: >-
-      if one.pod.statistics is absent then 0
-      else rankedUsage(one) - plain(amount(rankingRequest(one.pod,
-      if resourceOf[one.signal] = "inodes" then "ephemeral-storage" else resourceOf[one.signal])))
+      else if key = "excess" then text(one.excess)
+      else if key = "usage" then text(one.usage) else ""

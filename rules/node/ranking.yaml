@@ -1,5 +1,5 @@
 ruleset: ranking
-version: 0.5.0
+version: 0.6.0
 about: >-
   The order in which the kubelet evicts Pods when a resource runs short. Pods without statistics come first, then Pods
   that use more than they request, then those with lower priority, then those with the largest excess.
@@ -68,14 +68,16 @@ rules:
   let:
     usage: exact(memoryOf(pod.statistics))
     request: amount(rankingRequest(pod, "memory"))
+    isAbove: pod.statistics is present and usage > request
     above: if pod.statistics is present then usage - request else 0
   when: resourceOf[pressure] = "memory"
-  rank: "Ranked(name: pod.nameOnNode, signal: pressure, pod: pod)"
+  rank: >-
+    Ranked(name: pod.nameOnNode, signal: pressure, pod: pod, usage: plain(usage), isAboveRequest: isAbove, excess: plain(above))
   into: ranked
   ties: rankingTies
   by:
   - first: pod.statistics is absent
-  - first: pod.statistics is present and usage > request
+  - first: isAbove
   - lowest: pod.priority
   - highest: above
   examples:
@@ -128,7 +130,8 @@ rules:
 - name: rank by processes
   source: eviction.rankPIDPressure
   when: resourceOf[pressure] = "pids"
-  rank: "Ranked(name: pod.nameOnNode, signal: pressure, pod: pod)"
+  rank: >-
+    Ranked(name: pod.nameOnNode, signal: pressure, pod: pod, usage: exact(pod.statistics.processes otherwise 0), isAboveRequest: false, excess: 0)
   into: ranked
   ties: rankingTies
   by:
@@ -150,14 +153,16 @@ rules:
   let:
     usage: diskBytes(pod, pressure)
     request: amount(rankingRequest(pod, "ephemeral-storage"))
+    isAbove: pod.statistics is present and usage > request
     above: if pod.statistics is present then usage - request else 0
   when: resourceOf[pressure] = "ephemeral-storage"
-  rank: "Ranked(name: pod.nameOnNode, signal: pressure, pod: pod)"
+  rank: >-
+    Ranked(name: pod.nameOnNode, signal: pressure, pod: pod, usage: plain(usage), isAboveRequest: isAbove, excess: plain(above))
   into: ranked
   ties: rankingTies
   by:
   - first: pod.statistics is absent
-  - first: pod.statistics is present and usage > request
+  - first: isAbove
   - lowest: pod.priority
   - highest: above
   examples:
@@ -233,14 +238,16 @@ rules:
   source: eviction.rankDiskPressureFunc
   let:
     usage: diskInodes(pod, pressure)
+    isAbove: pod.statistics is present and usage > amount(rankingRequest(pod, "inodes"))
     above: 'if pod.statistics is present then plain(usage) - plain(amount(rankingRequest(pod, "ephemeral-storage"))) else 0'
   when: resourceOf[pressure] = "inodes"
-  rank: "Ranked(name: pod.nameOnNode, signal: pressure, pod: pod)"
+  rank: >-
+    Ranked(name: pod.nameOnNode, signal: pressure, pod: pod, usage: plain(usage), isAboveRequest: isAbove, excess: above)
   into: ranked
   ties: rankingTies
   by:
   - first: pod.statistics is absent
-  - first: pod.statistics is present and usage > amount(rankingRequest(pod, "inodes"))
+  - first: isAbove
   - lowest: pod.priority
   - highest: above
   examples:

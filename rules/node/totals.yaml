@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: totals
-version: 0.2.0
+version: 0.3.0
 about: >-
   The requests and limits of a stored Pod, as the kubelet sees them. The kubelet adds no defaults - a Pod from the API
   server already has them, and a Pod from a file gets none.
@@ -13,10 +13,14 @@ rules:
     isFinished: pod.isFinished
     podRequests: pod.requestsOfPod
     podLimits: pod.limitsOfPod
+    containerResources: >-
+      list of ContainerResources(name: container.name, requests: container.requests, limits: container.limits) for container in pod.allContainers
   examples:
   - about: a container with a request but no limit counts only in the requests
     given: {container: {requests: {ephemeral-storage: 14Gi}}, secondContainer: {limits: {ephemeral-storage: 6Gi}}}
     concludes: {podRequests: {ephemeral-storage: 14Gi}, podLimits: {ephemeral-storage: 6Gi}, qosClass: BestEffort}
+  - given: {container: {requests: {cpu: 1}, limits: {cpu: 2}}}
+    concludes: {containerResources: [{name: app, requests: {cpu: 1}, limits: {cpu: 2}}]}
   - about: overhead is added to every request, but only to existing limits
     given: {container: {requests: {cpu: 1}, limits: {memory: 1Gi}}, pod.spec: {overhead: {cpu: 250m, memory: 128Mi}}}
     concludes: {podRequests: {cpu: 1250m, memory: 128Mi}, podLimits: {memory: 1152Mi}, qosClass: Burstable}
@@ -62,12 +66,4 @@ define:
   limitsOfPod:
     about: The limits of the Pod. Overhead is added only to existing limits.
     given: {pod: Pod}
-    is: pod.limitsWithoutOverhead + only(pod.overhead, pod.limitedNames)
-  limitsWithoutOverhead:
-    about: The limits of the containers, or the pod-level limits if there are any.
-    given: {pod: Pod}
-    is: replaced(pod.effectiveLimits, pod.podLevelLimits)
-  limitedNames:
-    about: The resources whose limit is not 0.
-    given: {pod: Pod}
-    is: list of name for name in keys of pod.limitsWithoutOverhead where pod.limitsWithoutOverhead[name] != 0
+    is: pod.limitsBeforeOverhead + only(pod.overhead, pod.limitedResources)

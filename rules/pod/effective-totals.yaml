@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: effective-totals
-version: 0.2.1
+version: 0.3.0
 about: >-
   The effective requests and limits of a Pod. Regular containers and sidecars run together; a plain init container
   runs with the sidecars before it. Per resource, the larger total counts. Pod-level values replace the totals.
@@ -58,13 +58,13 @@ define:
     about: The pod-level requests with a valid name.
     given: {pod: Pod}
     is: >-
-      map of name: (pod.resources.requests otherwise {})[name] for name in keys of (pod.resources.requests otherwise {})
+      map of name: (pod.podLevelBlock.requests otherwise {})[name] for name in keys of (pod.podLevelBlock.requests otherwise {})
       where isPodLevelName(name)
   podLevelLimits:
     about: The pod-level limits with a valid name.
     given: {pod: Pod}
     is: >-
-      map of name: (pod.resources.limits otherwise {})[name] for name in keys of (pod.resources.limits otherwise {})
+      map of name: (pod.podLevelBlock.limits otherwise {})[name] for name in keys of (pod.podLevelBlock.limits otherwise {})
       where isPodLevelName(name)
   limitRangerRequests:
     about: The requests as LimitRanger computes them, without overhead. Pod-level cpu and memory replace the totals.
@@ -84,3 +84,7 @@ define:
     is: >-
       list of name for name in keys of pod.limitsBeforeOverhead
       where pod.limitsBeforeOverhead[name] is present and pod.limitsBeforeOverhead[name] != 0
+  podLevelBlock:
+    about: The pod-level resources. The rules about nodes have their own definition, because of the kubelet's feature gate.
+    given: {pod: Pod}
+    is: pod.resources

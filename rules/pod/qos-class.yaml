@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: qos-class
-version: 0.3.0
+version: 0.4.0
 about: >-
   Guaranteed: all containers have limits of cpu and memory, and requests equal limits. BestEffort: there are no
   requests and limits. Burstable: everything else. Zero counts as not set. Pod-level resources take precedence over
@@ -70,12 +70,18 @@ define:
         then "Guaranteed" else "Burstable"
     - since: "1.37"
       is: >-
-        if pod.resources is present and pod.hasPodLevelAmounts
-        then classOfLists(pod.resources.requests, pod.resources.limits)
+        if pod.isClassedAsAWhole
+        then classOfLists(pod.podLevelRequests, pod.podLevelLimits)
         else if every container in pod.allContainers where classOfLists(container.requests, container.limits) = "BestEffort"
         then "BestEffort"
         else if every container in pod.allContainers where classOfLists(container.requests, container.limits) = "Guaranteed"
         then "Guaranteed" else "Burstable"
+  isClassedAsAWhole:
+    about: Whether the pod-level resources decide the class, instead of the containers.
+    given: {pod: Pod}
+    versions:
+    - {until: "1.37", is: pod.podLevelBlock is present}
+    - {since: "1.37", is: pod.hasPodLevelAmounts}
   hasPodLevelAmounts:
     about: Whether the pod-level resources contain a valid name. If not, they do not count.
     given: {pod: Pod}
@@ -97,17 +103,17 @@ define:
     about: The requests that determine the class.
     given: {pod: Pod}
     is: >-
-      if pod.resources is present then positive(pod.resources.requests)
+      if pod.isClassedAsAWhole then positive(pod.podLevelRequests)
       else sum of positive(container.requests) for container in pod.allContainers
   classLimits:
     about: The limits that determine the class.
     given: {pod: Pod}
     is: >-
-      if pod.resources is present then positive(pod.resources.limits)
+      if pod.isClassedAsAWhole then positive(pod.podLevelLimits)
       else sum of positive(container.limits) for container in pod.allContainers
   isLimitedThroughout:
     about: Whether all relevant lists have limits of both cpu and memory.
     given: {pod: Pod}
     is: >-
-      if pod.resources is present then pod.resources.limits is empty or size(keys of positive(pod.resources.limits)) = 2
+      if pod.podLevelBlock is present then pod.podLevelBlock.limits is empty or size(keys of positive(pod.podLevelBlock.limits)) = 2
       else every container in pod.allContainers where size(keys of positive(container.limits)) = 2

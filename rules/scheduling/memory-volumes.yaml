@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: memory-volumes
-version: 0.2.0
+version: 0.3.0
 about: >-
   The size of an emptyDir in memory. It is limited by the node's allocatable memory, by the memory limit of the Pod,
   and by its own sizeLimit.
@@ -105,19 +105,13 @@ rules:
     concludes: {emptyDirMemorySize: {scratch: 16Gi}}
 
 define:
-  mostMemory:
-    about: The maximum size of any emptyDir in memory of this Pod.
-    given: {pod: Pod}
-    is: >-
-      if pod.hasMemoryCap and pod.limitOfMemory > 0 and exact(pod.limitOfMemory) <= amount(memoryForPods)
-      then binaryQuantity(pod.limitOfMemory) else memoryForPods
   limitOfMemory:
     about: The memory limit of the Pod in bytes.
     given: {pod: Pod}
     is: value(pod.totalLimits["memory"] otherwise 0)
   memoryForPods:
     about: The allocatable memory of the node.
-    is: room["memory"] otherwise 0
+    is: (if node.allocatableList is present then node.allocatable["memory"] else node.capacity["memory"]) otherwise 0
   isWithin:
     about: Whether a size is set and not above another.
     given: {size: optional quantity, most: quantity}
@@ -132,20 +126,32 @@ define:
     versions:
     - {until: "1.37", is: if pod.qosClass is not empty then pod.qosClass else pod.computedClass}
     - {since: "1.37", is: pod.computedClass}
-  isMemoryLimited:
-    about: >-
-      Whether every container has a memory limit. Up to 1.36, the limit of a sidecar also counts for the init
-      containers after it.
+  mostMemory:
+    about: The maximum size of any emptyDir in memory of this Pod.
     given: {pod: Pod}
+    is: largestMemoryVolume(if pod.hasMemoryCap then pod.limitOfMemory else 0)
+  largestMemoryVolume:
+    about: The maximum size of an emptyDir in memory, for the memory limit of a Pod in bytes. 0 means no limit.
+    given: {limit: int64}
+    is: if limit > 0 and exact(limit) <= amount(memoryForPods) then binaryQuantity(limit) else memoryForPods
+  isMemoryLimited:
+    about: Whether the Pod has a memory limit.
+    given: {pod: Pod}
+    is: isCapped(pod, "memory")
+  isCapped:
+    about: >-
+      Whether the Pod has a limit, either at pod level or on every container. Before 1.37, an init container after
+      a sidecar with a limit needs none.
+    given: {pod: Pod, name: text}
     versions:
     - until: "1.37"
       is: >-
-        (pod.podLevelLimits["memory"] otherwise 0) != 0
-        or ((every container in pod.containers where (container.limits["memory"] otherwise 0) != 0)
-        and (every container in pod.initContainers where (container.limits["memory"] otherwise 0) != 0
+        (pod.podLevelLimits[name] otherwise 0) != 0
+        or ((every container in pod.containers where (container.limits[name] otherwise 0) != 0)
+        and (every container in pod.initContainers where (container.limits[name] otherwise 0) != 0
         or (any earlier in before(pod.initContainers, container) where earlier.sidecar
-        and (earlier.limits["memory"] otherwise 0) != 0)))
+        and (earlier.limits[name] otherwise 0) != 0)))
     - since: "1.37"
       is: >-
-        (pod.podLevelLimits["memory"] otherwise 0) != 0
-        or (every container in pod.allContainers where (container.limits["memory"] otherwise 0) != 0)
+        (pod.podLevelLimits[name] otherwise 0) != 0
+        or (every container in pod.allContainers where (container.limits[name] otherwise 0) != 0)

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: node-fit
-version: 0.2.0
+version: 0.3.0
 about: >-
   Whether a node has room for a Pod. Only resources count, not taints, ports, affinity or device claims. Every missing
   resource is reported.
@@ -10,7 +10,7 @@ rules:
 - name: too many Pods
   source: noderesources.fitsRequest
   when: size(countedPods) + 1 > inNumbers(room, "pods")
-  choose: '"Too many pods"'
+  choose: shortageOf("pods")
   into: lacking
   examples:
   - given: {container: {}, nodePods: [{metadata: {name: a}}, {metadata: {name: b}}], allocatable: {pods: 2}}
@@ -29,7 +29,7 @@ rules:
   source: noderesources.fitsRequest
   for each: {resource: askedResources}
   when: inNumbers(pod.totalRequests, resource) > inNumbers(room, resource) - usedOf(resource)
-  choose: 'message "Insufficient {resource}"'
+  choose: shortageOf(resource)
   into: lacking
   examples:
   - given: {container: {requests: {cpu: 500m}}, other: {requests: {cpu: 501m}}, allocatable: {pods: 9, cpu: 1}}
@@ -438,7 +438,50 @@ rules:
       - {resource: memory, requested: 1Gi, used: 2Gi, allocatable: 4Gi, free: 2Gi}
       - {resource: example.com/gpu, requested: "1", used: "0", allocatable: "2", free: "2"}
 
+- name: does not fit
+  source: noderesources.fitsRequest
+  when: shortResources is not empty and not pod.isFinished
+  warn: '{join(certainReasons, ", ")}'
+  explain:
+    summary: >-
+      "the Pod does not fit on " + (if node.nodeName is empty then "the node" else "node " + node.nodeName) + ": "
+      + join(list of (if name = "pods" then message "the node allows {roomOf(name).allocatable} Pods and has {roomOf(name).used}"
+      else message "it requests {roomOf(name).requested} of {name}, but {larger(roomOf(name).free, 0)} of {roomOf(name).allocatable} is free")
+      for name in shortResources, "; ")
+  examples:
+  - {given: {container: {requests: {cpu: 2}}, allocatable: {pods: 9, cpu: 1}}, warns: [Insufficient cpu]}
+  - {given: {container: {requests: {cpu: 2}}, allocatable: {pods: 0}}, warns: ["Too many pods, Insufficient cpu"]}
+  - {given: {container: {requests: {cpu: 2}}, allocatable: {cpu: 1}}, warns: [Insufficient cpu]}
+  - {given: {container: {requests: {cpu: 1}}, allocatable: {pods: 1, cpu: 1}}, silent: true}
+  - {given: {container: {}, pod.status: {phase: Failed}, allocatable: {pods: 0}}, silent: true}
+  - {given: {container: {requests: {cpu: 1}}, node: {}}, silent: true}
+
+- name: incomplete Node
+  about: Every real Node says how many Pods it allows. If it does not, only the resources that it lists can be compared.
+  source: podlaw
+  when: '"pods" not in room'
+  conclude:
+    knownFitReasons: certainReasons
+    missingForFit: >-
+      if room is empty and node.allocatableList is absent then "node.status.capacity"
+      else if node.allocatableList is absent then "node.status.capacity.pods" else "node.status.allocatable.pods"
+  examples:
+  - {given: {container: {}, node: {}}, concludes: {missingForFit: node.status.capacity, knownFitReasons: []}}
+  - {given: {container: {}, node.status: {capacity: {cpu: 1}}}, concludes: {missingForFit: node.status.capacity.pods}}
+  - {given: {container: {requests: {cpu: 2}}, allocatable: {cpu: 1}}, concludes: {missingForFit: node.status.allocatable.pods, knownFitReasons: [Insufficient cpu]}}
+  - {given: {container: {}, allocatable: {pods: 0}}, silent: true}
+
 define:
+  shortResources:
+    about: The resources of which the node is known to have too little.
+    is: list of name for name in ["pods"] + askedResources where shortageOf(name) in lacking and ("pods" in room or name in room)
+  certainReasons:
+    about: The same in the scheduler's words.
+    is: list of shortageOf(name) for name in shortResources
+  shortageOf:
+    about: The scheduler's words for a lack of a resource.
+    given: {name: text}
+    is: if name = "pods" then "Too many pods" else message "Insufficient {name}"
   room:
     about: The allocatable resources of the node.
     is: if node.allocatableList is present then node.allocatable else node.capacity
@@ -461,8 +504,8 @@ define:
       where other not in ["cpu", "memory", "ephemeral-storage", "pods"])
       where inNumbers(pod.totalRequests, name) > 0
   countedPods:
-    about: The Pods on the node that have not finished.
-    is: list of other for other in nodePods where other.phase not in ["Succeeded", "Failed"]
+    about: The other Pods on the node that have not finished, each once.
+    is: list of other for other in nodePods where not other.isFinished and other.presence is empty
   usedOf:
     about: The total request of all Pods on the node for a resource. It can overflow int64.
     given: {resource: text}
@@ -575,3 +618,7 @@ define:
       if name = "cpu" then milliQuantity(number)
       else if name in ["memory", "ephemeral-storage"] or startsWith(name, "hugepages-") then binaryQuantity(number)
       else decimalQuantity(number)
+  isFinished:
+    about: Whether the Pod has finished. It then needs no room, and the kubelet neither ranks nor evicts it.
+    given: {pod: Pod}
+    is: pod.phase in ["Succeeded", "Failed"]

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: running-pods
-version: 0.2.0
+version: 0.3.0
 about: >-
   The defaults of the Pods on the node. Requests come from limits, and pod-level requests from containers. Up to 1.36,
   the API server sets them whenever it reads a Pod; from 1.37, only when it creates one.
@@ -111,6 +111,26 @@ rules:
     fills: {otherPodLevel.requests.cpu: 2}
   - given: {other: {}, otherPodLevel: {requests: {cpu: 1}, limits: {cpu: 2}}}
     silent: true
+
+- name: limit of a running Pod from its containers
+  about: Only for a Pod without a class in its status. One that an earlier version stored keeps its limits.
+  source: pod.defaultPodLevelLimits
+  since: "1.37"
+  for each:
+    other: nodePods
+    resource: keys of other.podLevelRequests
+  let:
+    request: other.podLevelRequests[resource]
+    limit: other.effectiveLimits[resource]
+  when: >-
+    other.qosClass is empty and other.resources is present and other.resources.limits[resource] is absent and limit is present
+    and (every container in other.allContainers where resource in container.limits)
+  fill: other.resources.limits[resource]
+  with: larger(limit, request)
+  examples:
+  - {given: {other: {limits: {cpu: 1}}, otherPodLevel: {requests: {cpu: 2}}}, fills: {otherPodLevel.limits.cpu: 2}}
+  - {given: {other: {limits: {cpu: 1}}, otherPodLevel: {requests: {cpu: 2}}, nodePods.0.status: {qosClass: Burstable}}, silent: true}
+  - {given: {other: {}, otherPodLevel: {requests: {cpu: 2}}}, silent: true}
 
 define:
   sumOfRequests:

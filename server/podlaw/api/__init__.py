@@ -2,19 +2,36 @@
 
 from podlaw.api.evaluation import evaluate, load_rules
 from podlaw.api.inputs import Manifest
+from podlaw.api.nodes import node_state
 from podlaw.engine import EvaluationFault, Policy, PolicyError, RequestError
-from podlaw.v1.policy_pb2 import SEVERITY_REFUSED, SEVERITY_WARNING, Finding, Verdict
+from podlaw.v1.policy_pb2 import (
+    DECISION_NO,
+    DECISION_UNKNOWN,
+    DECISION_YES,
+    SEVERITY_REFUSED,
+    SEVERITY_WARNING,
+    Finding,
+    NodeState,
+    PodOnNode,
+    Verdict,
+)
 
 __all__ = [
+    "DECISION_NO",
+    "DECISION_UNKNOWN",
+    "DECISION_YES",
     "SEVERITY_REFUSED",
     "SEVERITY_WARNING",
     "EvaluationFault",
     "Finding",
     "Manifest",
+    "NodeState",
+    "PodOnNode",
     "Policy",
     "PolicyError",
     "RequestError",
     "Verdict",
     "evaluate",
     "load_rules",
+    "node_state",
 ]

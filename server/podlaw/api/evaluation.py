@@ -6,6 +6,7 @@ from os import PathLike
 from pathlib import Path
 
 from podlaw.api.inputs import Manifest, invalid, objects_in
+from podlaw.api.nodes import node_state
 from podlaw.engine import Policy, PolicyError, Problem
 from podlaw.engine.syntax.rule_files import shipped_folder
 from podlaw.manifests.state import ClusterState
@@ -23,9 +24,10 @@ def load_rules(folder: str | PathLike[str] | None = None) -> Policy:
     return _shipped_rules() if folder is None else Policy.load(Path(folder))
 
 
-def evaluate(
+def evaluate(  # noqa: PLR0913 - three arguments and their options
     pod: Manifest,
     limit_ranges: Manifest | Iterable[Manifest] | None = None,
+    node: pb.NodeState | Manifest | None = None,
     *,
     rules: Policy | str | PathLike[str] | None = None,
     kubernetes: str = "",
@@ -33,6 +35,7 @@ def evaluate(
 ) -> pb.Verdict:
     """Return what Kubernetes does with a new Pod in a namespace that has these LimitRanges.
 
+    With ``node``, a Node or the result of :func:`node_state`, ``on_node`` of the verdict says what happens there.
     ``kubernetes`` is a version such as ``1.35``. With ``advice``, findings contain the changes that fix them.
 
     :raises RequestError: if an argument cannot be evaluated. A rejected Pod is a verdict, not an error.
@@ -44,6 +47,9 @@ def evaluate(
     state.add_values(LIMIT_RANGE, objects_in(limit_ranges or (), "limit_ranges", LIMIT_RANGE))
     inputs = state.inputs_for(Subject(POD, pods[0], place="", namespace=""))
     request = request_with(inputs, pb.EvaluateRequest(kubernetes=kubernetes, advice=advice))
+    if node is not None:
+        request.node.CopyFrom(node if isinstance(node, pb.NodeState) else node_state(node))
+        request.node.only_pod = True
     return evaluation.evaluate(request, rules if isinstance(rules, Policy) else load_rules(rules)).verdict
 
 

@@ -1,0 +1,197 @@
+"""Compares Evaluate(Pod, LimitRanges, NodeState) with Kubernetes' admission chained into its scheduler and kubelet.
+
+python -m recorder.differential.triples --count 20000
+"""
+
+import argparse
+import json
+import sys
+from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
+from copy import deepcopy
+from functools import partial
+from typing import Any, Final
+
+from podlaw.api import load_rules, node_state
+from podlaw.messages.evaluation import evaluate
+from podlaw.v1 import policy_pb2 as pb
+from recorder.differential import kubelets, texts, usage
+from recorder.differential.draw import Draw, Object
+from recorder.differential.generator import MINORS
+from recorder.differential.limit_ranges import limit_ranges
+from recorder.differential.nodes import node
+from recorder.differential.pods import pod
+from recorder.differential.recorders import RecorderError, Recorders, build
+from recorder.differential.scope import in_scope
+
+_MAX_SHOWN: Final = 10
+_ATTEMPTS: Final = 3
+"""How often a Pod is drawn until Kubernetes admits it: a rejected one tests little here."""
+
+_OF_KUBELET: Final = ("qosClass", "podRequests", "podLimits", "oomScoreAdj", "cgroup", "emptyDirMemorySize")
+_THRESHOLD: Final = {"evictionHard": {"memory.available": "10%"}}
+
+Kubernetes = Callable[..., Object]
+Pair = tuple[str, Any, Any]
+"""What is compared, Kubernetes' answer, and podlaw's."""
+
+
+def _ask(recorders: Recorders, minor: str, given: Object, *facets: str) -> Object:
+    line = json.dumps({"id": "triple", "kubernetes": minor, "input": given, "facets": facets}).encode()
+    (answer,) = recorders.answers(minor, [line])
+    if "expect" not in answer:
+        raise RecorderError(f"{answer.get('error')} at: {line.decode()}")
+    return dict(answer["expect"])
+
+
+def _written(draw: Draw, name: str) -> Object:
+    made = pod(draw)
+    made["metadata"] |= {"name": name, "uid": texts.uid(draw)}
+    made["spec"]["priority"] = draw.choice((0, 0, 0, 0, 1000, -10, 2_000_000_000))
+    return made
+
+
+def _admitted(kubernetes: Kubernetes, written: Object, ranges: list[Object]) -> tuple[bool | None, Object]:
+    """Return whether Kubernetes admits a Pod (None if that is out of scope), and the Pod as admission leaves it."""
+    answer = kubernetes({"pod": written, "limitRanges": ranges}, "admission", "qosClass")
+    if not answer["admission"]["allowed"]:
+        return in_scope(answer["admission"])[0].get("allowed"), {}
+    stored, resources = deepcopy(written), answer["admission"]["resources"]
+    for field in ("containers", "initContainers"):
+        for container in stored["spec"].get(field, ()):
+            container["resources"] = resources[field][container["name"]]
+    if resources["pod"]:
+        stored["spec"]["resources"] = resources["pod"]
+    return True, stored | {"status": {"qosClass": answer["qosClass"]}}
+
+
+def compared(draw: Draw, minor: str, kubernetes: Kubernetes) -> Iterator[Pair]:
+    """Make one triple, and yield both answers for each part. podlaw gets all Pods as their authors wrote them."""
+    draw.oddity = 0
+    for _ in range(_ATTEMPTS):
+        draw.requests.clear()
+        draw.limits.clear()
+        written = _written(draw, "subject")
+        ranges = limit_ranges(draw, "Pod")
+        allowed, stored = _admitted(kubernetes, written, ranges)
+        if allowed:
+            break
+    drawn = [_written(draw, f"other-{number}") for number in range(draw.randint(0, 3))]
+    others = [(other, kept) for other in drawn if (kept := _admitted(kubernetes, other, [])[1])]
+    sent = [other for other, _ in others]
+    state = {"node": node(draw), "kubeletConfig": kubelets.of_cgroups(draw) | _THRESHOLD}
+    state |= {"diskInfo": kubelets.disk_info(draw), "summary": usage.of_node(draw, sent, 0)}
+    state["summary"]["node"]["nodeName"] = state["node"]["metadata"]["name"]
+    state["summary"]["pods"].append(usage.of_pod(draw, written))
+    verdict = _podlaw(draw, minor, {**state, "pod": written, "limitRanges": ranges, "nodePods": sent})
+    if allowed is not None:
+        yield "admitted", allowed, verdict.allowed
+    if allowed:
+        given = {**state, "stored": True, "pod": stored, "nodePods": [kept for _, kept in others]}
+        yield from _resources(kubernetes(given, "scheduling", *_OF_KUBELET), stored, verdict.on_node)
+        yield from _eviction(
+            kubernetes, {**state, "nodePods": [*(kept for _, kept in others), stored]}, verdict.on_node
+        )
+
+
+def _podlaw(draw: Draw, minor: str, triple: Object) -> pb.Verdict:
+    """Return the verdict; sometimes the node lists the Pod too, or the Pod has no UID."""
+    written, disks = deepcopy(triple["pod"]), triple["diskInfo"]
+    pods = [*triple["nodePods"], triple["pod"]] if draw.chance(0.3) else triple["nodePods"]
+    if draw.chance(0.5):
+        del written["metadata"]["uid"]
+    state = node_state(triple["node"], pods, triple["summary"], triple["kubeletConfig"])
+    state.disk_info.has_dedicated_image_fs = disks["hasDedicatedImageFs"]
+    state.disk_info.has_dedicated_container_fs = disks["hasDedicatedContainerFs"]
+    state.only_pod = draw.chance(0.9)
+    subject, *ranges = (pb.KubernetesObject(text=json.dumps(value)) for value in (written, *triple["limitRanges"]))
+    request = pb.EvaluateRequest(pod=subject, limit_ranges=ranges, node=state, kubernetes=minor)
+    return evaluate(request, load_rules()).verdict
+
+
+def _resources(expected: Object, stored: Object, answer: pb.PodOnNode) -> Iterator[Pair]:
+    containers = (*stored["spec"]["containers"], *stored["spec"].get("initContainers", ()))
+    merged = [{"requests": dict(each.requests), "limits": dict(each.limits)} for each in answer.containers]
+    yield "resources", [container["resources"] for container in containers], merged
+    yield "class", expected["qosClass"], answer.qos.qos_class
+    yield "totals", (expected["podRequests"], expected["podLimits"]), (dict(answer.requests), dict(answer.limits))
+    yield "fits", expected["scheduling"]["fits"], _decided(answer.fit.fits)
+    yield "reasons", expected["scheduling"]["reasons"], sorted(answer.fit.reasons)
+    yield "scores", expected["oomScoreAdj"], {each.name: each.oom_score_adj for each in answer.containers}
+    yield "volumes", expected["emptyDirMemorySize"], dict(answer.memory_volumes)
+    yield "budget", expected["podLimits"].get("ephemeral-storage", ""), answer.storage.budget
+    yield _cgroup(expected["cgroup"]["pod"], answer.cgroup)
+    for container in answer.containers:
+        yield _cgroup(expected["cgroup"]["containers"][container.name], container.cgroup)
+
+
+def _cgroup(files: Object, cgroup: pb.Cgroup) -> Pair:
+    cpu = f"{files['cpuQuota']} {files['cpuPeriod']}" if files.get("cpuQuota", 0) > 0 else "no limit"
+    names = "cpuShares", "cpuWeight", "memoryMax", "memoryMin", "memoryLow", "memoryHigh"
+    expected = cpu, *(0 if files.get(name) == "max" else files.get(name, 0) for name in names)
+    memory = cgroup.memory_max_bytes, cgroup.memory_min_bytes, cgroup.memory_low_bytes, cgroup.memory_high_bytes
+    return "cgroup", expected, (cgroup.cpu_max, cgroup.cpu_shares, cgroup.cpu_weight, *memory)
+
+
+def _eviction(kubernetes: Kubernetes, given: Object, answer: pb.PodOnNode) -> Iterator[Pair]:
+    ranks = {rank.signal: rank.rank for rank in answer.ranks}
+    for signal in kubelets.SIGNALS:
+        yield (
+            "rank",
+            kubernetes(given | {"signal": signal}, "ranking")["ranking"].index("subject") + 1,
+            ranks.get(signal),
+        )
+    storage = kubernetes(given, "localStorageEvictions")["localStorageEvictions"]
+    check, messages = storage["subject"]["cause"], [storage["subject"]["message"]]
+    memory = given["summary"]["node"].get("memory", {})
+    is_calm = memory.get("availableBytes", 0) >= usage.CAPACITIES["memory"] // 2  # a cycle is slow to record
+    if not is_calm and not any(verdict["evict"] for verdict in storage.values()):
+        (cycle,) = kubernetes(given | {"steps": [{"at": "0s", "summary": given["summary"]}]}, "steps")["steps"]
+        evictions = (eviction for eviction in cycle["evictions"].values() if eviction["pods"] == ["subject"])
+        messages = [message for eviction in evictions for message in eviction["messages"]]
+        check = "nodePressure" if messages else ""
+    yield "evicted", bool(check), _decided(answer.eviction.evicted)
+    if check:
+        yield "check", check, answer.eviction.check
+        yield (
+            "message",
+            answer.eviction.message if answer.eviction.message in messages else messages,
+            answer.eviction.message,
+        )
+
+
+def _decided(decision: pb.Decision) -> bool | None:
+    return {pb.DECISION_YES: True, pb.DECISION_NO: False}.get(decision)
+
+
+def main(arguments: Sequence[str] | None = None) -> int:
+    """Run the comparison; return 0 if there is no difference, 1 if there is one, 2 if a recorder fails."""
+    parser = argparse.ArgumentParser(description=__doc__.partition("\n")[0])
+    parser.add_argument("--count", type=int, default=1000, help="how many triples to compare (default: 1000)")
+    parser.add_argument("--seed", type=int, default=1, help="another seed makes other triples (default: 1)")
+    parser.add_argument("--minors", default=",".join(MINORS), help="Kubernetes versions, such as 1.34,1.35")
+    options = parser.parse_args(arguments)
+    minors = options.minors.split(",")
+    outcomes: Counter[str] = Counter()
+    differences: list[str] = []
+    try:
+        recorders = Recorders(build(minors))
+        for number in range(options.count):
+            seed, minor = f"{options.seed}/{number}", minors[number % len(minors)]
+            for part, expected, answered in compared(Draw(seed), minor, partial(_ask, recorders, minor)):
+                if part in ("admitted", "class", "fits", "evicted", "check"):
+                    outcomes[f"{part}: {expected}"] += 1
+                if expected != answered:
+                    differences.append(f"triple {seed} on {minor}, {part}: Kubernetes {expected}, podlaw {answered}")
+        recorders.close()
+    except RecorderError as error:
+        sys.stderr.write(f"{error}\n")
+        return 2
+    lines = [f"{count:>7}  {outcome}" for outcome, count in sorted(outcomes.items())]
+    lines += [*differences[:_MAX_SHOWN], f"{options.count} triples, {len(differences)} differences"]
+    sys.stdout.write("".join(f"{line}\n" for line in lines))
+    return int(bool(differences))
+
+
+if __name__ == "__main__":
+    sys.exit(main())

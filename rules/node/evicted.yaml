@@ -1,0 +1,64 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: evicted
+version: 0.1.0
+about: The findings about Pods that the kubelet evicts.
+for each: {pod: activePods}
+rules:
+- name: local storage
+  source: eviction.localStorageEviction
+  let: {why: "localStorageMessage[pod.nameOnNode]"}
+  when: why is present
+  warn: "{why}"
+  explain: {summary: '"the kubelet evicts the Pod: " + withoutEnd(why, ". ")', subject: pod.name}
+  examples:
+  - given: {first: {spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}]}}, statistics: {ephemeral-storage: {usedBytes: 2}}}
+    warns: ["Pod ephemeral local storage usage exceeds the total limit of containers 1. "]
+  - given: {first: {spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 2}}}]}}, statistics: {ephemeral-storage: {usedBytes: 2}}}
+    silent: true
+
+- name: node pressure
+  source: eviction.synchronize
+  when: pod.underPressure is present
+  warn: "{pod.underPressure.message}"
+  explain:
+    summary: >-
+      (if pod.evictionDoubts is empty then "the kubelet evicts" else "the kubelet may evict") + " the Pod: "
+      + withoutEnd(pod.underPressure.message, ". ")
+    subject: pod.name
+  examples:
+  - given: {at: 0s, fillIn: true, measured: {memory: {availableBytes: 1024, workingSetBytes: 1}}, first: {}, second: {spec: {priority: 1}}}
+    warns: ["The node was low on resource: memory. Threshold quantity: 100Mi, available: 1Ki. "]
+  - given: {at: 0s, fillIn: true, measured: {memory: {availableBytes: 104857600, workingSetBytes: 1}}, first: {}}
+    silent: true
+
+define:
+  underPressure:
+    about: A possible eviction of a Pod for node pressure.
+    given: {pod: Pod}
+    is: first eviction in evictions where eviction.pod = pod.nameOnNode
+  withoutPriority:
+    about: A Pod whose priority is not known, because its PriorityClass is not.
+    is: first pod in activePods where pod.priorityClass is not empty and pod.givenPriority is absent
+  priorityDoubts:
+    about: What a part of the answer lacks if a priority is not known.
+    given: {part: text}
+    is: >-
+      if withoutPriority is present then [Unknown(part: part, input: "priorityClass",
+      reason: message "is missing: Pod {withoutPriority.nameOnNode} names {withoutPriority.priorityClass} and has no spec.priority")] else []
+  evictionDoubts:
+    about: Why the input cannot decide whether the kubelet evicts a Pod.
+    given: {pod: Pod}
+    is: >-
+      if pod.isProtected or pod.isFinished or localStorageCause[pod.nameOnNode] is present then []
+      else if pod.statistics is absent then [unmeasured("eviction")]
+      else if evictions is not empty and withoutPriority is present then priorityDoubts("eviction")
+      else if pod.underPressure is absent then []
+      else if summaryAfterReclaim is absent and keys of nodeReclaim is not empty
+      then [Unknown(part: "eviction", input: "summaryAfterReclaim", reason: "is missing: the kubelet first deletes unused containers and images, which may be enough")]
+      else if (count of eviction in evictions where eviction.pod = pod.nameOnNode) < size(candidates)
+      then [Unknown(part: "eviction", input: "summary", reason: "crosses several thresholds, and the kubelet picks one at random")]
+      else []
+  unmeasured:
+    about: What a part of the answer lacks if a Pod has no statistics.
+    given: {part: text}
+    is: 'Unknown(part: part, input: "summary.pods", reason: "has no statistics of this Pod")'

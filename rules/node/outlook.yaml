@@ -1,0 +1,203 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: outlook
+version: 0.1.0
+about: For each Pod, whether the kubelet evicts it, and its place in each eviction order with the reason.
+rules:
+- name: order of a signal
+  source: eviction.buildSignalToRankFunc
+  for each: {name: distinctSignals}
+  when: withoutPriority is absent
+  note:
+    orders: {signals: signalsLike(name), places: list of place for place in ranked where place.signal = name}
+  examples:
+  - {question: outlook, given: {first: {}, summary: {}}, concludes: {}}
+  - {question: outlook, given: {first: {spec: {priorityClassName: high}}, summary: {}}, silent: true}
+
+- name: place of a Pod
+  source: eviction.rankMemoryPressure, rankPIDPressure, rankDiskPressureFunc
+  for each:
+    order: orders
+    place: order.places where place.pod.isAskedAbout
+  let:
+    ahead: size(before(order.places, place))
+    next: item(order.places, ahead + 1)
+    previous: if ahead > 0 then item(order.places, ahead - 1) else absent
+    criterion: if next is present then decidingKey(place, next) else if previous is present then decidingKey(previous, place) else "none"
+    neighbour: >-
+      if next is present then message "; before {next.name}, which {contrast(next, criterion)}"
+      else if previous is present then message "; after {previous.name}, which {contrast(previous, criterion)}" else ""
+  conclude:
+    ranks: >-
+      Rank(index: place.pod.position, signals: order.signals, rank: ahead + 1, podCount: size(order.places), criterion: criterion,
+      reason: place.usageInWords + (if criterion = "priority" then message " and has priority {place.pod.priority}" else "") + neighbour
+      + (if place.pod.isProtected then "; it is critical, so the kubelet skips it" else ""),
+      resource: resourceOf[place.signal], request: place.requested, limit: place.limited, priority: place.pod.priority,
+      usage: if place.pod.statistics is present then whole(place.usage) else absent)
+  keep: each
+  examples:
+  - question: outlook
+    given:
+      first: {spec: {containers: [{name: app, resources: {requests: {memory: 256Mi}, limits: {memory: 2Gi}}}]}}
+      second: {spec: {containers: [{name: app}]}}
+      statistics: {memory: {workingSetBytes: 1610612736}}
+      secondStatistics: {memory: {workingSetBytes: 1024}}
+      signal: memory.available
+    concludes:
+      ranks:
+      - {index: 0, signals: [memory.available], rank: 1, podCount: 2, criterion: excess, resource: memory, request: 268435456, limit: 2147483648, priority: 0, usage: 1610612736,
+         reason: "uses 1.5Gi, 1.3Gi above its request of 256Mi; before api, which is 1Ki above its request"}
+      - {index: 1, signals: [memory.available], rank: 2, podCount: 2, criterion: excess, resource: memory, request: 0, priority: 0, usage: 1024,
+         reason: "uses 1Ki and requests nothing; after web, which is 1.3Gi above its request"}
+  - question: outlook
+    given:
+      first: {podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {memory: 1Mi}}}]}}
+      second: {}
+      statistics: {memory: {workingSetBytes: 1048576}}
+      onlyPod: true
+    concludes:
+      ranks:
+      - {index: 0, signals: [memory.available, allocatableMemory.available], rank: 2, podCount: 2, criterion: unmeasured, resource: memory, request: 1048576, priority: 0, usage: 1048576,
+         reason: "uses 1Mi, within its request of 1Mi; after api, which has no statistics"}
+      - {index: 0, signals: [pid.available], rank: 2, podCount: 2, criterion: unmeasured, resource: pids, request: 0, priority: 0, usage: 0,
+         reason: "uses 0 process IDs; after api, which has no statistics"}
+      - {index: 0, signals: [nodefs.available, imagefs.available, containerfs.available], rank: 2, podCount: 2, criterion: unmeasured, resource: ephemeral-storage, request: 0, priority: 0, usage: 0,
+         reason: "uses 0 bytes and requests nothing; after api, which has no statistics"}
+      - {index: 0, signals: [nodefs.inodesFree, imagefs.inodesFree, containerfs.inodesFree], rank: 2, podCount: 2, criterion: unmeasured, resource: inodes, request: 0, priority: 0, usage: 0,
+         reason: "uses 0 inodes; after api, which has no statistics"}
+  - question: outlook
+    given: {first: {spec: {priority: 2000000000}}, second: {}, summary: {}, signal: pid.available}
+    concludes:
+      ranks:
+      - {index: 1, signals: [pid.available], rank: 1, podCount: 2, criterion: priority, resource: pids, request: 0, priority: 0,
+         reason: "has no statistics and has priority 0; before web, which has priority 2000000000"}
+      - {index: 0, signals: [pid.available], rank: 2, podCount: 2, criterion: priority, resource: pids, request: 0, priority: 2000000000,
+         reason: "has no statistics and has priority 2000000000; after api, which has priority 0; it is critical, so the kubelet skips it"}
+
+- name: eviction of a Pod
+  source: eviction.synchronize
+  for each: {pod: nodePods where pod.isAskedAbout}
+  let:
+    check: >-
+      if not pod.isActive then absent
+      else localStorageCause[pod.nameOnNode] otherwise (if pod.underPressure is present then "nodePressure" else absent)
+    isMeasured: pod.isActive and pod.statistics is present
+  conclude:
+    outlooks: >-
+      Outlook(index: pod.position, evicted: if pod.evictionDoubts is empty then check is present else absent, check: check,
+      signal: if check is present then pod.underPressure.signal else absent, isProtected: pod.isProtected,
+      message: if check is present then localStorageMessage[pod.nameOnNode] otherwise pod.underPressure.message
+      else if pod.evictionDoubts is empty then pod.whyItStays else absent,
+      used: if isMeasured then binaryQuantity(storageOf(pod.statistics)) else absent,
+      usageTerms: if isMeasured then usageTerms(pod) else absent,
+      checks: if isMeasured and (kubeletConfig.isolation otherwise true) then storageLimits(pod) else absent,
+      unknown: pod.evictionDoubts + (if isMeasured and check is absent and not pod.isProtected then pressureDoubts else [])
+      + (if pod.isActive then priorityDoubts("ranks") else if pod.isFinished then [] else [unmeasured("ranks")]))
+  keep: each
+  examples:
+  - question: outlook
+    given: {first: {podlaw: {presence: new}}, second: {status: {phase: Failed}}, summary: {}}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {isProtected: false}
+        unknown: [{part: eviction, input: summary.pods, reason: has no statistics of this Pod}, {part: ranks, input: summary.pods, reason: has no statistics of this Pod}]
+      - {index: 1, eviction: {evicted: false, isProtected: false, message: it has finished}, unknown: []}
+  - question: outlook
+    given: {first: {}, statistics: {}, second: {spec: {priority: 2000000000}}}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {evicted: false, isProtected: false, message: it exceeds no limit on local storage; node pressure is not checked}
+        storage: {used: 0, usageTerms: [], checks: []}
+        unknown: [{part: nodePressure, input: summary.node, reason: has no measurements of the node}]
+      - {index: 1, eviction: {evicted: false, isProtected: true, message: the kubelet never evicts static and critical Pods}, unknown: []}
+  - question: outlook
+    given: {at: 0s, fillIn: true, measured: {memory: {availableBytes: 1024, workingSetBytes: 1}}, first: {}, second: {spec: {priority: 1}}, statistics: {}, secondStatistics: {}}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {evicted: true, check: nodePressure, signal: memory.available, isProtected: false, message: "The node was low on resource: memory. Threshold quantity: 100Mi, available: 1Ki. "}
+        storage: {used: 0, usageTerms: [], checks: []}
+        unknown: []
+      - index: 1
+        eviction: {evicted: false, isProtected: false, message: "it exceeds no limit on local storage; the node is under pressure, so a later cycle may evict it"}
+        storage: {used: 0, usageTerms: [], checks: []}
+        unknown: []
+  - question: outlook
+    given: {at: 0s, settings: {evictionHard: {nodefs.available: 2Ki}}, measured: {fs: {availableBytes: 1024, capacityBytes: 4096}}, first: {}, statistics: {}}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {check: nodePressure, signal: nodefs.available, isProtected: false, message: "The node was low on resource: ephemeral-storage. Threshold quantity: 2Ki, available: 1Ki. "}
+        storage: {used: 0, usageTerms: [], checks: []}
+        unknown: [{part: eviction, input: summaryAfterReclaim, reason: "is missing: the kubelet first deletes unused containers and images, which may be enough"}]
+
+define:
+  isAskedAbout:
+    about: Whether the answer covers a Pod.
+    given: {pod: Pod}
+    is: not (onlyPod otherwise false) or pod.presence in ["new", "running"]
+  pressureDoubts:
+    about: Why the input cannot decide whether the node is under pressure.
+    is: >-
+      if refusals is not empty then [Unknown(part: "nodePressure", input: "kubeletConfig", reason: "is invalid: " + join(refusals, "; "))]
+      else if observationsIn(summary) is empty then [Unknown(part: "nodePressure", input: "summary.node", reason: "has no measurements of the node")]
+      else []
+  whyItStays:
+    about: Why the kubelet does not evict a Pod.
+    given: {pod: Pod}
+    is: >-
+      if pod.isFinished then "it has finished"
+      else if pod.isProtected then "the kubelet never evicts static and critical Pods"
+      else (if kubeletConfig.isolation otherwise true then "it exceeds no limit on local storage; " else "the kubelet does not limit local storage; ")
+      + (if pressureDoubts is not empty then "node pressure is not checked"
+      else if observed is empty then "no measurement of the node crosses a threshold"
+      else "the node is under pressure, so a later cycle may evict it")
+  requested:
+    about: The request that the ranking compares, as a whole number.
+    given: {place: Ranked}
+    is: >-
+      if resourceOf[place.signal] in ["pids", "inodes"] then 0 else plain(value(rankingRequest(place.pod, resourceOf[place.signal])))
+  limited:
+    about: The limit of the whole Pod on the resource that runs short.
+    given: {place: Ranked}
+    is: >-
+      if resourceOf[place.signal] = "memory" then plain(place.pod.memoryCap)
+      else if resourceOf[place.signal] = "ephemeral-storage" then plain(value(place.pod.storageBudget)) else absent
+  usageInWords:
+    about: The usage of a Pod beside its request.
+    given: {place: Ranked}
+    is: >-
+      if place.pod.statistics is absent then "has no statistics"
+      else if resourceOf[place.signal] = "pids" then message "uses {whole(place.usage)} process IDs"
+      else if resourceOf[place.signal] = "inodes" then message "uses {whole(place.usage)} inodes"
+      + (if place.excess = place.usage then "" else ", from which the kubelet subtracts its storage request in bytes")
+      else if place.excess = place.usage then message "uses {inBytes(whole(place.usage))} and requests nothing"
+      else if place.isAboveRequest
+      then message "uses {inBytes(whole(place.usage))}, {inBytes(whole(place.excess))} above its request of {inBytes(place.requested)}"
+      else message "uses {inBytes(whole(place.usage))}, within its request of {inBytes(place.requested)}"
+  contrast:
+    about: How a neighbour in the ranking differs.
+    given: {place: Ranked, criterion: text}
+    is: >-
+      if criterion = "none" then "ranks the same, so either may go first"
+      else if criterion = "priority" then message "has priority {place.pod.priority}"
+      else if criterion = "unmeasured" or resourceOf[place.signal] in ["pids", "inodes"] then place.usageInWords
+      else if place.isAboveRequest then message "is {inBytes(whole(place.excess))} above its request"
+      else if criterion = "aboveRequest" then "is within its request"
+      else message "is {inBytes(0 - whole(place.excess))} below its request"
+  inBytes:
+    about: A number of bytes for people, such as 1.5Gi.
+    given: {number: int64}
+    is: >-
+      if number >= 1073741824 then inTenths((number div 1024 * 10 + 524288) div 1048576) + "Gi"
+      else if number >= 1048576 then inTenths((number * 10 + 524288) div 1048576) + "Mi"
+      else if number >= 1024 then inTenths((number * 10 + 512) div 1024) + "Ki" else message "{number} bytes"
+  inTenths:
+    about: Tenths as a decimal number.
+    given: {tenths: int64}
+    is: if tenths mod 10 = 0 then text(tenths div 10) else message "{tenths div 10}.{tenths mod 10}"
+  whole:
+    about: A number, rounded up to a whole one.
+    given: {number: exact}
+    is: value(quantity(text(number)) otherwise 0)

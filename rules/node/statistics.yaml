@@ -1,0 +1,34 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: statistics
+version: 0.1.0
+about: Statistics and Pods that do not belong together. The definition `statistics` says how they are matched.
+rules:
+- name: without Pod
+  source: podlaw
+  for each: {entry: summary.pods}
+  when: entry.position not in matchedEntries
+  warn: 'the statistics of Pod {quoted(entry.name)} (namespace {quoted(entry.namespace)}, UID {quoted(entry.uid)}) are not used: they match no Pod, or a later entry replaces them'
+  explain: {at: 'message "summary.pods[{entry.position}].podRef"'}
+  examples:
+  - about: another UID is another Pod, whatever its name
+    given: {first: {}, statistics: {podRef: {name: web, uid: old}}}
+    warns: ['the statistics of Pod "web" (namespace "", UID "old") are not used: they match no Pod, or a later entry replaces them']
+  - {given: {first: {}, statistics: {}}, silent: true}
+  - {given: {first: {}, statistics: {podRef: {name: web, namespace: default}}}, silent: true}
+  - {given: {first: {metadata: {name: web}}, statistics: {podRef: {name: web, uid: u}}}, silent: true}
+  - {given: {first: {metadata: {uid: u, annotations: {kubernetes.io/config.mirror: web}}}, statistics: {}}, silent: true}
+
+- name: missing
+  source: eviction.cachedStatsFunc
+  for each: {pod: activePods where pod.statistics is absent}
+  warn: the summary has no statistics of Pod {pod.nameOnNode}; the kubelet ranks such a Pod first
+  explain: {at: 'message "nodePods[{pod.position}].metadata"'}
+  examples:
+  - given: {first: {metadata: {name: web}}, statistics: {podRef: {name: web, namespace: shop}}}
+    warns: [the summary has no statistics of Pod web; the kubelet ranks such a Pod first]
+  - {given: {first: {podlaw: {presence: new}}, second: {podlaw: {presence: duplicate}}, summary: {}}, silent: true}
+
+define:
+  matchedEntries:
+    about: The positions of the statistics that belong to a Pod.
+    is: list of pod.statistics.position for pod in nodePods where pod.statistics is present

@@ -1,0 +1,116 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: placement
+version: 0.1.0
+about: >-
+  How the Pod of the request and the Pods on the node reach the kubelet - each once, with the class and the priority
+  that the API server stores.
+rules:
+- name: the Pod of the request
+  about: If the node has this Pod already, it takes that place, and the identity that its author could not write.
+  source: pod.podStrategy.PrepareForCreate, priority.admitPod
+  conclude:
+    arrival: >-
+      Placement(index: twin.position, presence: if (twin.presence otherwise "new") is empty then "running" else "new",
+      uid: if pod.uid is empty then twin.uid else absent,
+      mirror: if (twin.mirrorAnnotation otherwise "") is empty then absent else twin.mirrorAnnotation,
+      priority: pod.priority otherwise (if pod.priorityClassName is empty then twin.priority else pod.priorityOfClass),
+      qosClass: qosClass)
+  examples:
+  - question: placement
+    given: {container: {}}
+    concludes: {arrival: {patch: {podlaw: {presence: new}, status: {qosClass: BestEffort}}}}
+  - question: placement
+    given:
+      container: {}
+      nodePods: [{metadata: {name: web, namespace: shop}}, {metadata: {name: web, namespace: default, uid: u, annotations: {kubernetes.io/config.mirror: m}}, spec: {priority: 3}}]
+    concludes:
+      arrival: {index: 1, patch: {podlaw: {presence: running}, metadata: {uid: u, annotations: {kubernetes.io/config.mirror: m}}, spec: {priority: 3}, status: {qosClass: BestEffort}}}
+  - question: placement
+    given: {container: {}, pod.metadata: {uid: u}, pod.spec: {priorityClassName: high}, priorityClass: {metadata: {name: high}, value: 7}, nodePods: [{metadata: {name: api, uid: u}}]}
+    concludes: {arrival: {index: 0, patch: {podlaw: {presence: running}, spec: {priority: 7}, status: {qosClass: BestEffort}}}}
+  - about: the priority of another class says nothing
+    question: placement
+    given: {container: {}, pod.spec: {priorityClassName: high}, nodePods: [{metadata: {name: web, uid: u}, spec: {priority: 3}}]}
+    concludes: {arrival: {index: 0, patch: {podlaw: {presence: running}, metadata: {uid: u}, status: {qosClass: BestEffort}}}}
+
+- name: the Pod needs room once
+  source: podlaw
+  for each: {other: nodePods}
+  when: twin is present and twin.position = other.position and other.presence is empty
+  conclude:
+    placements: 'Placement(index: other.position, presence: "replaced", uid: absent, mirror: absent, priority: absent, qosClass: absent)'
+  keep: each
+  examples:
+  - question: placement
+    given: {container: {}, nodePods: [{metadata: {name: api}}, {metadata: {name: web}}]}
+    concludes: {placements: [{index: 1, patch: {podlaw: {presence: replaced}}}]}
+  - {question: placement, given: {container: {}, nodePods: [{metadata: {name: web}, status: {phase: Failed}}]}, silent: true}
+
+- name: a Pod on the node
+  source: priority.admitPod
+  for each: {other: nodePods}
+  when: other.original is present or (other.priority is absent and other.priorityOfClass is present)
+  conclude:
+    placements: >-
+      Placement(index: other.position, presence: if other.original is present then "duplicate" else absent, uid: absent,
+      mirror: absent, priority: other.priorityOfClass, qosClass: absent)
+  keep: each
+  examples:
+  - question: placement
+    given:
+      nodePods:
+      - {metadata: {name: a}, spec: {priorityClassName: system-node-critical}}
+      - {metadata: {name: a}}
+      - {spec: {priorityClassName: system-cluster-critical}}
+      - {spec: {priorityClassName: high}}
+      - {spec: {priorityClassName: high, priority: 7}}
+    concludes:
+      placements:
+      - {index: 0, patch: {spec: {priority: 2000001000}}}
+      - {index: 1, patch: {podlaw: {presence: duplicate}}}
+      - {index: 2, patch: {spec: {priority: 2000000000}}}
+      - {index: 3, patch: {spec: {priority: 7}}}
+
+- name: duplicate Pod
+  source: podlaw
+  for each: {other: nodePods}
+  when: other.original is present and other.presence is empty
+  warn: Pod {other.name} is listed twice on the node; only the first counts
+  explain: {at: 'message "nodePods[{other.position}].metadata"'}
+  examples:
+  - question: placement
+    given: {nodePods: [{metadata: {name: a, uid: u}}, {metadata: {name: b, uid: u}}]}
+    warns: [Pod b is listed twice on the node; only the first counts]
+  - {question: placement, given: {nodePods: [{metadata: {name: a}}, {metadata: {name: a, namespace: shop}}, {}, {}]}, silent: true}
+
+define:
+  twin:
+    about: The Pod on the node that has the UID of the Pod of the request, or else its namespace and name.
+    is: >-
+      (if pod.uid is empty then absent else (first other in nodePods where other.uid = pod.uid))
+      otherwise (first other in nodePods where other.name = pod.name and areNamesakes(other, pod))
+  original:
+    about: The earlier Pod on the node of which a Pod is a duplicate.
+    given: {listed: Pod}
+    is: >-
+      (if listed.uid is empty then absent else (first other in before(nodePods, listed) where other.uid = listed.uid))
+      otherwise (first other in before(nodePods, listed) where other.name = listed.name and areNamesakes(other, listed))
+  areNamesakes:
+    about: Whether two unfinished Pods have the same namespace and name.
+    given: {left: Pod, right: Pod}
+    is: >-
+      left.name is not empty and left.name = right.name and not left.isFinished and not right.isFinished
+      and namespaceOrDefault(left.namespace) = namespaceOrDefault(right.namespace)
+  namespaceOrDefault:
+    about: The namespace of an object that may name none.
+    given: {name: text}
+    is: if name is empty then "default" else name
+  priorityOfClass:
+    about: The priority that the class of a Pod stands for. Absent if neither the request nor a Pod on the node tells it.
+    given: {listed: Pod}
+    is: >-
+      if listed.priorityClassName is empty then absent
+      else if priorityClass is present and priorityClass.name = listed.priorityClassName then priorityClass.value
+      else if listed.priorityClassName = "system-node-critical" then 2000001000
+      else if listed.priorityClassName = "system-cluster-critical" then 2000000000
+      else (first other in nodePods where other.priorityClassName = listed.priorityClassName and other.priority is present).priority

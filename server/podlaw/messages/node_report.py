@@ -1,0 +1,222 @@
+"""Converts the conclusions about a node to the typed messages ``PodOnNode`` and ``NodeReport``."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any, Final
+
+from google.protobuf.message import Message
+
+from podlaw.analysis.handover import PRESENCE
+from podlaw.analysis.node_report import Answer, NodeSurvey
+from podlaw.engine import FieldViolation, RequestError
+from podlaw.engine.verdict import Finding
+from podlaw.manifests.json_path import at, text_at
+from podlaw.messages.findings import finding_message
+from podlaw.messages.request import to_proto_fields
+from podlaw.messages.verdict_digest import MAX_FINDINGS
+from podlaw.v1 import policy_pb2 as pb
+
+_UNUSABLE: Final = "node-state/unusable"
+"""The name of the finding about an error in the state of a node."""
+
+_SUBJECT: Final = "pod"
+_PARTS: Final = {
+    "totals": ("qos",),
+    "fit": ("fit",),
+    "oomScore": ("oomScoreAdj",),
+    "cgroup": ("cgroup", "memoryVolumes"),
+    "localStorageBudget": ("storage",),
+    "outlook": ("eviction", "ranks"),
+}
+"""The parts of the message that each question answers."""
+
+_FIELDS: Final = {"because": "reason", "most": "limit", "qosReason": "reason"}
+"""The fields that have another name in the messages than in the rules."""
+
+_DECISIONS: Final = {True: pb.DECISION_YES, False: pb.DECISION_NO, None: pb.DECISION_UNKNOWN}
+_INT32: Final = range(-(2**31), 2**31)
+
+
+def node_messages(survey: NodeSurvey) -> tuple[pb.PodOnNode | None, pb.NodeReport]:
+    """Return what happens to the Pod of the request, if it has one, and the report on the node."""
+    arrival = survey.arrival
+    report = pb.NodeReport(name=text_at(arrival.inputs.get("node"), "metadata", "name"))
+    pods = {about: _named(about, value, report.name) for about, value in _pods(survey)}
+    answers: dict[str, dict[str, Answer]] = defaultdict(dict)
+    for answer in (*survey.answers, *survey.details):
+        answers[answer.about][answer.question] = answer
+    for about, pod in pods.items():
+        _add_answers(pod, answers[""] | answers[about], survey)
+    outlook = _conclusions(answers[""].get("outlook"))
+    _add_outlook(pods, outlook, survey)
+    report.conditions.extend(outlook.get("nodeConditions", ()))
+    for about, finding in _findings(survey):
+        if about in pods:
+            finding.root = about
+            finding.object.CopyFrom(pods[about].object)
+            pods[about].findings.append(finding)
+        elif not about and len(report.findings) < MAX_FINDINGS:
+            finding.root = "node"
+            finding.object.CopyFrom(pb.ObjectReference(kind="Node", name=report.name))
+            report.findings.append(finding)
+    if not arrival.inputs.get("onlyPod"):
+        report.pods.extend(pod for about, pod in pods.items() if about != _SUBJECT or arrival.place)
+    return pods.get(_SUBJECT), report
+
+
+def _pods(survey: NodeSurvey) -> Iterator[tuple[str, Any]]:
+    inputs = survey.arrival.inputs
+    for index, value in enumerate(() if inputs.get("onlyPod") else inputs.get("nodePods") or ()):
+        if at(value, PRESENCE) != "duplicate":
+            yield survey.arrival.path(f"nodePods[{index}]"), value
+    if inputs.get(_SUBJECT) is not None:
+        yield _SUBJECT, inputs[_SUBJECT]
+
+
+def _named(about: str, value: Any, node_name: str) -> pb.PodOnNode:
+    name = text_at(value, "metadata", "name") or text_at(value, "metadata", "generateName")
+    reference = pb.ObjectReference(kind="Pod", namespace=text_at(value, "metadata", "namespace"), name=name)
+    return pb.PodOnNode(object=reference, about=about, node_name=node_name, eviction={"evicted": pb.DECISION_UNKNOWN})
+
+
+def _conclusions(answer: Answer | None) -> Mapping[str, Any]:
+    return answer.verdict.conclusions if answer is not None and answer.verdict is not None else {}
+
+
+def _add_answers(pod: pb.PodOnNode, answers: Mapping[str, Answer], survey: NodeSurvey) -> None:
+    """Add what is known about a Pod without its usage, and why the other parts are unknown."""
+    known: dict[str, Any] = {}
+    for question, parts in _PARTS.items():
+        if question == "fit" and pod.about != _SUBJECT:
+            continue
+        if gap := _gap(question, answers.get(question), pod.about, survey):
+            pod.unknown.extend(pb.Unknown(part=part, input=_field(gap.field), reason=gap.description) for part in parts)
+        else:
+            known |= _conclusions(answers.get(question))
+    scores = {name: score for name, score in known.get("oomScoreAdj", {}).items() if score in _INT32}
+    if len(scores) < len(known.get("oomScoreAdj", {})):
+        pod.unknown.add(part="oomScoreAdj", input=_field(pod.about), reason="overflows the kubelet's calculation")
+    cgroups = known.get("containerCgroupFiles", {})
+    containers = [
+        container | {"oomScoreAdj": scores.get(container["name"]), "cgroup": cgroups.get(container["name"])}
+        for container in known.get("containerResources", ())
+    ]
+    fields = {
+        "qos": known,
+        "requests": known.get("podRequests"),
+        "limits": known.get("podLimits"),
+        "cgroup": known.get("podCgroupFiles"),
+        "containers": containers,
+        "memoryVolumes": known.get("emptyDirMemorySize"),
+        "storage": known.get("localStorageBudget"),
+    }
+    _fill(pod, fields)
+    _add_unknown(pod, known.get("unknown", ()))
+    if pod.about == _SUBJECT:
+        _add_fit(pod, known)
+
+
+def _gap(question: str, answer: Answer | None, about: str, survey: NodeSurvey) -> FieldViolation | None:
+    """Return why a question has no answer about a Pod; None if it has one."""
+    admission = survey.admission
+    if not survey.has_handover and question != "fit":
+        return FieldViolation("policy", "has no handover to the rules about nodes; the shipped rules have one")
+    if answer is None:
+        return FieldViolation(survey.missing.get(question, "policy"), "is missing")
+    if answer.refused:
+        return _located(answer.refused[0], answer)
+    if question == "outlook" and about == _SUBJECT and not survey.arrival.place:
+        if admission is not None and not admission.allowed:
+            return FieldViolation(_SUBJECT, "is rejected, so it does not reach the node")
+        return FieldViolation("nodePods", "are taken as stored, so the Pod does not join them")
+    return None if _conclusions(answer) else FieldViolation(about, "cannot be evaluated")
+
+
+def _add_fit(pod: pb.PodOnNode, known: Mapping[str, Any]) -> None:
+    reasons = known.get("knownFitReasons", known.get("fitReasons"))
+    if "missingForFit" in known and not reasons:
+        pod.fit.fits = pb.DECISION_UNKNOWN
+        pod.unknown.add(part="fit", input=_field(known["missingForFit"]), reason="is missing")
+    else:
+        fit = {"fits": _DECISIONS[known.get("fits")], "reasons": reasons, "resources": known.get("fitResources")}
+        _fill(pod.fit, fit)
+
+
+def _add_outlook(pods: Mapping[str, pb.PodOnNode], conclusions: Mapping[str, Any], survey: NodeSurvey) -> None:
+    def of_pods(name: str) -> Iterator[tuple[pb.PodOnNode, Any]]:
+        for entry in conclusions.get(name, ()):
+            if (about := survey.arrival.path(f"nodePods[{entry['index']}]")) in pods:
+                yield pods[about], entry
+
+    for pod, outlook in of_pods("outlooks"):
+        eviction = outlook["eviction"] | {"evicted": _DECISIONS[outlook["eviction"].get("evicted")]}
+        _fill(pod, {"eviction": eviction, "storage": outlook.get("storage")})
+        _add_unknown(pod, outlook["unknown"])
+    for pod, rank in of_pods("ranks"):
+        shared = pb.EvictionRank()
+        _fill(shared, rank)
+        for signal in rank["signals"]:
+            pod.ranks.add(signal=signal).MergeFrom(shared)
+
+
+def _add_unknown(pod: pb.PodOnNode, unknown: Iterable[Mapping[str, str]]) -> None:
+    for entry in unknown:
+        pod.unknown.add(part=entry["part"], input=_field(entry["input"]), reason=entry["reason"])
+
+
+def _fill(message: Message, values: Mapping[str, Any]) -> None:
+    """Set the fields of a message from conclusions; what it has no field for is left out."""
+    fields = message.DESCRIPTOR.fields_by_camelcase_name
+    for name, value in values.items():
+        field = fields.get(_FIELDS.get(name, name))
+        if field is None or value is None:
+            continue
+        if isinstance(value, dict) and field.is_repeated:
+            getattr(message, field.name).update(value)
+        elif isinstance(value, dict):
+            _fill(getattr(message, field.name), value)
+        elif not isinstance(value, list):
+            setattr(message, field.name, value)
+        elif field.message_type is None:
+            getattr(message, field.name).extend(value)
+        else:
+            for item in value:
+                _fill(getattr(message, field.name).add(), item)
+
+
+def _findings(survey: NodeSurvey) -> Iterator[tuple[str, pb.Finding]]:
+    """Yield each finding once, with the Pod that it is about; "" for the state of the node."""
+    arrival = survey.arrival
+    violations = list(arrival.violations)
+    findings: list[tuple[str, Finding]] = [("", finding) for finding in arrival.findings]
+    of_admission = {finding.name for finding in arrival.admission.findings} if arrival.admission else set()
+    for answer in (*survey.answers, *survey.details):
+        violations += (_located(violation, answer) for violation in (*answer.refused, *answer.ignored))
+        if missing := _conclusions(answer).get("missingForFit"):
+            violations.append(FieldViolation(missing, "is missing"))
+        for finding in answer.verdict.findings if answer.verdict is not None else ():
+            about = answer.about if finding.root == _SUBJECT and answer.about.endswith("]") else finding.root
+            if finding.name not in of_admission:
+                findings.append((about if about.startswith((_SUBJECT, "nodePods")) else "", finding))
+    for field, text in dict.fromkeys((_field(violation.field), violation.description) for violation in violations):
+        summary = f"{field}: {text}"
+        yield "", pb.Finding(name=_UNUSABLE, severity=pb.SEVERITY_WARNING, field=field, message=text, summary=summary)
+    distinct = {(about, each.name, each.message, each.explanation.get("at", "")): each for about, each in findings}
+    for (about, _, _, path), finding in distinct.items():
+        message = finding_message(finding)
+        message.severity, message.reported = pb.SEVERITY_WARNING, False  # a node cannot undo an admission
+        if not about:
+            message.field = _field(path)
+            message.explanation.at = ""
+        yield about, message
+
+
+def _located(violation: FieldViolation, answer: Answer) -> FieldViolation:
+    """Return an error in the Pod of an answer with the path of that Pod in the request."""
+    if answer.about.endswith("]") and violation.field.partition(".")[0] == _SUBJECT:
+        return FieldViolation(answer.about + violation.field.removeprefix(_SUBJECT), violation.description)
+    return violation
+
+
+def _field(path: str) -> str:
+    return to_proto_fields(RequestError([FieldViolation(path, "")])).violations[0].field

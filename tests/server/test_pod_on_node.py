@@ -1,0 +1,203 @@
+"""Evaluate(Pod, LimitRanges, NodeState). ``recorder.differential.triples`` compares the same path with Kubernetes."""
+
+import json
+
+import pytest
+
+from podlaw import api
+from podlaw.v1 import policy_pb2 as pb
+from tests.server.conftest import DEADLINE
+
+GI = 2**30
+NODE = {
+    "apiVersion": "v1",
+    "kind": "Node",
+    "metadata": {"name": "worker"},
+    "status": {"capacity": {"memory": "16Gi", "cpu": "4", "pods": "110", "ephemeral-storage": "100Gi"}},
+}
+LIMITS = {"cpu": "3", "memory": "1Gi"}
+DEFAULTS = {
+    "kind": "LimitRange",
+    "metadata": {"name": "r"},
+    "spec": {"limits": [{"type": "Container", "default": LIMITS}]},
+}
+
+
+def sent(value):
+    return pb.KubernetesObject(text=json.dumps(value))
+
+
+def pod(name, metadata=None, spec=None, **resources):
+    containers = [{"name": "app", "image": "app", "resources": resources}]
+    return {
+        "kind": "Pod",
+        "metadata": {"name": name, **(metadata or {})},
+        "spec": {"containers": containers, **(spec or {})},
+    }
+
+
+def summary(node=None, **used):
+    def entry(name, amount):
+        reference = {"name": name, "namespace": "default", "uid": f"uid-{name}"}
+        return {"podRef": reference, "memory": {"workingSetBytes": amount}, "ephemeral-storage": {"usedBytes": amount}}
+
+    return {"node": {"nodeName": "worker", **(node or {})}, "pods": [entry(*pair) for pair in used.items()]}
+
+
+def rank(on_node):
+    return next((each.rank, each.pod_count) for each in on_node.ranks if each.signal == "memory.available")
+
+
+def unknown(on_node):
+    return {entry.part: entry.input for entry in on_node.unknown}
+
+
+def problems(response):
+    return [(finding.name, finding.field) for finding in response.node_report.findings]
+
+
+@pytest.fixture
+def ask(stub):
+    def ask(subject, pods=(), stats=None, node=NODE, state=None, **fields):
+        request = pb.EvaluateRequest(pod=subject and sent(subject), node=api.node_state(node, pods, stats), **fields)
+        request.node.MergeFrom(pb.NodeState(**state or {}))
+        return stub.Evaluate(request, timeout=DEADLINE)
+
+    return ask
+
+
+def test_defaults_of_limit_ranges_reach_the_node(ask):
+    stats = summary(a=1, c=GI // 2)
+    response = ask(pod("c"), [pod("a")], stats, limit_ranges=[sent(DEFAULTS)])
+    on_node = response.verdict.on_node
+    (container,) = on_node.containers
+    assert (on_node.qos.qos_class, on_node.qos.cgroup_tier, container.oom_score_adj) == ("Guaranteed", "kubepods", -997)
+    assert (container.cgroup.cpu_max, container.cgroup.memory_max, dict(container.requests)) == (
+        "300000 100000",
+        "1Gi",
+        LIMITS,
+    )
+    assert (on_node.fit.fits, on_node.eviction.evicted, rank(on_node)) == (pb.DECISION_YES, pb.DECISION_NO, (2, 2))
+    assert ("oomScore", "pod") in {(answer.question, answer.about) for answer in response.answers}
+    assert response.node_report.pods[0].qos.qos_class == "BestEffort"
+    assert not on_node.findings
+    assert api.evaluate(pod("c"), DEFAULTS, api.node_state(NODE, pod("a"), stats)).on_node == on_node
+
+
+@pytest.mark.parametrize(
+    ("subject", "more", "score"),
+    [
+        (pod("c", limits=LIMITS), {}, "-997"),
+        (pod("c"), {"limit_ranges": [sent(DEFAULTS)]}, "-997"),
+        (pod("c", spec={"priorityClassName": "system-node-critical"}), {}, "-997"),
+        (pod("c", limits=LIMITS), {"state": {"stored": True}}, "999"),
+    ],
+)
+def test_a_question_gets_the_admitted_pod(ask, subject, more, score):
+    assert ask(subject, question="oomScore", **more).verdict.conclusions.more["oomScoreAdj"].entries["app"] == score
+
+
+def test_a_question_tells_that_limit_ranges_reject_the_pod(ask):
+    verdict = ask(pod("c", requests={"cpu": "4"}), question="cgroup", limit_ranges=[sent(DEFAULTS)]).verdict
+    assert [finding.stage for finding in verdict.findings] == ["validation"]
+
+
+def test_pods_on_the_node_are_defaulted(ask):
+    pods, stats = [pod("c", limits=LIMITS), pod("a")], summary(a=1, c=GI // 2)
+    verdict = ask(
+        None, pods, stats, state={"signal": "memory.available"}, question="ranking", limit_ranges=[sent(DEFAULTS)]
+    ).verdict
+    assert verdict.conclusions.more["ranking"].items == ["a", "c"]
+
+
+@pytest.mark.parametrize("metadata", [{}, {"uid": "uid-c"}, {"namespace": "default"}])
+def test_the_same_pod_counts_once(ask, metadata):
+    given = pod("c", metadata, limits=LIMITS), [pod("c", {"uid": "uid-c"}, limits=LIMITS)], summary(c=1)
+    response = ask(*given)
+    assert (response.verdict.on_node.fit.fits, rank(response.verdict.on_node)) == (pb.DECISION_YES, (1, 1))
+    assert [each.about for each in response.node_report.pods] == ["pod"]
+    assert ask(*given, question="fit").verdict.conclusions.more["fits"].text == "true"
+
+
+def test_a_namesake_in_another_namespace_takes_room(ask):
+    verdict = ask(pod("c", limits=LIMITS), [pod("c", {"namespace": "shop"}, limits=LIMITS)]).verdict
+    assert verdict.allowed
+    assert verdict.on_node.fit.fits == pb.DECISION_NO
+    assert (verdict.findings[-1].name, verdict.findings[-1].message) == ("node-fit/does-not-fit", "Insufficient cpu")
+
+
+@pytest.mark.parametrize(
+    ("stats", "check", "names"),
+    [
+        (summary(c=GI), "", []),
+        (summary(c=GI + 1), "pod", ["evicted/local-storage"]),
+        (
+            summary({"memory": {"availableBytes": 1, "workingSetBytes": GI}}, c=1),
+            "nodePressure",
+            ["evicted/node-pressure"],
+        ),
+    ],
+)
+def test_eviction(ask, stats, check, names):
+    on_node = ask(pod("c", limits={"ephemeral-storage": "1Gi"}), [], stats).verdict.on_node
+    assert (on_node.eviction.check, [finding.name for finding in on_node.findings]) == (check, names)
+    assert on_node.eviction.evicted == (pb.DECISION_YES if check else pb.DECISION_NO)
+    assert (on_node.storage.budget, on_node.storage.checks[0].limit) == ("1Gi", "1Gi")
+
+
+def test_statistics_of_static_and_of_earlier_pods(ask):
+    static = pod("etcd", {"uid": "mirror", "annotations": {"kubernetes.io/config.mirror": "uid-etcd"}})
+    response = ask(None, [static, pod("db", {"uid": "recreated"})], summary(etcd=5, db=6))
+    assert response.node_report.pods[0].ranks[0].usage == 5
+    assert problems(response) == [
+        ("statistics/without-pod", "node.summary.pods[1].podRef"),
+        ("statistics/missing", "node.pods[1].metadata"),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("subject", "stats", "missing"),
+    [
+        (pod("c"), None, "node.summary"),
+        (pod("c"), summary(), "node.summary.pods"),
+        (pod("c", spec={"priorityClassName": "high"}), summary(c=1), "priorityClass"),
+        (pod("c", requests={"cpu": "4"}, limits=LIMITS), summary(c=1), "pod"),
+        (pod("c", requests={"cpu": "lots"}), summary(c=1), "pod"),
+    ],
+)
+def test_an_unknown_rank_names_its_input(ask, subject, stats, missing):
+    on_node = ask(subject, [], stats).verdict.on_node
+    assert (list(on_node.ranks), unknown(on_node)["ranks"]) == ([], missing)
+
+
+def test_a_summary_of_another_node(ask):
+    response = ask(pod("c"), [], summary({"nodeName": "other"}, c=1))
+    on_node = response.verdict.on_node
+    assert problems(response) == [("node-state/unusable", "node.summary.node.nodeName")]
+    assert (on_node.eviction.evicted, on_node.fit.fits) == (pb.DECISION_UNKNOWN, pb.DECISION_YES)
+    assert on_node.containers[0].oom_score_adj == 1000
+
+
+@pytest.mark.parametrize("status", [{}, {"capacity": {"memory": "much"}}, {"capacity": []}])
+def test_a_node_without_capacity(ask, status):
+    response = ask(pod("c", limits={"memory": "1Gi"}), [], summary(c=1), NODE | {"status": status})
+    on_node = response.verdict.on_node
+    assert {(name, field[:25]) for name, field in problems(response)} == {
+        ("node-state/unusable", "node.node.status.capacity")
+    }
+    assert on_node.fit.fits == pb.DECISION_UNKNOWN
+    assert not on_node.containers[0].HasField("oom_score_adj")
+    assert (on_node.containers[0].cgroup.memory_max, rank(on_node)) == ("1Gi", (1, 1))
+
+
+def test_duplicate_pods(ask):
+    response = ask(pod("c", requests={"cpu": "1"}), [pod("a", limits=LIMITS)] * 2, summary(a=1, c=1))
+    assert problems(response) == [("placement/duplicate-pod", "node.pods[1].metadata")]
+    assert (response.verdict.on_node.fit.fits, rank(response.verdict.on_node)) == (pb.DECISION_YES, (1, 2))
+
+
+def test_a_damaged_pod_leaves_the_others_their_defaults(ask):
+    response = ask(pod("c"), [pod("a", limits={"cpu": "lots"}), pod("b", limits=LIMITS)])
+    assert problems(response) == [("node-state/unusable", "node.pods[0].spec.containers[0].resources.limits[cpu]")]
+    assert response.node_report.pods[1].containers[0].oom_score_adj == -997
+    assert response.verdict.on_node.fit.fits == pb.DECISION_UNKNOWN
