@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: limit-range
-version: 0.3.1
+version: 0.3.2
 about: >-
   LimitRanger checks every container against min, max and maxLimitRequestRatio of each Container item, and the whole
   Pod against those of each Pod item. Only the first LimitRange with a violation is reported.
@@ -142,10 +142,13 @@ rules:
     deny: "{resource} max limit to request ratio per {item.type} is {ratio}, but no request is specified or request is 0"
     explain:
       summary: 'message "{usage.title} has no {resource} request, but LimitRange {range.name} limits the ratio of limit to request"'
+      at: entry(usage.requestsField, resource)
   - when: limit is absent or limitAmount = 0
     deny: "{resource} max limit to request ratio per {item.type} is {ratio}, but no limit is specified or limit is 0"
     explain:
       summary: 'message "{usage.title} has no {resource} limit, but LimitRange {range.name} limits the ratio of limit to request"'
+      at: entry(usage.limitsField, resource)
+      atMost: if inMilli then quantity(text(mostAmount) + "m") else quantity(text(mostAmount))
   - when: provided > allowed
     deny: "{resource} max limit to request ratio per {item.type} is {ratio}, but provided ratio is {limitPerRequest as %f}"
     explain:

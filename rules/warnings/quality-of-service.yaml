@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quality-of-service
-version: 0.1.1
+version: 0.2.0
 about: Containers that cost the Pod its class.
 on: [CREATE]
 
@@ -12,8 +12,7 @@ rules:
   let:
     different: first name in ["cpu", "memory"] where not hasEqualAmounts(container, name)
   when: >-
-    pod.resources is absent and pod.computedClass = "Burstable" and different is present
-    and (any other in pod.allContainers where classOfLists(other.requests, other.limits) = "Guaranteed")
+    pod.resources is absent and pod.computedClass = "Burstable" and different is present and pod.isMeantToBeGuaranteed
   warn: >-
     the pod is Burstable instead of Guaranteed, because container {container.name} does not have equal requests and
     limits of {different}
@@ -39,8 +38,30 @@ rules:
   - about: nobody asked for the class
     given: {container: {requests: {cpu: 1}}, sidecar: {}}
     silent: true
+  - about: only a helper has equal requests and limits
+    given: {container: {}, sidecar: {limits: {cpu: 1, memory: 1Gi}}}
+    silent: true
+  - about: the equal amounts are defaults
+    given: {container: {}, sidecar: {requests: {cpu: 100m}}, limitRange: {default: {cpu: 1, memory: 1Gi}}}
+    silent: true
+  - about: another regular container is allowed to burst
+    given:
+      pod.spec.containers:
+      - {name: app, image: a, resources: {limits: {cpu: 1, memory: 1Gi}}}
+      - {name: worker, image: a, resources: {requests: {cpu: 100m}, limits: {cpu: 1, memory: 1Gi}}}
+    silent: true
 
 define:
+  isMeantToBeGuaranteed:
+    about: >-
+      Whether the author gave the first container limits of cpu and memory, and no regular container a request of these
+      that differs from its limit.
+    given: {pod: Pod}
+    is: >-
+      every container in pod.containers where
+      (every name in ["cpu", "memory"] where
+      (if container.writtenLimits[name] is present then hasEqualAmounts(container, name)
+      else container.position != 0 and container.writtenRequests[name] is absent))
   hasEqualAmounts:
     about: Whether a container has a limit of a resource, and the same request.
     given: {container: Container, name: text}

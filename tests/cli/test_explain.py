@@ -25,7 +25,7 @@ def test_a_pod_that_is_refused(podlaw):
         "[limit-range/limit-to-request-ratio]",
         "Kubernetes: cpu max limit to request ratio per Container is 4, but provided ratio is 9.000000",
         "passes with spec.containers[0].resources.limits[cpu] at most 400m",
-        "fix: spec.containers[0].resources.limits[cpu]: 900m -> 400m",
+        "fix: spec.containers[0].resources.requests[cpu]: 100m -> 225m",
         "Result qosClass: Burstable",
     ):
         assert part in text
@@ -85,5 +85,5 @@ def test_every_step_for_programs(podlaw):
     ran = podlaw("explain", "-f", "examples/limit-range.yaml", "examples/ratio-nine.yaml", "-o", "json")
     (answer,) = json.loads(ran.out)["pods"]
     assert ran.status == 1
-    assert answer["verdict"]["findings"][0]["changes"][0]["after"] == "400m"
+    assert answer["verdict"]["findings"][0]["changes"][0]["after"] == "225m"
     assert {"effect", "rule"} <= answer["verdict"]["trace"][0].keys()

@@ -59,11 +59,11 @@ def test_the_claims_of_a_stateful_set_need_room(evaluate):
     assert "  ResourceQuota team has room for 2 of 5 replicas\n" in ran.out
 
 
-def test_an_exceeded_quota_has_a_fix(evaluate):
+def test_an_exceeded_quota_shrinks_no_pod(evaluate):
     ran = evaluate(USED + DEPLOYMENT)
     assert ran.status == 1
     assert "The pod needs 1 of requests.cpu, but ResourceQuota team has only 500m left" in ran.out
-    assert "Fix: requests.cpu: 500m" in ran.out
+    assert "Fix:" not in ran.out
 
 
 def test_quotas_of_other_namespaces(evaluate):

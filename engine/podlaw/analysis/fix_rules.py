@@ -1,0 +1,99 @@
+"""Asks the rules in ``rules/fixes`` which fix to prefer, and what to say about it."""
+
+import re
+from collections.abc import Mapping, Sequence
+from functools import cache
+from typing import Any, Final
+from weakref import WeakKeyDictionary
+
+from podlaw.analysis.notation import quantity_of
+from podlaw.engine import Policy, Request, RequestError
+from podlaw.engine.syntax.rule_files import shipped_folder
+from podlaw.engine.verdict import Finding, Verdict
+
+INPUTS: Final = ("written", "change", "rejection", "fix")
+"""The inputs that the search supplies."""
+
+_FOLDER: Final = "fixes"
+_AMOUNT: Final = re.compile(r"([0-9][0-9.,]*)\s*([a-z]*)")
+_MAX_CACHED: Final = 2000
+_MAX_KEY: Final = 500
+_CACHES: Final[WeakKeyDictionary[Policy, dict[str, Mapping[str, Any]]]] = WeakKeyDictionary()
+
+
+class FixRules:
+    """The rules about fixes of a policy; the shipped ones if it has none."""
+
+    def __init__(self, policy: Policy) -> None:
+        """Take the policy that rejects an object."""
+        self._policy = policy.parts.get(_FOLDER) or _shipped()
+        self._cache = _CACHES.setdefault(self._policy, {}) if self._policy else {}
+
+    def meant(self, resource: str, text: str) -> str:
+        """Return the amount that was meant by a text; the text itself if it is right, or not clear."""
+        parts = _AMOUNT.fullmatch(text.strip().lower())
+        if parts is None:
+            return text
+        quantity = None if quantity_of(text) is None else text
+        written = {"resource": resource, "number": parts[1], "suffix": parts[2], "quantity": quantity}
+        meant = str(self._cached("fixSpelling", written=written).get("meantAmount", ""))
+        return text if quantity_of(meant) is None else meant
+
+    def harm(self, side: str, resource: str, direction: str) -> int:
+        """Return the weight of a kind of change; 0 is harmless."""
+        change = {"side": side, "resource": resource, "direction": direction}
+        return int(self._cached("fixHarm", change=change).get("harm", 0))
+
+    def remedy(self, finding: Finding) -> str:
+        """Return what to change in the object for a rejection: ``none``, its ``amount``, or ``any`` amount."""
+        return str(self._cached("fixCandidates", rejection={"name": finding.name}).get("remedy", "any"))
+
+    def sources(self) -> Sequence[str]:
+        """Return the fields of other objects whose amounts are worth trying."""
+        return tuple(self._cached("fixCandidates", rejection={"name": ""}).get("amountSources", ()))
+
+    def targets(self, finding: Finding, verdict: Verdict) -> Sequence[Mapping[str, str]]:
+        """Return the bounds that solve a rejection, with the roles of an explanation."""
+        amount = next((value.value for value in verdict.values if value.path == finding.explanation.get("at")), None)
+        rejection = {**_rejection(finding), "amount": amount, "conclusions": dict(verdict.conclusions)}
+        return finding.explanation, *self._ask("fixCandidates", rejection=rejection).get("targets", ())
+
+    def advice(
+        self, request: Request, rejections: Sequence[Finding], changes: list[dict[str, Any]], after: Verdict
+    ) -> Mapping[str, Any]:
+        """Return the conclusions about a fix; ``after`` is the verdict on the changed object."""
+        distinct = {
+            repr({**fact, "subject": "", "at": re.sub(r"\[\d+\]", "", fact.get("at", ""))}): fact
+            for fact in map(_rejection, rejections)
+        }
+        fix = {"changes": changes, "rejections": list(distinct.values()), "conclusions": dict(after.conclusions)}
+        try:
+            return self._ask("fixAdvice", fix={**fix, "inputs": dict(request.inputs)})
+        except RequestError:  # admission has not read the owner, so it can be malformed
+            return self._ask("fixAdvice", fix={**fix, "inputs": {**request.inputs, "owner": None}})
+
+    def _ask(self, question: str, **inputs: Any) -> Mapping[str, Any]:
+        if self._policy is None or question not in self._policy.outline.questions():
+            return {}
+        return self._policy.evaluate(Request(inputs, question=question)).conclusions
+
+    def _cached(self, question: str, **inputs: Any) -> Mapping[str, Any]:
+        key = repr(inputs)
+        conclusions = self._cache.get(key)
+        if conclusions is None:
+            if len(self._cache) >= _MAX_CACHED:
+                self._cache.clear()
+            conclusions = self._ask(question, **inputs)
+            if len(key) <= _MAX_KEY:
+                self._cache[key] = conclusions
+        return conclusions
+
+
+def _rejection(finding: Finding) -> dict[str, str]:
+    return {**finding.explanation, "name": finding.name}
+
+
+@cache
+def _shipped() -> Policy | None:
+    folder = shipped_folder()
+    return Policy.load(folder / _FOLDER) if folder else None

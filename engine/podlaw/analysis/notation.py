@@ -1,0 +1,45 @@
+"""Writes an amount in the units that its author uses."""
+
+from collections.abc import Callable, Iterable
+from decimal import Decimal
+from fractions import Fraction
+from typing import Final
+
+from podlaw.engine.values.quantity import Quantity, QuantityError, parse
+
+Rounding = Callable[[Fraction], int]
+
+_BINARY: Final = ("Ei", "Pi", "Ti", "Gi", "Mi", "Ki", "")
+_DECIMAL: Final = ("E", "P", "T", "G", "M", "k", "", "m")
+_UNITS: Final = {suffix: parse(f"1{suffix}").exact for suffix in (*_BINARY, *_DECIMAL)}
+_THREE_DIGITS: Final = 100
+
+
+def quantity_of(text: str) -> Quantity | None:
+    """Return the quantity of a text, None if it is none."""
+    try:
+        return parse(text) if text else None
+    except QuantityError:
+        return None
+
+
+def in_units_of(text: str, samples: Iterable[str], rounding: Rounding | None = None) -> str:
+    """Return an amount in the largest unit of some samples, or in the next smaller one that gives a whole number.
+
+    ``rounding`` may change it by less than 1 %. Without it, the amount stays as it is if it would get hard to read.
+    """
+    quantity = quantity_of(text)
+    by_suffix = {sample.lstrip("+-.0123456789"): sample for sample in samples if sample}
+    largest = max(by_suffix.keys() & _UNITS, key=_UNITS.__getitem__, default=None)
+    if quantity is None or quantity.sign <= 0 or largest is None:
+        return text
+    ladder = _BINARY if largest.endswith("i") else _DECIMAL
+    for suffix in ladder[ladder.index(largest) :]:
+        number = quantity.exact / _UNITS[suffix]
+        if number.denominator == 1:
+            return f"{number}{suffix}"
+        if "." in by_suffix.get(suffix, "") and (number * 1000).denominator == 1:
+            return f"{Decimal(number.numerator) / number.denominator}{suffix}"
+        if number >= _THREE_DIGITS:
+            return f"{rounding(number)}{suffix}" if rounding else text
+    return text

@@ -1,0 +1,84 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/facts.schema.json
+facts: 1
+about: What the search for a fix tells the rules, and what they answer.
+
+inputs:
+  written: {type: WrittenAmount, about: An amount that is no quantity or is rejected.}
+  change: {type: Change, about: "A kind of change, without its amounts."}
+  rejection: {type: Rejection, about: The rejection to solve.}
+  fix: {type: Fix, about: The result of the search.}
+
+conclusions:
+  meantAmount: {type: text, about: The amount that the author meant.}
+  harm: {type: int64, about: The weight of a change. The search multiplies it by the depth of the cut; 0 is harmless.}
+  remedy:
+    type: text
+    words: [none, amount, any]
+    about: "What to change in the object: nothing, only the amount that the rejection is about, or any amount."
+  targets: {type: list of Target, about: "Amounts to try, besides the bounds of the rejection."}
+  amountSources: {type: list of text, about: The fields of other objects whose amounts are worth trying.}
+  risks: {type: list of text, about: What can happen to the containers after the fix.}
+  isDrastic: {type: boolean, about: Whether the fix cuts too deep to be offered in place of a larger quota.}
+  alternatives: {type: list of text, about: The changes that together make the cuts unnecessary.}
+  quotaNeeds: {type: list of text, about: The changes of ResourceQuotas that all replicas need.}
+
+kinds:
+  WrittenAmount:
+    about: An amount as its author wrote it.
+    fields:
+      resource: {type: text, path: resource, about: Its resource.}
+      number: {type: text, path: number, about: "The digits, points and commas at its start."}
+      suffix: {type: text, path: suffix, about: "The rest, in lower case and without spaces around it."}
+      quantity: {type: optional quantity, path: quantity, about: "What Kubernetes reads, if it can."}
+  Change:
+    about: A change of a request or limit. Defaults count as amounts of the object.
+    fields:
+      side: {type: text, path: side, about: "`requests` or `limits`."}
+      resource: {type: text, path: resource, about: Its resource.}
+      direction: {type: text, path: direction, about: "`add`, `raise`, `lower` or `remove`."}
+      old: {type: optional quantity, path: old, about: The amount before the change.}
+      new: {type: optional quantity, path: new, about: The amount after it.}
+  Rejection:
+    about: A finding that rejects the object, with its explanation.
+    fields:
+      name: {type: text, path: name, about: "Its name, such as limit-range/maximum."}
+      limitRange: {type: text, path: limitRange, about: The LimitRange.}
+      resource: {type: text, path: resource, about: The resource.}
+      at: {type: text, path: at, about: The path of the amount that it is about.}
+      observed: {type: text, path: observed, about: What the rule observed.}
+      bound: {type: text, path: bound, about: What the rule allows.}
+      amount: {type: optional quantity, path: amount, about: "The amount at `at`. Absent for a total."}
+      podRequests: {type: quantities, path: conclusions.limitRangerPodRequests, about: The requests of the whole Pod.}
+      podLimits: {type: quantities, path: conclusions.limitRangerPodLimits, about: The limits of the whole Pod.}
+  Target:
+    about: The least value of an amount, or of a total.
+    fields:
+      atLeast: {type: quantity, about: The value.}
+      observed: {type: optional quantity, about: The present value of the total.}
+  Fix:
+    about: A changed object.
+    fields:
+      changes: {type: list of Change, path: changes, about: The changes.}
+      rejections: {type: list of Rejection, path: rejections, about: The rejections before them.}
+      charges: {type: list of Charge, path: conclusions.quotaAmounts, about: What the changed object needs of quotas.}
+      quotas: {type: list of Quota, path: inputs.resourceQuotas, about: The ResourceQuotas.}
+      replicas: {type: optional int64, path: inputs.owner.spec.replicas, about: The replicas of its workload.}
+      parallelism: {type: optional int64, path: inputs.owner.spec.parallelism, about: The parallel Pods of its Job.}
+      completions: {type: optional int64, path: inputs.owner.spec.completions, about: The completions of its Job.}
+      cronParallelism:
+        type: optional int64
+        path: inputs.owner.spec.jobTemplate.spec.parallelism
+        about: The parallel Pods of a Job of its CronJob.
+      existing: {type: optional int64, path: inputs.owner.status.replicas, about: The replicas that exist.}
+  Charge:
+    about: What one object needs of a resource in a ResourceQuota.
+    fields:
+      quota: {type: text, path: quota, about: The name of the ResourceQuota.}
+      resource: {type: text, path: resource, about: "The resource, such as requests.cpu."}
+      requested: {type: quantity, path: requested, about: The amount that the object adds to the usage.}
+      left: {type: quantity, path: left, about: What is left before it.}
+  Quota:
+    about: A ResourceQuota.
+    fields:
+      name: {type: text, path: metadata.name, about: Its name.}
+      hard: {type: quantities, path: status.hard, about: Its limits.}

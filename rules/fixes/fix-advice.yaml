@@ -1,0 +1,182 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: fix-advice
+version: 0.1.0
+about: A cut comes with its risk and with a way to avoid it. A fix holds for all replicas, or names the quota that they need.
+
+tables:
+  consequences:
+    about: What can happen after a cut.
+    by: [side, resource]
+    gives: text
+    rows:
+      limits:
+        memory: a container that needs more is killed (OOMKilled)
+        cpu: a container that needs more is throttled
+        ephemeral-storage: a Pod that writes more is evicted
+      requests:
+        memory: a Pod that uses more is evicted earlier
+        cpu: the Pod gets less on a busy node
+        ephemeral-storage: a Pod that uses more is evicted earlier
+        storage: the volume fills up earlier
+    otherwise: the workload may need more
+
+rules:
+- name: risk
+  source: Kubernetes documentation, Resource Management for Pods and Containers
+  for each: {cut: fix.cuts}
+  let:
+    what: >-
+      if cut.new is absent then "is gone" else if cut.old is absent then "is new"
+      else message "falls from {cut.old} to {cut.new}"
+    consequence: 'if cut.new is absent then "" else ": " + consequences[cut.side, cut.resource]'
+    side: withoutEnd(cut.side, "s")
+  # A request that follows its limit is the lesser risk.
+  when: >-
+    cut.side = "limits"
+    or no other in fix.cuts where other.side = "limits" and other.resource = cut.resource
+  conclude: {risks: 'message "the {cut.resource} {side} {what}{consequence}"'}
+  keep: each
+  examples:
+  - given:
+      fix:
+        changes:
+        - {side: limits, resource: memory, direction: lower, old: 2Gi, new: 1Gi}
+        - {side: requests, resource: memory, direction: lower, old: 2Gi, new: 1Gi}
+        - {side: requests, resource: cpu, direction: remove, old: 1}
+        - {side: limits, resource: ephemeral-storage, direction: add, new: 1Gi}
+    concludes:
+      risks:
+      - "the memory limit falls from 2Gi to 1Gi: a container that needs more is killed (OOMKilled)"
+      - the cpu request is gone
+      - "the ephemeral-storage limit is new: a Pod that writes more is evicted"
+  - given: {fix: {changes: [{side: requests, resource: memory, direction: raise, old: 1Gi, new: 2Gi}]}}
+    silent: true
+
+- name: drastic cut
+  about: If the harmless fix needs a larger quota, a cut that fits is offered, but only if it keeps more than half.
+  source: podlaw's judgement
+  when: any cut in fix.cuts where cut.old is present and (cut.new is absent or cut.new + cut.new <= cut.old)
+  conclude: {isDrastic: true}
+  examples:
+  - given: {fix: {changes: [{side: limits, resource: memory, direction: lower, old: 2Gi, new: 1Gi}]}}
+    concludes: {isDrastic: true}
+  - given: {fix: {changes: [{side: limits, resource: memory, direction: lower, old: 2Gi, new: 1025Mi}]}}
+    silent: true
+
+- name: wider limit range
+  source: limitranger.maxConstraint, limitRequestRatioConstraint
+  for each: {finding: fix.rejections}
+  let:
+    largest: >-
+      max of quantity(other.observed) otherwise 0 for other in fix.rejections
+      where other.name + other.resource + other.scope = finding.name + finding.resource + finding.scope
+    range: message "{finding.scope}in LimitRange {finding.limitRange}"
+  when: finding.observed is not empty and largest is present and any cut in fix.cuts where cut.resource = finding.resource
+  first:
+  - when: finding.isRatio
+    conclude: {alternatives: 'message "raise maxLimitRequestRatio.{finding.resource} {range} to {value(largest)}"'}
+    keep: each
+  - when: matches(finding.name, "limit-range.*maximum")
+    conclude: {alternatives: 'message "raise max.{finding.resource} {range} to {largest}"'}
+    keep: each
+  - when: finding.name = "resource-requirements/request-within-limit"
+    conclude: {alternatives: 'message "set limits.{finding.resource} to {finding.observed}"'}
+    keep: each
+  examples:
+  - given:
+      fix:
+        changes: [{side: limits, resource: cpu, direction: lower, old: 3}]
+        rejections:
+        - {name: resource-requirements/request-within-limit, resource: cpu, observed: "3"}
+        - {name: limit-range/maximum, limitRange: a, resource: cpu, observed: "3"}
+        - {name: limit-range/maximum, limitRange: b, resource: cpu, observed: 500m}
+        - {name: limit-range/maximum, limitRange: a, resource: cpu, observed: "7", at: "the sum of limits[cpu]"}
+        - {name: limit-range/limit-to-request-ratio, limitRange: a, resource: cpu, observed: "8.5"}
+        - {name: limit-range/maximum, limitRange: c, resource: cpu}
+        - {name: limit-range/minimum, limitRange: a, resource: cpu, observed: 1m}
+        - {name: limit-range/maximum, limitRange: a, resource: memory, observed: 1Gi}
+    concludes:
+      alternatives:
+      - set limits.cpu to 3
+      - raise max.cpu in LimitRange a to 3
+      - raise max.cpu in LimitRange b to 3
+      - raise max.cpu for Pods in LimitRange a to 7
+      - raise maxLimitRequestRatio.cpu in LimitRange a to 9
+
+- name: no need for a limit
+  source: limitranger.maxConstraint, limitRequestRatioConstraint, core.podEvaluator.Constraints
+  for each: {cut: fix.cuts where cut.old is absent, finding: fix.rejections where finding.observed is empty}
+  let: {field: if finding.isRatio then "maxLimitRequestRatio" else "max"}
+  first:
+  - when: finding.name = "quota-requirements/required-amounts"
+    conclude: {alternatives: 'message "remove limits.{cut.resource} from the ResourceQuotas"'}
+    keep: each
+  - when: finding.resource = cut.resource and matches(finding.name, "limit-range/(maximum|.*ratio)")
+    conclude: {alternatives: 'message "remove {field}.{cut.resource} {finding.scope}from LimitRange {finding.limitRange}"'}
+    keep: each
+  examples:
+  - given:
+      fix:
+        changes: [{side: limits, resource: cpu, direction: add}, {side: limits, resource: memory, direction: lower, old: 1Gi}]
+        rejections:
+        - {name: quota-requirements/required-amounts}
+        - {name: limit-range/maximum, limitRange: a, resource: cpu, at: "the sum of limits[cpu]"}
+        - {name: limit-range/limit-to-request-ratio, limitRange: a, resource: cpu}
+        - {name: limit-range/maximum, limitRange: b, resource: cpu, observed: "3"}
+        - {name: limit-range/maximum, limitRange: c, resource: memory}
+        - {name: limit-range/minimum, limitRange: d, resource: cpu}
+    concludes:
+      alternatives:
+      - raise max.cpu in LimitRange b to 3
+      - remove limits.cpu from the ResourceQuotas
+      - remove max.cpu for Pods from LimitRange a
+      - remove maxLimitRequestRatio.cpu from LimitRange a
+
+- name: quota for all replicas
+  source: resourcequota.CheckRequest
+  for each: {charge: fix.charges, quota: fix.quotas where quota.name = charge.quota}
+  let:
+    wanted: fix.replicas otherwise fix.parallelism otherwise fix.cronParallelism otherwise 1
+    missing: larger(smaller(wanted, fix.completions otherwise wanted) - (fix.existing otherwise 0), 1)
+    needed: milliQuantity(missing * milliValue(charge.requested))
+    hard: needed + quota.hard[charge.resource] - charge.left
+    shown: if endsWith(text(charge.requested), "i") then binaryQuantity(value(hard)) else hard
+  when: shown is present and needed > charge.left
+  conclude: {quotaNeeds: 'message "raise {charge.resource} of ResourceQuota {quota.name} to {shown}"'}
+  keep: each
+  examples:
+  - given:
+      fix:
+        conclusions: {quotaAmounts: [{quota: a, resource: memory, requested: 3Gi, left: 1Gi}, {quota: a, resource: pods, requested: 1, left: 3}]}
+        inputs:
+          owner: {spec: {replicas: 3}}
+          resourceQuotas: [{metadata: {name: a}, status: {hard: {memory: 2Gi, pods: 3}}}, {metadata: {name: b}, status: {hard: {memory: 1Ti}}}]
+    concludes: {quotaNeeds: [raise memory of ResourceQuota a to 10Gi]}
+  - about: a single Pod
+    given:
+      fix:
+        conclusions: {quotaAmounts: [{quota: a, resource: cpu, requested: 500m, left: 0}]}
+        inputs: {owner: {}, resourceQuotas: [{metadata: {name: a}, status: {hard: {cpu: 1}}}]}
+    concludes: {quotaNeeds: [raise cpu of ResourceQuota a to 1500m]}
+  - about: a running workload needs room for one more Pod
+    given:
+      fix:
+        conclusions: {quotaAmounts: [{quota: a, resource: cpu, requested: 500m, left: 0}]}
+        inputs: {owner: {spec: {replicas: 2}, status: {replicas: 2}}, resourceQuotas: [{metadata: {name: a}, status: {hard: {cpu: 1}}}]}
+    concludes: {quotaNeeds: [raise cpu of ResourceQuota a to 1500m]}
+  - about: a Job runs no more Pods than its completions
+    given:
+      fix:
+        conclusions: {quotaAmounts: [{quota: a, resource: cpu, requested: 500m, left: 0}]}
+        inputs: {owner: {spec: {parallelism: 5, completions: 3}}, resourceQuotas: [{metadata: {name: a}, status: {hard: {cpu: 1}}}]}
+    concludes: {quotaNeeds: [raise cpu of ResourceQuota a to 2500m]}
+
+define:
+  cuts:
+    about: The changes after which a container may get less.
+    given: {result: Fix}
+    is: list of edit for edit in result.changes where edit.isCut
+  scope:
+    about: The words for the item of a LimitRange that limits whole Pods.
+    given: {finding: Rejection}
+    is: if startsWith(finding.at, "the sum") then "for Pods " else ""

@@ -1,0 +1,59 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: fix-candidates
+version: 0.1.0
+about: The amounts that the search tries for a rejection.
+
+rules:
+- name: remedy
+  about: What is left in a quota says nothing about what a container needs, so no object is shrunk to fit into one.
+  source: resourcequota.CheckRequest, limitranger.minConstraint, maxConstraint
+  first:
+  - when: matches(rejection.name, "quota-limits/exceeded|quota-requirements/unknown-usage")
+    conclude: {remedy: none}
+  - when: matches(rejection.name, "limit-range(/|-claims/claim-)(minimum|maximum)")
+    conclude: {remedy: amount}
+  - conclude: {remedy: any}
+  examples:
+  - given: {rejection: {name: quota-limits/exceeded}}
+    concludes: {remedy: none}
+  - given: {rejection: {name: limit-range/maximum}}
+    concludes: {remedy: amount}
+  - given: {rejection: {name: house-rules/memory-limit}}
+    concludes: {remedy: any}
+
+- name: sources
+  about: Ratios and the limits of quotas are not amounts of a container.
+  source: v1.LimitRangeItem
+  conclude: {amountSources: '["min", "max", "default", "defaultRequest"]'}
+  examples:
+  - given: {rejection: {name: limit-range/maximum}}
+    concludes: {amountSources: [min, max, default, defaultRequest]}
+
+- name: request for a ratio
+  about: Kubernetes divides in float64, so the exact quotient can fail. The next amount passes.
+  source: limitranger.limitRequestRatioConstraint
+  for each: {margin: "[0, 1]"}
+  let:
+    limit: rejection.amount otherwise rejection.podLimits[rejection.resource]
+    least: int64(ceiling(float64(milliValue(limit)) * 1000 / float64(milliValue(quantity(rejection.bound)))))
+  when: rejection.isRatio and least is present
+  conclude:
+    targets: >-
+      Target(atLeast: milliQuantity(least + margin),
+      observed: if rejection.amount is absent then rejection.podRequests[rejection.resource] else absent)
+  keep: each
+  examples:
+  - given: {rejection: {name: limit-range/limit-to-request-ratio, amount: 900m, bound: "4"}}
+    concludes: {targets: [{atLeast: 225m}, {atLeast: 226m}]}
+  - given:
+      rejection: {name: limit-range/limit-to-request-ratio, resource: cpu, bound: "3",
+        conclusions: {limitRangerPodRequests: {cpu: 100m}, limitRangerPodLimits: {cpu: 10}}}
+    concludes: {targets: [{atLeast: 3334m, observed: 100m}, {atLeast: 3335m, observed: 100m}]}
+  - given: {rejection: {name: limit-range/maximum, amount: 900m, bound: "4"}}
+    silent: true
+
+define:
+  isRatio:
+    about: Whether a limit is too many times its request.
+    given: {finding: Rejection}
+    is: finding.name = "limit-range/limit-to-request-ratio"

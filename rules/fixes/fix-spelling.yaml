@@ -1,0 +1,68 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: fix-spelling
+version: 0.1.0
+about: A misspelt amount is mended to what was meant. If that is not clear, there is no fix.
+
+tables:
+  byteSuffixes:
+    about: The suffixes that people write for bytes, in lower case.
+    by: [suffix]
+    gives: text
+    rows: {b: "", k: k, kb: k, ki: Ki, kib: Ki, m: M, mb: M, mi: Mi, mib: Mi, g: G, gb: G, gi: Gi, gib: Gi,
+      t: T, tb: T, ti: Ti, tib: Ti}
+  cpuSuffixes:
+    about: The suffixes that people write for cpu, in lower case.
+    by: [suffix]
+    gives: text
+    rows: {m: m, mi: m, mc: m, mcpu: m, millicores: m, core: "", cores: "", cpu: "", cpus: "", vcpu: "", vcpus: ""}
+
+rules:
+- name: no quantity
+  source: resource.ParseQuantity
+  let:
+    suffix: >-
+      if written.suffix is empty then "" else if written.resource = "cpu" then cpuSuffixes[written.suffix]
+      else byteSuffixes[written.suffix]
+  when: written.quantity is absent and suffix is present
+  first:
+  - when: not matches(written.number, "[1-9][0-9]{0,2}(,[0-9]{3})+")
+    conclude: {meantAmount: 'join(split(written.number, ","), ".") + suffix'}
+  # Small units come in thousands. 1,500Gi can mean either.
+  - when: matches(suffix, "m|k|Ki|M|Mi")
+    conclude: {meantAmount: 'join(split(written.number, ","), "") + suffix'}
+  examples:
+  - given: {written: {resource: memory, number: "4", suffix: gb}}
+    concludes: {meantAmount: 4G}
+  - given: {written: {resource: cpu, number: "1,5"}}
+    concludes: {meantAmount: "1.5"}
+  - given: {written: {resource: cpu, number: "2", suffix: cores}}
+    concludes: {meantAmount: "2"}
+  - given: {written: {resource: memory, number: "1,024", suffix: mi}}
+    concludes: {meantAmount: 1024Mi}
+  - given: {written: {resource: memory, number: "1,500", suffix: gi}}
+    silent: true
+  - given: {written: {resource: cpu, number: "4", suffix: gb}}
+    silent: true
+  - given: {written: {resource: memory, number: "4", suffix: gi, quantity: 4Gi}}
+    silent: true
+
+- name: milli or mega
+  about: Kubernetes reads 512m of memory as half a byte, and 500M of cpu as 500 million CPUs.
+  source: resource.ParseQuantity
+  when: written.quantity is present and matches(written.number + written.suffix, "[1-9][0-9]{0,4}mi?")
+  first:
+  - when: written.resource = "cpu"
+    conclude: {meantAmount: written.number + "m"}
+  - when: matches(written.resource, "memory|(ephemeral-)?storage") and written.quantity = (quantity(written.number + "m") otherwise 0)
+    conclude: {meantAmount: written.number + "Mi"}
+  examples:
+  - given: {written: {resource: cpu, number: "500", suffix: mi, quantity: 500Mi}}
+    concludes: {meantAmount: 500m}
+  - given: {written: {resource: memory, number: "512", suffix: m, quantity: 512m}}
+    concludes: {meantAmount: 512Mi}
+  - given: {written: {resource: memory, number: "512", suffix: m, quantity: 512M}}
+    silent: true
+  - given: {written: {resource: example.com/gpu, number: "500", suffix: m, quantity: 500m}}
+    silent: true
+  - given: {written: {resource: cpu, number: "2", quantity: 2}}
+    silent: true

@@ -1,0 +1,128 @@
+"""Fixes do the least harm, say what they risk, hold for all replicas and keep the author's units."""
+
+import shutil
+
+import pytest
+
+from podlaw.analysis.fixes import find_fix
+from podlaw.engine import Policy, Request
+from tests.places import RULES
+
+RATIO = "maxLimitRequestRatio"
+
+
+def request_for(resource, containers, *ranges, quota=None, replicas=1):
+    """Containers are pairs of a request and a limit; each LimitRange has one item."""
+    sides = ("requests", "limits")
+    resources = [
+        {side: {resource: text} for side, text in zip(sides, pair, strict=True) if text} for pair in containers
+    ]
+    named = [{"name": f"c{number}", "image": "a", "resources": amounts} for number, amounts in enumerate(resources)]
+    items = [
+        {"type": "Container"} | {key: text if key == "type" else {resource: text} for key, text in bounds.items()}
+        for bounds in ranges
+    ]
+    status = {"hard": quota, "used": dict.fromkeys(quota or (), "0")}
+    return Request(
+        {
+            "pod": {"metadata": {"name": "web"}, "spec": {"containers": named}},
+            "limitRanges": [
+                {"metadata": {"name": f"l{at}"}, "spec": {"limits": [item]}} for at, item in enumerate(items)
+            ],
+            "resourceQuotas": [{"metadata": {"name": "q"}, "spec": {"hard": quota}, "status": status}] if quota else [],
+            "owner": {"kind": "Deployment", "spec": {"replicas": replicas}},
+        }
+    )
+
+
+def fix_for(policy, *arguments, **keywords):
+    request = request_for(*arguments, **keywords)
+    return find_fix(policy, request, policy.evaluate(request))
+
+
+def changes(fix):
+    return ", ".join(sorted(f"{change.path.split('.')[3].split('[')[0]} {change.after}" for change in fix.changes))
+
+
+@pytest.mark.parametrize(
+    ("resource", "containers", "bounds", "expected"),
+    [
+        ("memory", [("250M", "16G")], {RATIO: "2"}, "requests 8G"),
+        ("memory", [("128Mi", "512Mi")], {RATIO: "2"}, "requests 256Mi"),
+        ("memory", [("128Mi", "1Gi")], {RATIO: "3"}, "requests 342Mi"),
+        ("memory", [("0.5Gi", "1.5Gi")], {RATIO: "2"}, "requests 0.75Gi"),
+        ("memory", [("2Gi", "1Gi")], {}, "limits 2Gi"),
+        ("memory", [("2Gi", "")], {"default": "1Gi"}, "limits 2Gi"),
+        ("memory", [("", "32Mi")], {"min": "67108864"}, "limits 64Mi"),
+        ("memory", [("1Mi", "1Gi"), ("1Mi", "8Gi")], {RATIO: "2"}, "requests 4Gi, requests 512Mi"),
+        ("memory", [("1Gi", "8Gi"), ("1Gi", "1Gi")], {"type": "Pod", RATIO: "3"}, "requests 2Gi"),
+        ("cpu", [("100m", "900m")], {RATIO: "4"}, "requests 225m"),
+        ("cpu", [("0.1", "0.9")], {RATIO: "3"}, "requests 0.3"),
+        ("memory", [("", "4GB")], {"default": "512Mi"}, "limits 4G"),
+        ("memory", [("512 MiB", "4gi")], {}, "limits 4Gi, requests 512Mi"),
+        ("memory", [("1G", "4GB")], {RATIO: "2"}, "limits 4G, requests 2G"),
+        ("memory", [("", "512m")], {"min": "64Mi"}, "limits 512Mi"),
+        ("cpu", [("", "1,5")], {"default": "200m"}, "limits 1.5"),
+        ("cpu", [("500Mi", "1")], {}, "requests 500m"),
+        ("cpu", [("", "${CPU}")], {"default": "200m"}, ""),
+        ("memory", [("", "1,500Gi")], {"default": "512Mi"}, ""),
+    ],
+)
+def test_nothing_is_cut_without_need(policy, resource, containers, bounds, expected):
+    fix = fix_for(policy, resource, containers, bounds)
+    assert (changes(fix), fix.risks, fix.alternatives) == (expected, (), ())
+
+
+def test_a_cut_is_no_deeper_than_needed_and_names_its_risk_and_an_alternative(policy):
+    fix = fix_for(policy, "memory", [("250M", "32G")], {"max": "16G", RATIO: "2"})
+    assert changes(fix) == "limits 16G, requests 8G"
+    assert fix.risks == ("the memory limit falls from 32G to 16G: a container that needs more is killed (OOMKilled)",)
+    assert fix.alternatives == (
+        "raise max.memory in LimitRange l0 to 32G",
+        f"raise {RATIO}.memory in LimitRange l0 to 128",
+    )
+
+
+def test_a_pod_is_not_shrunk_to_what_a_quota_has_left(policy):
+    fix = fix_for(policy, "memory", [("", "3Gi")], quota={"limits.memory": "2Gi"}, replicas=3)
+    assert (fix.changes, fix.quota_needs) == ((), ("raise limits.memory of ResourceQuota q to 9Gi",))
+
+
+@pytest.mark.parametrize(("bounds", "quota"), [({RATIO: "2"}, None), ({}, {"memory": "8Gi"})])
+def test_neither_a_ratio_nor_a_quota_becomes_an_amount(policy, bounds, quota):
+    assert not fix_for(policy, "memory", [("", "")], bounds, quota=quota).changes
+
+
+@pytest.mark.parametrize(
+    ("limit", "replicas", "expected", "needs"),
+    [
+        ("3Gi", 2, "requests 1536Mi", ()),
+        ("3Gi", 3, "limits 2Gi", ()),
+        ("32Gi", 3, "requests 16Gi", ("raise requests.memory of ResourceQuota q to 48Gi",)),
+    ],
+)
+def test_a_fix_holds_for_all_replicas(policy, limit, replicas, expected, needs):
+    fix = fix_for(policy, "memory", [("1Gi", limit)], {RATIO: "2"}, quota={"requests.memory": "3Gi"}, replicas=replicas)
+    assert (changes(fix), fix.quota_needs) == (expected, needs)
+    instead = ("set requests.memory to 1536Mi", "raise requests.memory of ResourceQuota q to 4608Mi")
+    assert fix.alternatives == (instead if "limits" in expected else ())
+
+
+@pytest.mark.parametrize("count", [2, 5, 12])
+def test_no_evaluation_repeats_and_not_every_order_is_tried(policy, monkeypatch, count):
+    """The second container takes a default, and that of the last LimitRange is too small for it."""
+    ranges = [{"default": str(count - number)} for number in range(count)]
+    request = request_for("cpu", [("2", "1"), ("1500m", "")], *ranges)
+    verdict, evaluate, asked = policy.evaluate(request), policy.evaluate, [repr(request)]
+    monkeypatch.setattr(policy, "evaluate", lambda *given: asked.append(repr(given[0])) or evaluate(*given))
+    fix = find_fix(policy, request, verdict)
+    assert [change.path for change in fix.changes] == [f"spec.containers[{at}].resources.limits[cpu]" for at in (0, 1)]
+    assert len(set(asked)) == len(asked) <= 5 * count + 5
+
+
+@pytest.mark.long
+def test_the_preferences_are_rules(tmp_path):
+    folder = shutil.copytree(RULES, tmp_path / "rules")
+    harm = folder / "fixes" / "fix-harm.yaml"
+    harm.write_text(harm.read_text().replace("{harm: 0}", "{harm: 9}"))
+    assert changes(fix_for(Policy.load(folder), "memory", [("1Gi", "8Gi")], {RATIO: "2"})) == "limits 2Gi"
