@@ -52,10 +52,13 @@ NAMES = {
     "engine.verdict:Verdict.violations": "podlaw.engine.verdict:Verdict.refusals",
     "engine.verdict:Violation": "podlaw.engine.verdict:Finding",
     "fleet.question:EVERYWHERE": "podlaw.manifests.state:EVERYWHERE",
+    "manifests.documents:Documents.beside": "_podlaw_retired.surroundings:beside",
+    "manifests.documents:keys_beside": "_podlaw_retired.surroundings:keys_beside",
     "manifests.workloads:STATEFUL_SET": "_podlaw_retired.workloads:STATEFUL_SET",
     "manifests.workloads:WORKLOADS": "_podlaw_retired.workloads:WORKLOADS",
     "manifests.workloads:Workload": "_podlaw_retired.workloads:Workload",
     "messages.findings:rule_message": "podlaw.messages.wire:rule_message",
+    "messages.subjects:request_about": "_podlaw_retired.surroundings:request_about",
 }
 """Functions, classes and constants that are gone from their module, and members that are gone from their class."""
 

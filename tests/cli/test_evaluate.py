@@ -211,7 +211,7 @@ def test_a_pod_that_cannot_be_evaluated(podlaw, address, tmp_path):
     assert here.status == 2
     assert "? Pod default/odd" in here.out
     assert "spec.containers" in here.out
-    assert "✓ 1 other would be admitted" in here.out
+    assert "? 1 other would be admitted" in here.out
     assert podlaw("evaluate", "-f", file, "--server", address) == here
 
 
@@ -222,7 +222,7 @@ def test_an_unreadable_file_does_not_stop_the_others(podlaw, tmp_path):
     (tmp_path / "deeper" / "c.yml").write_text(pod("a"))
     ran = podlaw("evaluate", "-f", tmp_path, tmp_path / "none.yaml")
     assert ran.status == 2
-    assert ran.out.startswith("✓ 1 object would be admitted ")
+    assert "not checked: part of the input cannot be read" in ran.out
     places = [line.removeprefix(f"podlaw: {tmp_path}/").split(": ")[0] for line in ran.err.splitlines()]
     assert places == ["a.yaml:2:1", "deeper/b.json:2:1", "none.yaml"]
 

@@ -148,6 +148,7 @@ def test_rules_see_the_owner(podlaw, tmp_path):
         "stages: [{stage: houseRules, after: runtimeClassCheck, code: 403, rulesets: [owners]}]\n"
     )
     (rules / "facts.yaml").write_text(
+        "facts: 1\n"
         "kinds: {Owner: {fields: {size: {type: optional int64, path: spec.replicas, about: Its replicas.}}}}\n"
     )
     (rules / "owners.yaml").write_text(

@@ -67,6 +67,13 @@ def test_an_unreadable_file(podlaw, tmp_path, output, others):
     assert not re.search("✓|admitted", content(ran, output), re.IGNORECASE)
 
 
+@pytest.mark.parametrize("command", ["evaluate", "evaluate -v", "explain"])
+def test_no_tick_covers_a_workload_with_a_warning(podlaw, tmp_path, command):
+    shown = podlaw(*command.split(), "-f", saved(tmp_path, *INPUTS["shortage"][0])).out
+    assert "! StatefulSet" in shown
+    assert not re.search("✓ (?!ResourceQuota)", shown)
+
+
 def test_what_github_requires_of_sarif(podlaw, tmp_path):
     broken = tmp_path / "a: b.yaml"
     broken.write_text("kind: Pod\nspec: ]\n")

@@ -12,7 +12,7 @@ from podlaw.manifests.documents import Documents
 from podlaw.manifests.notices import Notice
 from podlaw.messages.answers import AFTER_ERROR, Answer
 from podlaw.messages.fix_notes import fix_notes
-from podlaw.messages.outcomes import input_warnings, unnamed_shortages
+from podlaw.messages.outcomes import input_warnings
 from podlaw.messages.places import add_places
 from podlaw.v1 import policy_pb2 as pb
 
@@ -67,8 +67,6 @@ def answer_results(answer: Answer) -> Iterator[Result]:
             if place.file:
                 notice = replace(notice, file=place.file, line=place.line, column=place.column)
             yield Result(level, notice, finding.rule.rule)
-    for text in unnamed_shortages(answer):
-        yield Result(Level.WARNING, replace(whole, text=text, name="quota/replicas"))
     if answer.reason:
         level = Level.ERROR if answer.errors else Level.NOT_CHECKED
         yield Result(level, replace(whole, text=answer.reason, name=_NOT_CHECKED))

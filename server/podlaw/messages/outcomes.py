@@ -19,8 +19,3 @@ def overall_outcome(answers: Sequence[Answer], documents: Documents) -> Outcome:
 def input_warnings(documents: Documents) -> list[Notice]:
     """Return the warnings of reading that the settings do not ignore."""
     return [notice for notice in documents.warnings if notice.name not in documents.ignored]
-
-
-def unnamed_shortages(answer: Answer) -> list[str]:
-    """Return the shortages that no finding mentions."""
-    return [text for text in answer.shortages if all(text not in finding.summary for finding in answer.findings)]

@@ -9,6 +9,7 @@ from podlaw.cli.text import counted
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.notices import Notice
 from podlaw.messages.answers import Answer, Outcome
+from podlaw.messages.outcomes import input_warnings
 from podlaw.messages.places import add_places
 
 NOT_RENDERED: Final = "unit/not-rendered"
@@ -20,8 +21,11 @@ _MAX_FAILURES: Final = 3
 def unit_lines(answers: Iterable[Answer], documents: Documents, style: Style, detail: int) -> Iterator[str]:
     """Yield the outcomes by unit; without ``detail``, only of some, those with rejections first."""
     outcomes: dict[str, Counter[Outcome]] = defaultdict(Counter)
+    warned = {notice.unit for notice in input_warnings(documents)}
     for answer in answers:
         outcomes[answer.unit][answer.outcome] += 1
+        if answer.warnings:
+            warned.add(answer.unit)
     for notice in documents.unchecked:
         if notice.name != NOT_RENDERED or notice.unit in outcomes:
             outcomes[notice.unit][Outcome.NOT_CHECKED] += 1
@@ -31,6 +35,7 @@ def unit_lines(answers: Iterable[Answer], documents: Documents, style: Style, de
         counts = outcomes[unit]
         is_unsure = counts[Outcome.NOT_CHECKED] or documents.errors
         sign = "refused" if counts[Outcome.REJECTED] else "error" if is_unsure else "admitted"
+        sign = "warning" if sign == "admitted" and unit in warned else sign
         yield style.heading(sign, unit, ", ".join(f"{counts[kind]} {kind}" for kind in Outcome if counts[kind]))
     if len(units) > MAX_UNITS and not detail:
         yield f"  and {counted(len(units) - MAX_UNITS, 'more unit')}: -v shows all"
