@@ -191,3 +191,36 @@ def test_generators(repository, field, text):
 def test_files_below_a_kustomization(repository, name, is_read):
     files = OVERLAYS | {"kustomization.yaml": "resources: [dev]", name: deployment(name="extra")}
     assert ("Deployment default/extra" in repository(files, "-v").out) == is_read
+
+
+def test_a_folder_that_is_both_chart_and_kustomization(repository):
+    files = WEB | {"web/kustomization.yaml": "resources: [a.yaml]", "web/a.yaml": deployment()}
+    ran = repository(files | {"web/ci/limits.yaml": limit_range()}, "-o", "sarif", "-f", "web", "web/ci/limits.yaml")
+    assert rejections(ran) == [("web/a.yaml", MEMORY_LINE), ("web/templates/web.yaml", MEMORY_LINE)]
+
+
+def test_files_as_windows_saves_them(repository):
+    files = {f"my äpp/{name}": "\ufeff" + text.replace("\n", "\r\n") for name, text in OVERLAYS.items()}
+    text = words(repository(files))
+    assert "my äpp/base/all.yaml:7" in text
+    assert f"Set in my äpp/prod/more.yaml:{MEMORY_LINE}" in text
+
+
+def test_the_schema_of_an_overlay_decides_how_lists_merge(repository):
+    schema = {
+        "type": "array",
+        "items": {},
+        "x-kubernetes-patch-merge-key": "name",
+        "x-kubernetes-patch-strategy": "merge",
+    }
+    for key in ("containers", "spec", "template", "spec"):
+        schema = {"type": "object", "properties": {key: schema}}
+    schema["x-kubernetes-group-version-kind"] = [{"group": "argoproj.io", "version": "v1alpha1", "kind": "Rollout"}]
+    rollout = deployment().replace("apps/v1", "argoproj.io/v1alpha1").replace("Deployment", "Rollout")
+    files = {
+        "kustomization.yaml": "resources: [a.yaml]\nopenapi: {path: schema.json}\npatches: [{path: b.yaml}]",
+        "schema.json": json.dumps({"definitions": {"Rollout": schema}}),
+        "a.yaml": f"{rollout}---\n{limit_range()}",
+        "b.yaml": rollout.replace("main", "sidecar").replace("3Gi", "1Gi"),
+    }
+    assert rejections(repository(files, "-o", "sarif")) == [("a.yaml", MEMORY_LINE)]

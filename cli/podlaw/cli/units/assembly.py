@@ -10,9 +10,10 @@ from typing import Final, NamedTuple
 
 from podlaw.cli.kustomize import full_path, patch_files
 from podlaw.cli.progress import logged
-from podlaw.cli.settings import Settings, UnitSettings
+from podlaw.cli.settings import Settings, SettingsError, UnitSettings
 from podlaw.cli.sources import file_source, sources
 from podlaw.cli.units.changes import Changes
+from podlaw.cli.units.charts import CHART
 from podlaw.cli.units.discovery import MARKERS, Discovery, Layout
 from podlaw.cli.units.environments import environments
 from podlaw.cli.units.files import Files, real
@@ -64,7 +65,7 @@ class Assembly:
         rest, *folders = self._plain_units(layout, configured)
         common = self._common(layout, rest, configured)
         units = [self._unit(unit, own) for unit, own in declared]
-        units += [self._unit(UnitSettings(self._files.label(path)), Layout([path])) for path in layout.rendered]
+        units += chain.from_iterable(map(self._discovered, layout.rendered))
         for own in (layout, *(own for _, own in declared)):
             self._note_unlisted(own.unlisted, rest)
         self._note_values(layout, rest)
@@ -87,9 +88,19 @@ class Assembly:
             if any(not named.isdisjoint((path, *path.parents)) for path in map(real, (*unit.paths, *unit.values))):
                 yield unit
 
+    def _discovered(self, folder: Path) -> Iterator[_Unit]:
+        """Yield the unit of a folder; two if it is both a kustomization and a chart."""
+        unit = self._unit(UnitSettings(self._files.label(folder)), Layout([folder]))
+        yield unit
+        (job,) = unit.jobs
+        if job.parts and (folder / CHART).is_file() and folder not in job.parts[0].charts:
+            yield _Unit(replace(unit.settings, name=self._files.label(folder / CHART)), [job._replace(parts=())], [])
+
     def _unit(self, settings: UnitSettings, layout: Layout) -> _Unit:
         settings = replace(settings, namespace=settings.namespace or self._namespace)
         jobs = [Job(folder, settings, self._discovery.kustomizations.closure([folder])) for folder in layout.rendered]
+        if settings.values and all(job.parts for job in jobs) and self._settings.render:
+            raise SettingsError(f"{self._settings.file}: unit {settings.name!r} has values, but no chart")
         return _Unit(settings, jobs, [source for _, source in layout.plain])
 
     def _is_affected(self, unit: _Unit) -> bool:

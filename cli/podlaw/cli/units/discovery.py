@@ -19,7 +19,7 @@ MARKERS: Final = (CHART, *KUSTOMIZATIONS)
 """The files that make a folder a chart or a kustomization."""
 _CHART_FOLDERS: Final = ("templates", "charts", "crds", "ci", "tests", "unittests")
 _PATCH: Final = re.compile(r"(?<![a-z])patch")
-_MANIFEST: Final = re.compile(rb"^(apiVersion|\s*\{?\s*\"apiVersion\"):", re.MULTILINE)
+_MANIFEST: Final = re.compile(rb"(^|\A[ ]+|[{,\"] ?)apiVersion\"?:", re.MULTILINE)
 
 
 @dataclass(slots=True)
@@ -120,7 +120,8 @@ class Discovery:
             return None
         if path.name != CHART and not self._is_template(path):
             is_manifest = _MANIFEST.search(source.data.replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xff\xfe"))
-            is_part = path.relative_to(chart).parts[0] in _CHART_FOLDERS or path.name.startswith("values")
+            is_inside = source.is_discovered and path.relative_to(chart).parts[0] in _CHART_FOLDERS
+            is_part = is_inside or path.name.startswith("values")
             if named.isdisjoint((chart, chart / CHART, *chart.parents)) or (is_manifest and not is_part):
                 return None
         while chart not in named and chart.parent.name == "charts" and (chart.parent.parent / CHART).is_file():

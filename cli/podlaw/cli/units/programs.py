@@ -21,6 +21,8 @@ from podlaw.manifests.documents import FILE
 MAX_SECONDS: Final = 120
 MAX_OUTPUT: Final = FILE.size
 MAX_MEMORY: Final = 4 * 1024**3
+_MAX_CPU_SECONDS: Final = 5 * MAX_SECONDS
+"""Ends a program even after podlaw was killed."""
 _MAX_MESSAGE: Final = 300
 _STEPS: Final = re.compile(r"^(.*(accumulation of path|target for path|resources from) '[^']*'|Error): ")
 _NO_CONNECTION: Final = "http://127.0.0.1:0"
@@ -88,6 +90,7 @@ class Runner:
         if sys.platform == "linux":
             with suppress(OSError, ValueError):  # it has ended, or has a lower limit
                 resource.prlimit(process.pid, resource.RLIMIT_DATA, (MAX_MEMORY, MAX_MEMORY))
+                resource.prlimit(process.pid, resource.RLIMIT_CPU, (_MAX_CPU_SECONDS, _MAX_CPU_SECONDS))
         deadline = time.monotonic() + MAX_SECONDS
         while True:
             has_ended = process.poll() is not None

@@ -3,7 +3,6 @@
 import os
 import tempfile
 from collections.abc import Generator, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from threading import Event
 from typing import Final, NamedTuple
@@ -52,6 +51,8 @@ class Renderer:
 
     def render(self, jobs: Sequence[Job]) -> Generator[list[Source] | RenderError, None, None]:
         """Yield the objects of each job, or why there are none."""
+        from concurrent.futures import ThreadPoolExecutor
+
         pool = ThreadPoolExecutor(min(os.cpu_count() or 1, _MAX_PROGRAMS))
         try:
             yield from logged(pool.map(self._result, jobs), len(jobs), "rendered")

@@ -3,6 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from functools import cache, cached_property, partial
 from pathlib import Path
 from typing import Any, Final, NamedTuple
@@ -10,6 +11,7 @@ from typing import Any, Final, NamedTuple
 from podlaw.cli.units.charts import CHART, dependencies, local_folder
 from podlaw.cli.units.files import Files, documents_in, listed, real
 from podlaw.cli.units.kustomizations import Kustomization
+from podlaw.manifests.decoder import ManifestError, manifest_errors, text_of
 from podlaw.manifests.documents import FILE
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.positions import FieldPath, locate
@@ -18,7 +20,7 @@ from podlaw.manifests.subjects import Source
 Location = tuple[str, int, int]
 """A file, a line and a column."""
 
-_SEPARATOR: Final = re.compile(rb"^---[ \t\r]*\n", re.MULTILINE)
+_SEPARATOR: Final = re.compile(rb"^---[ \t\r]*(?:#.*)?\n", re.MULTILINE)
 _KIND: Final = re.compile(rb"^kind:[ \"']*(\w+)", re.MULTILINE)
 _NAME: Final = re.compile(rb"^metadata:.*\n(?: .*\n)*?  name:[ \"']*([^\s\"']+)", re.MULTILINE)
 _TEMPLATE: Final = re.compile(rb"# Source: [^/\n]*/(.+)")
@@ -56,8 +58,10 @@ class _Section(NamedTuple):
 def _sections(file: Path) -> dict[str, dict[str, list[_Section]]]:
     """Return the documents of a file by kind and name."""
     sections: dict[str, dict[str, list[_Section]]] = defaultdict(lambda: defaultdict(list))
-    line = 1
-    for text in _SEPARATOR.split(Files.data(file)):
+    line, data = 1, Files.data(file)
+    with suppress(ManifestError), manifest_errors():
+        data = text_of(data, FILE).encode(errors="replace")
+    for text in _SEPARATOR.split(data):
         sections[kind_of(text)][_matched(_NAME, text)].append(_Section(line, text))
         line += text.count(b"\n") + 1
     return sections

@@ -30,7 +30,8 @@ def total(parts: list[Documents]) -> Documents:
 
 def _limits_elsewhere(parts: Sequence[Documents]) -> Iterator[str]:
     """Yield a remark if objects lack limits that another unit has for their namespace: they may share a cluster."""
-    limits = {(s.kind, s.namespace): s for part in parts for s in part.subjects if s.kind in LIMITING}
+    groups = (group for part in parts for group in (*part.limit_ranges.values(), *part.quotas.values()))
+    limits = {(limit.kind, limit.namespace): limit for group in groups for limit in group}
     missed = [
         limits[kinds[0], subject.namespace]
         for part in parts
