@@ -35,7 +35,7 @@ def evaluate(podlaw, tmp_path):
 def test_a_quota_without_a_status_is_unused(evaluate, status):
     ran = evaluate(QUOTA.replace("---", f"{status}---") + DEPLOYMENT)
     assert ran.status == 0
-    assert "  ResourceQuota team has room for 4 of 6 replicas\n" in ran.out
+    assert "  ResourceQuota team has room for 4 of 6 replicas. Raise" in ran.out
 
 
 def test_the_room_in_a_quota_is_a_conclusion(evaluate):
@@ -44,9 +44,10 @@ def test_the_room_in_a_quota_is_a_conclusion(evaluate):
 
 
 def test_replicas_that_exist_are_already_counted(evaluate):
-    ran = evaluate(QUOTA + DEPLOYMENT + "status: {replicas: 1}\n")
-    assert "  ResourceQuota team has room for 4 of 5 missing replicas\n" in ran.out
-    assert "ResourceQuota" not in evaluate(QUOTA + DEPLOYMENT + "status: {replicas: 2}\n").out
+    """Of the 3500m in use, 500m belong to other Pods."""
+    running = DEPLOYMENT + "  strategy: {type: Recreate}\nstatus: {replicas: 3}\n"
+    assert "has room for 5 of 6 replicas" in evaluate(USED.replace("cpu: 4", "cpu: 6") + running).out
+    assert "ResourceQuota" not in evaluate(USED.replace("cpu: 4", "cpu: 6500m") + running).out
 
 
 def test_the_claims_of_a_stateful_set_need_room(evaluate):
@@ -55,8 +56,8 @@ def test_the_claims_of_a_stateful_set_need_room(evaluate):
     claims = f"  volumeClaimTemplates: [{{metadata: {{name: data}}, spec: {claim}}}]\n"
     ran = evaluate(QUOTA.replace("requests.cpu: 4", "requests.storage: 25Gi") + stateful_set + claims)
     assert ran.status == 0
-    assert "StatefulSet default/web, claim data-web-0" in ran.out
-    assert "  ResourceQuota team has room for 2 of 5 replicas\n" in ran.out
+    assert "! StatefulSet default/web" in ran.out
+    assert "  ResourceQuota team has room for 2 of 5 replicas. Raise requests.storage" in ran.out
 
 
 def test_an_exceeded_quota_shrinks_no_pod(evaluate):
@@ -133,7 +134,7 @@ def test_claims_of_a_stateful_set_can_exist_before_its_pods(evaluate):
     full = FULL.replace("requests.cpu: 4", "requests.storage: 60Gi")
     ran = evaluate(full + stateful_set + claims)
     assert ran.status == 0
-    assert "ResourceQuota team has room for 0 of 6 replicas, if their claims do not exist\n  yet\n" in ran.out
+    assert "ResourceQuota team has room for 0 of 6 replicas, if their claims do not exist\n  yet." in ran.out
 
 
 def test_all_missing_amounts_are_named(evaluate):
@@ -148,10 +149,9 @@ def test_objects_that_fit_only_alone(evaluate, cpu, is_enough):
     """Each Deployment has room for two Pods of 1 cpu."""
     first = DEPLOYMENT.replace("replicas: 6", "replicas: 2").replace("cpu: 1", f"cpu: {cpu}")
     second = first.replace("name: web", "name: api")
-    running = first.replace("name: web", "name: old") + "status: {replicas: 2}\n"
-    ran = evaluate(QUOTA + "---\n".join([first, second, running]))
+    ran = evaluate(QUOTA + "---\n".join([first, second]))
     assert ran.status == 0
-    text = "ResourceQuota default/team has 4 requests.cpu left: not enough for Deployment web, Deployment api together."
+    text = "All objects together need"
     assert (text in " ".join(ran.out.split())) is not is_enough
 
 
@@ -161,4 +161,4 @@ def test_claims_of_a_stateful_set_that_fit_only_alone(evaluate):
     templates = ", ".join(f"{{metadata: {{name: {name}}}, {spec}}}" for name in ("data", "log"))
     claims = f"  volumeClaimTemplates: [{templates}]\n"
     ran = evaluate(QUOTA.replace("requests.cpu: 4", "requests.storage: 20Gi") + stateful_set + claims)
-    assert "20Gi requests.storage left: not enough for all claims of StatefulSet web." in " ".join(ran.out.split())
+    assert "room for 2 of 3 replicas. Raise requests.storage of team to 30Gi" in " ".join(ran.out.split())
