@@ -216,15 +216,15 @@ def test_a_pod_that_cannot_be_evaluated(podlaw, address, tmp_path):
 
 
 def test_an_unreadable_file_does_not_stop_the_others(podlaw, tmp_path):
-    (tmp_path / "a.yaml").write_text("a: [")
+    (tmp_path / "a.yaml").write_text("kind: Pod\napiVersion: v1\na: [")
     (tmp_path / "deeper").mkdir()
-    (tmp_path / "deeper" / "b.json").write_text('{"a": 1,\n"a": 2}')
+    (tmp_path / "deeper" / "b.json").write_text('{"apiVersion": "v1", "kind": "Pod",\n]')
     (tmp_path / "deeper" / "c.yml").write_text(pod("a"))
     ran = podlaw("evaluate", "-f", tmp_path, tmp_path / "none.yaml")
     assert ran.status == 2
     assert "not checked: part of the input cannot be read" in ran.out
     places = [line.removeprefix(f"podlaw: {tmp_path}/").split(": ")[0] for line in ran.err.splitlines()]
-    assert places == ["a.yaml:2:1", "deeper/b.json:2:1", "none.yaml"]
+    assert places == ["a.yaml:4:1", "deeper/b.json:2:1", "none.yaml"]
 
 
 def test_a_server_that_is_not_there(podlaw):
