@@ -43,7 +43,7 @@ function steps(object, tools) {
   return table(`How ${object.title} gets its amounts`, COLUMNS, bodies);
 }
 
-function stepsRow(amount, { comparison }, tools) {
+function stepsRow(amount, { comparison, reason }, tools) {
   const { origin, value, refusals, path } = amount;
   const at = ORIGINS[origin?.kind] ?? 0;
   const change = comparison?.differences.find(({ kind, name }) => kind === "value" && name === path);
@@ -65,7 +65,7 @@ function stepsRow(amount, { comparison }, tools) {
     h(
       "td",
       { class: refusals.length ? "checked refused" : "checked" },
-      h("div", { class: "amount" }, h("b", {}, refusals.length ? "✗ " : "✓ ", value || "missing")),
+      h("div", { class: "amount" }, h("b", {}, refusals.length ? "✗ " : reason ? "? " : "✓ ", value || "missing")),
       refusals.map((one) => h("small", {}, allowed(one))),
       differs && h("small", { class: "other" }, `${change.after || "absent"} in ${comparison.kubernetes}`),
     ),
