@@ -1,0 +1,145 @@
+"""Checks each namespace of an audit as a whole. Its objects can be anywhere, so they are first sorted into files."""
+
+import hashlib
+import pickle
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from functools import partial
+from pathlib import Path
+from typing import Any, Final
+
+import re2
+
+from podlaw.analysis.processes import ProcessPool
+from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
+from podlaw.fleet.counting import PLANNED, Fact, Tally
+from podlaw.fleet.files import Part, records
+from podlaw.fleet.objects import decoded, items
+from podlaw.fleet.question import Place, Question, Side
+from podlaw.manifests.decoder import ManifestError
+from podlaw.manifests.documents import Documents, Reader
+from podlaw.manifests.documents import Place as Origin
+from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.state import EVERYWHERE, SURROUNDINGS, ClusterState
+from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, POD, Source, Subject
+from podlaw.messages.answers import RefusedQuestion, namespaces_of, single_answers
+from podlaw.messages.evaluation import evaluate
+from podlaw.messages.status import status_of
+from podlaw.v1 import policy_pb2 as pb
+
+_BUFFERED: Final = 2000
+"""How many objects are kept in memory before they are written."""
+
+_POD: Final = re2.compile(rb"kind[\"']?\s*:\s*[\"']?Pod[\"',\s]")
+_LIST: Final = re2.compile(rb"kind[\"']?\s*:\s*[\"']?\w*List\b")
+
+_Objects = list[tuple[dict[str, Any], str]]
+"""Objects with their kinds."""
+
+
+def namespace_tally(question: Question, parts: Iterable[Part], folder: Path, processes: int) -> Tally:
+    """Return the findings about all namespaces; of two sides, those that only the second has."""
+    files = list(_sorted_into(folder, parts).items())
+    shares = [share for start in range(processes) if (share := files[start::processes])]
+    count = partial(_count, question)
+    return sum(ProcessPool(len(shares)).map(count, shares) if len(shares) > 1 else map(count, shares), Counter())
+
+
+def _members(part: Part) -> Iterator[tuple[dict[str, Any], str]]:
+    """Yield the objects of a part, except for Pods that a workload or the usage of a quota stands for."""
+    for record in records(part):
+        if b"ownerReferences" in record.data and _POD.search(record.data) and not _LIST.search(record.data):
+            continue  # most records are such Pods, and decoding takes far longer
+        with suppress(ManifestError):  # counting the part has reported it
+            for value, kind in (item for document in decoded(record, part) for item in items(document)):
+                is_covered = kind == POD and any(at(value, ("metadata", key)) for key in ("uid", "ownerReferences"))
+                if kind and isinstance(value, dict) and kind not in SURROUNDINGS and not is_covered:
+                    yield {key: inner for key, inner in value.items() if key not in ("data", "stringData")}, kind
+
+
+def _sorted_into(folder: Path, parts: Iterable[Part]) -> dict[Place, Path]:
+    """Write the objects of each namespace to a file, in order; return the files that hold more than Pods."""
+    files: dict[Place, Path] = {}
+    waiting: dict[Path, list[bytes]] = defaultdict(list)
+    members = ((part.cluster, value, kind) for part in parts for value, kind in _members(part))
+    for number, (cluster, value, kind) in enumerate(members, 1):
+        place = cluster, text_at(value, "metadata", "namespace") or "default"
+        file = folder / hashlib.sha256(ascii(place).encode()).hexdigest()
+        if kind not in (POD, LIMIT_RANGE):
+            files[place] = file
+        with suppress(RecursionError):  # counting the part has reported it
+            waiting[file].append(pickle.dumps((value, kind)))
+        if number % _BUFFERED == 0:
+            _flush(waiting)
+    _flush(waiting)
+    return files
+
+
+def _flush(waiting: dict[Path, list[bytes]]) -> None:
+    for file, objects in waiting.items():
+        with file.open("ab") as stream:
+            stream.writelines(objects)
+    waiting.clear()
+
+
+def _loaded(file: Path) -> _Objects:
+    objects: _Objects = []
+    with file.open("rb") as stream:
+        while stream.peek(1):
+            objects.append(pickle.load(stream))  # noqa: S301 - this audit wrote it, into a private folder
+    return objects
+
+
+def _count(question: Question, files: Sequence[tuple[Place, Path]]) -> Tally:
+    policies, states = {side.rules: Policy.load(side.rules) for side in question.sides}, question.states()
+    tally: Tally = Counter()
+    for (cluster, namespace), file in files:
+        objects, sides = _loaded(file), []
+        for side in question.sides:
+            documents = _documents(objects, states[cluster], namespace, side)
+            documents.ignored = dict.fromkeys(question.ignored, "")
+            version = side.kubernetes or question.versions.get(cluster, "")
+            wanted = pb.EvaluateRequest(kubernetes=version, time=question.time)
+            sides.append(list(_facts(documents, wanted, policies[side.rules], cluster)))
+        known = {fact[:-1] for facts in sides[:-1] for fact in facts if fact[0] != "unchecked"}
+        tally.update(fact for fact in sides[-1] if fact[:-1] not in known)
+    return tally
+
+
+def _documents(objects: _Objects, cluster: ClusterState, namespace: str, side: Side) -> Documents:
+    """Return the objects of a namespace with what surrounds them on one side."""
+    reader, source = Reader(namespace), Source("", b"")
+    for number, (value, kind) in enumerate(objects):
+        if kind != LIMIT_RANGE:
+            reader.add(value, Origin(source, number, (number,)), kind)
+    documents = reader.documents
+    documents.surroundings = cluster.surroundings
+    changes = {**side.limit_ranges.get(EVERYWHERE, {}), **side.limit_ranges.get(namespace, {})}
+    for kind in LIMITING:
+        limits = {limit.name: limit.value for limit in cluster.limits_in(namespace, kind)}
+        own = {limit.name for limit in documents.state.limits_in(namespace, kind)}
+        for name, value in (limits | changes if kind == LIMIT_RANGE else limits).items():
+            if name not in own:
+                documents.state.add_stored(Subject(kind, value, "", namespace))
+    return documents
+
+
+def _facts(documents: Documents, wanted: pb.EvaluateRequest, policy: Policy, cluster: str) -> Iterator[Fact]:
+    def ask(request: pb.EvaluateRequest) -> pb.EvaluateResponse:
+        try:
+            return evaluate(request, policy)
+        except (EvaluationFault, RequestError, UnsupportedRequest) as error:
+            raise RefusedQuestion(status_of(error, "")) from error
+
+    singles = list(single_answers(documents, wanted, ask))
+    for member in namespaces_of(singles, documents, ask).checked():
+        title = member.subject.title + (f" in {cluster}" if cluster else "")
+        is_reported = any(singles[position].refused or singles[position].errors for position in member.positions)
+        if member.gap and not is_reported:
+            yield "unchecked", title, member.gap
+        for finding in member.findings:
+            if finding.severity == pb.SEVERITY_REFUSED and not is_reported:
+                yield "refused", PLANNED, title, finding.name, finding.summary
+            elif finding.severity == pb.SEVERITY_WARNING and finding.name not in documents.ignored:
+                yield "warned", PLANNED, title, finding.name, finding.summary

@@ -1,0 +1,154 @@
+"""Namespaces as a whole in `evaluate`, `audit`, `quota` and EvaluateManifests. The rules have their own examples."""
+
+import json
+
+import pytest
+import yaml
+
+from podlaw.messages.manifests import evaluate_manifests
+from podlaw.messages.namespace_request import namespace_object
+from podlaw.v1 import policy_pb2 as pb
+from tests.places import ROOT
+
+SITUATIONS = ROOT / "tests/situations/namespaces"
+
+
+def named(kind, name, spec, version="v1"):
+    return {"apiVersion": version, "kind": kind, "metadata": {"name": name}, "spec": spec}
+
+
+def quota(hard, **spec):
+    return named("ResourceQuota", "budget", {"hard": hard, **spec})
+
+
+def deployment(resources, name="web", **spec):
+    pod = {"containers": [{"name": "app", "image": "app:1", "resources": resources}]}
+    return named("Deployment", name, {"template": {"spec": pod}, **spec}, "apps/v1")
+
+
+def defaults(limits):
+    return named("LimitRange", "bounds", {"limits": [{"type": "Container", "default": limits}]})
+
+
+@pytest.fixture
+def run(podlaw, tmp_path):
+    def running(command, *objects):
+        (tmp_path / "all.yaml").write_text(yaml.safe_dump_all(objects))
+        return podlaw(*command.split(), "-f", tmp_path / "all.yaml")
+
+    return running
+
+
+@pytest.mark.parametrize(
+    ("situation", "finding"),
+    [
+        ("surge", "rolling-updates/stuck"),
+        ("autoscaler-request", "autoscalers/missing-request"),
+        ("object-count", "apply/exceeded-quota"),
+        ("together", "apply/exceeded-quota"),
+        ("quota-key", "quota-keys/counts-nothing"),
+    ],
+)
+def test_the_audit_and_the_service_have_the_finding(podlaw, policy, situation, finding):
+    file = SITUATIONS / f"{situation}.yaml"
+    audit = podlaw("audit", "--strict", "-o", "jsonl", "-f", file)
+    assert (audit.status, audit.out.count(finding)) == (1, 1)
+    assert "✓" not in podlaw("audit", "-f", file).out
+    assert podlaw("audit", "--strict", "-f", SITUATIONS / f"{situation}-control.yaml").status == 0
+    request = pb.EvaluateManifestsRequest(files=[{"name": "a.yaml", "text": file.read_text()}], compare_with="1.34")
+    objects = evaluate_manifests(request, policy).objects
+    assert [entry.name for answer in objects for entry in answer.verdict.findings].count(finding) == 1
+
+
+def test_the_audit_sees_a_quota_below_its_usage(run):
+    shrunk = quota({"cpu": 1}) | {"status": {"hard": {"cpu": 1}, "used": {"cpu": 2}}}
+    running = deployment({"requests": {"cpu": "500m"}}, replicas=4) | {"status": {"replicas": 4}}
+    assert "quota-keys/below-usage" in run("audit", shrunk, running).out
+
+
+@pytest.mark.parametrize(
+    ("resources", "default", "is_stored"),
+    [
+        ({"requests": {"cpu": "700m"}, "limits": {"cpu": "100m"}}, {"cpu": 1}, False),
+        ({"limits": {"memory": "4GB"}}, {"cpu": 1}, False),
+        ({"requests": {"example.com/gpu": 1}}, {"example.com/gpu": 1}, False),
+        ({"requests": {"cpu": "700m"}}, {"cpu": "100m"}, True),
+    ],
+)
+def test_apply_validates_a_template_without_defaults(run, resources, default, is_stored):
+    ran = run("evaluate", defaults(default), deployment(resources))
+    assert (ran.status, "will accept" in ran.out, "itself rejects" in ran.out) == (1, is_stored, not is_stored)
+
+
+def test_a_malformed_object_does_not_hide_the_others(run):
+    custom = named("Widget", "w", {"ports": 80, "type": [], "strategy": "fast"}, "example.com/v1")
+    ran = run("evaluate", quota({"pods": 1}), named("Service", "front", {"ports": 80}), custom, deployment({}))
+    assert "? Service default/front" in ran.out
+    assert "not checked: spec.ports" in ran.out
+    assert "? Widget" not in ran.out
+    assert "will be stuck" in ran.out
+
+
+@pytest.mark.long
+def test_no_finding_is_left_out(run):
+    secrets = [named("Secret", f"s{number}", {}) for number in range(1002)]
+    assert run("evaluate -o github", quota({"secrets": 1}), *secrets).out.count("::error") == 1001
+
+
+def test_the_data_of_a_secret_is_not_sent():
+    metadata = {"name": "a", "annotations": {"kubectl.kubernetes.io/last-applied-configuration": "hidden"}}
+    sent = namespace_object("Secret", {"metadata": metadata, "data": {"a": "hidden"}, "stringData": {"a": "hidden"}})
+    assert json.loads(sent.object.manifest) == {"kind": "Secret", "metadata": {"name": "a", "annotations": {}}}
+
+
+def test_the_needs_stand_beside_the_quota(podlaw):
+    """2 to 10 Pods of 400m, and a quarter more during an update."""
+    lines = podlaw("quota", "-f", SITUATIONS / "autoscaler.yaml").out.splitlines()
+    assert lines[2].split() == ["requests.cpu", "800m", "1200m", "4", "5200m", "2", "short"]
+    assert all(line in (ROOT / "docs/quotas.md").read_text() for line in lines[:3])
+
+
+@pytest.mark.parametrize(
+    ("situation", "hard"),
+    [
+        ("surge", {"requests.cpu": "2"}),
+        ("history-count", {"count/jobs.batch": "5"}),
+        ("object-count", {"services.loadbalancers": "1", "services.nodeports": "2"}),
+        ("default-storage-class", {"fast.storageclass.storage.k8s.io/requests.storage": "8Gi"}),
+    ],
+)
+def test_the_printed_quota_suffices(run, situation, hard):
+    objects = list(yaml.safe_load_all((SITUATIONS / f"{situation}.yaml").read_text()))
+    printed = yaml.safe_load(run("quota -o yaml", *objects).out)
+    assert printed["spec"]["hard"] == hard
+    assert run("evaluate --strict", printed, *(item for item in objects if item["kind"] != "ResourceQuota")).status == 0
+
+
+def test_a_new_quota_has_defaults_and_overhead_but_no_amount_that_a_container_lacks(run):
+    sandboxed = deployment({"requests": {"cpu": 1}})
+    sandboxed["spec"]["template"]["spec"]["runtimeClassName"] = "kata"
+    kata = named("RuntimeClass", "kata", None, "node.k8s.io/v1") | {"overhead": {"podFixed": {"memory": "512Mi"}}}
+    objects = defaults({"memory": "1Gi"}), kata, sandboxed, deployment({}, "api")
+    hard = yaml.safe_load(run("quota -o yaml", *objects).out)["spec"]["hard"]
+    assert hard == {"pods": "4", "requests.memory": "5Gi", "limits.memory": "5Gi"}
+    assert "A quota on requests.cpu would reject Deployment api" in run("quota", *objects).out
+
+
+def test_scopes_stay_and_no_limit_is_lowered(run):
+    scoped = quota({"pods": 50, "cpu": 1}, scopes=["NotTerminating"])
+    printed = yaml.safe_load(run("quota -o yaml", scoped, deployment({"requests": {"cpu": 3}}, replicas=3)).out)
+    assert printed["spec"] == {"hard": {"pods": "50", "cpu": "12"}, "scopes": ["NotTerminating"]}
+
+
+def test_a_daemon_set_needs_the_number_of_nodes(run):
+    agent = deployment({}) | {"kind": "DaemonSet"}
+    assert "--nodes" in run("quota -o yaml", agent).err
+    data = json.loads(run("quota -o json --nodes 7", agent).out)
+    assert (data["namespaces"][0]["quotas"][0]["spec"]["hard"], data["caveats"]) == ({"pods": "7"}, [])
+
+
+@pytest.mark.parametrize("broken", [quota({"memory": "4GB"}), named("Deployment", "api", {}, "apps/v1")])
+def test_no_quota_is_printed_after_an_error(run, broken):
+    ran = run("quota -o yaml", broken, deployment({}))
+    assert (ran.status, ran.out) == (2, "")
+    assert "all.yaml:1" in ran.err
