@@ -59,6 +59,8 @@ NAMES = {
     "manifests.workloads:Workload": "_podlaw_retired.workloads:Workload",
     "messages.findings:rule_message": "podlaw.messages.wire:rule_message",
     "messages.subjects:request_about": "_podlaw_retired.surroundings:request_about",
+    "messages.subjects:rooms": "_podlaw_retired.rooms:rooms",
+    "messages.subjects:shortages": "_podlaw_retired.rooms:shortages",
 }
 """Functions, classes and constants that are gone from their module, and members that are gone from their class."""
 
