@@ -1,0 +1,100 @@
+"""Whatever rules read, the response cache never gives one request the answer to another."""
+
+import json
+import random
+
+import pytest
+
+from podlaw.messages.memory import Memory
+from podlaw.v1 import policy_pb2 as pb
+from tests.language.small import load
+from tests.server.test_memory import LARGE, answer, evaluated
+
+FACTS = """
+inputs:
+  pod: {type: Pod, about: A Pod.}
+  limitRanges: {type: list of Named, about: Its LimitRanges.}
+  time: {type: optional text, about: The time.}
+conclusions:
+  result: {type: text, about: A result.}
+kinds:
+  Pod:
+    about: A Pod.
+    fields:
+      name: {type: text, path: metadata.name, about: Its name.}
+      labels: {type: map of text, path: metadata.labels, about: Its labels.}
+      labelNames: {type: list of text, path: metadata.labels, reading: names, about: Their names.}
+      volumes: {type: list of Volume, path: spec.volumes, about: Its volumes.}
+      disks: {type: list of Disk, path: spec.volumes, about: The same again.}
+      mounts: {type: list of Named, path: spec.mounts, about: Its mounts.}
+  Volume: {about: A volume., fields: {name: {type: text, path: name, about: Its name.}}}
+  Disk: {about: A volume., fields: {id: {type: text, path: name, about: Its name.}}}
+  Named: {about: An object., fields: {name: {type: text, path: name, about: Its name.}}}
+"""
+ADMIN = "kube-api-access-admin"
+NAMES = [ADMIN, "kube-api-access-abcde", "kube-api-access-qzxjq", "kube-api-access-ZZZZZ", "web-1", "admin"]
+TEXTS = [
+    *("volume.name", "disk.id", "mount.name", "pod.name", "text(volume)", "text(pod)", "text(pod.volumes)"),
+    *("volume.title", 'join(pod.labelNames, ",")', '(pod.labels["a"] otherwise "")', '(time otherwise "")'),
+    *('(pod.labels[volume.name] otherwise "")', f'"{ADMIN}"'),
+]
+FORMS = ["{0}", "{0}", "{0}", 'after({0}, "access-")', "({0} + {1})", "quoted({0})"]
+CONDITIONS = [
+    f'{{0}} = "{ADMIN}"',
+    "{0} != {1}",
+    'endsWith({0}, "n")',
+    "contains({0}, {1})",
+    'matches({0}, ".*[b1].*")',
+]
+
+
+def policy_with(folder, **rule):
+    loops = {"volume": "pod.volumes", "disk": "pod.disks", "mount": "pod.mounts"}
+    rules = json.dumps([{"name": "generated", "for each": loops, **rule}])
+    return load(folder, FACTS, f"define: {{title: {{given: {{volume: Volume}}, is: volume.name}}}}\nrules: {rules}")
+
+
+def request(names):
+    volume, mount, name, key, label, day = names
+    spec = {"volumes": [{"name": volume}], "mounts": [{"name": mount}]}
+    pod = json.dumps({"metadata": {"name": name, "labels": {"a": label, key: "n"}}, "spec": spec})
+    time = f"2027-03-2{NAMES.index(day)}T00:00:00Z"
+    return pb.EvaluateRequest(pod={"text": pod}, time=time, facets=["result"], trace=pb.TRACE_LEVEL_FIRINGS)
+
+
+REPLICAS = [request([name, name, "web-1", "b", "c", ADMIN]) for name in (*NAMES[:2], "kube-api-access-b7x2q")]
+
+
+def test_the_name_of_a_token_volume_counts_if_a_rule_tests_it(tmp_path):
+    assert evaluated(policy_with(tmp_path, when=f'volume.name = "{ADMIN}"', deny="reserved"), *REPLICAS) == 3
+
+
+def test_it_does_not_count_if_rules_only_show_it(tmp_path):
+    assert evaluated(policy_with(tmp_path, deny=f"not {ADMIN}", explain={"subject": "volume.name"}), *REPLICAS) == 1
+
+
+def generated_rule(dice, main_text):
+    def text(first):
+        return dice.choice(FORMS).format(first, dice.choice(TEXTS))
+
+    rule = {"let": {"own": text(main_text)}}
+    uses = [
+        {"when": dice.choice(CONDITIONS).format("own", text(dice.choice(TEXTS))), "deny": "rejected"},
+        {"warn": "it is {own}"},
+        {"deny": "rejected", "explain": {"subject": "own"}},
+        {"conclude": {"result": "own"}, "keep": "last"},
+    ]
+    return rule | dice.choice(uses)
+
+
+@pytest.mark.parametrize("rules", [3, pytest.param(15, marks=pytest.mark.long)])
+@pytest.mark.parametrize("text", TEXTS[:-1])
+def test_generated_rules_answer_alike_with_the_cache(tmp_path, text, rules):
+    dice = random.Random(text)  # noqa: S311 - the same rules each time
+    for _ in range(rules):
+        rule = generated_rule(dice, text)
+        policy, memory = policy_with(tmp_path, **rule), Memory(LARGE)
+        base = dice.choices(NAMES, k=6)
+        for message in (request([*base[:at], name, *base[at + 1 :]]) for at in range(6) for name in NAMES):
+            assert answer(policy, message, memory) == answer(policy, message), (rule, message)
+        assert all(memory.counts)
