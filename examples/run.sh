@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# Serves the policy on a free port, has the server evaluate the pods of this folder, and stops it again.
+# Serves the policy on a free port, has the server evaluate the pods of this folder, then one on a node, and stops it.
 # The pods that are rejected are part of the example: exit status 0 says that every pod got its answer.
 set -euo pipefail
 
 podlaw=${PODLAW:-podlaw}
+python=$(dirname -- "$(realpath -- "$(command -v "$podlaw")")")/python
 examples=$(dirname -- "$0")
 seconds_to_start=60
 
@@ -39,3 +40,12 @@ echo
 status=0
 "$podlaw" evaluate -f "$examples"/*.yaml --server "$address" "$@" || status=$?
 ((status <= 1))
+
+# The first question about a node compiles its rules. On a slow machine, that takes longer than the client waits.
+"$podlaw" node --node "$examples/node-state/node.yaml" --summary "$examples/node-state/summary.json" \
+    --pod "$examples/nothing-declared.yaml" >/dev/null
+
+echo
+echo "Evaluate(Pod, LimitRanges, NodeState) for nothing-declared.yaml on node-1:"
+"$python" "$examples/../clients/python/example.py" "$address" "$examples"/{nothing-declared,limit-range}.yaml \
+    "$examples"/node-state/{node.yaml,summary.json,pod-*.yaml} | fold -s -w 78 | sed 's/^/  /'

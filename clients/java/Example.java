@@ -1,4 +1,4 @@
-// Asks a podlaw server about a Pod: java -cp CLASSPATH Example.java ADDRESS POD LIMIT-RANGE
+// Asks a podlaw server about a Pod: java -cp CLASSPATH Example.java ADDRESS POD LIMIT-RANGE [NODE SUMMARY OTHER-POD...]
 import com.google.gson.Gson;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
@@ -13,12 +13,29 @@ import podlaw.v1.PolicyServiceGrpc;
 class Example {
   @SuppressWarnings("unchecked")
   public static void main(String[] args) throws Exception {
-    var request = EvaluateRequest.newBuilder().setPod(read(args[1])).addLimitRanges(read(args[2])).build();
+    var request = EvaluateRequest.newBuilder().setPod(read(args[1])).addLimitRanges(read(args[2]));
+    if (args.length > 3) {
+      var node = request.getNodeBuilder().setNode(read(args[3])).setSummary(Files.readString(Path.of(args[4])))
+          .setSignal("memory.available");
+      for (int i = 5; i < args.length; i++) node.addPods(read(args[i]));
+    }
     var config = new InputStreamReader(PolicyServiceGrpc.class.getResourceAsStream("service_config.json"));
     var channel = Grpc.newChannelBuilder(args[0], InsecureChannelCredentials.create())
         .defaultServiceConfig(new Gson().fromJson(config, Map.class)).build();
-    var verdict = PolicyServiceGrpc.newBlockingStub(channel).evaluate(request).getVerdict();
+    var verdict = PolicyServiceGrpc.newBlockingStub(channel).evaluate(request.build()).getVerdict();
     verdict.getFindingsList().forEach(finding -> System.out.println(finding.getName() + ": " + finding.getSummary()));
+    if (verdict.hasOnNode()) {
+      var onNode = verdict.getOnNode();
+      System.out.printf("QoS class %s: %s%n", onNode.getQos().getQosClass(), onNode.getQos().getReason());
+      for (var container : onNode.getContainersList()) {
+        if (!container.hasOomScoreAdj()) continue;
+        System.out.printf("container %s: oom_score_adj %d, memory.max %s%n",
+            container.getName(), container.getOomScoreAdj(), container.getCgroup().getMemoryMax());
+      }
+      for (var rank : onNode.getRanksList()) {
+        System.out.printf("eviction rank %d of %d: %s%n", rank.getRank(), rank.getPodCount(), rank.getReason());
+      }
+    }
     System.out.println("digest: " + verdict.getDigest());
     channel.shutdown();
   }

@@ -1,4 +1,4 @@
-// Asks a podlaw server about a Pod: node example.js ADDRESS POD LIMIT-RANGE
+// Asks a podlaw server about a Pod: node example.js ADDRESS POD LIMIT-RANGE [NODE SUMMARY OTHER-POD...]
 const { readFileSync } = require('node:fs')
 const grpc = require('@grpc/grpc-js')
 const { loadSync } = require('@grpc/proto-loader')
@@ -9,12 +9,22 @@ const definition = loadSync('podlaw/v1/policy.proto', { defaults: true, includeD
 const { PolicyService } = grpc.loadPackageDefinition(definition).podlaw.v1
 const serviceConfig = readFileSync(`${proto}/podlaw/v1/service_config.json`, 'utf8')
 
-const [address, pod, limitRange] = process.argv.slice(2)
-const request = { pod: { manifest: readFileSync(pod) }, limitRanges: [{ manifest: readFileSync(limitRange) }] }
+const [address, pod, limitRange, node, summary, ...otherPods] = process.argv.slice(2)
+const read = (file) => ({ text: readFileSync(file, 'utf8') })
+const request = { pod: read(pod), limitRanges: [read(limitRange)] }
+if (node) request.node = { node: read(node), summary: read(summary).text, pods: otherPods.map(read), signal: 'memory.available' }
 const client = new PolicyService(address, grpc.credentials.createInsecure(), { 'grpc.service_config': serviceConfig })
 client.evaluate(request, (error, response) => {
   if (error) throw error
   for (const finding of response.verdict.findings) console.log(`${finding.name}: ${finding.summary}`)
+  if (response.verdict.onNode) {
+    const { qos, containers, ranks } = response.verdict.onNode
+    if (qos) console.log(`QoS class ${qos.qosClass}: ${qos.reason}`)
+    for (const { name, oomScoreAdj, cgroup } of containers) {
+      if (oomScoreAdj != null) console.log(`container ${name}: oom_score_adj ${oomScoreAdj}, memory.max ${cgroup?.memoryMax}`)
+    }
+    for (const { rank, podCount, reason } of ranks) console.log(`eviction rank ${rank} of ${podCount}: ${reason}`)
+  }
   console.log('digest:', response.verdict.digest)
   client.close()
 })

@@ -1,4 +1,4 @@
-"""Asks a podlaw server about a Pod: python example.py ADDRESS POD LIMIT-RANGE."""
+"""Asks a podlaw server about a Pod: python example.py ADDRESS POD LIMIT-RANGE [NODE SUMMARY OTHER-POD...]."""
 
 import sys
 from importlib.resources import files
@@ -9,14 +9,24 @@ import grpc
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.v1 import policy_pb2_grpc
 
-address, pod, limit_range = sys.argv[1:]
-request = pb.EvaluateRequest(
-    pod=pb.KubernetesObject(text=Path(pod).read_text()),
-    limit_ranges=[pb.KubernetesObject(text=Path(limit_range).read_text())],
-)
+address, *paths = sys.argv[1:]
+pod, limit_range, *node_files = (pb.KubernetesObject(text=Path(path).read_text("utf-8")) for path in paths)
+state = None
+if node_files:
+    node, summary, *other_pods = node_files
+    state = pb.NodeState(node=node, summary=summary.text, pods=other_pods, signal="memory.available")
+request = pb.EvaluateRequest(pod=pod, limit_ranges=[limit_range], node=state)
 service_config = files("podlaw.v1").joinpath("service_config.json").read_text()
 with grpc.insecure_channel(address, [("grpc.service_config", service_config)]) as channel:
     verdict = policy_pb2_grpc.PolicyServiceStub(channel).Evaluate(request, timeout=10).verdict
 for finding in verdict.findings:
     print(f"{finding.name}: {finding.summary}")
+if verdict.HasField("on_node"):
+    print(f"QoS class {verdict.on_node.qos.qos_class}: {verdict.on_node.qos.reason}")
+    for container in verdict.on_node.containers:
+        if container.HasField("oom_score_adj"):
+            score, cgroup = container.oom_score_adj, container.cgroup
+            print(f"container {container.name}: oom_score_adj {score}, memory.max {cgroup.memory_max}")
+    for rank in verdict.on_node.ranks:
+        print(f"eviction rank {rank.rank} of {rank.pod_count}: {rank.reason}")
 print("digest:", verdict.digest)

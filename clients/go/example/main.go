@@ -1,4 +1,4 @@
-// Asks a podlaw server about a Pod: go run ./example ADDRESS POD LIMIT-RANGE
+// Asks a podlaw server about a Pod: go run ./example ADDRESS POD LIMIT-RANGE [NODE SUMMARY OTHER-POD...]
 package main
 
 import (
@@ -20,12 +20,29 @@ func main() {
 	}
 	defer connection.Close()
 	request := &podlaw.EvaluateRequest{Pod: read(os.Args[2]), LimitRanges: []*podlaw.KubernetesObject{read(os.Args[3])}}
+	if len(os.Args) > 4 {
+		request.Node = &podlaw.NodeState{Node: read(os.Args[4]), Summary: read(os.Args[5]).GetText(), Signal: "memory.available"}
+		for _, file := range os.Args[6:] {
+			request.Node.Pods = append(request.Node.Pods, read(file))
+		}
+	}
 	response, err := podlaw.NewPolicyServiceClient(connection).Evaluate(context.Background(), request)
 	if err != nil {
 		log.Fatal(err)
 	}
 	for _, finding := range response.Verdict.Findings {
 		fmt.Printf("%s: %s\n", finding.Name, finding.Summary)
+	}
+	if onNode := response.Verdict.OnNode; onNode != nil {
+		fmt.Printf("QoS class %s: %s\n", onNode.Qos.GetQosClass(), onNode.Qos.GetReason())
+		for _, container := range onNode.Containers {
+			if container.OomScoreAdj != nil {
+				fmt.Printf("container %s: oom_score_adj %d, memory.max %s\n", container.Name, *container.OomScoreAdj, container.Cgroup.GetMemoryMax())
+			}
+		}
+		for _, rank := range onNode.Ranks {
+			fmt.Printf("eviction rank %d of %d: %s\n", rank.Rank, rank.PodCount, rank.Reason)
+		}
 	}
 	fmt.Println("digest:", response.Verdict.Digest)
 }
@@ -35,5 +52,5 @@ func read(file string) *podlaw.KubernetesObject {
 	if err != nil {
 		log.Fatal(err)
 	}
-	return &podlaw.KubernetesObject{Form: &podlaw.KubernetesObject_Manifest{Manifest: manifest}}
+	return &podlaw.KubernetesObject{Form: &podlaw.KubernetesObject_Text{Text: string(manifest)}}
 }
