@@ -62,15 +62,18 @@ def request(names):
     return pb.EvaluateRequest(pod={"text": pod}, time=time, facets=["result"], trace=pb.TRACE_LEVEL_FIRINGS)
 
 
-REPLICAS = [request([name, name, "web-1", "b", "c", ADMIN]) for name in (*NAMES[:2], "kube-api-access-b7x2q")]
+def replicas(mount=""):
+    return [request([name, mount or name, "web-1", "b", "c", ADMIN]) for name in NAMES[:2]]
 
 
-def test_the_name_of_a_token_volume_counts_if_a_rule_tests_it(tmp_path):
-    assert evaluated(policy_with(tmp_path, when=f'volume.name = "{ADMIN}"', deny="reserved"), *REPLICAS) == 3
+@pytest.mark.parametrize("mount", ["", "data"])
+def test_the_name_of_a_token_volume_counts_if_a_rule_tests_it(tmp_path, mount):
+    assert evaluated(policy_with(tmp_path, when=f'volume.name = "{ADMIN}"', deny="reserved"), *replicas(mount)) == 2
 
 
 def test_it_does_not_count_if_rules_only_show_it(tmp_path):
-    assert evaluated(policy_with(tmp_path, deny=f"not {ADMIN}", explain={"subject": "volume.name"}), *REPLICAS) == 1
+    policy = policy_with(tmp_path, deny=f"not {ADMIN}", explain={"subject": "volume.name"})
+    assert evaluated(policy, *replicas("data")) == 1
 
 
 def generated_rule(dice, main_text):
