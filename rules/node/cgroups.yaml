@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: cgroups
-version: 0.3.0
+version: 0.3.1
 about: >-
   The cgroup values of a Pod and of its containers. Shares and weights divide the CPU between containers. Quotas and
   memory.max are limits; the Pod has them only if all of its containers are limited.
@@ -48,7 +48,7 @@ rules:
     isCpuLimited: pod.class = "Guaranteed" or (pod.class = "Burstable" and isCapped(pod, "cpu"))
   conclude:
     podCgroup: >-
-      PodCgroup(cpuShares: shares, cpuWeight: linearWeight(shares), cpuWeightQuadratic: quadraticWeight(shares),
+      PodCgroup(cpuShares: shares, cpuWeight: linearWeight(shares), cpuWeightQuadratic: runtimeWeight(shares),
       cpuQuota: if not isCpuLimited then absent else if enforcesCpu then quotaOf(mostCpu, usedPeriod) else -1,
       cpuPeriod: if isCpuLimited then setPeriod else absent,
       memoryMax: pod.memoryCap,
@@ -62,9 +62,11 @@ rules:
     concludes: {podCgroup: {cpuShares: 2, cpuWeight: 1, cpuWeightQuadratic: 1}}
   - about: requests without limits - Burstable
     given: {container: {requests: {cpu: 500m, memory: 256Mi}}, node.status: {capacity: {memory: 16Gi}}}
+    kubernetes: "1.35"
     concludes: {podCgroup: {cpuShares: 512, cpuWeight: 20, cpuWeightQuadratic: 59}}
   - about: requests equal to limits - Guaranteed
     given: {container: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}, node.status: {capacity: {memory: 16Gi}}}
+    kubernetes: "1.35"
     concludes: {podCgroup: {cpuShares: 1024, cpuWeight: 39, cpuWeightQuadratic: 100, cpuQuota: 100000, cpuPeriod: 100000, memoryMax: 1073741824}}
   - about: shares are rounded down; a quota is at least 1000 microseconds
     given: {container: {requests: {cpu: 1m, memory: 1}, limits: {cpu: 1m, memory: 1}}, node.status: {capacity: {memory: 16Gi}}}
@@ -74,6 +76,7 @@ rules:
     concludes: {podCgroup: {cpuShares: 262144, cpuWeight: 10000, cpuWeightQuadratic: 10000}}
   - about: without enforced CPU limits, the quota is -1
     given: {container: {requests: {cpu: 150m, memory: 1Gi}, limits: {cpu: 150m, memory: 1Gi}}, kubeletConfig: {cpuCFSQuota: false}, node.status: {capacity: {memory: 16Gi}}}
+    kubernetes: "1.35"
     concludes: {podCgroup: {cpuShares: 153, cpuWeight: 6, cpuWeightQuadratic: 24, cpuQuota: -1, cpuPeriod: 100000, memoryMax: 1073741824}}
   - about: up to 1.35, the configured period is shown, but only applies with its feature gate
     kubernetes: "1.35"
@@ -84,6 +87,7 @@ rules:
     concludes: {podCgroup: {cpuShares: 153, cpuWeight: 6, cpuWeightQuadratic: 24, cpuQuota: 7500, cpuPeriod: 50000, memoryMax: 1073741824}}
   - about: if one container has no limit, the Pod has none
     given: {container: {limits: {cpu: 1, memory: 1Gi}}, secondContainer: {requests: {cpu: 1}}, node.status: {capacity: {memory: 16Gi}}}
+    kubernetes: "1.35"
     concludes: {podCgroup: {cpuShares: 1024, cpuWeight: 39, cpuWeightQuadratic: 100}}
   - about: up to 1.36, an init container after a sidecar with a limit needs none
     kubernetes: "1.36"
@@ -145,8 +149,12 @@ rules:
   - kubernetes: "1.37"
     given: {container: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}, podLevel: {requests: {cpu: 1}}, kubeletConfig: {memoryThrottlingFactor: 0.9}, node.status: {capacity: {memory: 16Gi}}}
     concludes: {podCgroup: {cpuShares: 1024, cpuWeight: 39, cpuWeightQuadratic: 100, memoryMax: 2147483648, memoryHigh: 2040107008}}
+  - kubernetes: "1.34"
+    given: {container: {requests: {cpu: 1}}}
+    concludes: {podCgroup: {cpuShares: 1024, cpuWeight: 39, cpuWeightQuadratic: 39}}
   - about: one weight is rounded down, the other up
     given: {container: {requests: {cpu: 3664m}}, node.status: {capacity: {memory: 16Gi}}}
+    kubernetes: "1.35"
     concludes: {podCgroup: {cpuShares: 3751, cpuWeight: 143, cpuWeightQuadratic: 282}}
   - about: without a memory request, a factor of one half gives half of the limit
     kubernetes: "1.37"
@@ -162,7 +170,7 @@ rules:
     mostMemory: value(limitFor(pod, container, "memory") otherwise 0)
   conclude:
     containerCgroups[container.name]: >-
-      ContainerCgroup(cpuShares: shares, cpuWeight: quadraticWeight(shares), cpuWeightLinear: linearWeight(shares),
+      ContainerCgroup(cpuShares: shares, cpuWeight: runtimeWeight(shares), cpuWeightLinear: linearWeight(shares),
       cpuQuota: if enforcesCpu then quotaOf(mostCpu, usedPeriod) else absent,
       cpuPeriod: if enforcesCpu then usedPeriod else absent,
       memoryMax: if mostMemory = 0 then absent else mostMemory,
@@ -274,10 +282,13 @@ define:
     about: The CPU weight by the formula of the kubelet.
     given: {shares: int64}
     is: 1 + (shares - 2) * 9999 div 262142
-  quadraticWeight:
-    about: The CPU weight by the formula of container runtimes. 1024 shares give 100.
+  runtimeWeight:
+    about: The CPU weight by the formula of container runtimes. 1024 shares give 100; in the library that 1.34 uses, 39.
     given: {shares: int64}
-    is: int64(ceiling(power(float64(10), weightExponent(log2(float64(shares)) otherwise float64(0))) otherwise float64(0)))
+    versions:
+    - {until: "1.35", is: linearWeight(shares)}
+    - since: "1.35"
+      is: int64(ceiling(power(float64(10), weightExponent(log2(float64(shares)) otherwise float64(0))) otherwise float64(0)))
   weightExponent:
     about: The exponent in that formula, for the logarithm of the shares.
     given: {logarithm: float64}
