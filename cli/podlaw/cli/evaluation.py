@@ -18,6 +18,7 @@ from podlaw.cli.text import write_errors
 from podlaw.engine import Policy
 from podlaw.manifests.documents import Documents
 from podlaw.messages.answers import Answer, single_answers, with_namespaces
+from podlaw.messages.manifest_nodes import with_nodes
 from podlaw.v1 import policy_pb2 as pb
 
 if TYPE_CHECKING:
@@ -82,12 +83,13 @@ def answers_for(
     options: argparse.Namespace,
     wanted: pb.EvaluateRequest,
     later: Sequence[pb.EvaluateRequest] = (),
+    node: pb.NodeState | None = None,
 ) -> Iterator[Answer]:
     """Evaluate all objects, here or on a server, as :func:`podlaw.messages.answers.answers` does."""
     wanted.kubernetes = options.kubernetes
     with client_for(options) as door:
         singles = logged(single_answers(documents, wanted, door.ask, later), len(documents.subjects), "evaluated")
-        yield from with_namespaces(singles, documents, door.ask)
+        yield from with_namespaces(with_nodes(singles, documents, door.ask, node), documents, door.ask)
 
 
 def client_for(options: argparse.Namespace) -> "AbstractContextManager[LocalClient | RemoteClient]":

@@ -1048,7 +1048,7 @@ type NodeState struct {
 	// The kubelet's configuration: a KubeletConfiguration as JSON or YAML, or the output of /configz.
 	// Fields that no rule reads are ignored.
 	KubeletConfig string `protobuf:"bytes,4,opt,name=kubelet_config,json=kubeletConfig,proto3" json:"kubelet_config,omitempty"`
-	// Which file systems are separate. Default: one for everything.
+	// Which file systems are separate. Default: those with different capacities in the summary.
 	DiskInfo *DiskInfo `protobuf:"bytes,5,opt,name=disk_info,json=diskInfo,proto3" json:"disk_info,omitempty"`
 	// The eviction signal for the ranking, such as "memory.available". Default without a question: every signal.
 	Signal string `protobuf:"bytes,6,opt,name=signal,proto3" json:"signal,omitempty"`
@@ -2440,7 +2440,9 @@ type PodOnNode struct {
 	// also those of NodeReport.
 	Findings []*Finding `protobuf:"bytes,14,rep,name=findings,proto3" json:"findings,omitempty"`
 	// What the input cannot decide.
-	Unknown       []*Unknown `protobuf:"bytes,15,rep,name=unknown,proto3" json:"unknown,omitempty"`
+	Unknown []*Unknown `protobuf:"bytes,15,rep,name=unknown,proto3" json:"unknown,omitempty"`
+	// The same for a rejected pod after the changes of its findings. Only in answers about manifests.
+	AfterFix      *PodOnNode `protobuf:"bytes,16,opt,name=after_fix,json=afterFix,proto3" json:"after_fix,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2576,6 +2578,13 @@ func (x *PodOnNode) GetFindings() []*Finding {
 func (x *PodOnNode) GetUnknown() []*Unknown {
 	if x != nil {
 		return x.Unknown
+	}
+	return nil
+}
+
+func (x *PodOnNode) GetAfterFix() *PodOnNode {
+	if x != nil {
+		return x.AfterFix
 	}
 	return nil
 }
@@ -5832,7 +5841,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\bfindings\x18\x03 \x03(\v2\x12.podlaw.v1.FindingR\bfindings\x12\x1e\n" +
 	"\n" +
 	"conditions\x18\x04 \x03(\tR\n" +
-	"conditions\"\x9f\a\n" +
+	"conditions\"\xd2\a\n" +
 	"\tPodOnNode\x122\n" +
 	"\x06object\x18\x01 \x01(\v2\x1a.podlaw.v1.ObjectReferenceR\x06object\x12\x14\n" +
 	"\x05about\x18\x02 \x01(\tR\x05about\x12\x1b\n" +
@@ -5851,7 +5860,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\beviction\x18\f \x01(\v2\x13.podlaw.v1.EvictionR\beviction\x12-\n" +
 	"\x05ranks\x18\r \x03(\v2\x17.podlaw.v1.EvictionRankR\x05ranks\x12.\n" +
 	"\bfindings\x18\x0e \x03(\v2\x12.podlaw.v1.FindingR\bfindings\x12,\n" +
-	"\aunknown\x18\x0f \x03(\v2\x12.podlaw.v1.UnknownR\aunknown\x1a;\n" +
+	"\aunknown\x18\x0f \x03(\v2\x12.podlaw.v1.UnknownR\aunknown\x121\n" +
+	"\tafter_fix\x18\x10 \x01(\v2\x14.podlaw.v1.PodOnNodeR\bafterFix\x1a;\n" +
 	"\rRequestsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a9\n" +
@@ -6378,72 +6388,73 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	39,  // 73: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
 	46,  // 74: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
 	28,  // 75: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
-	3,   // 76: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
-	31,  // 77: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
-	33,  // 78: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	70,  // 79: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
-	71,  // 80: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
-	35,  // 81: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
-	36,  // 82: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
-	35,  // 83: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
-	37,  // 84: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
-	3,   // 85: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
-	41,  // 86: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
-	46,  // 87: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
-	51,  // 88: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
-	52,  // 89: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
-	46,  // 90: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
-	51,  // 91: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
-	52,  // 92: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
-	10,  // 93: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
-	54,  // 94: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
-	10,  // 95: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
-	10,  // 96: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	55,  // 97: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
-	27,  // 98: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
-	72,  // 99: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
-	4,   // 100: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
-	43,  // 101: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
-	45,  // 102: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
-	44,  // 103: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
-	47,  // 104: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
-	48,  // 105: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
-	49,  // 106: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
-	5,   // 107: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
-	43,  // 108: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
-	50,  // 109: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
-	49,  // 110: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
-	50,  // 111: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
-	73,  // 112: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
-	74,  // 113: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
-	75,  // 114: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	76,  // 115: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	77,  // 116: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
-	78,  // 117: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
-	43,  // 118: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
-	79,  // 119: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
-	44,  // 120: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
-	43,  // 121: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
-	45,  // 122: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
-	44,  // 123: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
-	58,  // 124: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
-	59,  // 125: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
-	60,  // 126: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
-	61,  // 127: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
-	53,  // 128: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
-	6,   // 129: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
-	14,  // 130: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
-	17,  // 131: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
-	56,  // 132: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
-	13,  // 133: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
-	15,  // 134: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
-	19,  // 135: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
-	57,  // 136: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
-	133, // [133:137] is the sub-list for method output_type
-	129, // [129:133] is the sub-list for method input_type
-	129, // [129:129] is the sub-list for extension type_name
-	129, // [129:129] is the sub-list for extension extendee
-	0,   // [0:129] is the sub-list for field type_name
+	27,  // 76: podlaw.v1.PodOnNode.after_fix:type_name -> podlaw.v1.PodOnNode
+	3,   // 77: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
+	31,  // 78: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
+	33,  // 79: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	70,  // 80: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
+	71,  // 81: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
+	35,  // 82: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
+	36,  // 83: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
+	35,  // 84: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
+	37,  // 85: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
+	3,   // 86: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
+	41,  // 87: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
+	46,  // 88: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
+	51,  // 89: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
+	52,  // 90: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
+	46,  // 91: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
+	51,  // 92: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
+	52,  // 93: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
+	10,  // 94: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
+	54,  // 95: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
+	10,  // 96: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
+	10,  // 97: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	55,  // 98: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
+	27,  // 99: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
+	72,  // 100: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
+	4,   // 101: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
+	43,  // 102: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
+	45,  // 103: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
+	44,  // 104: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
+	47,  // 105: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
+	48,  // 106: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
+	49,  // 107: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
+	5,   // 108: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
+	43,  // 109: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
+	50,  // 110: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
+	49,  // 111: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
+	50,  // 112: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
+	73,  // 113: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
+	74,  // 114: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
+	75,  // 115: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	76,  // 116: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	77,  // 117: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
+	78,  // 118: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
+	43,  // 119: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
+	79,  // 120: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
+	44,  // 121: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
+	43,  // 122: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
+	45,  // 123: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
+	44,  // 124: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
+	58,  // 125: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
+	59,  // 126: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
+	60,  // 127: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
+	61,  // 128: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
+	53,  // 129: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
+	6,   // 130: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
+	14,  // 131: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
+	17,  // 132: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
+	56,  // 133: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
+	13,  // 134: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
+	15,  // 135: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
+	19,  // 136: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
+	57,  // 137: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
+	134, // [134:138] is the sub-list for method output_type
+	130, // [130:134] is the sub-list for method input_type
+	130, // [130:130] is the sub-list for extension type_name
+	130, // [130:130] is the sub-list for extension extendee
+	0,   // [0:130] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_v1_policy_proto_init() }

@@ -436,7 +436,7 @@ class NodeReport(_message.Message):
     def __init__(self, name: _Optional[str] = ..., pods: _Optional[_Iterable[_Union[PodOnNode, _Mapping]]] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., conditions: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class PodOnNode(_message.Message):
-    __slots__ = ("object", "about", "node_name", "qos", "requests", "limits", "fit", "cgroup", "containers", "memory_volumes", "storage", "eviction", "ranks", "findings", "unknown")
+    __slots__ = ("object", "about", "node_name", "qos", "requests", "limits", "fit", "cgroup", "containers", "memory_volumes", "storage", "eviction", "ranks", "findings", "unknown", "after_fix")
     class RequestsEntry(_message.Message):
         __slots__ = ("key", "value")
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -473,6 +473,7 @@ class PodOnNode(_message.Message):
     RANKS_FIELD_NUMBER: _ClassVar[int]
     FINDINGS_FIELD_NUMBER: _ClassVar[int]
     UNKNOWN_FIELD_NUMBER: _ClassVar[int]
+    AFTER_FIX_FIELD_NUMBER: _ClassVar[int]
     object: ObjectReference
     about: str
     node_name: str
@@ -488,7 +489,8 @@ class PodOnNode(_message.Message):
     ranks: _containers.RepeatedCompositeFieldContainer[EvictionRank]
     findings: _containers.RepeatedCompositeFieldContainer[Finding]
     unknown: _containers.RepeatedCompositeFieldContainer[Unknown]
-    def __init__(self, object: _Optional[_Union[ObjectReference, _Mapping]] = ..., about: _Optional[str] = ..., node_name: _Optional[str] = ..., qos: _Optional[_Union[QualityOfService, _Mapping]] = ..., requests: _Optional[_Mapping[str, str]] = ..., limits: _Optional[_Mapping[str, str]] = ..., fit: _Optional[_Union[Fit, _Mapping]] = ..., cgroup: _Optional[_Union[Cgroup, _Mapping]] = ..., containers: _Optional[_Iterable[_Union[ContainerOnNode, _Mapping]]] = ..., memory_volumes: _Optional[_Mapping[str, str]] = ..., storage: _Optional[_Union[LocalStorage, _Mapping]] = ..., eviction: _Optional[_Union[Eviction, _Mapping]] = ..., ranks: _Optional[_Iterable[_Union[EvictionRank, _Mapping]]] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., unknown: _Optional[_Iterable[_Union[Unknown, _Mapping]]] = ...) -> None: ...
+    after_fix: PodOnNode
+    def __init__(self, object: _Optional[_Union[ObjectReference, _Mapping]] = ..., about: _Optional[str] = ..., node_name: _Optional[str] = ..., qos: _Optional[_Union[QualityOfService, _Mapping]] = ..., requests: _Optional[_Mapping[str, str]] = ..., limits: _Optional[_Mapping[str, str]] = ..., fit: _Optional[_Union[Fit, _Mapping]] = ..., cgroup: _Optional[_Union[Cgroup, _Mapping]] = ..., containers: _Optional[_Iterable[_Union[ContainerOnNode, _Mapping]]] = ..., memory_volumes: _Optional[_Mapping[str, str]] = ..., storage: _Optional[_Union[LocalStorage, _Mapping]] = ..., eviction: _Optional[_Union[Eviction, _Mapping]] = ..., ranks: _Optional[_Iterable[_Union[EvictionRank, _Mapping]]] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., unknown: _Optional[_Iterable[_Union[Unknown, _Mapping]]] = ..., after_fix: _Optional[_Union[PodOnNode, _Mapping]] = ...) -> None: ...
 
 class Unknown(_message.Message):
     __slots__ = ("part", "input", "reason")

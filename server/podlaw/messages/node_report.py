@@ -20,7 +20,7 @@ _UNUSABLE: Final = "node-state/unusable"
 """The name of the finding about an error in the state of a node."""
 
 _SUBJECT: Final = "pod"
-_PARTS: Final = {
+PARTS: Final = {
     "totals": ("qos",),
     "fit": ("fit",),
     "oomScore": ("oomScoreAdj",),
@@ -86,7 +86,7 @@ def _conclusions(answer: Answer | None) -> Mapping[str, Any]:
 def _add_answers(pod: pb.PodOnNode, answers: Mapping[str, Answer], survey: NodeSurvey) -> None:
     """Add what is known about a Pod without its usage, and why the other parts are unknown."""
     known: dict[str, Any] = {}
-    for question, parts in _PARTS.items():
+    for question, parts in PARTS.items():
         if question == "fit" and pod.about != _SUBJECT:
             continue
         if gap := _gap(question, answers.get(question), pod.about, survey):
