@@ -119,6 +119,7 @@ def test_helm_values_are_no_workload():
     "text",
     [
         POD[:-4],
+        "kind: LimitRange\nmeta",
         POD.replace("  containers", "\tcontainers"),
         POD.replace("checkout", '"{{ a }}"').replace("spec:", " spec: ["),
         '{"apiVersion": "v1", "kind": "ConfigMap"',
@@ -150,3 +151,10 @@ def test_warnings_about_settings(podlaw, tmp_path, name, warning):
     ran = podlaw("evaluate", "--strict", "--config", settings, "-f", file)
     assert ran.status == bool(warning)
     assert warning in " ".join(ran.out.split())
+
+
+def test_audit_skips_other_files(podlaw, tmp_path):
+    (tmp_path / "pod.yaml").write_text(POD)
+    (tmp_path / "regions.json").write_text('["north"]')
+    ran = podlaw("audit", "--strict", "-f", tmp_path)
+    assert (ran.status, ran.out.splitlines()[-1]) == (0, "Skipped: 1 other file")

@@ -11,7 +11,6 @@ _API_VERSION: Final = re.compile(
     r"""(?:^|[{,])[ \t]*["']?apiVersion["']?[ \t:]+["']?(?:(?:[\w.-]+/)?v\d|\{\{)""", re.MULTILINE
 )
 _KIND: Final = re.compile(r"""(?:^|[{,-])[ \t]*["']?kind["']?[ \t:]+["']?(\w+|\{\{)""", re.MULTILINE)
-_BODY: Final = re.compile(r"\b(?:metadata|spec)\b")
 _DIRECTIVE: Final = re.compile(r"^(?:\{\{|\{%|%\{|<%)", re.MULTILINE)
 _EXPRESSION: Final = re.compile(r"""[^"'#]*(?:\{\{|\{%|%\{|<%)|\s*\$\{?\w+\}?\s*$|[^{]*\{\{[^}"]*\"""")
 
@@ -45,7 +44,7 @@ class UnreadableFile:
     @property
     def is_manifest(self) -> bool:
         """Whether it is meant to have Kubernetes objects."""
-        return bool(_API_VERSION.search(self._text) or (self.has_known_kind and _BODY.search(self._text)))
+        return self.has_known_kind or _API_VERSION.search(self._text) is not None
 
     def is_template(self, error_line: int) -> bool:
         """Whether the syntax of a template language, such as Helm's or Jinja, caused the error in a line."""

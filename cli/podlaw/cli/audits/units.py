@@ -10,11 +10,14 @@ from podlaw.cli.reading import read
 from podlaw.cli.settings import settings_for
 from podlaw.cli.sources import SUFFIXES, inside
 from podlaw.cli.units.discovery import MARKERS
+from podlaw.fleet.files import COMPRESSED
 from podlaw.manifests.decoder import encode
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.documents import FILE, OTHER_FILE, Documents, Reader
+from podlaw.manifests.misspellings import DUPLICATE_KEY, UNKNOWN_KIND
 from podlaw.manifests.state import is_surrounding
-from podlaw.manifests.subjects import LIMITING
+from podlaw.manifests.subjects import LIMITING, Source
 
+_HEAD: Final = 64 * 1024
 _MAX_PLAIN: Final = 16 * 1024 * 1024
 """More bytes of plain files are taken for the export of a cluster, which must not be held in memory."""
 
@@ -51,6 +54,29 @@ def unanswered(documents: Documents) -> Iterator[tuple[str, ...]]:
         place, _, reason = error.partition(": ")
         yield "failed", place, "", reason
     yield from (("unchecked", notice.label, notice.text) for notice in documents.unchecked)
+    for notice in documents.warnings:
+        if notice.name in (DUPLICATE_KEY, UNKNOWN_KIND) and notice.name not in documents.ignored:  # not exported
+            yield "warning", notice.place, notice.text
+    yield from [("left", OTHER_FILE)] * documents.skipped[OTHER_FILE]
+
+
+def is_other_file(file: Path) -> bool:
+    """Whether a file in a folder is plainly neither a manifest nor a decision log."""
+    if file.suffix not in SUFFIXES or file.stat().st_size > FILE.size:
+        return False
+    with file.open("rb") as stream:
+        data = stream.read(_HEAD)
+        if (
+            b"apiVersion" in data
+            or b"containers" in data
+            or b'"expect"' in data
+            or data.startswith(tuple(COMPRESSED.values()))
+        ):
+            return False
+        data += stream.read()
+    reader = Reader("")
+    reader.source(Source(str(file), data, is_discovered=True))
+    return OTHER_FILE in reader.documents.skipped
 
 
 def _objects(unit: Documents) -> Iterator[Any]:
