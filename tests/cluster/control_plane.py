@@ -29,7 +29,7 @@ KEEP_STATUS = "tests.podlaw/keep-status"
 
 _CONTROLLERS = (
     "cronjob,daemonset,deployment,garbagecollector,horizontalpodautoscaling,job,namespace,pvc-protection,replicaset,"
-    "replicationcontroller,resourcequota,serviceaccount,statefulset"
+    "replicationcontroller,resourcequota,root-ca-cert-publisher,serviceaccount,statefulset"
 )
 _READY = {
     "phase": "Running",

@@ -1,0 +1,27 @@
+"""Real controllers do with generated namespaces what podlaw foresees, and its advice helps."""
+
+import pytest
+
+from tests.cluster.namespaces import lifecycle
+from tests.cluster.namespaces.comparing import Experiment, compare
+from tests.cluster.namespaces.generator import manifest
+
+pytestmark = pytest.mark.cluster
+
+
+def test_no_false_tick_and_no_false_rejection(tmp_path):
+    counts, faults = compare(tmp_path, range(1, 31))
+    assert not faults, "\n".join(faults)
+    assert {"CREATE", "UPDATE", "DONE"} <= {failed for variant, _, failed in counts if variant == "generated"}
+    assert {"fixed", "alternatives", "quota"} <= {variant for variant, _, _ in counts}
+
+
+def test_the_comparison_notices_wrong_answers(control_plane, monkeypatch):
+    monkeypatch.setattr(lifecycle, "LONG_PATIENCE", 8)
+    template = {"metadata": {"labels": {"app": "a"}}, "spec": {"containers": [{"name": "a", "image": "a"}]}}
+    deployment = manifest("Deployment", "a", spec={"selector": {"matchLabels": {"app": "a"}}, "template": template})
+    full = manifest("ResourceQuota", "budget", spec={"hard": {"pods": "1"}})
+    assert Experiment("ticked", [full, deployment], []).run(control_plane)[1].startswith("false tick")
+    rejection = {"name": "", "severity": "SEVERITY_REFUSED", "title": "ConfigMap a"}
+    admitted = Experiment("rejected", [manifest("ConfigMap", "a")], [rejection])
+    assert admitted.run(control_plane)[1].startswith("false rejection")
