@@ -29,7 +29,7 @@ def kustomized(tmp_path):
 
 
 def test_a_folder_with_a_kustomization(podlaw, kustomized):
-    ran = podlaw("evaluate", "-f", kustomized)
+    ran = podlaw("evaluate", "--no-render", "-f", kustomized)
     assert (ran.status, ran.err) == (0, "")
     assert ran.out.startswith("✓ 1 object would be admitted ")
     assert ran.out.endswith("\nSkipped: 1 Kustomization, 2 Kustomize patch\n")
@@ -52,7 +52,7 @@ def test_a_patch_in_a_folder_beside(podlaw, kustomized):
     (kustomized / "overlay" / "kustomization.yaml").write_text("patches: [{path: ../patches/cpu.yaml}]\n")
     (kustomized / "kustomization.yaml").unlink()
     files = (kustomized / "overlay" / "kustomization.yaml", kustomized / "patches" / "cpu.yaml")
-    ran = podlaw("evaluate", "--allow-empty", "-f", *files)
+    ran = podlaw("evaluate", "--allow-empty", "--no-render", "-f", *files)
     assert ran == (0, "Skipped: 1 Kustomization, 1 Kustomize patch\n", "")
 
 

@@ -179,6 +179,7 @@ class Assembly:
         files = [file for part in job.parts for file in part.resources] if error.detail else []
         broken = (file for file in files if self._files.data(file) and not self._files.documents(file))
         unread = [file_source(Path(self._files.label(file)))._replace(is_discovered=True) for file in broken]
+        unread += [file_source(Path(self._files.label(part.file))) for part in job.parts if not part.fields]
         documents.errors += self._read(unread).errors
 
     def _note_unlisted(self, unlisted: Iterable[Source], rest: Documents) -> None:

@@ -12,7 +12,10 @@ from podlaw.manifests.documents import FILE
 
 def real(path: Path | str) -> Path:
     """Return the absolute path without links, as Helm and Kustomize see it."""
-    return Path(os.path.realpath(str(path).replace("\0", "?")))
+    try:
+        return Path(os.path.realpath(path))
+    except ValueError:  # no file can have this name
+        return Path(ascii(str(path))).absolute()
 
 
 def listed(value: Any) -> list[Any]:

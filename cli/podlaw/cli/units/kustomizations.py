@@ -104,7 +104,9 @@ class Kustomizations:
     def _plugins(self, kustomization: Kustomization) -> Iterator[Any]:
         """Yield the settings of generators and transformers: inline, in files, or in other kustomizations."""
         for name in (str(name) for key in _PLUGINS for name in listed(kustomization.fields.get(key))):
-            yield from (inline.value for inline in documents_in(name.encode()) if isinstance(inline.value, dict))
+            yield from (
+                inline.value for inline in documents_in(name.encode(errors="replace")) if isinstance(inline.value, dict)
+            )
             for path in _local(kustomization, [name]):
                 parts = self.closure([path])
                 (kustomization.includes if parts else kustomization.other_files).append(path)

@@ -166,7 +166,7 @@ class KustomizationMap(_SourceMap):
                 written = entry if isinstance(entry, str) else text_at(entry, "path") or text_at(entry, "patch")
                 file = real(part.file.parent / written)
                 in_file = self._files.documents(file)
-                for number, document in enumerate(in_file or documents_in(written.encode())):
+                for number, document in enumerate(in_file or documents_in(written.encode(errors="replace"))):
                     value, target = document.value, at(entry, ("target",))
                     name = text_at(target, "name") if target else text_at(value, "metadata", "name")
                     kind = text_at(target or value, "kind")
