@@ -14,7 +14,7 @@ COMPILE := $(BIN)/pip-compile --quiet --generate-hashes --no-emit-index-url --no
 # durable_rules calls a function that Python 3.13 no longer has under this name.
 RENAMED := CPPFLAGS="$${CPPFLAGS:-} -DPyEval_CallObject=PyObject_CallObject"
 
-.PHONY: install example test test-all test-long test-install test-cluster test-repositories test-page test-clients test-image test-ray lint types check mutate second-opinion record differential proto picture pictures wheel image lock clean
+.PHONY: install example test test-all test-long test-install test-cluster test-repositories test-page test-clients test-image test-ray lint types check mutate second-opinion record differential triples proto picture pictures wheel image lock clean
 
 install: $(READY)
 
@@ -43,6 +43,7 @@ test-long: install
 	timeout 15m $(MAKE) mutate SHARD=1/6
 	timeout 6m $(MAKE) second-opinion COUNT=5000 SECONDS=120
 	timeout 20m $(MAKE) differential COUNT=4000 SECONDS=300 MINORS=1.35,1.37
+	timeout 5m $(MAKE) triples COUNT=800 MINORS=1.35,1.37
 	timeout 20m $(PYTEST) -m "long and not cluster and not browser and not clients and not ray and not wheel"
 
 # Tests with a real API server. It needs micromamba, unless PODLAW_API_SERVER names a folder with the programs.
@@ -110,6 +111,9 @@ differential: install
 	@mkdir -p build
 	$(BIN)/python -m recorder.differential $(if $(COUNT),--count $(COUNT)) --seed $(SEED) --seconds $(SECONDS) --minors $(MINORS) \
 		--differences build/differences.jsonl
+
+triples: install
+	$(BIN)/python -m recorder.differential.triples $(if $(COUNT),--count $(COUNT)) --seed $(SEED) --minors $(MINORS)
 
 # The Python code comes from an old generator, because code of a new one does not work with older versions of protobuf:
 # https://protobuf.dev/support/cross-version-runtime-guarantee. The Go code needs Go.

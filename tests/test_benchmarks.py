@@ -6,7 +6,7 @@ import sys
 
 import pytest
 
-from bench import evaluation, nodes, quantity, soak, workloads
+from bench import evaluation, nodes, pod_on_node, quantity, soak, workloads
 from podlaw.engine import Request
 from tests.places import ROOT
 
@@ -33,6 +33,13 @@ def test_the_benchmark_of_nodes_runs(monkeypatch, capsys):
     monkeypatch.setattr(nodes, "least", lambda ask: measure(ask) + 1)  # a coarse clock gives 0, and it is a divisor
     nodes.main()  # exits if its floor ranks differently
     assert "report of 2 Pods" in capsys.readouterr().out
+
+
+def test_the_benchmark_of_a_pod_on_a_node_runs(monkeypatch, capsys):
+    monkeypatch.setattr(pod_on_node, "REPORTED", 3)
+    monkeypatch.setattr(pod_on_node, "least", lambda ask: len(ask()))
+    pod_on_node.main()  # exits if only_pod changes the answer
+    assert "ratio" in capsys.readouterr().out
 
 
 def test_the_benchmark_of_quantities_runs(monkeypatch, capsys):
