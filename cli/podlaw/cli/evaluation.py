@@ -34,12 +34,8 @@ def show(
     """Evaluate the objects, print the answers in the format of the options, and return the exit status."""
     if documents is None:
         return 2
-    later: Sequence[pb.EvaluateRequest] = ()
-    if options.output == "html":
-        from podlaw.page.report import LATER
-
-        wanted.trace, later = pb.TRACE_LEVEL_CHECKS, LATER
-    found = list(answers_for(documents, options, wanted, later)) if documents.subjects else []
+    answer = _answers_for_report if options.output == "html" else answers_for
+    found = list(answer(documents, options, wanted)) if documents.subjects else []
     is_strict = getattr(options, "strict", False)
     if options.output == "text":
         sys.stdout.write("".join(f"{line}\n" for line in as_text(found, documents, Style.of(sys.stdout))))
@@ -48,6 +44,21 @@ def show(
 
         sys.stdout.write(formatted(options.output, found, documents, is_strict=is_strict))
     return 2 if documents.errors else exit_status(found) or int(is_strict and not is_clean(found, documents))
+
+
+def _answers_for_report(
+    documents: Documents, options: argparse.Namespace, wanted: pb.EvaluateRequest
+) -> Iterator[Answer]:
+    """Yield the answers with their checks, and with the values on a node: an assumed one, if the input has none."""
+    from podlaw.page.report import ASSUMED_NODE, LATER
+
+    wanted.trace = pb.TRACE_LEVEL_CHECKS
+    for unit in documents.parts:
+        if all(subject.kind != "Node" for subject in unit.state.objects):
+            unit.ignored = {**unit.ignored, "node-fit/does-not-fit": "the node is only assumed"}
+    answers = list(answers_for(documents, options, wanted, node=ASSUMED_NODE))
+    lacking = {gap.input for answer in answers if answer.verdict for gap in answer.verdict.on_node.unknown}
+    yield from answers_for(documents, options, wanted, LATER) if "policy" in lacking else answers
 
 
 def readable(options: argparse.Namespace) -> Documents | None:

@@ -2,7 +2,7 @@
 
 const UNITS = { n: 1e-9, u: 1e-6, m: 1e-3, k: 1e3, M: 1e6, G: 1e9, T: 1e12, P: 1e15, E: 1e18 };
 const BINARY = ["", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
-const QUANTITY = /^([+-]?[\d.]+)(?:e([+-]?\d+)|([KMGTPE]i)|([numkMGTPE]))?$/i;
+const QUANTITY = /^([+-]?[\d.]+)(?:[eE]([+-]?\d+)|([KMGTPE]i)|([numkMGTPE]))?$/;
 const WHOLE = { Pod: "Pod as a whole", PersistentVolumeClaim: "claim" };
 const LIST = /(requests|limits)\[([^\]]+)\]$/;
 
@@ -25,6 +25,12 @@ export function bytes(count) {
   return `${count}${BINARY[unit]}`;
 }
 
+/** Returns a number of bytes in the largest unit that fits, with at most one decimal. */
+export function roundedBytes(count) {
+  const unit = Math.min(Math.floor(Math.log2(count || 1) / 10), BINARY.length - 1);
+  return `${Number((count / 1024 ** unit).toFixed(1))}${BINARY[unit]}`;
+}
+
 /**
  * Returns the amounts in groups, by what they belong to: a container, the Pod, or its totals. An amount has its value
  * and origin, the findings that refuse it, and the checks that it passed. Some are only in a finding: they are missing.
@@ -45,7 +51,7 @@ export function groups({ kind: kindOfObject, verdict: { values, findings, checks
     return amounts.get(path);
   };
   for (const one of values) Object.assign(amount(one.path, one.subject, ""), { value: one.value, origin: one.origin });
-  for (const one of findings.filter(isRefusal)) {
+  for (const one of findings.filter((finding) => isRefusal(finding) && finding.explanation)) {
     amount(one.explanation.at, one.explanation.subject, one.explanation.observed).refusals.push(one);
   }
   for (const one of checks)

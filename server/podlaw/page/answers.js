@@ -1,6 +1,7 @@
 // What the answers about manifests say, in words.
 
 import { counted } from "./dom.js";
+import { isEvicted } from "./eviction.js";
 
 /** The states of objects in words, those with trouble first. */
 export const STATES = {
@@ -9,27 +10,31 @@ export const STATES = {
   warned: "admitted, with warnings",
   admitted: "admitted",
 };
+const LIMITING = ["LimitRange", "ResourceQuota"];
 const ORDER = Object.keys(STATES);
 
 /** Returns "failed", "refused", "warned" or "admitted". */
-export function stateOf({ verdict, shortages, reason }) {
+export function stateOf(object) {
+  const { verdict, shortages, reason } = object;
   if (!verdict || reason) return "failed";
   if (!verdict.allowed) return "refused";
-  return ownFindings(verdict).length || shortages.length ? "warned" : "admitted";
+  return ownFindings(object).length || shortages.length ? "warned" : "admitted";
 }
 
 /** Returns the findings about an object itself; warnings about what limits it are in other answers. */
-export function ownFindings({ findings }) {
-  return findings.filter(
-    (one) => one.severity !== "SEVERITY_WARNING" || !/^(limitRanges|resourceQuotas)/.test(one.root),
-  );
+export function ownFindings({ kind, verdict: { findings, onNode } }) {
+  const isOwn = ({ severity, root }) =>
+    severity !== "SEVERITY_WARNING" || LIMITING.includes(kind) || !/^(limitRanges|resourceQuotas)/.test(root);
+  // Without a Node in the manifests, only the memory of the node is known.
+  const isGuess = ({ name }) => !onNode?.nodeName && name.startsWith("node-fit/");
+  return findings.filter((finding) => isOwn(finding) && !isGuess(finding));
 }
 
-/** Returns the objects to show, those with trouble first; a valid LimitRange or ResourceQuota is only background. */
+/** Returns the objects to show, those with trouble first; beside others, a valid LimitRange or quota is background. */
 export function ordered(objects) {
-  const shown = objects.filter(
-    (one) => !["LimitRange", "ResourceQuota"].includes(one.kind) || stateOf(one) !== "admitted",
-  );
+  const isLimiting = ({ kind }) => LIMITING.includes(kind);
+  const areAlone = objects.every(isLimiting);
+  const shown = objects.filter((object) => areAlone || !isLimiting(object) || stateOf(object) !== "admitted");
   return shown.sort((one, other) => ORDER.indexOf(stateOf(one)) - ORDER.indexOf(stateOf(other)));
 }
 
@@ -42,7 +47,9 @@ export function summary(objects, { errors = [], notChecked = [] } = {}) {
   const unchecked = notChecked.length + objects.filter((object) => stateOf(object) === "failed").length;
   if (unchecked) return `Not checked: ${unchecked} of ${counted(objects.length + notChecked.length, "object")}`;
   if (!objects.length) return "Nothing to evaluate yet";
-  return `Kubernetes admits ${objects.length === 1 ? named(objects[0]) : `all ${objects.length} objects`}`;
+  const admitted = `Kubernetes admits ${objects.length === 1 ? named(objects[0]) : `all ${objects.length} objects`}`;
+  const evicted = objects.filter(({ verdict }) => isEvicted(verdict.onNode)).length;
+  return evicted ? `${admitted}, but evicts ${objects.length === 1 ? "it" : counted(evicted, "Pod")}` : admitted;
 }
 
 function named({ kind, title }) {

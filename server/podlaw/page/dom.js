@@ -19,6 +19,18 @@ export function bar(kind, at, size = 0) {
   return element;
 }
 
+/** Returns a table that scrolls if it is too wide. */
+export function table(label, head, rows) {
+  const cells = head.map((text) => (text ? h("th", { scope: "col" }, text) : h("td")));
+  const header = cells.length > 0 && h("thead", {}, h("tr", {}, cells));
+  return h("div", { class: "scroll", tabindex: "0" }, h("table", { "aria-label": label }, header, rows));
+}
+
+/** Returns the row that begins a group of others. */
+export function heading(text, columns) {
+  return h("tr", { class: "holder" }, h("th", { colspan: columns, scope: "rowgroup" }, text));
+}
+
 /** Returns a text that begins with a capital letter; a path such as spec.limits stays as it is. */
 export function sentence(text) {
   return /^[a-z]+( |$)/.test(text) ? text[0].toUpperCase() + text.slice(1) : text;

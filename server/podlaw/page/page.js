@@ -2,7 +2,10 @@
 
 import { differences, notes, ordered, stateOf, summary } from "./answers.js";
 import { counted, h } from "./dom.js";
+import { evictionOrder, signalChoice } from "./eviction.js";
+import { isFromOldRules, OLD_QUESTIONS } from "./old_rules.js";
 import { packed, unpacked } from "./packing.js";
+import { kubeletSummary, SIGNALS, usageControls, usageFields } from "./usage.js";
 import { card, offered, viewButtons } from "./views.js";
 
 const SERVICE = "podlaw.v1.PolicyService";
@@ -11,22 +14,33 @@ const MAX_LINK = 30_000;
 const MAX_LINES = 20_000; // beyond it, browsers take seconds to show a text
 const MAX_TEXT = 3 * 1024 * 1024;
 const SAVE_AFTER = 400; // milliseconds without a new answer: browsers limit how often a link changes
-const QUESTIONS = ["totals", "oomScore", "cgroup", "localStorageBudget"];
+const [FIRST_SIGNAL] = SIGNALS.keys();
 
 const part = (name) => document.getElementById(name);
 const editor = part("editor");
-const state = { text: "", kubernetes: "", other: "", view: "steps", rules: "hidden", memory: "16Gi" };
+const state = {
+  text: "",
+  kubernetes: "",
+  other: "",
+  view: "steps",
+  rules: "hidden",
+  memory: "16Gi",
+  signal: FIRST_SIGNAL,
+  usage: "",
+};
 const toggled = new Map();
 let answers = {};
 let isAsking = false;
 let isStale = false;
 let saving;
+let shownFields = "";
 
 /** A call without an answer; the message says why. */
 class CallError extends Error {}
 
 async function call(method, message) {
-  const headers = { "Content-Type": "application/json", "Connect-Timeout-Ms": "10000" };
+  const timeout = answers.now ? "10000" : "30000"; // the first answer may wait for the rules to be compiled
+  const headers = { "Content-Type": "application/json", "Connect-Timeout-Ms": timeout };
   const request = fetch(`/${SERVICE}/${method}`, { method: "POST", headers, body: JSON.stringify(message) });
   const response = await request.catch(() => {
     throw new CallError("The server does not answer. Is podlaw ui still running?");
@@ -36,17 +50,33 @@ async function call(method, message) {
   return body;
 }
 
-function evaluated() {
-  const node = { metadata: { name: "node" }, status: { capacity: { memory: state.memory } } };
-  return call("EvaluateManifests", {
+/** Returns the Pods on the node in an answer. */
+function nodePods(answer) {
+  return answer?.nodeReport?.pods ?? [];
+}
+
+/** Returns the answer with the entered usage. That needs the Pods of the text: if they have changed, it asks twice. */
+async function evaluated() {
+  if (!state.usage && state.view !== "eviction") return evaluatedWith("");
+  const { usage } = state;
+  const sent = kubeletSummary(nodePods(answers.now), usage);
+  const answer = await evaluatedWith(sent);
+  const needed = kubeletSummary(nodePods(answer), usage);
+  return needed === sent ? answer : evaluatedWith(needed);
+}
+
+async function evaluatedWith(statistics, questions = []) {
+  const node = { status: { capacity: { memory: state.memory }, allocatable: { memory: state.memory } } };
+  const answer = await call("EvaluateManifests", {
     files: [{ name: FILE, text: state.text }],
     kubernetes: state.kubernetes,
     compareWith: state.other,
     trace: "TRACE_LEVEL_CHECKS",
     advice: true,
-    questions: QUESTIONS,
-    node: { node: { text: JSON.stringify(node) } },
+    questions,
+    node: { node: { text: JSON.stringify(node) }, summary: statistics, signal: state.signal },
   });
+  return !questions.length && isFromOldRules(answer) ? evaluatedWith(statistics, OLD_QUESTIONS) : answer;
 }
 
 /** Asks for the answers to the present state; while one call runs, changes wait and lead to one more. */
@@ -57,12 +87,12 @@ async function update() {
   part("answer").setAttribute("aria-busy", "true");
   while (isStale) {
     isStale = false;
-    const { text, other } = state;
+    const { text, other, signal } = state;
     try {
       const now = await evaluated();
       const isReadable = now.objects.length > 0 || now.errors.length === 0;
       answers = isReadable
-        ? { now, other, text }
+        ? { now, other, text, signal }
         : { ...answers, error: "This cannot be read yet", problems: now.errors };
     } catch (error) {
       if (!(error instanceof CallError)) throw error;
@@ -89,6 +119,7 @@ async function restore() {
   try {
     const found = await unpacked(location.hash.slice(1), MAX_TEXT);
     for (const key of Object.keys(state)) if (typeof found[key] === "string") state[key] = found[key];
+    if (!SIGNALS.has(state.signal)) state.signal = FIRST_SIGNAL;
     return typeof found.text === "string";
   } catch {
     return false;
@@ -98,7 +129,11 @@ async function restore() {
 async function example(name) {
   if (!name) return;
   const response = await fetch(name);
-  write(await response.text());
+  const text = await response.text();
+  const { usage = "", signal } = [...part("examples").options].find(({ value }) => value === name).dataset;
+  Object.assign(state, { usage }, signal && { signal, view: "eviction" });
+  shownFields = "";
+  write(text);
   part("examples").value = name;
 }
 
@@ -140,10 +175,26 @@ function show() {
   if (part("summary").textContent !== text) part("summary").textContent = text; // a screen reader reads each change
   part("notes").replaceChildren(...remarks.map((remark) => h("li", {}, linked(remark))));
   part("objects").inert = Boolean(error);
-  const found = offered(objects, state.view);
+  const found = offered(objects, state.view, true);
+  part("eviction").inert = Boolean(error);
+  part("eviction").hidden = found.view !== "eviction" || !now.nodeReport;
+  if (!part("eviction").hidden) showEviction(nodePods(now), answers.signal);
+  const focused = [...part("views").children].indexOf(document.activeElement);
   part("views").replaceChildren(...viewButtons(found, state.rules, choose));
+  part("views").children[focused]?.focus();
   part("objects").dataset.rules = state.rules;
   part("objects").replaceChildren(...objects.map((one) => card(one, found.view, tools(one, objects.length))));
+}
+
+/** Shows the eviction order. The controls stay while one uses them, so they keep the focus and a drag goes on. */
+function showEviction(pods, signal) {
+  const fields = usageFields(pods, signal);
+  if (shownFields !== JSON.stringify(fields)) {
+    shownFields = JSON.stringify(fields);
+    part("usage").replaceChildren(...usageControls(fields, state.usage, (usage) => choose("usage", usage)));
+  }
+  part("signal").querySelector("select").value = state.signal;
+  part("order").replaceChildren(evictionOrder(pods, signal));
 }
 
 /** Returns a remark; if it begins with a place in the editor, with a link to it. */
@@ -159,10 +210,8 @@ function lineButton(place) {
 function choose(key, value) {
   state[key] = value;
   if (key !== "view" && key !== "rules") return update();
-  const index = [...part("views").children].indexOf(document.activeElement);
   show();
-  part("views").children[index]?.focus();
-  return remember();
+  return value === "eviction" ? update() : remember();
 }
 
 /** Returns the control for the memory of the node, on which OOM scores depend. */
@@ -185,7 +234,7 @@ function tools(object, count) {
       edits.length > 0 &&
       h("button", { type: "button", class: "primary", onclick: () => apply(edits) }, "Apply the fix"),
     copy: (text) => h("button", { type: "button", onclick: (event) => copy(text, event.target) }, "Copy"),
-    isOpen: () => toggled.get(object.title) ?? (count < 4 || stateOf(object) !== "admitted"),
+    isOpen: () => toggled.get(object.title) ?? ((count < 4 && state.view !== "eviction") || stateOf(object) !== "admitted"),
     toggled: (_, isOpen) => toggled.set(object.title, isOpen),
   };
 }
@@ -237,6 +286,7 @@ async function description() {
 }
 
 async function start() {
+  part("signal").append(signalChoice([...SIGNALS.keys()], state.signal, (signal) => choose("signal", signal)));
   editor.addEventListener("input", () => {
     part("examples").value = "";
     state.text = editor.value;

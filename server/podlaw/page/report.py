@@ -2,10 +2,12 @@
 
 import base64
 import hashlib
+import json
 import re
 import zlib
+from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
 from google.protobuf.json_format import MessageToJson
 
@@ -14,21 +16,22 @@ from podlaw.v1 import policy_pb2 as pb
 MEMORY: Final = "16Gi"
 """The memory of the node that a report is about: OOM scores depend on it."""
 
-_NODE: Final = pb.NodeState(
-    node=pb.KubernetesObject(
-        text=f'{{"metadata": {{"name": "node"}}, "status": {{"capacity": {{"memory": "{MEMORY}"}}}}}}'
-    )
+_ROOM: Final = {"memory": MEMORY}
+ASSUMED_NODE: Final = pb.NodeState(
+    node=pb.KubernetesObject(text=json.dumps({"status": {"capacity": _ROOM, "allocatable": _ROOM}})), only_pod=True
 )
+"""The node of a report about manifests that contain none; reports recognize it by its missing name."""
+
 LATER: Final = tuple(
-    pb.EvaluateRequest(question=question, node=_NODE)
+    pb.EvaluateRequest(question=question, node=ASSUMED_NODE)
     for question in ("totals", "oomScore", "cgroup", "localStorageBudget")
 )
-"""What a report says about Pods on a node."""
+"""What a report asks about each Pod if the rules are a copy that is too old for ``Verdict.on_node``."""
 
 _MANIFESTS: Final = ("pod", "persistent_volume_claim", "limit_ranges", "json_patch")
 _FOLDER: Final = Path(__file__).parent
-_MODULES: Final = ("dom", "amounts", "yaml", "answers", "views", "packing", "report")
-"""In the order in which they need each other."""
+_MODULES: Final = ("dom", "amounts", "packing", "eviction", "placement", "storage")
+"""What all reports need, in the order in which they need each other."""
 
 _IMPORT: Final = re.compile(r"^import [^;]*;\n", re.MULTILINE)
 _PAGE: Final = """\
@@ -54,13 +57,23 @@ _PAGE: Final = """\
 
 
 def report(answers: pb.EvaluateManifestsResponse) -> str:
-    """Return the page about answers; they are compressed, in letters and digits that no browser takes for markup."""
+    """Return the page about answers."""
     for one in answers.objects:  # manifests can contain secrets, and reports are passed on
         for name in _MANIFESTS if one.HasField("verdict") else ():
             one.verdict.ClearField(name)
     text = MessageToJson(answers, indent=None, always_print_fields_with_no_presence=True, ensure_ascii=False)
+    return _page(text, ("yaml", "answers", "old_rules", "views", "report"))
+
+
+def node_page(content: Mapping[str, Any]) -> str:
+    """Return the page about a node, from the JSON values that ``node_report.js`` draws."""
+    return _page(json.dumps(content), ("node_report",))
+
+
+def _page(text: str, modules: Sequence[str]) -> str:
+    """Return a page with its data, compressed into letters and digits that no browser takes for markup."""
     data = base64.urlsafe_b64encode(zlib.compress(text.encode(), 9)).decode()
-    script = "".join(_IMPORT.sub("", read(f"{name}.js")) for name in _MODULES)
+    script = "".join(_IMPORT.sub("", read(f"{name}.js")) for name in (*_MODULES, *modules))
     style = read("style.css")
     security = f"default-src 'none'; script-src {hashed(script)}; style-src {hashed(style)}"
     return _PAGE.format(node=MEMORY, script=script, style=style, data=data, security=security)

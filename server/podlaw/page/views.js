@@ -1,8 +1,11 @@
 // The views of one answer: how each amount came to be, its bounds, local storage, and what follows on a node.
 
-import { bytes, groups, isRefusal, nameOf, number } from "./amounts.js";
+import { groups, isRefusal, nameOf, number } from "./amounts.js";
 import { differences, ownFindings, STATES, stateOf } from "./answers.js";
-import { bar, counted, h, sentence } from "./dom.js";
+import { bar, counted, h, heading, sentence, table } from "./dom.js";
+import { fromQuestions } from "./old_rules.js";
+import { placementOf } from "./placement.js";
+import { storageOf } from "./storage.js";
 import { yaml } from "./yaml.js";
 
 /** The views by name, each with its title and a function that returns its content, or null if there is nothing to say. */
@@ -11,23 +14,13 @@ export const VIEWS = {
   bounds: { title: "Bounds", content: bounds },
   storage: { title: "Local storage", content: storage },
   node: { title: "On the node", content: onNode },
+  eviction: { title: "Eviction order", content: () => null }, // one drawing for all Pods
 };
 
 const SIGNS = { failed: "?", refused: "✗", warned: "!", admitted: "✓" };
 const COLUMNS = ["", "You wrote", "Copied", "Added", "Checked"];
 const ORIGINS = { ORIGIN_KIND_DECLARED: 1, ORIGIN_KIND_COPIED: 2, ORIGIN_KIND_FILLED: 3 };
 const KINDS = ["", "written", "copied", "added"];
-
-function table(label, head, rows) {
-  const cells = head.map((text) => (text ? h("th", { scope: "col" }, text) : h("td")));
-  const header = cells.length > 0 && h("thead", {}, h("tr", {}, cells));
-  return h("div", { class: "scroll" }, h("table", { "aria-label": label }, header, rows));
-}
-
-/** Returns the row that begins a group of others. */
-function heading(text, columns) {
-  return h("tr", { class: "holder" }, h("th", { colspan: columns, scope: "rowgroup" }, text));
-}
 
 function steps(object, tools) {
   const found = groups(object);
@@ -148,119 +141,32 @@ function scale(holder, resource, amounts) {
   );
 }
 
-/** Returns a conclusion of the answer to a question about the admitted Pod; for a refused one, the Pod after its fix. */
-function conclusion(object, question, name = question) {
-  const found = object.answers.find((one) => one.question === question)?.verdict?.conclusions;
-  return found?.[name] || (found?.more[name] && JSON.parse(found.more[name].json));
+/** Returns what a node does with a Pod, and for a rejected one which Pod that is about. */
+function placed({ verdict, answers }) {
+  const admitted = answers.length ? fromQuestions(answers) : verdict.onNode?.afterFix;
+  const remark = `Kubernetes rejects this Pod. ${admitted ? "After the fix:" : "If it ran with these resources:"}`;
+  return { pod: admitted ?? verdict.onNode, remark: !verdict.allowed && h("p", { class: "later" }, remark) };
 }
 
-/** Says what the values of a refused Pod are about, or why there are none. */
-function condition({ verdict, answers }) {
-  const refused = answers.find((one) => one.refused)?.refused;
-  const text = refused
-    ? `There are no values of a node: ${refused}`
-    : verdict.allowed
-      ? ""
-      : answers.length
-        ? "Kubernetes rejects this Pod. After the fix:"
-        : "Kubernetes rejects this Pod, so no node runs it.";
-  return text && h("p", { class: "later" }, text);
-}
-
-/** Draws who pays for the budget of local storage, and who can use it. */
 function storage(object) {
-  const { budget, budgetTerms, uses } = conclusion(object, "localStorageBudget") ?? {};
-  if (!budget && !uses?.some((one) => one.most)) return null;
-  const share = number(budget ?? "");
-  const amounts = [budget, ...uses.flatMap((one) => [one.request, one.most])].filter(Boolean).map(number);
-  const percent = (amount) => (100 * amount) / (Math.max(...amounts) || 1);
-  const compared = (amount) => (number(amount) > share ? `${amount}, more than it can use` : amount);
-  const row = (name, amount, notes, bars) =>
-    h(
-      "tr",
-      {},
-      h("th", { scope: "row" }, name),
-      h("td", {}, h("b", {}, amount), h("small", {}, notes.filter(Boolean).join("; "))),
-      h("td", { class: "bars" }, bars),
-    );
-  const pays = ({ part, amount, because }) =>
-    row(part, amount, [because], number(amount) > 0 && bar("pays", 0, percent(number(amount))));
-  const canUse = ({ part, isCounted, because, request, most }) => {
-    const isBelow = !budget || !isCounted || number(most ?? "") <= share;
-    const amount = isBelow ? most : budget;
-    const above = Math.max(...[request, most].filter(Boolean).map(number)) - share;
-    return row(
-      part,
-      amount ?? "no limit",
-      [
-        because,
-        !isCounted && "does not count",
-        request && `requests ${compared(request)}`,
-        !isBelow && most && `its own limit is ${compared(most)}`,
-      ],
-      isCounted && [
-        amount && bar("uses", 0, percent(number(amount))),
-        above > 0 && bar("above", percent(share), percent(above)),
-      ],
-    );
-  };
-  return [
-    condition(object),
-    h(
-      "p",
-      {},
-      budget
-        ? `All containers and volumes on disk share ${budget}. The kubelet evicts the Pod if they use more.`
-        : "No container has a limit on local storage, so the Pod as a whole has none.",
-    ),
-    table(
-      `Local storage of ${object.title}`,
-      [],
-      [
-        budget && h("tbody", {}, heading("Who pays", 3), budgetTerms.map(pays)),
-        h("tbody", {}, heading("Who can use it", 3), uses.map(canUse)),
-      ].filter(Boolean),
-    ),
-    h("p", { class: "later" }, "To see what running Pods use, ask podlaw node."),
-  ];
+  const { pod, remark } = placed(object);
+  const drawing = pod && storageOf(pod, object.title);
+  return drawing && [remark, drawing];
 }
 
-/** Shows the QoS class, and the values that the kubelet derives from it. */
 function onNode(object, tools) {
-  const qosClass = conclusion(object, "totals", "qosClass") ?? object.verdict.conclusions?.qosClass;
-  if (!qosClass) return null;
-  const scores = conclusion(object, "oomScore", "oomScoreAdj") ?? {};
-  const cgroups = conclusion(object, "cgroup", "containerCgroups") ?? {};
-  const names = Object.keys(cgroups);
-  const keys = [...new Set(Object.values(cgroups).flatMap(Object.keys))];
-  const shown = (key, value) =>
-    value === undefined ? "–" : /^memory(Max|High|Min|Low)/.test(key) ? bytes(value) : value;
-  const row = (key, values) =>
-    h(
-      "tr",
-      {},
-      h("th", { scope: "row" }, key),
-      names.map((name) => h("td", {}, shown(key, values[name]))),
-    );
-  const rows = [
-    row("oom_score_adj", scores),
-    ...keys.map((key) => row(key, Object.fromEntries(names.map((name) => [name, cgroups[name][key]])))),
-  ];
-  return [
-    condition(object),
-    h("p", {}, "QoS class ", h("b", {}, qosClass)),
-    names.length > 0 && [
-      h("p", { class: "later" }, "On a node with ", tools.memory?.(), " memory:"),
-      table(`Values of ${object.title} on the node`, ["", ...names], h("tbody", {}, rows)),
-    ],
-  ];
+  const { pod, remark } = placed(object);
+  if (!pod) return null;
+  const assumed = !pod.nodeName && pod.containers.length > 0 && ["On a node with ", tools.memory?.(), " memory:"];
+  return [remark, placementOf(pod, object.title, assumed)];
 }
 
 /** Returns the views that have something to say about the objects, and the one to show: the chosen one, if possible. */
-export function offered(objects, chosen) {
+export function offered(objects, chosen, canEnterUsage = false) {
   const names = Object.keys(VIEWS).filter((name) =>
     objects.some((one) => one.verdict && VIEWS[name].content(one, { place: () => "" })),
   );
+  if (canEnterUsage && objects.some(({ verdict }) => verdict?.allowed && verdict.onNode)) names.push("eviction");
   return { names, view: names.includes(chosen) ? chosen : (names[0] ?? "steps") };
 }
 
@@ -315,8 +221,8 @@ function content(object, view, tools) {
 }
 
 /** Returns the object as Kubernetes stores it. */
-function result({ allowed: isAllowed, pod, persistentVolumeClaim }, tools) {
-  const stored = pod ?? persistentVolumeClaim;
+function result({ allowed: isAllowed, pod, persistentVolumeClaim, limitRanges }, tools) {
+  const stored = pod ?? persistentVolumeClaim ?? limitRanges[0];
   if (!isAllowed || !stored) return null;
   const text = yaml(JSON.parse(stored.text));
   return h(
@@ -329,7 +235,7 @@ function result({ allowed: isAllowed, pod, persistentVolumeClaim }, tools) {
 }
 
 function findings(object, tools) {
-  const all = ownFindings(object.verdict);
+  const all = ownFindings(object);
   const differ = differences(object);
   const reported = all.filter((one) => one.reported || one.changes.length || !isRefusal(one));
   const later = all.length - reported.length;
@@ -362,7 +268,7 @@ function finding(one, tools) {
       {},
       tools.place(one.place),
       message && message !== summary && h("q", {}, message),
-      h("span", { class: "rule" }, `${rule.file}:${rule.line}`),
+      rule?.file && h("span", { class: "rule" }, `${rule.file}:${rule.line}`),
     ),
   );
 }
