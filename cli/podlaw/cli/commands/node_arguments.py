@@ -23,7 +23,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         ("--pods", "the Pods on it, as `kubectl get pods -o json` prints them"),
         ("--summary", "what the kubelet answers at /stats/summary"),
         ("--kubelet-config", "the kubelet's configuration, or what it answers at /configz"),
-        ("--pod", "a new Pod: does it fit?"),
+        ("--pod", "new Pods or workloads: do they fit?"),
         ("--limit-ranges", "the LimitRanges of the new Pod's namespace"),
         ("--steps", "for simulate: observations, each with `at` (such as 30s) and `summary`"),
     ):
@@ -36,7 +36,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "(default: as the summary shows)",
     )
     options.kubernetes(parser, "the Kubernetes version (default: that of the Node's kubelet)")
-    options.output(parser, "text", "json")
+    options.output(parser, "text", "json", "html")
 
 
 COMMAND: Final = Command(
