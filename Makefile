@@ -56,6 +56,11 @@ test-repositories: install
 	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && \
 		PODLAW_API_SERVER="$$programs" timeout 10m $(BIN)/python -m pytest -m renderers tests/repositories
 
+# Generated namespaces on a real control plane: see docs/proof.md.
+namespaces: install
+	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && \
+		PODLAW_API_SERVER="$$programs" $(BIN)/python -m tests.cluster.namespaces.comparing $(if $(COUNT),--count $(COUNT)) --seed $(SEED)
+
 # Tests of the page in a browser. They install Chromium if they can.
 test-page: install
 	@PYTHON="$(BIN)/python" bash scripts/browser.sh

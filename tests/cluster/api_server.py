@@ -120,7 +120,8 @@ def _kubeconfig(port: int, token: str, authority: bytes) -> dict[str, Any]:
 def running(program: Path, options: list[str], log: Path) -> Iterator[None]:
     """Run a program until the end of the block, of this process or of its time."""
     command = ["setpriv", "--pdeathsig", "TERM", "timeout", "--kill-after=10", str(_SECONDS), program, *options]
-    with log.open("wb") as file, subprocess.Popen(command, stdout=file, stderr=file) as process:
+    environment = {**os.environ, "GOGC": "400"}  # less garbage collection
+    with log.open("wb") as file, subprocess.Popen(command, stdout=file, stderr=file, env=environment) as process:
         try:
             yield
         finally:

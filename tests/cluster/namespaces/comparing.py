@@ -17,7 +17,7 @@ from tests.cluster.namespaces.advice import Podlaw, with_first_advice, with_fixe
 from tests.cluster.namespaces.generator import CLUSTER_OBJECTS, Generator
 from tests.cluster.namespaces.lifecycle import Lifecycle, Phase
 
-AT_ONCE = 15
+AT_ONCE = 30
 PER_CONTROL_PLANE = 50
 ROUNDS_OF_ADVICE = 6
 WARNS_OF = {
@@ -84,8 +84,11 @@ def experiments(podlaw, seeds):
     even = {name: objects for name, objects in failing.items() if int(name[1:]) % 2 == 0}
     yield from evaluated("fixed", advised(with_first_advice, even), Phase.UPDATE)
     odd = {name: objects for name, objects in failing.items() if name not in even}
+    pending = dict(odd)
     for _ in range(ROUNDS_OF_ADVICE):
-        odd = advised(with_other_advice, odd)
+        followed = advised(with_other_advice, pending)
+        pending = {name: objects for name, objects in followed.items() if objects != odd[name]}
+        odd |= pending
     yield from evaluated("alternatives", odd, Phase.DONE)
     printed = podlaw.with_printed_quotas(advised(with_fixes, fixable)) if fixable else {}
     yield from evaluated("quota", printed, Phase.DONE)
@@ -101,7 +104,10 @@ def compare(folder, seeds):
     Kubernetes' quota accounting has races, so a run with a fault is repeated when the others have ended.
     """
     counts, faults = Counter(), []
-    with control_plane(folder) as cluster, ThreadPoolExecutor(AT_ONCE) as threads:
+    with (
+        control_plane(folder, "--enable-priority-and-fairness=false") as cluster,
+        ThreadPoolExecutor(AT_ONCE) as threads,
+    ):
         cluster.apply(*CLUSTER_OBJECTS)
         planned = list(experiments(Podlaw(folder, cluster.minor()), seeds))
         results = list(threads.map(lambda experiment: (experiment, *experiment.run(cluster)), planned))

@@ -6,11 +6,11 @@ from http import HTTPStatus
 
 from tests.cluster.namespaces.advice import title
 from tests.cluster.namespaces.generator import NODES, manifest
-from tests.serving import wait_until
 
 Phase = IntEnum("Phase", "CREATE UPDATE SCALE UPDATE_AT_FULL_SCALE DONE")
 
-SHORT_PATIENCE, LONG_PATIENCE = 6, 80
+_INTERVAL = 0.7
+SHORT_PATIENCE, LONG_PATIENCE = 6, 60
 """How many looks without progress mean failure: where podlaw foresaw it and the controller reports it, or else."""
 
 
@@ -47,9 +47,9 @@ class Lifecycle:
 
     def create(self):
         self.cluster.call("POST", "/api/v1/namespaces", manifest("Namespace", self.name))
-        wait_until(lambda: self.items("ServiceAccount") and self.items("ConfigMap"))
+        _poll(lambda: self.items("ServiceAccount") and self.items("ConfigMap"))
         for value in self.objects:
-            status, body = wait_until(lambda value=value: self.post(value))
+            status, body = _poll(lambda value=value: self.post(value))
             if status != HTTPStatus.CREATED:
                 self.rejected[title(value)] = body["message"]
             elif "template" in value.get("spec", {}):
@@ -57,7 +57,7 @@ class Lifecycle:
             else:
                 self.started.add(title(value))
             if value["kind"] == "ResourceQuota":
-                wait_until(self.are_quotas_counted)
+                _poll(self.are_quotas_counted)
         is_complete = self.settles(self.workloads, Phase.CREATE)
         apps = {pod["metadata"].get("labels", {}).get("app") for pod in self.items("Pod")}
         self.started |= {title(value) for value in self.workloads if value["metadata"]["name"] in apps}
@@ -70,8 +70,12 @@ class Lifecycle:
         return None if is_stale else (status, body)
 
     def are_quotas_counted(self):
-        quotas = self.items("ResourceQuota")
-        return all(quota["status"].get("used", {}).keys() == quota["spec"]["hard"].keys() for quota in quotas)
+        """Admission reads quotas from the API server's cache, so this does too."""
+        quotas = self.cluster.items(f"/api/v1/namespaces/{self.name}/resourcequotas?resourceVersion=0")
+        created = sum(name.startswith("ResourceQuota") for name in self.started)
+        return len(quotas) == created and all(
+            quota["status"].get("used", {}).keys() == quota["spec"]["hard"].keys() for quota in quotas
+        )
 
     def update(self, phase, at_once):
         rolling = [value for value in self.workloads if value["kind"] not in ("Job", "ReplicaSet")]
@@ -94,7 +98,7 @@ class Lifecycle:
                 return False
             if looks % SHORT_PATIENCE == SHORT_PATIENCE // 2:
                 self.end_back_off(workloads)
-            time.sleep(0.5)
+            time.sleep(_INTERVAL)
         return True
 
     def are_failing(self, workloads):
@@ -122,6 +126,15 @@ class Lifecycle:
     def patch(self, value, patch):
         status, body = self.cluster.call("PATCH", self.path(value), patch)
         assert status == HTTPStatus.OK, body
+
+
+def _poll(condition):
+    """Return the value of a condition once it is true. Many threads do this, so each asks seldom."""
+    for _ in range(3 * LONG_PATIENCE):
+        if value := condition():
+            return value
+        time.sleep(_INTERVAL)
+    raise TimeoutError(condition)
 
 
 def _is_complete(workload):
