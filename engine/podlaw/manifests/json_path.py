@@ -13,7 +13,7 @@ _STEP: Final = re.compile(r"\[([^\]]*)\]|([^.\[\]]+)")
 def at(value: Any, steps: Steps, default: Any = None) -> Any:
     """Return the value at a path, ``default`` if there is none."""
     for step in steps:
-        if isinstance(value, Mapping):
+        if type(value) is dict or isinstance(value, Mapping):
             value = value.get(step, default)
             if value is default:
                 break

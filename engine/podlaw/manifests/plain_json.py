@@ -1,11 +1,11 @@
 """Decodes and encodes ordinary JSON with msgspec; ``decoder`` handles everything that needs care, and all errors."""
 
 import re
+from itertools import accumulate
 from typing import Any, Final
 
 import msgspec
 
-from podlaw.engine.syntax.yaml_reader import TooDeep
 from podlaw.manifests import decoder
 from podlaw.manifests.scalars import MAX_DIGITS, number
 
@@ -14,6 +14,8 @@ _encode: Final = msgspec.json.Encoder(decimal_format="number").encode
 _encode_roughly: Final = msgspec.json.Encoder(enc_hook=str).encode
 
 _NO_MARKS: Final = bytes(set(range(256)) - set(b":-{["))
+_LEVELS: Final = {ord("{"): 1, ord("["): 1, ord("]"): -1, ord("}"): -1}
+_NO_STRUCTURE: Final = bytes(set(range(256)) - {*_LEVELS, ord('"')})
 _ESCAPED_MARK: Final = re.compile(rb"\\u00(?:3a|2d|[57]b)", re.IGNORECASE)
 _FOUR_DIGITS: Final = re.compile(rb"[0-9]{4}")
 
@@ -33,13 +35,19 @@ def _plain_object(data: bytes) -> dict[str, Any] | None:
     if len(data) > limits.size or may_have_long_number or (b"\\" in data and _ESCAPED_MARK.search(data)):
         return None
     marks = data.translate(None, _NO_MARKS)
+    if marks.count(b"{") + marks.count(b"[") > limits.depth and _depth(data) > limits.depth:
+        return None
     try:
-        if marks.count(b"{") + marks.count(b"[") > limits.depth:
-            decoder.check_depth(data.decode(), limits.depth)
         value = _decode(data)
-    except (ValueError, msgspec.DecodeError, TooDeep):
+    except (ValueError, msgspec.DecodeError):
         return None
     return value if _encode_roughly(value).translate(None, _NO_MARKS) == marks else None
+
+
+def _depth(data: bytes) -> int:
+    """Return the levels of nesting in JSON."""
+    outline = data.replace(b"\\\\", b"").replace(b'\\"', b"").translate(None, _NO_STRUCTURE).replace(b'""', b"")
+    return max(accumulate(map(_LEVELS.__getitem__, b"".join(outline.split(b'"')[::2]))), default=0)
 
 
 def encode(value: Any) -> bytes:

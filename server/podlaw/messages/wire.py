@@ -130,6 +130,7 @@ def _origin(tag: str, origin: Origin) -> str:
     return _field(tag, content + _origin(_EARLIER, earlier) if earlier else content)
 
 
+_recurring_origin: Final = lru_cache(512)(_origin)
 _DECLARED: Final = _origin(_ORIGIN, DECLARED)
 
 
@@ -138,5 +139,11 @@ def with_values(values: Iterable[Value]) -> bytes:
     fields = []
     for path, subject, side, resource, value, origin in values:
         texts = _value_texts(path, subject, side, resource, value)
-        fields.append(_field(_VALUES, texts + (_DECLARED if origin is DECLARED else _origin(_ORIGIN, origin))))
+        if origin is DECLARED:
+            texts += _DECLARED
+        elif origin.kind == "filled" and len(origin.source) + len(origin.source_name) < _SHORT:
+            texts += _recurring_origin(_ORIGIN, origin)
+        else:
+            texts += _origin(_ORIGIN, origin)
+        fields.append(_field(_VALUES, texts))
     return "".join(fields).encode("latin-1")

@@ -15,17 +15,19 @@ class Fold(NamedTuple):
     start: str
     step: str
     result: str
+    empty: str = ""
+    """The result without elements, if it is simple; it saves the call."""
 
 
 _FOLDS = {
-    "any": Fold("", "return True", "False"),
-    "every": Fold("", "if not {0}: return False", "True"),
+    "any": Fold("", "return True", "False", "False"),
+    "every": Fold("", "if not {0}: return False", "True", "True"),
     "first": Fold("", "return {0}", "None"),
     "last": Fold("last = None", "last = {0}", "last"),
     "count": Fold("count = 0", "count += 1", "count"),
     "map": Fold("entries = {}", "entries[{1}] = {0}", "entries"),
 }
-_NONE = Fold("", "return False", "True")
+_NONE = Fold("", "return False", "True", "True")
 _RESULTS = {"list": "tuple(items)", "sum": "sum(items)", "max": "largest(items)", "min": "min(items, default=None)"}
 _SUMS = {QUANTITY: "sum_quantities(items)", INT64: "wrapped(sum(items))", NUMBER: "wrapped(sum(items))"}
 
@@ -36,6 +38,8 @@ def fold_of(term: Term) -> Fold:
         return _FOLDS.get(term.data, _NONE)
     if term.type == QUANTITIES:
         combine = "added" if term.data == "sum" else "larger"
-        return Fold("total = {}", f"total = combined(total, {{0}}, {combine}) if total else {{{{**{{0}}}}}}", "total")
+        return Fold(
+            "total = {}", f"total = combined(total, {{0}}, {combine}) if total else {{{{**{{0}}}}}}", "total", "{}"
+        )
     result = _SUMS[term.type] if term.data == "sum" and term.type in _SUMS else _RESULTS[term.data]
-    return Fold("items = []", "items.append({0})", result)
+    return Fold("items = []", "items.append({0})", result, "()" if term.data == "list" else "")

@@ -16,6 +16,9 @@ from podlaw.engine.values.quantity.amount import MILLI
 Read = Callable[[Any, str, str, int, Top | None], Record]
 """Takes an object, its root, path and position, and the whole object that it belongs to."""
 
+Used = Collection[tuple[str, str]] | None
+"""The fields that rules read or set, with their kinds; None for all."""
+
 _MAX_DEPTH = 50
 """The most steps of a path that are followed: Python limits indentation."""
 
@@ -70,33 +73,42 @@ def _compiled(source: str) -> CodeType:
     return compile(source, "<reader>", "exec")
 
 
-class GeneratedReaders(dict[str, Read]):
+class GeneratedReaders:
     """The functions by kind; each is generated when it is first needed."""
 
-    def __init__(self, schema: FactSchema, classes: Mapping[str, type[Record]], minor: str, as_given: bool) -> None:
+    def __init__(
+        self, schema: FactSchema, classes: Mapping[str, type[Record]], minor: str, as_given: bool, used: Used
+    ) -> None:
+        self._used = used
+        self._functions: dict[str, Read] = {}
         self._kinds, self._classes, self._minor, self._as_given = schema.kinds, classes, minor, as_given
 
-    def __missing__(self, kind: str) -> Read:
+    def of(self, kind: str) -> Read:
+        """Return the function for a kind."""
+        return self._functions.get(kind) or self._generated(kind)
+
+    def _generated(self, kind: str) -> Read:
         fields = [field for field in self._kinds[kind].fields.values() if field.path]
         known = [field for field in fields if covers(field.since, "", self._minor)]
+        unread = {field.name for field in fields if self._is_unread(kind, field)}
         lines = [
             "def read(v0, root, path, position, outer):",
             "if type(v0) is not dict: raise Unusual",
             "fact = Kind(); fact.root = root; fact.path = path; fact.position = position; fact.source = v0",
             "fact.top = top = outer or Top(fact.kind, v0)",
             *(self._absent(field) for field in fields if field not in known),
-            *self._within(known, 0),
+            *self._within(known, 0, unread),
             "if outer is None: top.title = fact.title",
             "return fact",
         ]
         names: dict[str, Any] = {used.__name__: used for used in (Unusual, Top, _are_ascii, _names, _amounts)}
-        names |= {"Kind": self._classes[kind], "readers": self, "strict": _Strict()}
+        names |= {"Kind": self._classes[kind], "reader": self.of, "strict": _Strict()}
         plain = (field for field in fields if not (field.type.of or field.type).kind)
         names |= {f"read_{field.name}": field_reader(field, self._as_given) for field in plain}
         exec(_compiled("\n ".join(lines)), names)  # noqa: S102 - names are checked, and texts are quoted
-        return self.setdefault(kind, names["read"])
+        return self._functions.setdefault(kind, names["read"])
 
-    def _within(self, fields: list[Field], depth: int) -> Iterator[str]:
+    def _within(self, fields: list[Field], depth: int, unread: set[str]) -> Iterator[str]:
         """Yield the lines for fields whose paths begin alike: each step is looked up once."""
         value = f"v{depth + 1}"
         for step in dict.fromkeys(field.path[depth] for field in fields):
@@ -108,12 +120,38 @@ class GeneratedReaders(dict[str, Read]):
             yield "else:"
             if any(field.type == QUANTITIES for field in here):
                 yield f" amounts = _amounts({value})"
-            yield from (f" {line}" for field in here for line in self._present(field, value))
+            for field in here:
+                write = self._validated if field.name in unread else self._present
+                yield from (f" {line}" for line in write(field, value))
             if below and depth == _MAX_DEPTH:
                 yield " raise Unusual"
             elif below:
                 yield f" if type({value}) is not dict: raise Unusual"
-                yield from (f" {line}" for line in self._within(below, depth + 1))
+                yield from (f" {line}" for line in self._within(below, depth + 1, unread))
+
+    def _is_unread(self, kind: str, field: Field) -> bool:
+        """Whether a field is a list of facts that no rule reads, and that a verdict needs only for its amounts."""
+        element = field.type.of
+        if self._used is None or (kind, field.name) in self._used or element is None or not element.kind:
+            return False
+        if any(inner.type.kind and not inner.optional for inner in self._kinds[element.name].fields.values()):
+            return False
+        others = (other for other in self._kinds[kind].fields.values() if other.path and other is not field)
+        return not any(overlap(field, other) for other in others if "names" not in other.reading)
+
+    def _validated(self, field: Field, value: str) -> Iterator[str]:
+        """Yield the lines for an unread list: it gets no facts if they would contain nothing but valid texts."""
+        tests = ["type(item) is dict"]
+        for inner in self._kinds[(field.type.of or field.type).name].fields.values():
+            if len(inner.path) == 1 and inner.type == TEXT:
+                tests.append(f"type(text := item.get({inner.path[0]!r}, '')) is str and text.isascii()")
+            elif inner.path:
+                first, *rest = map(repr, inner.path)
+                lacks_next = f"type(item[{first}]) is dict and {rest[0]} not in item[{first}]" if rest else "False"
+                tests.append(f"({first} not in item or {lacks_next})")
+        check, *reading = self._present(field, value)
+        yield from (check, f"fact.f_{field.name} = []", f"for item in {value}:", f" if not ({' and '.join(tests)}):")
+        yield from (f"  {line}" for line in (*reading, "break"))
 
     def _absent(self, field: Field) -> str:
         type_ = field.type
@@ -128,10 +166,10 @@ class GeneratedReaders(dict[str, Read]):
         path = f"(path + {'.' + words!r} if path else {words!r})"
         careful = f"read_{field.name}({value}, '', fact, strict)"
         if type_.kind:
-            yield f"{target} = readers[{type_.name!r}]({value}, root, {path}, 0, top)"
+            yield f"{target} = reader({type_.name!r})({value}, root, {path}, 0, top)"
         elif type_.of and type_.of.kind:
             yield f"if type({value}) is not list or len({value}) > {MAX_ENTRIES}: raise Unusual"
-            yield f"{target} = facts = []; inner = readers[{type_.of.name!r}]; at = {path}; n = 0"
+            yield f"{target} = facts = []; inner = reader({type_.of.name!r}); at = {path}; n = 0"
             yield f"for item in {value}: facts.append(inner(item, root, f'{{at}}[{{n}}]', n, top)); n += 1"
         elif "names" in field.reading:
             yield f"{target} = _names({'v0' if _is_own_names(field) else value})"
@@ -149,3 +187,8 @@ class GeneratedReaders(dict[str, Read]):
 
 def _is_own_names(field: Field) -> bool:
     return field.path == (".",) and "names" in field.reading
+
+
+def overlap(field: Field, other: Field) -> bool:
+    """Whether two fields have the same place in an object, or one lies within the other."""
+    return field.path[: len(other.path)] == other.path[: len(field.path)]
