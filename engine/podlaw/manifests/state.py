@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.classes import CLASSES, RUNTIME_CLASS, depends_on
 from podlaw.manifests.json_path import at, changed, text_at
@@ -25,12 +25,20 @@ EVERYWHERE: Final = "*"
 """The namespace of a LimitRange, ResourceQuota or gap that applies to all namespaces."""
 
 
+class Previous(NamedTuple):
+    """The stored version of an object that is updated, and its Pods and claims."""
+
+    value: dict[str, Any]
+    subjects: list[Subject]
+
+
 @dataclass(slots=True)
 class ClusterState:
     """The objects of one cluster, or of manifests that are deployed together.
 
     LimitRanges and ResourceQuotas are kept by namespace, ``surroundings`` by kind and name. ``objects`` are all that
-    were added, in order. ``gaps`` say why objects are not known, by kind and namespace.
+    were added, in order. ``gaps`` say why objects are not known, by kind and namespace. ``previous`` has what
+    updates replace, by ``Subject.object_key``.
     """
 
     limit_ranges: dict[str, list[Subject]] = field(default_factory=lambda: defaultdict(list))
@@ -38,6 +46,7 @@ class ClusterState:
     surroundings: dict[tuple[str, str], Any] = field(default_factory=dict)
     objects: list[Subject] = field(default_factory=list)
     gaps: dict[tuple[str, str], str] = field(default_factory=dict)
+    previous: dict[tuple[str, str, str], Previous] = field(default_factory=dict)
     _defaults: dict[str, str] = field(default_factory=dict, repr=False, compare=False)
 
     def add(self, subject: Subject) -> None:

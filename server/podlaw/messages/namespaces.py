@@ -107,10 +107,22 @@ class Namespaces:
         return json.loads(conclusions[_NEEDS].json) if _NEEDS in conclusions else []
 
     def _ask(self, namespace: str, members: Sequence[Member]) -> pb.Verdict | list[tuple[str, str]]:
-        objects = (namespace_object(m.subject.kind, m.subject.value, self._templates(m)) for m in members)
+        objects = map(self._object, members)
         request = namespace_request(self._state, namespace, objects, self._kubernetes)
         request.node_count = self._node_count
         return self._evaluate(request)
+
+    def _object(self, member: Member) -> pb.NamespaceObject:
+        """Return an object for the rules; for an update, with the stored one."""
+        sent = namespace_object(member.subject.kind, member.subject.value, self._templates(member))
+        if previous := self._state.previous.get(member.subject.object_key):
+            sent.stored.CopyFrom(namespace_object(member.subject.kind, previous.value))
+            wanted = pb.EvaluateRequest(kubernetes=self._kubernetes)
+            for subject in previous.subjects:
+                verdict = self._evaluate(request_with(self._state.inputs_for(replace(subject, may_exist=True)), wanted))
+                if not isinstance(verdict, list):
+                    sent.stored.templates.append(evaluated_template(subject, verdict))
+        return sent
 
     def _templates(self, member: Member) -> Iterator[pb.EvaluatedTemplate]:
         for subject, verdict in map(self._evaluated.__getitem__, member.positions):
