@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: cgroup-files
-version: 0.1.0
+version: 0.1.1
 about: The cgroup values under the names of their files. A quota of 0 or -1 and a memory limit of 0 mean no limit.
 rules:
 - name: files of the Pod
@@ -8,13 +8,15 @@ rules:
   when: podCgroup is present
   conclude:
     podCgroupFiles: >-
-      cgroupFiles(podCgroup.cpuShares, podCgroup.cpuWeight, podCgroup.cpuQuota otherwise 0, podCgroup.cpuPeriod otherwise 0,
-      podCgroup.memoryMax otherwise 0, podCgroup.memoryMin, podCgroup.memoryLow, podCgroup.memoryHigh)
+      cgroupFiles(podCgroup.cpuShares, podCgroup.cpuWeight, podCgroup.cpuQuota, podCgroup.cpuPeriod,
+      podCgroup.memoryMax, podCgroup.memoryMin, podCgroup.memoryLow, podCgroup.memoryHigh)
   examples:
   - given: {container: {}}
     concludes: {podCgroupFiles: {cpuMax: no limit, memoryMax: no limit, cpuShares: 2, cpuWeight: 1}}
   - given: {container: {limits: {cpu: 1, memory: 1}}, settings: {cpuCFSQuota: false}}
     concludes: {podCgroupFiles: {cpuMax: no limit, memoryMax: 1, memoryMaxBytes: 1, cpuShares: 2, cpuWeight: 1}}
+  - given: {container: {}, pod.status: {qosClass: Guaranteed}}
+    concludes: {podCgroupFiles: {cpuMax: no limit, memoryMax: no limit, cpuShares: 2, cpuWeight: 1}}
 
 - name: files of a container
   source: kuberuntime.generateLinuxContainerResources
@@ -23,9 +25,8 @@ rules:
   when: cgroup is present
   conclude:
     containerCgroupFiles[container.name]: >-
-      cgroupFiles(cgroup.cpuShares, cgroup.cpuWeight, cgroup.cpuQuota otherwise 0, cgroup.cpuPeriod otherwise 0,
-      cgroup.memoryMax otherwise 0, cgroup.memoryMin, cgroup.memoryLow, cgroup.memoryHigh)
-  keep: last
+      cgroupFiles(cgroup.cpuShares, cgroup.cpuWeight, cgroup.cpuQuota, cgroup.cpuPeriod,
+      cgroup.memoryMax, cgroup.memoryMin, cgroup.memoryLow, cgroup.memoryHigh)
   examples:
   - kubernetes: "1.35"
     given: {container: {limits: {cpu: 500m, memory: 1Gi}}, secondContainer: {}}
@@ -37,9 +38,13 @@ rules:
 define:
   cgroupFiles:
     about: The files of a cgroup with these values.
-    given: {shares: int64, weight: int64, quota: int64, period: int64, memory: int64, reserved: optional int64, low: optional int64, high: optional int64}
+    given: {shares: int64, weight: int64, quota: optional int64, period: optional int64, memory: optional int64, reserved: optional int64, low: optional int64, high: optional int64}
     is: >-
-      CgroupFiles(cpuMax: if quota > 0 then message "{quota} {period}" else "no limit",
-      memoryMax: if memory > 0 then text(binaryQuantity(memory)) else "no limit", cpuShares: shares, cpuWeight: weight,
-      cpuQuota: if quota > 0 then quota else absent, cpuPeriod: if quota > 0 then period else absent,
-      memoryMaxBytes: if memory > 0 then memory else absent, memoryMinBytes: reserved, memoryLowBytes: low, memoryHighBytes: high)
+      CgroupFiles(cpuMax: if quota is present and period is present and isLimit(quota) then message "{quota} {period}" else "no limit",
+      memoryMax: if memory is present and isLimit(memory) then text(binaryQuantity(memory)) else "no limit", cpuShares: shares, cpuWeight: weight,
+      cpuQuota: if isLimit(quota) then quota else absent, cpuPeriod: if isLimit(quota) then period else absent,
+      memoryMaxBytes: if isLimit(memory) then memory else absent, memoryMinBytes: reserved, memoryLowBytes: low, memoryHighBytes: high)
+  isLimit:
+    about: Whether a value limits anything.
+    given: {number: optional int64}
+    is: number is present and number > 0

@@ -1,5 +1,5 @@
 ruleset: classes
-version: 0.2.0
+version: 0.2.1
 about: >-
   The QoS class as the kubelet sees it - the one in the status, or else the one that the resources give. An unknown
   class in the status is treated as none of the three.
@@ -36,6 +36,8 @@ rules:
     concludes: {cgroupTier: kubepods/burstable, qosReason: "cpu or memory is set, but container app has no memory limit"}
   - given: {container: {}, podLevel: {requests: {cpu: 1}, limits: {cpu: 2}}}
     concludes: {qosReason: "cpu or memory is set, but the Pod has a cpu request of 1 and a limit of 2"}
+  - given: {container: {limits: {cpu: 1}}}
+    concludes: {qosReason: "cpu or memory is set, but container app has a cpu request of 0 and a limit of 1"}
   - given: {container: {}, pod.status: {qosClass: Guaranteed}}
     concludes: {qosReason: the class in its status is fixed for life; its resources would give BestEffort}
   - {kubernetes: "1.36", given: {container: {}, podLevel: {}}, concludes: {qosReason: the pod-level resources set no cpu or memory request or limit}}
@@ -50,6 +52,10 @@ define:
     about: What keeps requests and limits from being Guaranteed.
     given: {holder: text, requests: quantities, limits: quantities}
     is: >-
-      list of (if (limits[name] otherwise 0) = 0 then message "{holder} has no {name} limit"
-      else message "{holder} has a {name} request of {requests[name] otherwise 0} and a limit of {limits[name] otherwise 0}")
-      for name in ["cpu", "memory"] where (limits[name] otherwise 0) = 0 or (requests[name] otherwise 0) != (limits[name] otherwise 0)
+      list of holder + gap for name in ["cpu", "memory"] for gap in gapOf(name, requests[name] otherwise 0, limits[name] otherwise 0)
+  gapOf:
+    about: The same for one resource.
+    given: {name: text, request: quantity, limit: quantity}
+    is: >-
+      if limit = 0 then [message " has no {name} limit"]
+      else if request != limit then [message " has a {name} request of {request} and a limit of {limit}"] else []

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: outlook
-version: 0.1.0
+version: 0.1.1
 about: For each Pod, whether the kubelet evicts it, and its place in each eviction order with the reason.
 rules:
 - name: order of a signal
@@ -21,11 +21,12 @@ rules:
   let:
     ahead: size(before(order.places, place))
     next: item(order.places, ahead + 1)
-    previous: if ahead > 0 then item(order.places, ahead - 1) else absent
+    previous: item(order.places, ahead - 1)
     criterion: if next is present then decidingKey(place, next) else if previous is present then decidingKey(previous, place) else "none"
+    other: next otherwise previous
     neighbour: >-
-      if next is present then message "; before {next.name}, which {contrast(next, criterion)}"
-      else if previous is present then message "; after {previous.name}, which {contrast(previous, criterion)}" else ""
+      if other is present then (if next is present then "; before " else "; after ") + message "{other.name}, which {contrast(other, criterion)}"
+      else ""
   conclude:
     ranks: >-
       Rank(index: place.pod.position, signals: order.signals, rank: ahead + 1, podCount: size(order.places), criterion: criterion,
@@ -72,6 +73,33 @@ rules:
          reason: "has no statistics and has priority 0; before web, which has priority 2000000000"}
       - {index: 0, signals: [pid.available], rank: 2, podCount: 2, criterion: priority, resource: pids, request: 0, priority: 2000000000,
          reason: "has no statistics and has priority 2000000000; after api, which has priority 0; it is critical, so the kubelet skips it"}
+  - question: outlook
+    given:
+      first: {spec: {containers: [{name: app, resources: {requests: {ephemeral-storage: 1Gi}, limits: {ephemeral-storage: 2Gi}}}]}}
+      second: {spec: {containers: [{name: app, resources: {requests: {ephemeral-storage: 3Gi}}}]}}
+      nodePods.2: {metadata: {name: db, uid: db}}
+      summary: {pods: [{podRef: {uid: web}}, {podRef: {uid: api}}, {podRef: {uid: db}, containers: [{logs: {usedBytes: 2000}}]}]}
+      signal: nodefs.available
+    concludes:
+      ranks:
+      - {index: 2, signals: [nodefs.available], rank: 1, podCount: 3, criterion: aboveRequest, resource: ephemeral-storage, request: 0, priority: 0, usage: 2000,
+         reason: "uses 2Ki and requests nothing; before web, which is within its request"}
+      - {index: 0, signals: [nodefs.available], rank: 2, podCount: 3, criterion: excess, resource: ephemeral-storage, request: 1073741824, limit: 2147483648, priority: 0, usage: 0,
+         reason: "uses 0 bytes, within its request of 1Gi; before api, which is 3Gi below its request"}
+      - {index: 1, signals: [nodefs.available], rank: 3, podCount: 3, criterion: excess, resource: ephemeral-storage, request: 3221225472, priority: 0, usage: 0,
+         reason: "uses 0 bytes, within its request of 3Gi; after web, which is 1Gi below its request"}
+  - question: outlook
+    given: {first: {spec: {containers: [{name: app, resources: {requests: {ephemeral-storage: 1}}}]}}, statistics: {}, signal: nodefs.inodesFree}
+    concludes:
+      ranks:
+      - {index: 0, signals: [nodefs.inodesFree], rank: 1, podCount: 1, criterion: none, resource: inodes, request: 0, priority: 0, usage: 0,
+         reason: "uses 0 inodes, from which the kubelet subtracts its storage request in bytes"}
+  - question: outlook
+    given: {first: {podlaw: {presence: running}}, second: {}, statistics: {}, secondStatistics: {}, signal: pid.available, onlyPod: true}
+    concludes:
+      ranks:
+      - {index: 0, signals: [pid.available], rank: 1, podCount: 2, criterion: none, resource: pids, request: 0, priority: 0, usage: 0,
+         reason: "uses 0 process IDs; before api, which ranks the same, so either may go first"}
 
 - name: eviction of a Pod
   source: eviction.synchronize
@@ -131,6 +159,32 @@ rules:
         eviction: {check: nodePressure, signal: nodefs.available, isProtected: false, message: "The node was low on resource: ephemeral-storage. Threshold quantity: 2Ki, available: 1Ki. "}
         storage: {used: 0, usageTerms: [], checks: []}
         unknown: [{part: eviction, input: summaryAfterReclaim, reason: "is missing: the kubelet first deletes unused containers and images, which may be enough"}]
+  - about: the kubelet picks one of two signals, which evict different Pods; only the first Pod is asked about
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: 2Ki, pid.available: "5"}, localStorageCapacityIsolation: false}
+      measured: {fs: {availableBytes: 1024, capacityBytes: 4096}, rlimit: {maxpid: 9, curproc: 8}}
+      summaryAfterReclaim: {node: {rlimit: {maxpid: 9, curproc: 8}}}
+      first: {podlaw: {presence: running}}
+      second: {}
+      statistics: {process_stats: {process_count: 8}}
+      secondStatistics: {containers: [{logs: {usedBytes: 1}}]}
+      onlyPod: true
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {check: nodePressure, signal: pid.available, isProtected: false, message: "The node was low on resource: pids. Threshold quantity: 5, available: 1. "}
+        storage: {used: 0, usageTerms: []}
+        unknown: [{part: eviction, input: summary, reason: "crosses several thresholds, and the kubelet picks one at random"}]
+  - question: outlook
+    given: {at: 0s, measured: {memory: {availableBytes: 1, workingSetBytes: 1}}, first: {spec: {priorityClassName: high}}, statistics: {}}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {evicted: false, isProtected: false, message: it exceeds no limit on local storage; no measurement of the node crosses a threshold}
+        storage: {used: 0, usageTerms: [], checks: []}
+        unknown: [{part: ranks, input: priorityClass, reason: "is missing: Pod web names high and has no spec.priority"}]
 
 define:
   isAskedAbout:
@@ -156,8 +210,7 @@ define:
   requested:
     about: The request that the ranking compares, as a whole number.
     given: {place: Ranked}
-    is: >-
-      if resourceOf[place.signal] in ["pids", "inodes"] then 0 else plain(value(rankingRequest(place.pod, resourceOf[place.signal])))
+    is: plain(value(rankingRequest(place.pod, resourceOf[place.signal])))
   limited:
     about: The limit of the whole Pod on the resource that runs short.
     given: {place: Ranked}
@@ -185,14 +238,7 @@ define:
       else if criterion = "unmeasured" or resourceOf[place.signal] in ["pids", "inodes"] then place.usageInWords
       else if place.isAboveRequest then message "is {inBytes(whole(place.excess))} above its request"
       else if criterion = "aboveRequest" then "is within its request"
-      else message "is {inBytes(0 - whole(place.excess))} below its request"
-  inBytes:
-    about: A number of bytes for people, such as 1.5Gi.
-    given: {number: int64}
-    is: >-
-      if number >= 1073741824 then inTenths((number div 1024 * 10 + 524288) div 1048576) + "Gi"
-      else if number >= 1048576 then inTenths((number * 10 + 524288) div 1048576) + "Mi"
-      else if number >= 1024 then inTenths((number * 10 + 512) div 1024) + "Ki" else message "{number} bytes"
+      else message "is {inBytes(whole(-place.excess))} below its request"
   inTenths:
     about: Tenths as a decimal number.
     given: {tenths: int64}
@@ -201,3 +247,13 @@ define:
     about: A number, rounded up to a whole one.
     given: {number: exact}
     is: value(quantity(text(number)) otherwise 0)
+  inBytes:
+    about: A number of bytes for people, such as 1.5Gi.
+    given: {number: int64}
+    is: >-
+      if number >= value(1Gi) then inUnit(number, 1Gi) + "Gi" else if number >= value(1Mi) then inUnit(number, 1Mi) + "Mi"
+      else if number >= value(1Ki) then inUnit(number, 1Ki) + "Ki" else message "{number} bytes"
+  inUnit:
+    about: A number in a unit, rounded to tenths.
+    given: {number: int64, unit: quantity}
+    is: inTenths(int64(float64(number) / float64(value(unit)) * float64(10) + 0.5))
