@@ -28,6 +28,11 @@ rules:
     silent: true
   - given: {object: {apiVersion: argoproj.io/v1alpha1, kind: Rollout}, template: {errors: [{stage: validation}]}}
     silent: true
+  - given:
+      spec: {template: {spec: {resources: {requests: {cpu: 2}}}}}
+      template: {errors: [{stage: validation, field: spec.resources.requests, message: must be less than or equal to cpu limit of 1}]}
+      podSpec: {}
+    denies: ["spec.resources.requests: must be less than or equal to cpu limit of 1"]
 
 - name: no progress
   source: apps/validation.ValidateRollingUpdateDeployment
@@ -114,7 +119,7 @@ define:
     is: >-
       if not object.isBuiltIn or object.kind = "Pod" then []
       else (list of (if error.field is empty then "" else error.field + ": ") + error.message
-      for template in object.created for error in template.errors where isAboutTemplate(error, template))
+      for template in object.created for error in template.errors where isAboutTemplate(error, template, object))
       + (list of message "spec.activeDeadlineSeconds: activeDeadlineSeconds in {object.controllerKind} is not Supported"
       for template in object.created where template.deadline is present and object.kind not in ["Job", "CronJob", "PodTemplate"])
   controllerKind:
@@ -125,10 +130,11 @@ define:
     about: >-
       Whether the template has the error of its Pod, too. Only a Pod gets requests from its limits, and pod-level defaults,
       which can make its pod-level requests invalid.
-    given: {error: Error, template: Template}
+    given: {error: Error, template: Template, object: Object}
     is: >-
       error.stage in ["defaulting", "validation"] and not startsWith(error.field, "metadata")
-      and not (template.kind = "Pod" and startsWith(error.field, "spec.resources.requests"))
+      and not (template.kind = "Pod" and startsWith(error.field, "spec.resources.requests")
+      and (no name in object.podLevelRequests where contains(error.message, name + " limit")))
   cannotProgress:
     about: Whether a Deployment may neither add nor remove a Pod.
     given: {object: Object}

@@ -30,6 +30,8 @@ kinds:
       owners: {type: list of Reference, path: metadata.ownerReferences, about: Its owners.}
       stored: {type: optional Object, path: stored, about: The stored object that it replaces.}
       templates: {type: list of Template, path: templates, about: "The Pods and claims that it creates. For a Pod or claim, also itself."}
+      podLevelRequests:
+        {type: list of text, path: spec.template.spec.resources.requests, reading: names, about: The pod-level requests that its template sets.}
       strategy: {type: Strategy, path: spec.strategy, about: How a Deployment replaces its Pods.}
       updateStrategy: {type: Strategy, path: spec.updateStrategy, about: How a DaemonSet does.}
       revisionHistoryLimit: {type: optional int64, path: spec.revisionHistoryLimit, about: How many old revisions it keeps.}

@@ -79,6 +79,24 @@ rules:
   - given: {hard: {cpu: 4}, template: {copies: 2}, rollingUpdate: {maxSurge: 5}}
     silent: true
 
+- name: not checked
+  about: These kinds have strategies of their own, which can double their Pods.
+  let:
+    need: restNeed + multipliedBy(demand.perReplica, demand.replicas)
+    short: exceededBy(demand.perReplica, start + multipliedBy(demand.perReplica, demand.replicas))
+  when: demand.hasAllPods and short is not empty and object.kind in ["Rollout", "DeploymentConfig", "Service"]
+  warn: >-
+    its update strategy was not checked, and ResourceQuota {quotaOf(firstOf(short))} has room for only {room} of up to
+    {numberOf(demand.replicas, "extra Pod")}. {raiseQuota(short, need)} to be safe
+  examples:
+  - given: {hard: {cpu: 3}, object: {kind: Rollout}, template: {copies: 2}}
+    warns:
+    - >-
+      its update strategy was not checked, and ResourceQuota q has room for only 1 of up to 2 extra Pods. Raise cpu of q to 4 to be
+      safe
+  - given: {hard: {cpu: 4}, object: {kind: Rollout}, template: {copies: 2}}
+    silent: true
+
 define:
   maxSurge:
     about: How many extra Pods an update may create, as a number or percentage.

@@ -89,6 +89,21 @@ def test_a_malformed_object_does_not_hide_the_others(run):
     assert "will be stuck" in ran.out
 
 
+def test_without_a_quota_other_objects_do_not_matter(run):
+    assert run("evaluate --strict", named("Service", "front", {"ports": 80}), deployment({})).status == 0
+
+
+def test_an_object_with_an_empty_label_counts(run):
+    secret = named("Secret", "a", None) | {"metadata": {"name": "a", "labels": {"team": None}}}
+    assert run("evaluate", quota({"secrets": 0}), secret).status == 1
+
+
+def test_apply_validates_pod_level_resources(run):
+    web = deployment({})
+    web["spec"]["template"]["spec"]["resources"] = {"requests": {"cpu": 2}, "limits": {"cpu": 1}}
+    assert "itself rejects" in run("evaluate", web).out
+
+
 @pytest.mark.long
 def test_no_finding_is_left_out(run):
     secrets = [named("Secret", f"s{number}", {}) for number in range(1002)]

@@ -15,7 +15,6 @@ TEMPLATE_FACETS: Final = ("object", "podRequests", "podLimits", AMOUNTS)
 """The parts of a verdict that :func:`evaluated_template` reads."""
 
 _SENT: Final = ("apiVersion", "metadata", "spec", "status")
-_BULKY: Final = ("template", "managedFields")
 _APPLIED: Final = "kubectl.kubernetes.io/last-applied-configuration"
 
 
@@ -44,14 +43,16 @@ def namespace_object(
     kind: str, value: Mapping[str, Any], templates: Iterable[pb.EvaluatedTemplate] = ()
 ) -> pb.NamespaceObject:
     """Return an object of any kind without its data, so that no Secret is sent to a server."""
-    kept = {key: _without(value[key], _BULKY) for key in _SENT if key in value}
-    if isinstance(metadata := kept.get("metadata"), dict) and "annotations" in metadata:
-        metadata["annotations"] = _without(metadata["annotations"], (_APPLIED,))
+    kept = {key: value[key] for key in _SENT if key in value}
+    if isinstance(metadata := kept.get("metadata"), dict):
+        kept["metadata"] = {key: _trimmed(inner) for key, inner in _trimmed(metadata).items()}
     return pb.NamespaceObject(object=pb.KubernetesObject(manifest=encode({"kind": kind, **kept})), templates=templates)
 
 
-def _without(value: Any, keys: tuple[str, ...]) -> Any:
-    return {key: inner for key, inner in value.items() if key not in keys} if isinstance(value, dict) else value
+def _trimmed(value: Any) -> Any:
+    if not isinstance(value, dict):
+        return value
+    return {key: inner for key, inner in value.items() if inner is not None and key not in (_APPLIED, "managedFields")}
 
 
 def namespace_request(

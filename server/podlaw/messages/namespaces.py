@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Final
 
+from podlaw.manifests.json_path import at
 from podlaw.manifests.state import EVERYWHERE, ClusterState, is_surrounding
 from podlaw.manifests.subjects import LIMITING, QUOTA, Subject
 from podlaw.messages.namespace_request import evaluated_template, namespace_object, namespace_request
@@ -88,17 +89,19 @@ class Namespaces:
 
     def check(self, namespace: str) -> list[dict[str, str]]:
         """Ask about one namespace, and return the quota that it needs. Malformed objects are left out, with a gap."""
-        members = list(self.members[namespace])
+        quotas = self._state.limits_in(namespace, QUOTA)
+        members = [member for member in self.members[namespace] if quotas or _matters_without_quotas(member)]
+        if not members:
+            return []
         verdict = self._ask(namespace, members)
         if isinstance(verdict, list) and _mark_malformed(members, verdict):
             members = [member for member in members if not member.gap]
-            verdict = self._ask(namespace, members)
+            verdict = self._ask(namespace, members) if members else pb.Verdict()
         if isinstance(verdict, list):
             reason = ": ".join(filter(None, verdict[0]))
             for member in members:
                 member.gap = f"its namespace as a whole could not be evaluated: {reason}" if member.positions else ""
             return []
-        quotas = self._state.limits_in(namespace, QUOTA)
         for finding in verdict.findings:
             if root := _ROOT.match(finding.root):
                 number = int(root[2])
@@ -143,6 +146,11 @@ class Namespaces:
 def shortages_among(findings: Iterable[pb.Finding]) -> list[str]:
     """Return what findings say about room for all replicas, without the advice that follows."""
     return [finding.summary.partition(". ")[0] for finding in findings if finding.name == "quota-room/replicas"]
+
+
+def _matters_without_quotas(member: Member) -> bool:
+    """Whether an object is evaluated, or scales one."""
+    return bool(member.positions or at(member.subject.value, ("spec", "scaleTargetRef")))
 
 
 def _mark_malformed(members: Sequence[Member], errors: Sequence[tuple[str, str]]) -> bool:
