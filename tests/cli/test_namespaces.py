@@ -60,6 +60,30 @@ def test_the_audit_and_the_service_have_the_finding(podlaw, policy, situation, f
     assert [entry.name for answer in objects for entry in answer.verdict.findings].count(finding) == 1
 
 
+@pytest.mark.parametrize("invalid", [named("LimitRange", "a", {"limits": [{"type": "Containr"}]}), quota({"cpus": 1})])
+def test_the_audit_rejects_invalid_limits(run, invalid):
+    ran = run("audit", invalid, deployment({}))
+    assert (ran.status, "✓" in ran.out) == (1, False)
+    assert f"{invalid['kind']} default/" in ran.out
+
+
+@pytest.mark.parametrize("present", [slice(3), slice(2), slice(1, 2)])
+def test_the_audit_counts_the_pods_of_a_rollout_once(run, present):
+    def owned_by(kind, name, /, **metadata):
+        return {
+            "metadata": {"ownerReferences": [{"kind": kind, "name": name, "uid": name, "controller": True}], **metadata}
+        }
+
+    web = deployment({"requests": {"cpu": 2}})
+    rollout = web | {"apiVersion": "argoproj.io/v1alpha1", "kind": "Rollout", "metadata": {"name": "web", "uid": "web"}}
+    replica_set = web | {"kind": "ReplicaSet"} | owned_by("Rollout", "web", name="web-5d")
+    pod = named("Pod", "", web["spec"]["template"]["spec"])
+    pod |= owned_by("ReplicaSet", "web-5d", name="web-5d-a", labels={"rollouts-pod-template-hash": "5d"})
+    ran = run("audit", defaults({"cpu": 1}), *[rollout, replica_set, pod][present])
+    assert "1 Pod or claim would be rejected" in ran.out
+    assert "cpu 2, pods 1" in ran.out
+
+
 def test_the_audit_sees_a_quota_below_its_usage(run):
     shrunk = quota({"cpu": 1}) | {"status": {"hard": {"cpu": 1}, "used": {"cpu": 2}}}
     running = deployment({"requests": {"cpu": "500m"}}, replicas=4) | {"status": {"replicas": 4}}

@@ -68,6 +68,9 @@ def test_one_outcome(podlaw, policy, server, tmp_path, name):
     file = saved(tmp_path, *situation.around, situation.subject)
     commands = (["evaluate"], ["explain"], ["audit"], ["evaluate", "--server", server.address])
     outcomes = {" ".join(words): BY_STATUS[podlaw(*words, "-f", file).status] for words in commands}
+    sized = json.loads(podlaw("quota", "-o", "json", "-f", file).out)
+    short = [need for need in sized["namespaces"][0]["needs"] if need["quota"] and "raiseTo" in need]
+    outcomes["quota"] = outcome_of([not short, not sized["caveats"]])
     case = json.loads(podlaw("record", "-f", file).out)
     outcomes["record"] = outcome_of([case["expect"]["admission"]["allowed"]])
     options = parser().parse_args(["rules", "diff", "rules", "rules", "-f", str(file)])
@@ -101,7 +104,9 @@ def test_unreadable_quotas_give_no_tick(podlaw, tmp_path):
     assert "not checked: the ResourceQuotas" in ran.out
 
 
-@pytest.mark.parametrize("command", ["evaluate", "explain", "audit", "record", "upgrade --from 1.35 --to 1.35"])
+@pytest.mark.parametrize(
+    "command", ["evaluate", "explain", "audit", "quota", "record", "upgrade --from 1.35 --to 1.35"]
+)
 def test_an_unknown_overhead_is_named(podlaw, tmp_path, command):
     ran = podlaw(*command.split(), "-f", saved(tmp_path, *CPU, pod("1", runtimeClassName="gvisor")))
     assert "RuntimeClass gvisor was not found" in " ".join((ran.out + ran.err).split())

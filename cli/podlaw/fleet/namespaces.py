@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 import re2
 
@@ -15,12 +15,13 @@ from podlaw.analysis.processes import ProcessPool
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
 from podlaw.fleet.counting import PLANNED, Fact, Tally
 from podlaw.fleet.files import Part, records
-from podlaw.fleet.objects import decoded, items
+from podlaw.fleet.objects import Found, decoded, found, items
 from podlaw.fleet.question import Place, Question, Side
 from podlaw.manifests.decoder import ManifestError
 from podlaw.manifests.documents import Documents, Reader
 from podlaw.manifests.documents import Place as Origin
 from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.kinds import Kinds, kinds_of
 from podlaw.manifests.state import EVERYWHERE, SURROUNDINGS, ClusterState
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, POD, Source, Subject
 from podlaw.messages.answers import RefusedQuestion, namespaces_of, single_answers
@@ -38,9 +39,16 @@ _Objects = list[tuple[dict[str, Any], str]]
 """Objects with their kinds."""
 
 
-def namespace_tally(question: Question, parts: Iterable[Part], folder: Path, processes: int) -> Tally:
+class SortedObjects(NamedTuple):
+    """The file of each namespace that has more than Pods, and the uids of the custom workloads."""
+
+    files: dict[Place, Path]
+    custom_owners: tuple[str, ...]
+
+
+def namespace_tally(question: Question, objects: SortedObjects, processes: int) -> Tally:
     """Return the findings about all namespaces; of two sides, those that only the second has."""
-    files = list(_sorted_into(folder, parts).items())
+    files = list(objects.files.items())
     shares = [share for start in range(processes) if (share := files[start::processes])]
     count = partial(_count, question)
     return sum(ProcessPool(len(shares)).map(count, shares) if len(shares) > 1 else map(count, shares), Counter())
@@ -58,22 +66,26 @@ def _members(part: Part) -> Iterator[tuple[dict[str, Any], str]]:
                     yield {key: inner for key, inner in value.items() if key not in ("data", "stringData")}, kind
 
 
-def _sorted_into(folder: Path, parts: Iterable[Part]) -> dict[Place, Path]:
-    """Write the objects of each namespace to a file, in order; return the files that hold more than Pods."""
+def sort_objects(parts: Iterable[Part], folder: Path, rules: Path) -> SortedObjects:
+    """Write the objects of each namespace to a file, in order."""
+    kinds, owners = kinds_of(Policy.load(rules)), set()
     files: dict[Place, Path] = {}
     waiting: dict[Path, list[bytes]] = defaultdict(list)
     members = ((part.cluster, value, kind) for part in parts for value, kind in _members(part))
     for number, (cluster, value, kind) in enumerate(members, 1):
         place = cluster, text_at(value, "metadata", "namespace") or "default"
         file = folder / hashlib.sha256(ascii(place).encode()).hexdigest()
-        if kind not in (POD, LIMIT_RANGE):
+        if kind != POD:
             files[place] = file
+        entry = kinds.find(kind, value)
+        if entry and not entry.is_built_in and any(isinstance(item, Found) for item in found(value, kind, kinds)):
+            owners.add(text_at(value, "metadata", "uid"))
         with suppress(RecursionError):  # counting the part has reported it
             waiting[file].append(pickle.dumps((value, kind)))
         if number % _BUFFERED == 0:
             _flush(waiting)
     _flush(waiting)
-    return files
+    return SortedObjects(files, tuple(sorted(owners - {""})))
 
 
 def _flush(waiting: dict[Path, list[bytes]]) -> None:
@@ -93,11 +105,12 @@ def _loaded(file: Path) -> _Objects:
 
 def _count(question: Question, files: Sequence[tuple[Place, Path]]) -> Tally:
     policies, states = {side.rules: Policy.load(side.rules) for side in question.sides}, question.states()
+    kinds = kinds_of(policies[question.sides[-1].rules])
     tally: Tally = Counter()
     for (cluster, namespace), file in files:
         objects, sides = _loaded(file), []
         for side in question.sides:
-            documents = _documents(objects, states[cluster], namespace, side)
+            documents = _documents(objects, states[cluster], namespace, side, kinds)
             documents.ignored = dict.fromkeys(question.ignored, "")
             version = side.kubernetes or question.versions.get(cluster, "")
             wanted = pb.EvaluateRequest(kubernetes=version, time=question.time)
@@ -107,13 +120,13 @@ def _count(question: Question, files: Sequence[tuple[Place, Path]]) -> Tally:
     return tally
 
 
-def _documents(objects: _Objects, cluster: ClusterState, namespace: str, side: Side) -> Documents:
+def _documents(objects: _Objects, cluster: ClusterState, namespace: str, side: Side, kinds: Kinds) -> Documents:
     """Return the objects of a namespace with what surrounds them on one side."""
-    reader, source = Reader(namespace), Source("", b"")
+    reader, source = Reader(namespace, kinds=kinds), Source("", b"")
     for number, (value, kind) in enumerate(objects):
-        if kind != LIMIT_RANGE:
-            reader.add(value, Origin(source, number, (number,)), kind)
+        reader.add(value, Origin(source, number, (number,)), kind)
     documents = reader.documents
+    documents.limit_ranges.clear()  # they are validated, but those of the side apply
     documents.surroundings = cluster.surroundings
     changes = {**side.limit_ranges.get(EVERYWHERE, {}), **side.limit_ranges.get(namespace, {})}
     for kind in LIMITING:
@@ -125,16 +138,23 @@ def _documents(objects: _Objects, cluster: ClusterState, namespace: str, side: S
     return documents
 
 
-def _facts(documents: Documents, wanted: pb.EvaluateRequest, policy: Policy, cluster: str) -> Iterator[Fact]:
-    def ask(request: pb.EvaluateRequest) -> pb.EvaluateResponse:
-        try:
-            return evaluate(request, policy)
-        except (EvaluationFault, RequestError, UnsupportedRequest) as error:
-            raise RefusedQuestion(status_of(error, "")) from error
+def _ask(policy: Policy, request: pb.EvaluateRequest) -> pb.EvaluateResponse:
+    try:
+        return evaluate(request, policy)
+    except (EvaluationFault, RequestError, UnsupportedRequest) as error:
+        raise RefusedQuestion(status_of(error, "")) from error
 
-    singles = list(single_answers(documents, wanted, ask))
+
+def _facts(documents: Documents, wanted: pb.EvaluateRequest, policy: Policy, cluster: str) -> Iterator[Fact]:
+    ask = partial(_ask, policy)
+    if not documents.quotas:
+        documents.subjects = [subject for subject in documents.subjects if subject.owner or subject.kind in LIMITING]
+    singles, within = list(single_answers(documents, wanted, ask)), f" in {cluster}" if cluster else ""
+    for answer in singles:
+        if answer.refused and answer.subject.kind in LIMITING:
+            yield "refused", PLANNED, answer.title + within, answer.refusals[0].name, answer.refusals[0].summary
     for member in namespaces_of(singles, documents, ask).checked():
-        title = member.subject.title + (f" in {cluster}" if cluster else "")
+        title = member.subject.title + within
         is_reported = any(singles[position].refused or singles[position].errors for position in member.positions)
         if member.gap and not is_reported:
             yield "unchecked", title, member.gap

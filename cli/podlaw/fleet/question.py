@@ -44,6 +44,8 @@ class Question:
     other_classes: Mapping[tuple[str, str], list[Any]] = field(default_factory=dict)
     gaps: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
     ignored: tuple[str, ...] = ()
+    custom_owners: tuple[str, ...] = ()
+    """The uids of the custom workloads in the input, which stand for the workloads that they own."""
 
     def states(self) -> Mapping[str, ClusterState]:
         """Return the state of each cluster; it is empty for any other name."""
