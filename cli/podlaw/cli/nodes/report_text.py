@@ -1,16 +1,20 @@
 """Formats the report on a node as text."""
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Final
 
 from podlaw.cli.nodes.new_pods import NewPod
 from podlaw.cli.nodes.text import eviction_text, table, wrapped
 from podlaw.cli.style import Style
+from podlaw.cli.text import counted
 from podlaw.engine.values.quantity import parse
 from podlaw.v1 import policy_pb2 as pb
 
 _UNITS: Final = ("", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei")
 _OUTCOMES: Final = {pb.DECISION_YES: "evicted", pb.DECISION_NO: "stays"}
+_EVICTION_PARTS: Final = {"eviction": "eviction", "nodePressure": "node pressure"}
+_IN_BYTES: Final = ("memory", "ephemeral-storage")
 _OPTIONAL_FILES: Final = {
     "memory.high": "memory_high_bytes",
     "memory.low": "memory_low_bytes",
@@ -42,6 +46,9 @@ def remarks(overview: Mapping[str, Any], report: pb.NodeReport) -> Iterator[str]
         yield f"may be evicted for {eviction_text(eviction)}"
     for finding in report.findings:
         yield f"warning: {finding.summary}"
+    doubts = (doubt for pod in report.pods for doubt in pod.unknown if doubt.part in _EVICTION_PARTS)
+    for (part, cause), count in Counter((doubt.part, f"{doubt.input} {doubt.reason}") for doubt in doubts).items():
+        yield f"{_EVICTION_PARTS[part]} is unknown for {counted(count, 'Pod')}: {cause}"
     for gap in overview["refused"]:
         about = f" of {gap['about']}" if gap["about"] else ""
         yield f"not answered: {gap['question']}{about}: {'; '.join(gap['because'])}"
@@ -152,13 +159,18 @@ def _terms(terms: Sequence[pb.StorageTerm]) -> Iterator[str]:
         yield f"    {term.part}: {_size(term.amount)} ({'' if term.is_counted else 'not counted, '}{term.reason})"
 
 
+def _room(row: pb.ResourceFit) -> list[str]:
+    amounts = (row.requested, row.used, row.allocatable, row.free)
+    return [row.resource, *(map(_size, amounts) if row.resource in _IN_BYTES else amounts)]
+
+
 def _new_pod(new_pod: NewPod, style: Style) -> Iterator[str]:
     pod = new_pod.on_node
     yield f"{new_pod.title}: the new pod {new_pod.outcome}"
     yield from (f"  {remark}" for remark in new_pod.remarks)
     if pod.fit.resources:
         heads = ("resource", "requested", "used", "allocatable", "free")
-        yield from table([heads, *([getattr(row, head) for head in heads] for row in pod.fit.resources)], style)
+        yield from table([heads, *map(_room, pod.fit.resources)], style)
         yield ""
     if pod.qos.reason:
         yield f"  QoS class {pod.qos.qos_class}, in cgroup {pod.qos.cgroup_tier}: {pod.qos.reason}"
