@@ -18,7 +18,7 @@ export function storageOf(pod, title) {
   const sections = {
     "Who pays": budget ? budgetTerms.map(pays) : [],
     "Who can use it": uses.map((use) => useRow(use, budget, span)),
-    "In memory": inMemory.map((use) => memoryVolumeRow(use, sizes.get(use.part))),
+    "In memory": inMemory.map((use) => memoryVolumeRow(use, sizes.get(use.part), pod.nodeName)),
     "What the kubelet checks": checks.map((check) => checkRow(check, span)),
   };
   const bodies = Object.entries(sections).map(([name, rows]) => rows.length > 0 && h("tbody", {}, heading(name, 3), rows));
@@ -66,10 +66,10 @@ function useRow({ part, isCounted, reason, request, limit }, budget, span) {
   return storageRow(part, amount || "no limit", remarks, bars);
 }
 
-function memoryVolumeRow({ part, limit }, size) {
+function memoryVolumeRow({ part, limit }, size, nodeName) {
   const isCapped = number(limit) !== number(size);
   return storageRow(part, size, [
-    isCapped && "bounded by the memory of the Pod or the node",
+    isCapped && `bounded by the memory of the Pod or the ${nodeName ? "" : "assumed "}node`,
     isCapped && limit && `its sizeLimit is ${limit}`,
     "a write beyond this size fails",
   ]);

@@ -273,12 +273,21 @@ function finding(one, tools) {
   );
 }
 
+const FIX_NOTES = { risk: "Risk", alternative: "Instead of the cut", quotaNeeded: "Quota" };
+
+function fixNotes(finding) {
+  const more = finding.explanation?.more ?? {};
+  const keys = Object.keys(FIX_NOTES).filter((key) => more[key]);
+  return keys.map((key) => h("p", {}, h("strong", {}, `${FIX_NOTES[key]}: `), more[key]));
+}
+
 function fix(object, tools) {
   const { findings: all } = object.verdict;
   const changes = all.flatMap((one) => one.changes);
   const conflict = all.find((one) => one.noFix && one.noFix !== one.summary);
   if (conflict) return h("p", { class: "fix" }, `No request or limit can satisfy this: ${conflict.noFix}`);
-  if (!changes.length) return null;
+  const notes = all.flatMap(fixNotes);
+  if (!changes.length) return notes.length ? h("div", { class: "fix" }, notes) : null;
   const names = new Map(object.verdict.values.map((one) => [one.path.split(".resources.")[0], one.subject]));
   const texts = changes.map(({ path, before, after }) => {
     const [holder, amount] = path.split(".resources.");
@@ -293,5 +302,5 @@ function fix(object, tools) {
       after ? h("ins", {}, after) : "removed",
     );
   });
-  return h("div", { class: "fix" }, h("strong", {}, "Fix"), h("ul", {}, texts), tools.fix?.(object));
+  return h("div", { class: "fix" }, h("strong", {}, "Fix"), h("ul", {}, texts), tools.fix?.(object), notes);
 }
