@@ -129,7 +129,7 @@ def _cgroup(files: Object, cgroup: pb.Cgroup) -> Pair:
     cpu = f"{files['cpuQuota']} {files['cpuPeriod']}" if files.get("cpuQuota", 0) > 0 else "no limit"
     names = "cpuShares", "cpuWeight", "memoryMax", "memoryMin", "memoryLow", "memoryHigh"
     expected = cpu, *(0 if files.get(name) == "max" else files.get(name, 0) for name in names)
-    memory = cgroup.memory_max_bytes, cgroup.memory_min_bytes, cgroup.memory_low_bytes, cgroup.memory_high_bytes
+    memory = cgroup.memory_limit_bytes, cgroup.memory_min_bytes, cgroup.memory_low_bytes, cgroup.memory_high_bytes
     return "cgroup", expected, (cgroup.cpu_max, cgroup.cpu_shares, cgroup.cpu_weight, *memory)
 
 

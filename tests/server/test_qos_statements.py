@@ -60,6 +60,7 @@ def test_only_requests_decide_the_fit(stub, subject, cpu, memory, fits):
 def test_caps_come_from_limits(stub, subject, caps):
     cgroup = on_node(stub, subject).containers[0].cgroup
     assert (cgroup.cpu_max, cgroup.memory_max) == caps
+    assert cgroup.memory_limit_bytes == (GI if subject is C else 0)
 
 
 @pytest.mark.parametrize(

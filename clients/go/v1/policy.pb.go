@@ -2959,7 +2959,7 @@ type Cgroup struct {
 	// The period of cpu.max in microseconds. Absent without a limit.
 	CpuPeriod *int64 `protobuf:"varint,5,opt,name=cpu_period,json=cpuPeriod,proto3,oneof" json:"cpu_period,omitempty"`
 	// memory.max in bytes. Absent without a limit.
-	MemoryMaxBytes *int64 `protobuf:"varint,6,opt,name=memory_max_bytes,json=memoryMaxBytes,proto3,oneof" json:"memory_max_bytes,omitempty"`
+	MemoryLimitBytes *int64 `protobuf:"varint,6,opt,name=memory_limit_bytes,json=memoryLimitBytes,proto3,oneof" json:"memory_limit_bytes,omitempty"`
 	// memory.min in bytes, if the kubelet sets it.
 	MemoryMinBytes *int64 `protobuf:"varint,7,opt,name=memory_min_bytes,json=memoryMinBytes,proto3,oneof" json:"memory_min_bytes,omitempty"`
 	// memory.low in bytes, if the kubelet sets it.
@@ -3037,9 +3037,9 @@ func (x *Cgroup) GetCpuPeriod() int64 {
 	return 0
 }
 
-func (x *Cgroup) GetMemoryMaxBytes() int64 {
-	if x != nil && x.MemoryMaxBytes != nil {
-		return *x.MemoryMaxBytes
+func (x *Cgroup) GetMemoryLimitBytes() int64 {
+	if x != nil && x.MemoryLimitBytes != nil {
+		return *x.MemoryLimitBytes
 	}
 	return 0
 }
@@ -5902,7 +5902,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\vLimitsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\x10\n" +
-	"\x0e_oom_score_adj\"\xf4\x03\n" +
+	"\x0e_oom_score_adj\"\xfa\x03\n" +
 	"\x06Cgroup\x12\x17\n" +
 	"\acpu_max\x18\x01 \x01(\tR\x06cpuMax\x12\x1d\n" +
 	"\n" +
@@ -5911,8 +5911,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"cpu_weight\x18\x03 \x01(\x05R\tcpuWeight\x12 \n" +
 	"\tcpu_quota\x18\x04 \x01(\x03H\x00R\bcpuQuota\x88\x01\x01\x12\"\n" +
 	"\n" +
-	"cpu_period\x18\x05 \x01(\x03H\x01R\tcpuPeriod\x88\x01\x01\x12-\n" +
-	"\x10memory_max_bytes\x18\x06 \x01(\x03H\x02R\x0ememoryMaxBytes\x88\x01\x01\x12-\n" +
+	"cpu_period\x18\x05 \x01(\x03H\x01R\tcpuPeriod\x88\x01\x01\x121\n" +
+	"\x12memory_limit_bytes\x18\x06 \x01(\x03H\x02R\x10memoryLimitBytes\x88\x01\x01\x12-\n" +
 	"\x10memory_min_bytes\x18\a \x01(\x03H\x03R\x0ememoryMinBytes\x88\x01\x01\x12-\n" +
 	"\x10memory_low_bytes\x18\b \x01(\x03H\x04R\x0ememoryLowBytes\x88\x01\x01\x12/\n" +
 	"\x11memory_high_bytes\x18\t \x01(\x03H\x05R\x0fmemoryHighBytes\x88\x01\x01\x12\x1d\n" +
@@ -5921,8 +5921,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	" \x01(\x05R\tcpuSharesB\f\n" +
 	"\n" +
 	"_cpu_quotaB\r\n" +
-	"\v_cpu_periodB\x13\n" +
-	"\x11_memory_max_bytesB\x13\n" +
+	"\v_cpu_periodB\x15\n" +
+	"\x13_memory_limit_bytesB\x13\n" +
 	"\x11_memory_min_bytesB\x13\n" +
 	"\x11_memory_low_bytesB\x14\n" +
 	"\x12_memory_high_bytes\"\x8a\x02\n" +

@@ -565,13 +565,13 @@ class ContainerOnNode(_message.Message):
     def __init__(self, name: _Optional[str] = ..., oom_score_adj: _Optional[int] = ..., cgroup: _Optional[_Union[Cgroup, _Mapping]] = ..., requests: _Optional[_Mapping[str, str]] = ..., limits: _Optional[_Mapping[str, str]] = ...) -> None: ...
 
 class Cgroup(_message.Message):
-    __slots__ = ("cpu_max", "memory_max", "cpu_weight", "cpu_quota", "cpu_period", "memory_max_bytes", "memory_min_bytes", "memory_low_bytes", "memory_high_bytes", "cpu_shares")
+    __slots__ = ("cpu_max", "memory_max", "cpu_weight", "cpu_quota", "cpu_period", "memory_limit_bytes", "memory_min_bytes", "memory_low_bytes", "memory_high_bytes", "cpu_shares")
     CPU_MAX_FIELD_NUMBER: _ClassVar[int]
     MEMORY_MAX_FIELD_NUMBER: _ClassVar[int]
     CPU_WEIGHT_FIELD_NUMBER: _ClassVar[int]
     CPU_QUOTA_FIELD_NUMBER: _ClassVar[int]
     CPU_PERIOD_FIELD_NUMBER: _ClassVar[int]
-    MEMORY_MAX_BYTES_FIELD_NUMBER: _ClassVar[int]
+    MEMORY_LIMIT_BYTES_FIELD_NUMBER: _ClassVar[int]
     MEMORY_MIN_BYTES_FIELD_NUMBER: _ClassVar[int]
     MEMORY_LOW_BYTES_FIELD_NUMBER: _ClassVar[int]
     MEMORY_HIGH_BYTES_FIELD_NUMBER: _ClassVar[int]
@@ -581,12 +581,12 @@ class Cgroup(_message.Message):
     cpu_weight: int
     cpu_quota: int
     cpu_period: int
-    memory_max_bytes: int
+    memory_limit_bytes: int
     memory_min_bytes: int
     memory_low_bytes: int
     memory_high_bytes: int
     cpu_shares: int
-    def __init__(self, cpu_max: _Optional[str] = ..., memory_max: _Optional[str] = ..., cpu_weight: _Optional[int] = ..., cpu_quota: _Optional[int] = ..., cpu_period: _Optional[int] = ..., memory_max_bytes: _Optional[int] = ..., memory_min_bytes: _Optional[int] = ..., memory_low_bytes: _Optional[int] = ..., memory_high_bytes: _Optional[int] = ..., cpu_shares: _Optional[int] = ...) -> None: ...
+    def __init__(self, cpu_max: _Optional[str] = ..., memory_max: _Optional[str] = ..., cpu_weight: _Optional[int] = ..., cpu_quota: _Optional[int] = ..., cpu_period: _Optional[int] = ..., memory_limit_bytes: _Optional[int] = ..., memory_min_bytes: _Optional[int] = ..., memory_low_bytes: _Optional[int] = ..., memory_high_bytes: _Optional[int] = ..., cpu_shares: _Optional[int] = ...) -> None: ...
 
 class LocalStorage(_message.Message):
     __slots__ = ("budget", "budget_terms", "uses", "used", "usage_terms", "checks")

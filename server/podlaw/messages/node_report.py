@@ -30,7 +30,7 @@ PARTS: Final = {
 }
 """The parts of the message that each question answers."""
 
-_FIELDS: Final = {"because": "reason", "most": "limit", "qosReason": "reason"}
+_FIELDS: Final = {"because": "reason", "most": "limit", "qosReason": "reason", "memoryMaxBytes": "memoryLimitBytes"}
 """The fields that have another name in the messages than in the rules."""
 
 _DECISIONS: Final = {True: pb.DECISION_YES, False: pb.DECISION_NO, None: pb.DECISION_UNKNOWN}
