@@ -5,6 +5,9 @@ import json
 import pytest
 
 from podlaw import api
+from podlaw.conformance.facets import expectation
+from podlaw.conformance.logged import CaseMaker
+from podlaw.server.decision_log import Entry
 from podlaw.v1 import policy_pb2 as pb
 from tests.server.conftest import DEADLINE
 
@@ -201,3 +204,13 @@ def test_a_damaged_pod_leaves_the_others_their_defaults(ask):
     assert problems(response) == [("node-state/unusable", "node.pods[0].spec.containers[0].resources.limits[cpu]")]
     assert response.node_report.pods[1].containers[0].oom_score_adj == -997
     assert response.verdict.on_node.fit.fits == pb.DECISION_UNKNOWN
+
+
+@pytest.mark.parametrize(("question", "facet"), [("", "warnings"), ("oomScore", "oomScoreAdj"), ("fit", "scheduling")])
+def test_a_logged_decision_replays(stub, policy, question, facet):
+    state = api.node_state(NODE, pod("a", limits=LIMITS))
+    request = pb.EvaluateRequest(pod=sent(pod("c")), limit_ranges=[sent(DEFAULTS)], node=state, question=question)
+    response = stub.Evaluate(request, timeout=DEADLINE).SerializeToString()
+    entry = Entry(seconds=0, request_id="id", method="Evaluate", request=request.SerializeToString(), response=response)
+    (case,) = CaseMaker(lambda: policy).cases(entry)
+    assert expectation(case, [facet], policy.evaluate) == {facet: case["expect"][facet]}

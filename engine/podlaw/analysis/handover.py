@@ -101,6 +101,9 @@ def for_question(policy: Policy, request: Request, is_cancelled: IsCancelled = N
         if answering is part:
             arrival = hand_over(policy, request, is_cancelled)
             inputs = {name: value for name, value in arrival.inputs.items() if name in part.outline.fact_schema.inputs}
+            minor = minor_of(part.outline, request.kubernetes)
+            if handover.joins not in question.needs and handover.joins not in inputs_read(part, question, minor):
+                inputs.pop(handover.joins, None)
             return replace(request, inputs=inputs, operation=part.operations[0], subresource=""), arrival
         if answering is policy and question.in_reports and not question.as_given and request.inputs.get(handover.joins):
             arrival = hand_over(policy, request, is_cancelled)
