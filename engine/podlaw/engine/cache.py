@@ -51,7 +51,7 @@ class Cache:
         """Return ``use(data)`` for an entry; ``make`` creates the data if the entry is missing or unusable."""
         data = self.read(name)
         if data is not None:
-            with contextlib.suppress(Exception):
+            with contextlib.suppress(Exception), no_garbage():
                 return use(data)
         with no_garbage():
             data = make()
@@ -103,8 +103,9 @@ def user_folder() -> Path | None:
 def code_digest(package: Path) -> bytes:
     """Return the digest of a package's code and schemas, and of the Python version."""
     found = hashlib.sha256(sys.version.encode())
-    for path in sorted((*package.rglob("*.py"), *package.glob("syntax/schema/*.json"))):
-        with path.open("rb") as file:
+    paths = (f"{folder}/{name}" for folder, _, names in os.walk(package) for name in names)
+    for path in sorted(path for path in paths if path.endswith((".py", ".json"))):
+        with open(path, "rb", buffering=0) as file:  # noqa: PTH123 - pathlib would double the time
             found.update(file.read())
     return found.digest()
 

@@ -9,6 +9,7 @@ from podlaw.engine.runtime.facts import Reading, Record, Top
 from podlaw.engine.runtime.field_readers import MAX_ENTRIES, field_reader
 from podlaw.engine.syntax.facts import FactSchema, Field
 from podlaw.engine.syntax.types import QUANTITIES, TEXT, map_of
+from podlaw.engine.values.functions import Memo
 from podlaw.engine.values.minors import covers
 from podlaw.engine.values.quantity import Quantity, QuantityError, parse
 from podlaw.engine.values.quantity.amount import MILLI
@@ -80,12 +81,12 @@ class GeneratedReaders:
         self, schema: FactSchema, classes: Mapping[str, type[Record]], minor: str, as_given: bool, used: Used
     ) -> None:
         self._used = used
-        self._functions: dict[str, Read] = {}
+        self._functions: Mapping[str, Read] = Memo(self._generated)
         self._kinds, self._classes, self._minor, self._as_given = schema.kinds, classes, minor, as_given
 
     def of(self, kind: str) -> Read:
         """Return the function for a kind."""
-        return self._functions.get(kind) or self._generated(kind)
+        return self._functions[kind]
 
     def _generated(self, kind: str) -> Read:
         fields = [field for field in self._kinds[kind].fields.values() if field.path]
@@ -102,11 +103,12 @@ class GeneratedReaders:
             "return fact",
         ]
         names: dict[str, Any] = {used.__name__: used for used in (Unusual, Top, _are_ascii, _names, _amounts)}
-        names |= {"Kind": self._classes[kind], "reader": self.of, "strict": _Strict()}
+        names |= {"Kind": self._classes[kind], "readers": self._functions, "strict": _Strict()}
         plain = (field for field in fields if not (field.type.of or field.type).kind)
         names |= {f"read_{field.name}": field_reader(field, self._as_given) for field in plain}
         exec(_compiled("\n ".join(lines)), names)  # noqa: S102 - names are checked, and texts are quoted
-        return self._functions.setdefault(kind, names["read"])
+        read: Read = names["read"]
+        return read
 
     def _within(self, fields: list[Field], depth: int, unread: set[str]) -> Iterator[str]:
         """Yield the lines for fields whose paths begin alike: each step is looked up once."""
@@ -166,10 +168,10 @@ class GeneratedReaders:
         path = f"(path + {'.' + words!r} if path else {words!r})"
         careful = f"read_{field.name}({value}, '', fact, strict)"
         if type_.kind:
-            yield f"{target} = reader({type_.name!r})({value}, root, {path}, 0, top)"
+            yield f"{target} = readers[{type_.name!r}]({value}, root, {path}, 0, top)"
         elif type_.of and type_.of.kind:
             yield f"if type({value}) is not list or len({value}) > {MAX_ENTRIES}: raise Unusual"
-            yield f"{target} = facts = []; inner = reader({type_.of.name!r}); at = {path}; n = 0"
+            yield f"{target} = facts = []; inner = readers[{type_.of.name!r}]; at = {path}; n = 0"
             yield f"for item in {value}: facts.append(inner(item, root, f'{{at}}[{{n}}]', n, top)); n += 1"
         elif "names" in field.reading:
             yield f"{target} = _names({'v0' if _is_own_names(field) else value})"

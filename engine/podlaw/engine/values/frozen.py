@@ -20,9 +20,9 @@ def draft_of(cls: Any) -> Any:
 def constructor(cls: Callable[Fields, Frozen]) -> Callable[Fields, Frozen]:
     """Return a function that does what calling a frozen dataclass with slots does; all fields must be given."""
     fields = vars(cls)["__slots__"]
-    body = "".join(f"new.{name} = {name}; " for name in fields)
-    source = f"def create({', '.join(fields)}): new = draft(); {body}new.__class__ = cls; return new"
-    names = {"draft": draft_of(cls), "cls": cls}
+    body = "".join(f"_new.{name} = {name}; " for name in fields)
+    source = f"def create({', '.join(fields)}): _new = _draft(); {body}_new.__class__ = _cls; return _new"
+    names = {"_draft": draft_of(cls), "_cls": cls}
     exec(source, names)  # noqa: S102 - the names of fields
     create: Callable[Fields, Frozen] = names["create"]
     return create
