@@ -23,7 +23,7 @@ def test_a_workload_is_what_it_is_described_as(policy, name, is_admitted):
 
 def test_each_part_of_an_evaluation_is_measured(policy, monkeypatch):
     monkeypatch.setattr(evaluation, "EVALUATIONS", 1)
-    assert {"reading the Pod", "of all passes: making rows", "in all"} < set(evaluation.where_time_goes(policy))
+    assert {"reading the Pod", "listing its values", "in all"} <= set(evaluation.where_time_goes(policy))
 
 
 def test_the_benchmark_of_nodes_runs(monkeypatch, capsys):
