@@ -14,6 +14,10 @@ rules:
 - apiGroups: [batch]
   resources: [jobs, cronjobs]
   verbs: [get, list]
+# Most controllers report a rejected Pod only in an event.
+- apiGroups: [""]
+  resources: [events]
+  verbs: [list]
 # Only for rules of your own that read them.
 - apiGroups: [""]
   resources: [namespaces]

@@ -17,7 +17,7 @@ from podlaw.cli.style import Style
 from podlaw.cli.text import write_errors
 from podlaw.engine import Policy
 from podlaw.manifests.documents import Documents
-from podlaw.messages.answers import Answer, single_answers, with_namespaces
+from podlaw.messages.answers import Answer, Ask, single_answers, with_namespaces
 from podlaw.messages.manifest_nodes import with_nodes
 from podlaw.v1 import policy_pb2 as pb
 
@@ -99,8 +99,19 @@ def answers_for(
     """Evaluate all objects, here or on a server, as :func:`podlaw.messages.answers.answers` does."""
     wanted.kubernetes = options.kubernetes
     with client_for(options) as door:
-        singles = logged(single_answers(documents, wanted, door.ask, later), len(documents.subjects), "evaluated")
-        yield from with_namespaces(with_nodes(singles, documents, door.ask, node), documents, door.ask)
+        yield from answers_from(door.ask, documents, wanted, later, node)
+
+
+def answers_from(
+    ask: Ask,
+    documents: Documents,
+    wanted: pb.EvaluateRequest,
+    later: Sequence[pb.EvaluateRequest] = (),
+    node: pb.NodeState | None = None,
+) -> Iterator[Answer]:
+    """Evaluate all objects with a client that is open already."""
+    singles = logged(single_answers(documents, wanted, ask, later), len(documents.subjects), "evaluated")
+    return with_namespaces(with_nodes(singles, documents, ask, node), documents, ask)
 
 
 def client_for(options: argparse.Namespace) -> "AbstractContextManager[LocalClient | RemoteClient]":

@@ -21,7 +21,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     options.namespace(where, "that of the context")
     where.add_argument("-A", "--all-namespaces", action="store_true", help="read all namespaces")
     parser.add_argument(
-        "--dry-run", action="store_true", help="also let the cluster create each Pod with dryRun=All: it stores nothing"
+        "--dry-run", action="store_true", help="also send each Pod and claim with dryRun=All, which stores nothing"
     )
     options.where(parser)
     options.kubernetes(parser, "the Kubernetes version (default: that of the cluster)")
@@ -33,7 +33,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 COMMAND: Final = Command(
     "why",
-    "say why a cluster has no Pods for a workload",
+    "say why Pods in a cluster are missing, waiting or killed",
     add_arguments,
     ("kubectl podlaw why deployment/web", "kubectl podlaw why -A", "kubectl podlaw why -f deployment.yaml -n shop"),
 )

@@ -1,0 +1,121 @@
+"""The objects of a cluster. Each list is read at most once, however many workloads need it."""
+
+import json
+from collections import defaultdict
+from dataclasses import dataclass, field
+from functools import cached_property
+from http import HTTPStatus
+from typing import Any, Final
+
+from podlaw.cluster.connection import Connection
+from podlaw.cluster.errors import UnreadableError
+from podlaw.cluster.resources import NAMED, Resource
+from podlaw.manifests.json_path import at, text_at
+
+BUILT_IN: Final = {resource.singular: resource for resource in NAMED}
+_EVENTS: Final = Resource("", "v1", "events")
+
+
+def uid_of(value: Any) -> str:
+    """Return the UID of an object."""
+    return text_at(value, "metadata", "uid")
+
+
+def name_of(value: Any) -> str:
+    """Return the name of an object."""
+    return text_at(value, "metadata", "name")
+
+
+def created_at(value: Any) -> str:
+    """Return when an object was created, as a text that sorts by time."""
+    return text_at(value, "metadata", "creationTimestamp")
+
+
+def items_at(value: Any, *path: str) -> list[Any]:
+    """Return the list at a path, empty if there is none."""
+    items = at(value, path)
+    return items if isinstance(items, list) else []
+
+
+def controller_of(value: Any) -> str:
+    """Return the UID of the object that controls another, "" if there is none."""
+    references = items_at(value, "metadata", "ownerReferences")
+    return next((text_at(owner, "uid") for owner in references if at(owner, ("controller",))), "")
+
+
+@dataclass
+class Listing:
+    """The objects of a list, and why it is incomplete."""
+
+    items: list[Any] = field(default_factory=list)
+    error: str = ""
+    _indexes: dict[tuple[str, ...], dict[str, list[Any]]] = field(default_factory=dict)
+
+    def where(self, path: tuple[str, ...], text: str) -> list[Any]:
+        """Return the objects with a text at a path."""
+        if path not in self._indexes:
+            self._indexes[path] = defaultdict(list)
+            for item in self.items:
+                self._indexes[path][text_at(item, *path)].append(item)
+        return self._indexes[path].get(text, []) if text else []
+
+    @cached_property
+    def by_controller(self) -> dict[str, list[Any]]:
+        """The objects by the UID of their controller, the newest first."""
+        index = defaultdict(list)
+        for item in sorted(self.items, key=lambda item: (created_at(item), name_of(item)), reverse=True):
+            if controller := controller_of(item):
+                index[controller].append(item)
+        return dict(index)
+
+
+class Inventory:
+    """Reads lists when they are first needed: by namespace, or for all namespaces at once."""
+
+    def __init__(self, cluster: Connection, *, is_everywhere: bool = False) -> None:
+        """Take the connection."""
+        self.cluster, self._is_everywhere = cluster, is_everywhere
+        self._listings: dict[tuple[Resource, str, str], Listing] = {}
+        self._served: dict[str, tuple[int, bytes]] = {}
+
+    def listing(self, resource: Resource, namespace: str = "", selector: str = "") -> Listing:
+        """Return a list that includes the objects of a namespace that match a field selector."""
+        key = resource, "" if self._is_everywhere else namespace, selector
+        if key not in self._listings:
+            self._listings[key] = self._read(*key)
+        return self._listings[key]
+
+    def warning_events(self, namespace: str) -> Listing:
+        """Return the events of type Warning."""
+        return self.listing(_EVENTS, namespace, "type=Warning")
+
+    def _read(self, resource: Resource, namespace: str, selector: str) -> Listing:
+        listing, query = Listing(), {"fieldSelector": selector} if selector else {}
+        api_version = f"{resource.group}/{resource.version}".lstrip("/")
+        try:
+            for page in map(json.loads, self.cluster.all(resource, namespace, **query)):
+                kind = text_at(page, "kind").removesuffix("List")
+                for item in items_at(page, "items"):
+                    item["metadata"].pop("managedFields", None)
+                    listing.items.append({"apiVersion": api_version, "kind": kind, **item})
+        except UnreadableError as error:
+            listing.error = str(error)
+        return listing
+
+    def resource_of(self, api_version: str, kind: str) -> Resource | None:
+        """Return the resource of a kind, None if the cluster lacks it; raise :class:`UnreadableError`."""
+        group, _, version = api_version.rpartition("/")
+        known = BUILT_IN.get(kind.lower())
+        if not api_version or (known is not None and known.group == group):
+            return known
+        if api_version not in self._served:
+            self._served[api_version] = self.cluster.send("GET", Resource(group, version, "").path().rstrip("/"), {})
+        status, data = self._served[api_version]
+        if status == HTTPStatus.NOT_FOUND:
+            return None
+        if status != HTTPStatus.OK or not data.startswith(b"{"):
+            raise UnreadableError(f"the kinds of {api_version}: the server answers with status {status}")
+        for entry in items_at(json.loads(data), "resources"):
+            if entry["kind"] == kind and "/" not in entry["name"]:
+                return Resource(group, version, entry["name"], is_namespaced=entry["namespaced"])
+        return None

@@ -1,0 +1,229 @@
+"""``podlaw why`` on a mock, for states that need a kubelet or a failing server. cluster/why has the others."""
+
+import json
+import shutil
+
+import pytest
+
+from podlaw.cli.diagnosis.eligibility import is_eligible
+from podlaw.cli.diagnosis.merging import applied
+from tests.cli.recorded_cluster import recorded_cluster
+from tests.cluster.fake_cluster import PLURALS, fake_cluster
+from tests.cluster.why.objects import container, limit_range, node, pod, workload
+from tests.places import ROOT
+
+READY = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
+NO_CPU = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": "1 Insufficient cpu."}
+PENDING = {"phase": "Pending", "conditions": [NO_CPU]}
+OOM = {"terminated": {"reason": "OOMKilled", "exitCode": 137}}
+
+
+def stored(value, status=None, owner=None, namespace="default", year=2020):
+    metadata = {"namespace": namespace, "uid": f"{namespace}/{value['kind']}/{value['metadata']['name']}"}
+    metadata["creationTimestamp"] = f"{year}-01-01T00:00:00Z"
+    if owner:
+        metadata["ownerReferences"] = [{"kind": owner["kind"], "controller": True, **owner["metadata"]}]
+    return value | {"metadata": value["metadata"] | metadata, "status": status or {}}
+
+
+def event(about, reason, message, year=2021):
+    fields = {"reason": reason, "message": message, "lastTimestamp": f"{year}-01-01T00:00:00Z"}
+    involved = {"kind": about["kind"], **about["metadata"]}
+    return stored({"kind": "Event", "metadata": {"name": reason}, "involvedObject": involved, **fields})
+
+
+def running(**status):
+    return READY | {"containerStatuses": [{"name": "app", **status}]}
+
+
+def evicted(message):
+    return {"phase": "Failed", "reason": "Evicted", "message": message}
+
+
+WEB = stored(workload("StatefulSet", replicas=1), {"replicas": 1, "updatedReplicas": 1, "observedGeneration": 1})
+
+
+@pytest.fixture
+def why(podlaw, tmp_path, monkeypatch):
+    for kind in ("Pod", "Event", "Node", "Job", "CronJob"):
+        monkeypatch.setitem(PLURALS, kind, f"{kind.lower()}s")
+
+    def run(objects, *words, forbidden=()):
+        with fake_cluster(tmp_path, *objects) as cluster:
+            cluster.forbidden = forbidden
+            ran = podlaw("why", *words, "--kubeconfig", cluster.kubeconfig)
+        run.requests = cluster.requests
+        return ran._replace(out=" ".join(ran.out.split()))
+
+    return run
+
+
+@pytest.mark.parametrize(
+    ("status", "sign", "text"),
+    [
+        (READY, "✓", "would be admitted"),
+        (running(lastState={"terminated": {"reason": "Completed", "exitCode": 0}}), "✓", "would be admitted"),
+        (running(lastState={"terminated": {"reason": "Error", "exitCode": 2}}), "!", "exit code 2"),
+        ({"phase": "Pending"}, "!", "Pod web-0: Pending"),
+        (running(state={"waiting": {"reason": "ErrImagePull", "message": "\x1b[2J"}}), "✗", r"\x1b[2J Nothing in"),
+        (running(state={"waiting": {"reason": "CrashLoopBackOff"}}, lastState=OOM), "✗", "has no memory limit"),
+        (evicted('Usage of EmptyDir volume "a" exceeds the limit "1Mi". '), "✗", "sizeLimit of an emptyDir"),
+        (evicted('Container app exceeded its local ephemeral storage limit "1Mi". '), "✗", "limit of one container"),
+        (evicted("The node was low on resource: ephemeral-storage. "), "✗", "has no storage budget"),
+        (evicted("The node was low on resource: memory. "), "✗", "pressure on the node"),
+        ({"phase": "Failed", "reason": "OutOfcpu"}, "✗", "OutOfcpu"),
+        (PENDING, "✗", "podlaw finds room on node free, but the cluster wins"),
+    ],
+)
+def test_the_status_of_a_pod(why, status, sign, text):
+    objects = [WEB, stored(pod(name="web-0"), status, WEB), node("free", "2")]
+    ran = why(objects)
+    assert (ran.status, ran.out[0], "✓" in ran.out[1:]) == (int(sign == "✗"), sign, False)
+    assert text in ran.out
+    ran = why(objects, "--strict", "-o", "json")
+    assert (ran.status, json.loads(ran.out)["outcome"]) == (int(sign != "✓"), "failing" if sign == "✗" else "admitted")
+
+
+def test_the_memory_limit_of_the_whole_pod(why):
+    killed = stored(pod(resources={"limits": {"memory": "1Gi"}}), running(state=OOM))
+    assert "share the Pod's memory limit of 1Gi" in why([killed]).out
+
+
+def test_the_default_of_an_init_container_that_has_changed_since(why):
+    killed = pod(initContainers=[container("setup", limits={"memory": "32Mi"})])
+    text = "LimitRanger plugin set: memory limit for init container setup"
+    killed["metadata"]["annotations"] = {"kubernetes.io/limit-ranger": text}
+    killed = stored(killed, {"initContainerStatuses": [{"name": "setup", "state": OOM}]})
+    bounds = limit_range(default={"memory": "1Gi"}) | {"metadata": {"name": "bounds", "namespace": "default"}}
+    assert "32Mi, an earlier default of a LimitRange" in why([killed, bounds]).out
+
+
+@pytest.mark.parametrize(("status", "expected"), [({"phase": "Pending"}, 1), (READY, 0)])
+def test_events_count_until_the_pod_is_ready(why, status, expected):
+    waiting = stored(pod(name="web-0"), status, WEB)
+    ran = why([WEB, waiting, event(waiting, "FailedMount", "no such secret")])
+    assert (ran.status, "no such secret" in ran.out) == (expected, bool(expected))
+
+
+@pytest.mark.parametrize(("name", "sign"), [("web-0", "✗"), ("web-db-0", "✓")])
+def test_an_evicted_pod_that_is_gone(why, name, sign):
+    gone = {"kind": "Pod", "metadata": {"name": name, "namespace": "default", "uid": "old"}}
+    objects = [
+        WEB,
+        stored(pod(name="web-0"), READY, WEB),
+        event(gone, "Evicted", "The node was low on resource: pids."),
+    ]
+    assert why(objects).out[0] == sign
+
+
+@pytest.mark.parametrize(("updated", "sign"), [(0, "!"), (1, "✓")])
+def test_a_paused_update(why, updated, sign):
+    paused = {"type": "Progressing", "status": "Unknown", "reason": "DeploymentPaused"}
+    status = WEB["status"] | {"updatedReplicas": updated, "conditions": [paused]}
+    assert why([stored(workload("Deployment"), status)]).out[0] == sign
+
+
+def test_missing_pods_whose_event_has_expired(why):
+    assert "! StatefulSet" in why([WEB]).out
+
+
+@pytest.mark.parametrize(("year", "status"), [(2019, 0), (2021, 1)])
+def test_only_the_latest_run_of_a_cron_job_counts(why, year, status):
+    cron_job = stored(workload("CronJob"))
+    complete, failed = (
+        stored(workload("Job", pod(name=end)), {"conditions": [{"type": end, "status": "True"}]}, cron_job, year=when)
+        for end, when in (("Complete", 2020), ("Failed", year))
+    )
+    for failure in (failed, event(cron_job, "FailedCreate", "exceeded quota", year)):
+        assert why([cron_job, complete, failure]).status == status
+
+
+@pytest.mark.parametrize(
+    ("resource", "status"), [("pods", READY), ("events", {"phase": "Pending"}), ("nodes", PENDING)]
+)
+def test_what_cannot_be_read_is_named(why, resource, status):
+    ran = why([WEB, stored(pod(name="web-0"), status, WEB)], "sts", forbidden=(resource,))
+    assert (ran.err, "✓" in ran.out) == ("", False)
+    assert f'resources: ["{resource}"]' in ran.out
+
+
+def test_a_healthy_workload_needs_no_events(why):
+    assert why([WEB, stored(pod(name="web-0"), READY, WEB)], "--strict", forbidden=("events", "nodes")).status == 0
+
+
+def test_the_requests_do_not_grow_with_the_workloads(why):
+    def requests(number):
+        objects = []
+        for name in (f"team-{index}" for index in range(number)):
+            owner = stored(workload("StatefulSet", replicas=3), namespace=name)
+            large = pod(container(requests={"cpu": "3"}))
+            objects += [node(name, "2"), owner, stored(large, PENDING, owner, name)]
+        assert why(objects, "-A").out.count("Short of cpu") == number
+        return why.requests
+
+    assert requests(1) == requests(20)
+
+
+def dry_run(podlaw, tmp_path, answer, *words):
+    more = {"admin POST /api/v1/namespaces/shop/pods?dryRun=All api-xxxxxxxxxx-": answer} if answer else {}
+    shop = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}}
+    more["admin GET /api/v1/namespaces/shop"] = {"status": 200, "body": shop}
+    with recorded_cluster(tmp_path, **more) as (kubeconfig, _):
+        return podlaw("why", "deploy/api", "--dry-run", "--kubeconfig", kubeconfig, *words)
+
+
+@pytest.mark.parametrize(
+    "case",
+    [
+        (403, "Forbidden", "violates PodSecurity", 1),
+        (422, "Invalid", "is invalid", 1),
+        (500, "", 'admission webhook "a" denied the request', 1),
+        (409, "AlreadyExists", "already exists", 0),
+        (400, "BadRequest", 'admission webhook "a" does not support dry run', 2),
+        (401, "Unauthorized", "Unauthorized", 2),
+        (403, "Forbidden", 'User "a" cannot create resource "pods"', 2),
+        (429, "TooManyRequests", "try again later", 2),
+        (500, "InternalError", "failed calling webhook", 2),
+    ],
+)
+def test_the_answers_to_a_dry_run(podlaw, tmp_path, case):
+    code, reason, message, status = case
+    ran = dry_run(podlaw, tmp_path, {"status": code, "body": {"kind": "Status", "reason": reason, "message": message}})
+    assert (ran.status, "rejects" in ran.out, "✓" in ran.out) == (status, status == 1, status == 0)
+
+
+@pytest.mark.long
+def test_a_dry_run_does_not_overrule_house_rules(podlaw, tmp_path):
+    house = shutil.copytree(ROOT / "examples" / "house", tmp_path / "house")
+    with (house / "rules.yaml").open("a") as file:
+        file.write("- {name: closed, when: container.name is not empty, deny: we are closed, examples: []}\n")
+    ran = dry_run(podlaw, tmp_path, None, "--rules", house)
+    assert (ran.status, "disagree" in ran.out) == (1, False)
+
+
+def test_apply_removes_only_what_it_applied():
+    last = pod(container(limits={"cpu": 1}), container("old"))
+    current = pod(container("injected"), container(limits={"cpu": "1", "memory": "1Gi"}), container("old"))
+    current["metadata"]["annotations"] = {"kubectl.kubernetes.io/last-applied-configuration": json.dumps(last)}
+    containers = applied(pod(container(limits={})), current)["spec"]["containers"]
+    assert containers == [container("injected"), container(limits={"memory": "1Gi"})]
+    assert applied(last, current)["spec"] == current["spec"]
+
+
+@pytest.mark.parametrize(
+    ("operator", "values", "expected"),
+    [
+        ("In", ["5"], True),
+        ("NotIn", ["5"], False),
+        ("Exists", [], True),
+        ("DoesNotExist", [], False),
+        ("Gt", ["4"], True),
+        ("Lt", ["5"], False),
+    ],
+)
+def test_node_affinity_and_taints(operator, values, expected):
+    terms = {"nodeSelectorTerms": [{"matchExpressions": [{"key": "pool", "operator": operator, "values": values}]}]}
+    affinity = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}}
+    tainted = node("a", "1", pool="5")
+    assert is_eligible(pod(affinity=affinity, tolerations=[{"operator": "Exists"}]), tainted) == expected
+    assert not is_eligible(pod(affinity=affinity, tolerations=[{"key": "pool", "value": "other"}]), tainted)
