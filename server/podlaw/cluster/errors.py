@@ -11,3 +11,7 @@ class UnreadableError(ClusterError):
 
 class GoneError(ClusterError):
     """Changes that the server does not have any more, because they are too old: the objects must be listed again."""
+
+
+class NotFoundError(UnreadableError):
+    """An object or an API that the cluster does not have."""

@@ -1,0 +1,155 @@
+"""The credentials of a kubeconfig user, renewed when they end. No error contains them."""
+
+import json
+import math
+import os
+import subprocess
+import time
+from base64 import b64encode
+from dataclasses import dataclass, replace
+from datetime import datetime
+from threading import Lock
+from typing import Any, Final
+
+from kubernetes.client import Configuration
+from kubernetes.config.kube_config import KubeConfigLoader
+
+from podlaw.cluster.errors import ClusterError
+from podlaw.cluster.kubeconfig import Target, content_of, no_connection
+
+_FILE_SECONDS: Final = 50
+"""After this time, files are read again."""
+
+_CLUSTER_INFO: Final = ("server", "tls-server-name", "insecure-skip-tls-verify", "proxy-url", "disable-compression")
+
+
+@dataclass(frozen=True, slots=True, repr=False)
+class Credential:
+    """The header Authorization, a client certificate with its key in PEM, and when they end."""
+
+    authorization: str = ""
+    certificate: bytes = b""
+    end: float = 0
+
+
+class Credentials:
+    """Provides the current credential to all threads."""
+
+    def __init__(self, target: Target) -> None:
+        """Take the context; nothing is read or run yet."""
+        self._target = target
+        self._lock = Lock()
+        self._current = Credential()
+
+    def current(self, rejected: Credential | None = None) -> Credential:
+        """Return the credential, a new one if it has ended or was rejected; raise :class:`ClusterError`."""
+        with self._lock:
+            if self._current is rejected or self._current.end <= time.time():
+                self._current = self._load()
+            return self._current
+
+    def _load(self) -> Credential:
+        user = self._target.user
+        certificate = content_of(user, "client-certificate")
+        certificate += certificate and b"\n" + content_of(user, "client-key")
+        credential = Credential(self._authorization(), certificate, time.time() + _FILE_SECONDS)
+        if "exec" in user and not credential.authorization and not certificate:
+            return _from_plugin(user["exec"], self._target.cluster)
+        return credential
+
+    def _authorization(self) -> str:
+        user = self._target.user
+        if "tokenFile" in user:
+            try:
+                return _bearer(content_of(user, "tokenFile").decode("utf-8-sig", "replace"), "tokenFile")
+            except ClusterError:
+                if self._current.authorization:  # the file is being replaced
+                    return self._current.authorization
+                if "token" not in user:
+                    raise
+        if "token" in user:
+            return _bearer(user["token"], "token")
+        if "auth-provider" in user:
+            return _from_provider(user)
+        return basic(user["username"], user.get("password", "")) if "username" in user else ""
+
+
+def basic(name: str, password: str) -> str:
+    """Return the header value for basic authentication."""
+    return "Basic " + b64encode(f"{name}:{password}".encode()).decode()
+
+
+def _bearer(token: str, source: str) -> str:
+    token = token.strip()
+    if not (token and token.isascii() and token.isprintable()):
+        raise no_connection(f"{source} must give one line of ASCII as the token")
+    return f"Bearer {token}"
+
+
+def _from_provider(user: dict[str, Any]) -> str:
+    """Ask the client library, which renews the tokens of ``oidc`` and ``gcp`` and keeps them in the entry."""
+    config = {
+        "clusters": [{"name": "own", "cluster": {"server": "unused"}}],
+        "users": [{"name": "own", "user": user}],
+        "contexts": [{"name": "own", "context": {"cluster": "own", "user": "own"}}],
+    }
+    settings, source = Configuration(), f"auth-provider {user['auth-provider'].get('name')}"
+    try:
+        KubeConfigLoader(config, "own").load_and_set(settings)
+        token = settings.api_key["BearerToken"].removeprefix("Bearer ")
+    except Exception as error:  # of several libraries, and their texts can contain tokens
+        raise no_connection(f"{source} gives no token ({type(error).__name__}): log in again") from None
+    return _bearer(token, source)
+
+
+def _from_plugin(plugin: dict[str, Any], cluster: dict[str, Any]) -> Credential:
+    source = f"the credential plugin {plugin.get('command', '')}"
+    output = _run(plugin, cluster, source)
+    try:
+        answer = json.loads(output)
+        if answer["apiVersion"] != plugin["apiVersion"]:
+            raise no_connection(f"{source} does not answer in {plugin['apiVersion']}")
+        status = answer["status"]
+        end = status.get("expirationTimestamp")
+        credential = Credential(end=datetime.fromisoformat(end).timestamp() if end else math.inf)
+        if certificate := status.get("clientCertificateData"):
+            credential = replace(credential, certificate=f"{certificate}\n{status['clientKeyData']}".encode())
+        if status.get("token") or not certificate:
+            credential = replace(credential, authorization=_bearer(status["token"], source))
+    except (AttributeError, LookupError, TypeError, ValueError):
+        raise no_connection(f"{source} prints no ExecCredential with a token or a certificate") from None
+    return credential
+
+
+def _run(plugin: dict[str, Any], cluster: dict[str, Any], source: str) -> bytes:
+    """Return the output of a plugin. It shares standard error, and standard input if that is a terminal."""
+    if "command" not in plugin or "apiVersion" not in plugin:
+        raise no_connection("exec needs a command and an apiVersion")
+    is_interactive = plugin.get("interactiveMode") != "Never" and os.isatty(0)
+    if plugin.get("interactiveMode") == "Always" and not is_interactive:
+        raise no_connection(f"{source} needs a terminal as standard input")
+    spec = {"interactive": is_interactive} | ({"cluster": _info(cluster)} if "provideClusterInfo" in plugin else {})
+    info = json.dumps({"kind": "ExecCredential", "apiVersion": plugin["apiVersion"], "spec": spec}, default=str)
+    try:
+        return subprocess.check_output(  # noqa: S603 - the user's kubeconfig names it
+            [plugin["command"], *map(str, plugin.get("args", ()))],
+            stdin=None if is_interactive else subprocess.DEVNULL,
+            env={**os.environ, **plugin.get("env", {}), "KUBERNETES_EXEC_INFO": info},
+        )
+    except subprocess.CalledProcessError as error:
+        raise no_connection(f"{source} ended with status {error.returncode}") from None
+    except (OSError, ValueError) as error:
+        reason = getattr(error, "strerror", "its arguments are invalid")
+        hint = " ".join(str(plugin.get("installHint", "")).split())
+        raise no_connection(f"{source} cannot be run: {reason}{hint and f'. {hint}'}") from None
+
+
+def _info(cluster: dict[str, Any]) -> dict[str, Any]:
+    """Return what a plugin learns about the cluster."""
+    info = {key: cluster[key] for key in _CLUSTER_INFO if key in cluster} | {"config": None}
+    if authority := content_of(cluster, "certificate-authority"):
+        info["certificate-authority-data"] = b64encode(authority).decode()
+    for extension in cluster.get("extensions", ()):
+        if isinstance(extension, dict) and extension.get("name") == "client.authentication.k8s.io/exec":
+            info["config"] = extension.get("extension")
+    return info
