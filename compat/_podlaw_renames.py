@@ -61,6 +61,8 @@ NAMES = {
     "messages.subjects:request_about": "_podlaw_retired.surroundings:request_about",
     "messages.subjects:rooms": "_podlaw_retired.rooms:rooms",
     "messages.subjects:shortages": "_podlaw_retired.rooms:shortages",
+    "webhook.reviewer:NoAnswerError": "podlaw.webhook.evaluation:NoAnswerError",
+    "webhook.reviewer:SECONDS": "podlaw.webhook.evaluation:SECONDS",
 }
 """Functions, classes and constants that are gone from their module, and members that are gone from their class."""
 

@@ -28,7 +28,24 @@ rules:
 - apiGroups: [storage.k8s.io]
   resources: [storageclasses]
   verbs: [list, watch]
-# To name the workloads that a new LimitRange or ResourceQuota concerns.
+# To deny nothing that another webhook or an admission policy may still complete.
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [mutatingwebhookconfigurations]
+  verbs: [list, watch]
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [mutatingadmissionpolicies]
+  verbs: [list]
+# To read a scaled workload, the owner of a Pod, and a claim that a StatefulSet may reuse.
+- apiGroups: [apps]
+  resources: [replicasets]
+  verbs: [get]
+- apiGroups: [batch]
+  resources: [jobs]
+  verbs: [get]
+- apiGroups: [""]
+  resources: [replicationcontrollers, persistentvolumeclaims]
+  verbs: [get]
+# For the same, and to name the workloads that a new LimitRange or ResourceQuota concerns.
 - apiGroups: [apps]
   resources: [deployments, statefulsets, daemonsets]
   verbs: [list]
@@ -117,6 +134,22 @@ spec:
   selector:
     matchLabels: {app: podlaw-webhook}
 ---
+# No selector can name an API server. Add its addresses as `from` and `to` with an ipBlock, if you know them.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: podlaw-webhook
+  namespace: podlaw
+spec:
+  podSelector:
+    matchLabels: {app: podlaw-webhook}
+  policyTypes: [Ingress, Egress]
+  ingress:
+  - ports: [{port: 8443}]
+  egress:
+  - ports: [{port: 443}, {port: 6443}, {port: 8443}, {port: 16443}] # the usual ports of API servers
+  - ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}] # some clusters give Pods its name
+---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
@@ -139,7 +172,7 @@ webhooks:
   rules:
   - apiGroups: [apps]
     apiVersions: [v1]
-    resources: [deployments, statefulsets, daemonsets, replicasets]
+    resources: [deployments, statefulsets, daemonsets, replicasets, deployments/scale, statefulsets/scale, replicasets/scale]
     operations: [CREATE, UPDATE]
     scope: Namespaced
   - apiGroups: [batch]
@@ -149,20 +182,21 @@ webhooks:
     scope: Namespaced
   - apiGroups: [""]
     apiVersions: [v1]
-    resources: [replicationcontrollers, limitranges, resourcequotas]
+    resources: [replicationcontrollers, replicationcontrollers/scale, limitranges, resourcequotas]
     operations: [CREATE, UPDATE]
     scope: Namespaced
   - apiGroups: [""]
     apiVersions: [v1]
-    resources: [pods]
-    operations: [CREATE]
+    resources: [pods, pods/resize]
+    operations: [CREATE, UPDATE]
     scope: Namespaced
   # podlaw would not check other objects, so the API server does not call it for them.
   matchConditions:
   - name: something-changes
     expression: oldObject == null || object.spec != oldObject.spec
-  - name: belongs-to-no-workload
+  - name: is-a-pod-or-belongs-to-no-workload
     expression: >-
+      request.kind.kind == "Pod" ||
       !has(object.metadata.ownerReferences) || !object.metadata.ownerReferences.exists(owner, has(owner.controller) &&
       owner.controller && owner.apiVersion in ["apps/v1", "batch/v1", "v1"] && owner.kind in ["Deployment",
       "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob", "ReplicationController"])

@@ -58,16 +58,15 @@ def test_workers_that_hang(tmp_path):
 
 
 def test_a_version_that_podlaw_does_not_know(tmp_path):
-    with fake_cluster(tmp_path, namespace("strict", "deny")) as cluster:
+    with fake_cluster(tmp_path, namespace("strict", "deny"), limit_range("shop", DEFAULT)) as cluster:
         cluster.version = "v1.99.0"
         with asked(tmp_path, cluster.kubeconfig) as webhook:
             wait_until(lambda: webhook.send("GET", "/readyz")[0] == 200)
-            answer = webhook.first(changed("Deployment web", namespace="strict"))
-            assert answer["allowed"]
-            assert answer["warnings"][0].startswith(
-                "podlaw did not check Deployment: kubernetes: 'v1.99.0' is not known"
-            )
-            assert b'podlaw_reviews_total{result="unchecked"} 1.0' in webhook.send("GET", "/metrics")[1]
+            assert b"podlaw_cluster_version_covered 0.0" in webhook.send("GET", "/metrics")[1]
+            notice, rejection, _ = webhook.warnings("Deployment web")
+            assert notice.startswith("podlaw: the rules do not cover Kubernetes v1.99.0: answers are for 1.")
+            assert "will be rejected" in rejection
+            assert webhook.warnings("Deployment web", namespace="strict") == [notice]
 
 
 @pytest.mark.parametrize(("age", "is_denied"), [(100, True), (1000, False)])

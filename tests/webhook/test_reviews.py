@@ -94,7 +94,8 @@ def test_long_warnings_are_split_and_cut(webhook):
         for number in range(20)
     ]
     answer = webhook.review(changed("Deployment web", spec__template__spec__containers=containers))
-    assert len(answer["warnings"]) == 10
+    assert len(set(answer["warnings"])) == 10
+    assert answer["warnings"][-1] == "and 32 more"  # of 20 rejections and 20 warnings
     assert max(map(len, answer["warnings"])) <= 120
     assert answer["warnings"][0] == "Pods of Deployment web will be rejected:"
     assert all(one["name"] in answer["auditAnnotations"]["findings"] for one in containers)
@@ -158,7 +159,9 @@ def test_a_quota_that_is_used_up(webhook, cluster):
     assert webhook.review(three)["warnings"] == [f"Pods of Deployment web: {room}"]
     old = changed("Deployment web", namespace="full", status={"replicas": 1})
     new = {"spec__template__spec__containers__0__image": "b", "status": {"replicas": 1}}
-    assert "warnings" not in webhook.review(changed("Deployment web", namespace="full", old=old, **new))
+    assert "will be stuck" in webhook.warnings("Deployment web", namespace="full", old=old, **new)[1]
+    new["spec__strategy"] = {"type": "Recreate"}
+    assert webhook.warnings("Deployment web", namespace="full", old=old, **new) == []
     large = {"spec__template__spec__containers__0__resources": {"requests": {"cpu": "2"}}}
     denied = webhook.review(changed("Deployment web", namespace="full", **large))
     assert not denied["allowed"]
@@ -181,6 +184,7 @@ def test_metrics(webhook):
     text = webhook.send("GET", "/metrics")[1].decode()
     assert 'podlaw_reviews_total{result="warned"}' in text
     assert "podlaw_cluster_view_age_seconds" in text
+    assert "podlaw_cluster_version_covered 1.0" in text
 
 
 def test_the_policy_service_is_not_offered(webhook):

@@ -4054,7 +4054,10 @@ type RuleReference struct {
 	// The first Kubernetes minor version of the rule or case; "" if not limited.
 	Since string `protobuf:"bytes,7,opt,name=since,proto3" json:"since,omitempty"`
 	// The first Kubernetes minor version to which it no longer applies; "" if not limited.
-	Until         string `protobuf:"bytes,8,opt,name=until,proto3" json:"until,omitempty"`
+	Until string `protobuf:"bytes,8,opt,name=until,proto3" json:"until,omitempty"`
+	// Whether it is a house rule: one of a folder that extends the shipped rules. Kubernetes does not apply it, and
+	// its message is not one of Kubernetes.
+	House         bool `protobuf:"varint,9,opt,name=house,proto3" json:"house,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4143,6 +4146,13 @@ func (x *RuleReference) GetUntil() string {
 		return x.Until
 	}
 	return ""
+}
+
+func (x *RuleReference) GetHouse() bool {
+	if x != nil {
+		return x.House
+	}
+	return false
 }
 
 // A comparison in a condition.
@@ -6015,7 +6025,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"json_patch\x18\f \x01(\tR\tjsonPatch\x12\x16\n" +
 	"\x06digest\x18\v \x01(\tR\x06digest\x12\x14\n" +
 	"\x05order\x18\x12 \x03(\tR\x05order\x12-\n" +
-	"\aon_node\x18\x13 \x01(\v2\x14.podlaw.v1.PodOnNodeR\x06onNode\"\xbf\x01\n" +
+	"\aon_node\x18\x13 \x01(\v2\x14.podlaw.v1.PodOnNodeR\x06onNode\"\xd5\x01\n" +
 	"\rRuleReference\x12\x18\n" +
 	"\aruleset\x18\x01 \x01(\tR\aruleset\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\tR\aversion\x12\x12\n" +
@@ -6024,7 +6034,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x04file\x18\x05 \x01(\tR\x04file\x12\x12\n" +
 	"\x04line\x18\x06 \x01(\x05R\x04line\x12\x14\n" +
 	"\x05since\x18\a \x01(\tR\x05since\x12\x14\n" +
-	"\x05until\x18\b \x01(\tR\x05until\"\x92\x01\n" +
+	"\x05until\x18\b \x01(\tR\x05until\x12\x14\n" +
+	"\x05house\x18\t \x01(\bR\x05house\"\x92\x01\n" +
 	"\n" +
 	"Comparison\x12\x12\n" +
 	"\x04left\x18\x01 \x01(\tR\x04left\x12\x1a\n" +

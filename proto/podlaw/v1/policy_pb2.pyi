@@ -763,7 +763,7 @@ class Verdict(_message.Message):
     def __init__(self, allowed: bool = ..., stage: _Optional[str] = ..., code: _Optional[int] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., findings_left_out: _Optional[int] = ..., values: _Optional[_Iterable[_Union[Value, _Mapping]]] = ..., conclusions: _Optional[_Union[Conclusions, _Mapping]] = ..., kubernetes: _Optional[str] = ..., policy_version: _Optional[str] = ..., policy_digest: _Optional[str] = ..., pod: _Optional[_Union[KubernetesObject, _Mapping]] = ..., trace: _Optional[_Iterable[_Union[Firing, _Mapping]]] = ..., persistent_volume_claim: _Optional[_Union[KubernetesObject, _Mapping]] = ..., limit_ranges: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., checks: _Optional[_Iterable[_Union[Check, _Mapping]]] = ..., json_patch: _Optional[str] = ..., digest: _Optional[str] = ..., order: _Optional[_Iterable[str]] = ..., on_node: _Optional[_Union[PodOnNode, _Mapping]] = ...) -> None: ...
 
 class RuleReference(_message.Message):
-    __slots__ = ("ruleset", "version", "rule", "case", "file", "line", "since", "until")
+    __slots__ = ("ruleset", "version", "rule", "case", "file", "line", "since", "until", "house")
     RULESET_FIELD_NUMBER: _ClassVar[int]
     VERSION_FIELD_NUMBER: _ClassVar[int]
     RULE_FIELD_NUMBER: _ClassVar[int]
@@ -772,6 +772,7 @@ class RuleReference(_message.Message):
     LINE_FIELD_NUMBER: _ClassVar[int]
     SINCE_FIELD_NUMBER: _ClassVar[int]
     UNTIL_FIELD_NUMBER: _ClassVar[int]
+    HOUSE_FIELD_NUMBER: _ClassVar[int]
     ruleset: str
     version: str
     rule: str
@@ -780,7 +781,8 @@ class RuleReference(_message.Message):
     line: int
     since: str
     until: str
-    def __init__(self, ruleset: _Optional[str] = ..., version: _Optional[str] = ..., rule: _Optional[str] = ..., case: _Optional[int] = ..., file: _Optional[str] = ..., line: _Optional[int] = ..., since: _Optional[str] = ..., until: _Optional[str] = ...) -> None: ...
+    house: bool
+    def __init__(self, ruleset: _Optional[str] = ..., version: _Optional[str] = ..., rule: _Optional[str] = ..., case: _Optional[int] = ..., file: _Optional[str] = ..., line: _Optional[int] = ..., since: _Optional[str] = ..., until: _Optional[str] = ..., house: bool = ...) -> None: ...
 
 class Comparison(_message.Message):
     __slots__ = ("left", "operator", "right", "left_value", "right_value")

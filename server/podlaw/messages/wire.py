@@ -80,6 +80,7 @@ def rule_message(rule: RuleReference) -> pb.RuleReference:
         line=rule.line,
         since=rule.since,
         until=rule.until,
+        house=rule.house,
     )
 
 

@@ -1,0 +1,58 @@
+"""Decides whether a foreseen rejection is a reason to block a workload."""
+
+from collections.abc import Iterator
+from fractions import Fraction
+from itertools import chain
+
+from podlaw.engine.values.quantity import QuantityError, parse
+from podlaw.manifests.subjects import Subject
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.webhook.evaluation import findings_of
+from podlaw.webhook.mutators import POLICIES, WEBHOOKS, mutator_of
+from podlaw.webhook.view import MUTATORS, NAMESPACE, Limits
+
+
+def doubt_about(finding: pb.Finding, subject: Subject, verdict: pb.Verdict, limits: Limits) -> str:
+    """Return why a Pod or claim may be admitted despite a rejection; "" if nothing suggests it."""
+    about, is_house = finding.explanation, finding.rule.house
+    values = [value for value in verdict.values if value.resource == about.resource]
+    named = next((value for value in values if value.path == about.at), None)
+    is_missing = bool(about.resource) and named is None and not about.observed
+    if about.limit_range and named and named.origin.kind == pb.ORIGIN_KIND_DECLARED:
+        return ""
+    if not is_house and any(value.origin.rule.house for value in values):
+        return "this depends on a house default"
+    if MUTATORS not in limits:
+        unread = f"podlaw cannot read {WEBHOOKS.plural} or {POLICIES[0].plural}, which may add what is missing"
+        return unread if is_missing and not is_house else ""
+    if is_missing or is_house or any(value.origin.source.startswith("limitRanges") for value in values):
+        namespace = limits[NAMESPACE].get(subject.namespace)
+        if name := mutator_of(subject, namespace, chain.from_iterable(limits[MUTATORS].values())):
+            return f"{name} may still add what is missing"
+    return ""
+
+
+def is_step_towards_fix(before: pb.Verdict | None, after: pb.Verdict) -> bool:
+    """Whether an update of a rejected Pod ends or eases a rejection, or changes amounts and makes nothing worse."""
+    if before is None or before.allowed:
+        return False
+    old, new = dict(_excesses(before)), dict(_excesses(after))
+    if any(key not in new or new[key] < excess for key, excess in old.items()):
+        return True
+    return old == new and _amounts(before) != _amounts(after)
+
+
+def _amounts(verdict: pb.Verdict) -> dict[str, str]:
+    return {value.path: value.value for value in verdict.values}
+
+
+def _excesses(verdict: pb.Verdict) -> Iterator[tuple[tuple[str, ...], Fraction]]:
+    """Yield what identifies each rejection, and how far its amount is from the bound."""
+    for finding in findings_of(verdict):
+        about = finding.explanation
+        try:
+            excess = abs(parse(about.observed).exact - parse(about.bound).exact)
+        except QuantityError:
+            yield (finding.name, finding.summary), Fraction()
+        else:
+            yield (finding.name, about.limit_range, about.subject, about.resource, about.at), excess

@@ -1,0 +1,75 @@
+"""Applies house rules to Pods, as Kubernetes knows neither their denials nor their defaults."""
+
+import asyncio
+import json
+from collections import Counter
+from contextlib import suppress
+from dataclasses import replace
+from typing import Final
+
+from podlaw.cluster.errors import ClusterError
+from podlaw.manifests.subjects import POD, Owner, Subject
+from podlaw.manifests.workloads import subjects_of
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.webhook.evaluation import Evaluation, NoAnswerError, findings_of
+from podlaw.webhook.messages import AdmissionResponse, Review, controller_of
+from podlaw.webhook.view import View, state_of
+from podlaw.webhook.wording import rejection_text, response_with
+
+_OWNER_SECONDS: Final = 0.3
+_OWNER_LEVELS: Final = 2
+"""A Pod belongs to a ReplicaSet or Job, and that to a Deployment or CronJob."""
+
+
+async def house_answer(evaluation: Evaluation, view: View, *, can_deny: bool) -> AdmissionResponse:
+    """Deny a Pod that breaks house rules, or warn. Its workload is read first, as an exception may depend on it."""
+    review = evaluation.review
+    pod = Subject(POD, review.value, "", review.namespace)
+    broken = await _broken_rules(evaluation, view, pod)
+    if broken and (owner := await _workload_of(review, view)):
+        broken = await _broken_rules(evaluation, view, replace(pod, owner=owner))
+    return response_with((rejection_text(pod, finding) for finding in broken), is_denied=can_deny and bool(broken))
+
+
+async def _broken_rules(evaluation: Evaluation, view: View, pod: Subject) -> list[pb.Finding]:
+    """Return the denials of house rules; for an update, of those that the Pod breaks more often than before."""
+    state, old = state_of(view.limits(pod.namespace), pod.namespace), evaluation.review.old
+    pods = [pod] if old is None else [pod, replace(pod, value=old)]
+    verdicts = await evaluation.verdicts([(subject, state) for subject in pods], ())
+    if not all(verdicts):
+        raise NoAnswerError("there was an error or no time")
+    broken = [finding for finding in findings_of(verdicts[0]) if finding.rule.house]
+    counts = Counter(finding.name for finding in broken)
+    counts.subtract(finding.name for verdict in verdicts[1:] for finding in findings_of(verdict))
+    return [finding for finding in broken if counts[finding.name] > 0]
+
+
+async def _workload_of(review: Review, view: View) -> Owner | None:
+    """Return the topmost workload of a Pod that can be read in time."""
+    owner, value = None, review.value
+    with suppress(TimeoutError, ClusterError):
+        async with asyncio.timeout(_OWNER_SECONDS):
+            for _ in range(_OWNER_LEVELS):
+                if not (reference := controller_of(value)):
+                    break
+                value = await view.stored(reference["kind"], reference["name"], review.namespace)
+                if not value or value["metadata"].get("uid") != reference.get("uid"):
+                    break
+                owner = next(subjects_of(Subject(reference["kind"], value, "", review.namespace))).owner
+    return owner
+
+
+async def house_defaults(evaluation: Evaluation, view: View) -> AdmissionResponse:
+    """Answer with the JSON Patch of the verdict on a new Pod.
+
+    Kubernetes' own pod-level defaults are left to the API server: they must count containers that later webhooks add.
+    """
+    review = evaluation.review
+    state = state_of(view.limits(review.namespace), review.namespace)
+    (verdict,) = filter(
+        None, await evaluation.verdicts([(Subject(POD, review.value, "", review.namespace), state)], ["jsonPatch"])
+    )
+    sets_pod_level = any(value.origin.rule.house for value in verdict.values if value.path.startswith("spec.resources"))
+    left_out = ("/status",) if sets_pod_level else ("/status", "/spec/resources")
+    patch = [step for step in json.loads(verdict.json_patch or "[]") if not step["path"].startswith(left_out)]
+    return AdmissionResponse(patch=json.dumps(patch) if patch else "")

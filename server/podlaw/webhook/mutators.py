@@ -1,0 +1,53 @@
+"""Finds the mutating webhooks and admission policies that may change a Pod or claim before it is checked."""
+
+from collections.abc import Iterable, Mapping
+from typing import Any, Final
+
+from podlaw.cluster.resources import Resource
+from podlaw.manifests.json_path import at
+from podlaw.manifests.subjects import Subject
+
+_GROUP: Final = "admissionregistration.k8s.io"
+WEBHOOKS: Final = Resource(_GROUP, "v1", "mutatingwebhookconfigurations", is_namespaced=False)
+POLICIES: Final = tuple(
+    Resource(_GROUP, version, "mutatingadmissionpolicies", is_namespaced=False) for version in ("v1", "v1beta1")
+)
+
+_OWN: Final = "defaults.podlaw.dev"
+"""podlaw's own mutating webhook: verdicts contain what it adds."""
+
+
+def mutators_in(value: Any) -> list[dict[str, Any]]:
+    """Return the names, rules and selectors in a MutatingWebhookConfiguration or MutatingAdmissionPolicy."""
+    if constraints := at(value, ("spec", "matchConstraints")):
+        return [{**constraints, "name": value["metadata"]["name"], "rules": constraints.get("resourceRules")}]
+    keys = ("name", "rules", "namespaceSelector", "objectSelector")
+    return [{key: hook.get(key) for key in keys} for hook in value.get("webhooks") or () if hook["name"] != _OWN]
+
+
+def mutator_of(subject: Subject, namespace: Any, mutators: Iterable[Mapping[str, Any]]) -> str:
+    """Return the name of a mutator that selects a new object, or "". Match conditions count as true."""
+    for mutator in mutators:
+        if (
+            any(_covers(rule, f"{subject.kind.lower()}s") for rule in mutator["rules"] or ())
+            and _selects(mutator.get("namespaceSelector"), namespace)
+            and _selects(mutator.get("objectSelector"), subject.value)
+        ):
+            return str(mutator["name"])
+    return ""
+
+
+def _covers(rule: Mapping[str, Any], plural: str) -> bool:
+    wanted = {"operations": {"CREATE"}, "apiGroups": {""}, "resources": {plural, f"{plural}/*", "*/*"}}
+    return all((names | {"*"}).intersection(rule.get(key) or ()) for key, names in wanted.items())
+
+
+def _selects(selector: Any, value: Any) -> bool:
+    if not selector or value is None:
+        return True
+    labels = at(value, ("metadata", "labels")) or {}
+    for term in selector.get("matchExpressions") or ():
+        has_label = labels.get(term["key"]) in term["values"] if term.get("values") else term["key"] in labels
+        if has_label != (term["operator"] in ("In", "Exists")):
+            return False
+    return bool((selector.get("matchLabels") or {}).items() <= labels.items())

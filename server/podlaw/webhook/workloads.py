@@ -1,0 +1,138 @@
+"""Says what will happen to the Pods and claims of a workload, and denies one that cannot work."""
+
+import asyncio
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import islice
+from typing import Any, Final
+
+from podlaw.cluster.errors import ClusterError, UnreadableError
+from podlaw.manifests.subjects import CLAIM, POD, QUOTA, RANDOM, Subject
+from podlaw.manifests.workloads import subjects_of
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.webhook.certainty import doubt_about, is_step_towards_fix
+from podlaw.webhook.evaluation import Evaluation, NoAnswerError, findings_of
+from podlaw.webhook.messages import AdmissionResponse, Review, unchecked
+from podlaw.webhook.room import Templates, add_room
+from podlaw.webhook.view import Limits, View, as_if_empty, state_of
+from podlaw.webhook.wording import Text, rejection_text, response_with, title_of
+
+_MAX_SUBJECTS: Final = 100
+"""The most objects that are checked for a workload: its Pod and the claims."""
+
+
+class WorkloadReview:
+    """The review of a workload or a new Pod; of the Pod, it says only what the API server does not."""
+
+    def __init__(self, evaluation: Evaluation, view: View) -> None:
+        """Find the Pod and the claims that the object creates, before and after an update."""
+        review = evaluation.review
+        self._evaluation, self._view, self._review = evaluation, view, review
+        self._created = _created(review, review.value)
+        self._stored = [] if review.old is None else _created(review, review.old)
+        stored = [subject.value for subject in self._stored]
+        self._changed = [subject for subject in self._created if subject.value not in stored]
+
+    async def answer(self, *, can_deny: bool) -> AdmissionResponse:
+        """Return the answer. A denial needs the current limits, which the view may not have yet."""
+        if len(self._created) > _MAX_SUBJECTS:
+            return unchecked(self._review.kind, f"its Pod has more than {_MAX_SUBJECTS - 1} claims")
+        limits = self._view.limits(self._review.namespace)
+        texts, rejected = await self._foreseen(limits)
+        if not (can_deny and rejected):
+            return response_with(texts)
+        try:
+            async with asyncio.timeout_at(self._evaluation.end):
+                current = await self._view.current_limits(self._review.namespace)
+                if current != limits:
+                    texts, rejected = await self._foreseen(current)
+                denials, doubts = await self._denials(rejected, current)
+        except (TimeoutError, ClusterError, NoAnswerError) as error:
+            reason = str(error) or "it took too long"
+            notice = f"podlaw did not check whether this is up to date, so it rejects nothing: {reason}"
+            return response_with(texts).with_notice(notice)
+        return response_with(denials, is_denied=True) if denials else response_with([*texts, *doubts])
+
+    async def _foreseen(self, limits: Limits) -> tuple[list[Text], list[Subject]]:
+        """Return the warnings, and the new or changed Pod and claims that are wanted and rejected."""
+        namespace, created = self._review.namespace, self._created
+        is_growing = self._review.old is None or any(subject.owner and subject.owner.missing for subject in created)
+        if not is_growing and not self._changed:
+            return [], []
+        state = state_of(limits, namespace)
+        checks = [(replace(subject, may_exist=subject.may_exist or not is_growing), state) for subject in created]
+        stored = self._stored if self._changed and limits[QUOTA] else []
+        verdicts = await self._evaluation.verdicts([*checks, *((replace(s, may_exist=True), state) for s in stored)])
+        verdicts, replaced = verdicts[: len(created)], list(zip(stored, verdicts[len(created) :], strict=True))
+        await add_room(self._evaluation, [(subject, state) for subject in created], verdicts, replaced)
+        evaluated = [pair for pair in zip(created, verdicts, strict=True) if is_growing or pair[0] in self._changed]
+        texts = list(_texts(evaluated, limits))
+        for subject, verdict in evaluated:
+            gap = "there was an error or no time" if verdict is None else state.gap_for(subject)
+            if gap and subject.owner:
+                texts.append((f"{title_of(subject)} are not checked", gap))
+        rejected = (subject for subject, verdict in evaluated if findings_of(verdict) and subject in self._changed)
+        return texts, [subject for subject in rejected if _is_wanted(subject)]
+
+    async def _denials(self, rejected: Sequence[Subject], limits: Limits) -> tuple[list[Text], list[Text]]:
+        """Return why the workload cannot work even in an empty namespace, and why rejections are no such reason."""
+        namespace, evaluation = self._review.namespace, self._evaluation
+        empty, without_quotas = state_of(as_if_empty(limits), namespace), state_of({**limits, QUOTA: {}}, namespace)
+        denials: list[Text] = []
+        doubts: list[Text] = []
+        for subject in rejected:
+            state = without_quotas if empty.gap_for(subject) else empty
+            stored = [old for old in self._stored if (old.kind, old.name) == (subject.kind, subject.name)]
+            requests = [evaluation.request((each, state), orders=each is subject) for each in (subject, *stored)]
+            responses = list(filter(None, await evaluation.responses(requests, len(requests))))
+            if len(responses) < len(requests):
+                raise NoAnswerError("there was an error or no time")
+            verdict = responses[0].verdict
+            if any(is_step_towards_fix(old.verdict, verdict) for old in responses[1:]):
+                continue
+            if all(doubt_about(finding, subject, verdict, limits) for finding in findings_of(verdict)):
+                continue
+            if doubt := await self._way_out(subject, responses[0]):
+                doubts.append((title_of(subject), doubt))
+            else:
+                denials += _texts([(subject, verdict)], limits)
+        return denials, doubts
+
+    async def _way_out(self, subject: Subject, response: pb.EvaluateResponse) -> str:
+        """Return how a controller may get a Pod or claim that the rules reject; "" if it cannot."""
+        if any(outcome.allowed for outcome in response.orders.outcomes):
+            return "another order of the LimitRanges admits them, and the order is random"
+        if subject.kind != CLAIM or RANDOM in subject.name:
+            return ""
+        try:
+            claim = await self._view.stored(CLAIM, subject.name, subject.namespace)
+        except UnreadableError:
+            return f"claim {subject.name} may exist, and podlaw cannot read persistentvolumeclaims"
+        return f"claim {subject.name} exists, and stays as it is" if claim else ""
+
+
+def _created(review: Review, value: dict[str, Any]) -> list[Subject]:
+    """Return the Pod that the object of a review creates, and the claims."""
+    subjects = islice(subjects_of(Subject(review.kind, value, "", review.namespace)), _MAX_SUBJECTS + 1)
+    is_new = review.old is None  # but it has a uid
+    return [replace(subject, may_exist=subject.may_exist and not is_new) for subject in subjects if not subject.error]
+
+
+def _is_wanted(subject: Subject) -> bool:
+    """Whether a workload has replicas and is not suspended. A new DaemonSet has not counted its nodes yet."""
+    owner = subject.owner
+    return owner is not None and owner.kind != POD and (owner.wanted > 0 or owner.kind == "DaemonSet")
+
+
+def _texts(evaluated: Templates, limits: Limits) -> Iterator[Text]:
+    """Yield the rejections, the doubts about them, and then the warnings."""
+    doubts = []
+    for subject, verdict in evaluated:
+        for finding in findings_of(verdict):
+            if verdict is not None and (subject.owner or finding.rule.house):
+                doubt = doubt_about(finding, subject, verdict, limits) if subject.owner else ""
+                doubts += [(title_of(subject), doubt)] if doubt else []
+                yield rejection_text(subject, finding, is_certain=not doubt)
+    yield from doubts
+    for subject, verdict in evaluated:
+        yield from ((title_of(subject), finding.summary) for finding in findings_of(verdict, pb.SEVERITY_WARNING))
