@@ -88,7 +88,7 @@ rules:
         changes: [{side: limits, resource: cpu, direction: lower, old: 3}]
         rejections:
         - {name: resource-requirements/request-within-limit, resource: cpu, observed: "3"}
-        - {name: limit-range/maximum, limitRange: a, resource: cpu, observed: "3"}
+        - {name: limit-range/maximum, limitRange: a, resource: cpu, observed: 800m}
         - {name: limit-range/maximum, limitRange: b, resource: cpu, observed: 500m}
         - {name: limit-range/maximum, limitRange: a, resource: cpu, observed: "7", at: "the sum of limits[cpu]"}
         - {name: limit-range/limit-to-request-ratio, limitRange: a, resource: cpu, observed: "8.5"}
@@ -98,8 +98,8 @@ rules:
     concludes:
       alternatives:
       - set limits.cpu to 3
-      - raise max.cpu in LimitRange a to 3
-      - raise max.cpu in LimitRange b to 3
+      - raise max.cpu in LimitRange a to 800m
+      - raise max.cpu in LimitRange b to 800m
       - raise max.cpu for Pods in LimitRange a to 7
       - raise maxLimitRequestRatio.cpu in LimitRange a to 9
 
@@ -122,12 +122,12 @@ rules:
         - {name: quota-requirements/required-amounts}
         - {name: limit-range/maximum, limitRange: a, resource: cpu, at: "the sum of limits[cpu]"}
         - {name: limit-range/limit-to-request-ratio, limitRange: a, resource: cpu}
-        - {name: limit-range/maximum, limitRange: b, resource: cpu, observed: "3"}
+        - {name: limit-range/maximum, limitRange: b, resource: cpu, observed: 300m}
         - {name: limit-range/maximum, limitRange: c, resource: memory}
         - {name: limit-range/minimum, limitRange: d, resource: cpu}
     concludes:
       alternatives:
-      - raise max.cpu in LimitRange b to 3
+      - raise max.cpu in LimitRange b to 300m
       - remove limits.cpu from the ResourceQuotas
       - remove max.cpu for Pods from LimitRange a
       - remove maxLimitRequestRatio.cpu from LimitRange a
@@ -170,6 +170,16 @@ rules:
         conclusions: {quotaAmounts: [{quota: a, resource: cpu, requested: 500m, left: 0}]}
         inputs: {owner: {spec: {parallelism: 5, completions: 3}}, resourceQuotas: [{metadata: {name: a}, status: {hard: {cpu: 1}}}]}
     concludes: {quotaNeeds: [raise cpu of ResourceQuota a to 2500m]}
+  - given:
+      fix:
+        conclusions: {quotaAmounts: [{quota: a, resource: memory, requested: 1Gi, left: 0}]}
+        inputs: {owner: {spec: {parallelism: 2, completions: 5}}, resourceQuotas: [{metadata: {name: a}, status: {hard: {memory: 0}}}]}
+    concludes: {quotaNeeds: [raise memory of ResourceQuota a to 2Gi]}
+  - given:
+      fix:
+        conclusions: {quotaAmounts: [{quota: a, resource: memory, requested: 1Gi, left: 0}]}
+        inputs: {owner: {spec: {jobTemplate: {spec: {parallelism: 2}}}}, resourceQuotas: [{metadata: {name: a}, status: {hard: {memory: 0}}}]}
+    concludes: {quotaNeeds: [raise memory of ResourceQuota a to 2Gi]}
 
 define:
   cuts:

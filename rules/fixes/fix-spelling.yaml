@@ -39,6 +39,8 @@ rules:
     concludes: {meantAmount: "2"}
   - given: {written: {resource: memory, number: "1,024", suffix: mi}}
     concludes: {meantAmount: 1024Mi}
+  - given: {written: {resource: memory, number: "2,5", suffix: mi}}
+    concludes: {meantAmount: 2.5Mi}
   - given: {written: {resource: memory, number: "1,500", suffix: gi}}
     silent: true
   - given: {written: {resource: cpu, number: "4", suffix: gb}}
