@@ -14,7 +14,7 @@ COMPILE := $(BIN)/pip-compile --quiet --generate-hashes --no-emit-index-url --no
 # durable_rules calls a function that Python 3.13 no longer has under this name.
 RENAMED := CPPFLAGS="$${CPPFLAGS:-} -DPyEval_CallObject=PyObject_CallObject"
 
-.PHONY: install example test test-all test-long test-install test-cluster namespaces test-repositories test-page test-clients test-image test-ray lint types check mutate second-opinion record differential triples proto picture pictures wheel image lock clean
+.PHONY: install example test test-all test-long test-install test-cluster namespaces test-repositories test-page test-clients test-image test-ray lint types check mutate second-opinion fuzz record differential triples proto picture pictures wheel image lock clean
 
 install: $(READY)
 
@@ -99,6 +99,13 @@ mutate: install
 second-opinion: install
 	$(BIN)/python -m tests.second_opinion.comparing $(if $(COUNT),--count $(COUNT)) --seed $(SEED) --seconds $(SECONDS)
 
+# Fuzzes the parsers with atheris, for so many seconds each: see docs/proof.md.
+FUZZ_SECONDS ?= 60
+
+fuzz: install
+	$(BIN)/python -m pip install --quiet --require-hashes -r tests/fuzz/requirements.txt
+	$(BIN)/python -m tests.fuzz $(FUZZ_SECONDS) $(TARGET) $(INPUT)
+
 # Kubernetes' own code answers (it needs Go): see recorder/README.md.
 MINOR ?= 1.37
 PATCH ?= 0
@@ -162,6 +169,7 @@ lock:
 	$(COMPILE) -o requirements.txt pyproject.toml
 	$(COMPILE) --extra cluster,completion,dev,web -c requirements.txt -o requirements-dev.txt pyproject.toml
 	$(COMPILE) -c requirements-dev.txt -o tests/fleet/requirements.txt tests/fleet/requirements.in
+	$(COMPILE) -c requirements-dev.txt -o tests/fuzz/requirements.txt tests/fuzz/requirements.in
 	$(COMPILE) -c requirements-dev.txt -o tests/page/requirements.txt tests/page/requirements.in
 
 clean:
