@@ -17,6 +17,15 @@ rules:
     concludes: {podCgroupFiles: {cpuMax: no limit, memoryMax: 1, memoryMaxBytes: 1, cpuShares: 2, cpuWeight: 1}}
   - given: {container: {}, pod.status: {qosClass: Guaranteed}}
     concludes: {podCgroupFiles: {cpuMax: no limit, memoryMax: no limit, cpuShares: 2, cpuWeight: 1}}
+  - kubernetes: "1.37"
+    given:
+      container: {requests: {cpu: 500m, memory: 1Gi}, limits: {cpu: 500m, memory: 2Gi}}
+      podLevel: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}
+      settings: {memoryThrottlingFactor: 0.9, memoryReservationPolicy: TieredReservation}
+    concludes:
+      podCgroupFiles:
+        {cpuMax: 50000 100000, memoryMax: 2Gi, cpuQuota: 50000, cpuPeriod: 100000, cpuShares: 512, cpuWeight: 20,
+         memoryMaxBytes: 2147483648, memoryLowBytes: 1073741824, memoryHighBytes: 2040107008}
 
 - name: files of a container
   source: kuberuntime.generateLinuxContainerResources
@@ -34,6 +43,15 @@ rules:
       containerCgroupFiles:
         app: {cpuMax: 50000 100000, memoryMax: 1Gi, cpuQuota: 50000, cpuPeriod: 100000, memoryMaxBytes: 1073741824, cpuShares: 512, cpuWeight: 59}
         log: {cpuMax: no limit, memoryMax: no limit, cpuShares: 2, cpuWeight: 1}
+  - kubernetes: "1.37"
+    given:
+      container: {requests: {cpu: 500m, memory: 1Gi}, limits: {cpu: 500m, memory: 2Gi}}
+      podLevel: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}
+      settings: {memoryThrottlingFactor: 0.9, memoryReservationPolicy: TieredReservation}
+    concludes:
+      containerCgroupFiles:
+        app: {cpuMax: 50000 100000, memoryMax: 2Gi, cpuQuota: 50000, cpuPeriod: 100000, cpuShares: 512, cpuWeight: 59,
+         memoryMaxBytes: 2147483648, memoryLowBytes: 1073741824, memoryHighBytes: 2040107008}
 
 define:
   cgroupFiles:

@@ -12,6 +12,7 @@ rules:
   examples:
   - {question: outlook, given: {first: {}, summary: {}}, concludes: {}}
   - {question: outlook, given: {first: {spec: {priorityClassName: high}}, summary: {}}, silent: true}
+  - {question: outlook, given: {first: {spec: {priorityClassName: high, priority: 0}}, summary: {}}, concludes: {}}
 
 - name: place of a Pod
   source: eviction.rankMemoryPressure, rankPIDPressure, rankDiskPressureFunc
@@ -100,6 +101,10 @@ rules:
       ranks:
       - {index: 0, signals: [pid.available], rank: 1, podCount: 2, criterion: none, resource: pids, request: 0, priority: 0, usage: 0,
          reason: "uses 0 process IDs; before api, which ranks the same, so either may go first"}
+  - question: outlook
+    given: {first: {}, statistics: {memory: {workingSetBytes: 20992}}, signal: memory.available}
+    concludes:
+      ranks: [{index: 0, signals: [memory.available], rank: 1, podCount: 1, criterion: none, resource: memory, request: 0, priority: 0, usage: 20992, reason: uses 20.5Ki and requests nothing}]
 
 - name: eviction of a Pod
   source: eviction.synchronize

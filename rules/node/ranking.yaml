@@ -147,6 +147,11 @@ rules:
       secondStatistics: {process_stats: {process_count: 7}}
       signal: pid.available
     concludes: {ranking: [api, web]}
+  - question: rankingReasons
+    given: {first: {}, second: {}, statistics: {}, secondStatistics: {process_stats: {process_count: 2}}, signal: pid.available}
+    concludes: {rankingReasons: [{signal: pid.available, first: api, second: web, key: usage, firstValue: "2", secondValue: "0"}]}
+  - given: {first: {}, second: {}, statistics: {}, signal: pid.available}
+    concludes: {ranking: [api, web]}
 
 - name: rank by bytes on disk
   source: eviction.rankDiskPressureFunc

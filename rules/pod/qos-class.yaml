@@ -56,6 +56,7 @@ rules:
       container: {requests: {cpu: 1, memory: 1Gi}}
       "pod.spec.containers.1": {name: b, image: b, resources: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 2, memory: 2Gi}}}
     concludes: {qosClass: Burstable}
+  - {kubernetes: "1.37", given: {container: {requests: {cpu: 1}}, podLevel: {}}, concludes: {qosClass: Burstable}}
 
 define:
   computedClass:

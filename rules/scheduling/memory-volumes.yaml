@@ -99,6 +99,18 @@ rules:
       volume: {emptyDir: {medium: Memory}}
       allocatable: {memory: 15Gi}
     concludes: {emptyDirMemorySize: {scratch: 15Gi}}
+  - given: {container: {limits: {memory: 1}}, volume: {emptyDir: {medium: Memory}}, allocatable: {memory: 15Gi}}
+    concludes: {emptyDirMemorySize: {scratch: "1"}}
+  - given: {container: {limits: {memory: 1Gi}}, sidecar: {requests: {memory: 1Gi}}, volume: {emptyDir: {medium: Memory}}, allocatable: {memory: 15Gi}}
+    concludes: {emptyDirMemorySize: {scratch: 15Gi}}
+  - kubernetes: "1.36"
+    given:
+      container: {limits: {memory: 1Gi}}
+      sidecar: {requests: {memory: 0}, limits: {memory: 1}}
+      "pod.spec.initContainers.1": {name: setup, image: setup}
+      volume: {emptyDir: {medium: Memory}}
+      allocatable: {memory: 15Gi}
+    concludes: {emptyDirMemorySize: {scratch: "1073741825"}}
 
   - about: without allocatable, the capacity of the node counts
     given: {container: {}, volume: {emptyDir: {medium: Memory}}, node.status: {capacity: {memory: 16Gi}}}

@@ -32,6 +32,9 @@ rules:
     question: placement
     given: {container: {}, pod.spec: {priorityClassName: high}, nodePods: [{metadata: {name: web, uid: u}, spec: {priority: 3}}]}
     concludes: {arrival: {index: 0, patch: {podlaw: {presence: running}, metadata: {uid: u}, status: {qosClass: BestEffort}}}}
+  - question: placement
+    given: {container: {}, pod.spec: {priority: 5}, nodePods: [{metadata: {name: web, uid: u}, spec: {priority: 3}}]}
+    concludes: {arrival: {index: 0, patch: {podlaw: {presence: running}, metadata: {uid: u}, spec: {priority: 5}, status: {qosClass: BestEffort}}}}
 
 - name: the Pod needs room once
   source: podlaw

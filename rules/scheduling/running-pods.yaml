@@ -131,6 +131,10 @@ rules:
   - {given: {other: {limits: {cpu: 1}}, otherPodLevel: {requests: {cpu: 2}}}, fills: {otherPodLevel.limits.cpu: 2}}
   - {given: {other: {limits: {cpu: 1}}, otherPodLevel: {requests: {cpu: 2}}, nodePods.0.status: {qosClass: Burstable}}, silent: true}
   - {given: {other: {}, otherPodLevel: {requests: {cpu: 2}}}, silent: true}
+  - {given: {other: {requests: {cpu: 1}, limits: {cpu: 3}}, otherPodLevel: {requests: {cpu: 2}}}, fills: {otherPodLevel.limits.cpu: 3}}
+  - {kubernetes: "1.36", given: {other: {limits: {cpu: 1}}, otherPodLevel: {requests: {cpu: 2}}}, silent: true}
+  - given: {other: {limits: {cpu: 1}}, nodePods.0.spec.containers.1: {resources: {requests: {cpu: 1}}}, otherPodLevel: {requests: {cpu: 2}}}
+    silent: true
 
 define:
   sumOfRequests:
