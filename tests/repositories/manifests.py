@@ -33,7 +33,7 @@ apiVersion: v1
 kind: LimitRange
 metadata: {{name: {name}{f", namespace: {namespace}" if namespace else ""}}}
 spec:
-  limits: [{{type: Container, max: {{memory: {most}}}}}]
+  limits: [{{type: Container, max: {{memory: {most}}}, default: {{memory: {most}}}, defaultRequest: {{memory: 1Mi}}}}]
 """
 
 
