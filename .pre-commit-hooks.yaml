@@ -1,11 +1,13 @@
 - id: podlaw
   name: podlaw
-  description: Checks whether Kubernetes accepts the resources in changed manifests.
-  entry: podlaw evaluate --allow-empty -f
+  description: Checks whether Kubernetes accepts the resources that changed files affect.
+  entry: podlaw evaluate -f . --allow-empty --changed
+  require_serial: true
+  verbose: true
   language: python
   # The compiler flag of docs/install.md. A hook cannot set variables, but pip gets these words as arguments.
   # setuptools appends "=1" to a definition, which "//" turns into a comment.
   additional_dependencies:
   - durable_rules
   - --config-settings=--build-option=build_ext --define=PyEval_CallObject=PyObject_CallObject//
-  types_or: [yaml, json]
+  files: \.(ya?ml|json|tpl|tgz|env)$|(^|/)Kustomization$
