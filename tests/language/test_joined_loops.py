@@ -55,3 +55,12 @@ def test_requests_do_not_share_a_missing_input(tmp_path):
     policy = load(tmp_path, FACTS, rules)
     for name in "xy":
         assert policy.evaluate(Request({"items": [{"name": name}]})).conclusions == {"all": {name: name}}
+
+
+def test_a_definition_of_a_text_can_use_one_without_parameters(tmp_path):
+    rules = """define:
+  reserved: {is: 'split("x,z", ",")'}
+  isReserved: {given: {name: text}, is: name in reserved}
+rules: [{name: reserved, for each: {a: items}, when: isReserved(a.name), warn: "{a.name}"}]
+"""
+    assert warnings(load(tmp_path, FACTS, rules), "xyz") == ["x", "z"]
