@@ -111,6 +111,19 @@ rules:
   - about: admission has rejected this Pod already
     given: {hard: {cpu: 0}, object: {kind: Pod}, template: {rejection: quota-limits/exceeded}, podSpec: {}}
     silent: true
+  - about: only the growth of a stored claim counts
+    given:
+      hard: {requests.storage: 4Gi}
+      object: {kind: PersistentVolumeClaim, metadata: {name: a}, templates: [{object: {kind: PersistentVolumeClaim}, quotaUsage: {q/requests.storage: 5Gi}}]}
+      objects.0.stored: {kind: PersistentVolumeClaim, metadata: {name: a}, templates: [{object: {kind: PersistentVolumeClaim}, quotaUsage: {q/requests.storage: 3Gi}}]}
+    denies: ["exceeded quota: q, requested: requests.storage=2Gi, used: requests.storage=3Gi, limited: requests.storage=4Gi"]
+  - about: running Pods keep their room
+    given:
+      hard: {cpu: 2}
+      template: {copies: 2}
+      status: {replicas: 2}
+      second: {kind: Pod, templates: [{object: {kind: Pod}, quotaUsage: {q/cpu: 1}}]}
+    denies: ["exceeded quota: q, requested: cpu=1, used: cpu=2, limited: cpu=2"]
 
 define:
   templateErrors:

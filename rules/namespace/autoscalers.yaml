@@ -47,7 +47,7 @@ rules:
     result: if isStuck then "stuck" else "slow"
   when: >-
     demand.hasAllPods and short is not empty and exceededBy(demand.perReplica, usedAtFullScale) is empty
-    and exceededBy(demand.surge, usedAtRest + demand.surge) is empty
+    and roomIn(demand.perReplica, usedAtRest, 0) >= surgeOf(object, demand.replicas)
   warn: >-
     with the autoscalers at their maximum, a rolling update will be {result}: it needs {shortage(short, need)}.
     {raiseQuota(short, need)}{demand.lowerMaximum}
@@ -69,6 +69,21 @@ rules:
     silent: true
   - given: {hard: {cpu: 1}, template: {}}
     silent: true
+  - given: {hard: {cpu: 4}, template: {copies: 3}, autoscaler: {maxReplicas: 4}}
+    warns:
+    - >-
+      with the autoscalers at their maximum, a rolling update will be slow: it needs 5 cpu, but ResourceQuota q allows 4. Raise cpu
+      of q to 5
+  - about: another workload takes the room
+    given:
+      hard: {cpu: 3}
+      template: {}
+      autoscaler: {scaleTargetRef: {kind: StatefulSet, name: third}, maxReplicas: 2}
+      third: {kind: StatefulSet, templates: [{copies: 1, quotaUsage: {q/cpu: 1}}]}
+    warns:
+    - >-
+      with the autoscalers at their maximum, a rolling update will be stuck: it needs 4 cpu, but ResourceQuota q allows 3. Raise
+      cpu of q to 4
 
 - name: missing request
   source: podautoscaler.calculateRequests

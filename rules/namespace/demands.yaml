@@ -136,6 +136,116 @@ rules:
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 2, duringUpdates: 2, atFullScale: 2, peak: 2, raiseTo: 2}
+  - about: percentages of extra Pods are rounded up
+    given: {template: {copies: 101}, rollingUpdate: {maxSurge: 1%}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 101, duringUpdates: 103, atFullScale: 101, peak: 103, raiseTo: 103}
+  - about: a stored CronJob holds its running Jobs
+    given:
+      hard: {count/jobs.batch: 9}
+      used: {count/jobs.batch: 8, cpu: 5}
+      object: {kind: CronJob, metadata: {name: web, uid: a}, byKind: {CronJob: {status: {active: [{}, {}]}}}}
+      template: {}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: count/jobs.batch, hard: 9, atRest: 7, duringUpdates: 7, atFullScale: 7, peak: 7}
+      - {quota: q, resource: cpu, atRest: 4, duringUpdates: 4, atFullScale: 4, peak: 4, raiseTo: 4}
+  - about: Jobs that expire before the next run are not kept
+    given:
+      hard: {count/jobs.batch: 9}
+      object: {kind: CronJob}
+      template: {quotaUsage: {}}
+      spec: {schedule: "0 3 * * *", jobTemplate: {spec: {ttlSecondsAfterFinished: 86399}}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: count/jobs.batch, hard: 9, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1}
+  - given:
+      hard: {count/jobs.batch: 9}
+      object: {kind: CronJob}
+      template: {quotaUsage: {}}
+      spec: {schedule: "@daily", jobTemplate: {spec: {ttlSecondsAfterFinished: 86400}}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: count/jobs.batch, hard: 9, atRest: 1, duringUpdates: 2, atFullScale: 1, peak: 2}
+  - given:
+      hard: {count/jobs.batch: 9}
+      object: {kind: CronJob}
+      template: {quotaUsage: {}}
+      spec: {schedule: "5 * * * *", jobTemplate: {spec: {ttlSecondsAfterFinished: 3600}}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: count/jobs.batch, hard: 9, atRest: 1, duringUpdates: 2, atFullScale: 1, peak: 2}
+  - given:
+      hard: {count/jobs.batch: 9}
+      object: {kind: CronJob}
+      template: {quotaUsage: {}}
+      spec: {schedule: "*/5 * * * *", jobTemplate: {spec: {ttlSecondsAfterFinished: 299}}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: count/jobs.batch, hard: 9, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1}
+  - given:
+      hard: {count/jobs.batch: 9}
+      object: {kind: CronJob}
+      template: {quotaUsage: {}}
+      spec: {schedule: "* * * * *", jobTemplate: {spec: {ttlSecondsAfterFinished: 59}}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: count/jobs.batch, hard: 9, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1}
+  - given:
+      hard: {count/jobs.batch: 9}
+      object: {kind: CronJob}
+      template: {quotaUsage: {}}
+      spec: {schedule: "* * * * *", jobTemplate: {spec: {ttlSecondsAfterFinished: 60}}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: count/jobs.batch, hard: 9, atRest: 1, duringUpdates: 2, atFullScale: 1, peak: 2}
+  - given:
+      hard: {count/jobs.batch: 20}
+      object: {kind: CronJob}
+      template: {quotaUsage: {}}
+      spec: {successfulJobsHistoryLimit: 9, failedJobsHistoryLimit: 3}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: count/jobs.batch, hard: 20, atRest: 1, duringUpdates: 13, atFullScale: 1, peak: 13}
+  - given:
+      hard: {count/jobs.batch: 9}
+      object: {kind: CronJob}
+      template: {quotaUsage: {}}
+      spec: {jobTemplate: {spec: {ttlSecondsAfterFinished: 3600}}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: count/jobs.batch, hard: 9, atRest: 1, duringUpdates: 5, atFullScale: 1, peak: 5}
+  - about: what is suspended needs nothing
+    given: {hard: {count/jobs.batch: 9}, object: {kind: CronJob}, template: {copies: 0}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: count/jobs.batch, hard: 9, atRest: 0, duringUpdates: 0, atFullScale: 0, peak: 0}
+  - given: {hard: {count/pods: 9}, object: {kind: Job}, template: {copies: 0, quotaUsage: {q/count/pods: 1}}, spec: {completions: 5}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: count/pods, hard: 9, atRest: 0, duringUpdates: 0, atFullScale: 0, peak: 0}
+  - given: {hard: {count/pods: 9}, object: {kind: Job}, template: {copies: 2, quotaUsage: {q/count/pods: 1}}, spec: {completions: 5}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: count/pods, hard: 9, atRest: 2, duringUpdates: 5, atFullScale: 2, peak: 5}
+  - given: {hard: {count/replicasets.apps: 12}, used: {count/replicasets.apps: 4}, object: {metadata: {name: web, uid: a}}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: count/replicasets.apps, hard: 12, atRest: 4, duringUpdates: 12, atFullScale: 4, peak: 12}
+  - about: a setting that is no number adds nothing
+    given: {template: {copies: 2}, rollingUpdate: {maxSurge: many}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 2, duringUpdates: 2, atFullScale: 2, peak: 2, raiseTo: 2}
+  - given:
+      template: {}
+      autoscaler: {maxReplicas: 2}
+      rollingUpdate: {maxSurge: many}
+      third: {kind: Deployment, templates: [{copies: 1, quotaUsage: {q/cpu: 1}}]}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 2, duringUpdates: 3, atFullScale: 3, peak: 4, raiseTo: 4}
 
 tables:
   controlledResource:
@@ -230,12 +340,12 @@ define:
     about: What scales a workload. A HorizontalPodAutoscaler leaves one with 0 replicas alone.
     given: {object: Object}
     is: >-
-      last scaler in autoscalers where scaler.kind = object.kind and scaler.name = object.name
+      last scaler in autoscalers where scaler.kind = object.kind and scaler.name = object.name and object.kind not in ["Job", "CronJob", "DaemonSet"]
       and (scaler.object.keda is present or (any template in object.templates where template.copies > 0))
   nodes:
     about: On how many nodes a DaemonSet runs, if that is known.
     given: {object: Object}
-    is: if object.existing.desiredNodes is present then object.existing.desiredNodes else nodeCount
+    is: object.existing.desiredNodes otherwise nodeCount
   copiesOf:
     about: How many copies of a template exist at rest.
     given: {object: Object, template: Template}

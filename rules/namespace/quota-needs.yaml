@@ -42,6 +42,15 @@ rules:
     concludes:
       quotaNeeds:
       - {quota: q, resource: count/replicasets.apps, hard: 5, atRest: 1, duringUpdates: 12, atFullScale: 1, peak: 12, raiseTo: 12}
+  - given: {hard: {configmaps: 2, secrets: 2}, used: {configmaps: 0, secrets: 1}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: configmaps, hard: 2, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1}
+      - {quota: q, resource: secrets, hard: 2, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1}
+  - given: {hard: {cpu: 2}, object: {metadata: {name: web, annotations: {helm.sh/hook: "pre-upgrade"}}}, template: {}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, hard: 2, atRest: 0, duringUpdates: 1, atFullScale: 0, peak: 1}
 
 define:
   amountOf:

@@ -22,6 +22,8 @@ rules:
     warns: ["the namespace needs 9 cpu, but ResourceQuota q allows 2. Raise cpu of q to 9 (12 covers all updates and scaling)"]
   - given: {hard: {cpu: 2}, template: {copies: 3, rejection: limit-range/maximum}}
     silent: true
+  - given: {hard: {cpu: 0}, object: {kind: Job}, template: {rejection: quota-limits/exceeded}}
+    warns: ["the namespace needs 1 cpu, but ResourceQuota q allows 0. Raise cpu of q to 1"]
 
 - name: replicas
   source: replicaset.manageReplicas, resourcequota.CheckRequest
@@ -54,6 +56,11 @@ rules:
     silent: true
   - given: {hard: {cpu: 3}, used: {cpu: 3}, object: {metadata: {name: web, uid: a}}, template: {copies: 3}, status: {replicas: 3}}
     silent: true
+  - given: {hard: {cpu: 1000}, template: {copies: 1001}, rollingUpdate: {maxSurge: 100%}}
+    warns:
+    - >-
+      ResourceQuota q has room for 1000 of 1001 replicas. Raise cpu of q to 1001 (2002 covers all updates and scaling), or run 500
+      replicas
 
 - name: together
   about: Controllers compete for what is left, also with the objects that are applied after their workloads.
@@ -90,6 +97,12 @@ rules:
       count/replicasets.apps of q to 1 (12 covers all updates and scaling)
   - given: {hard: {cpu: 3}, template: {copies: 2}, second: {kind: Pod, templates: [{object: {kind: Pod}, quotaUsage: {q/cpu: 1}}]}}
     silent: true
+  - about: fewer replicas do not help here
+    given: {hard: {count/controllerrevisions.apps: 0}, object: {kind: StatefulSet}, template: {}}
+    warns:
+    - >-
+      all objects together need 1 count/controllerrevisions.apps, but ResourceQuota q allows 0, so what is created last is
+      rejected. Raise count/controllerrevisions.apps of q to 1 (12 covers all updates and scaling)
 
 - name: Helm hook
   source: Helm, action.execHook
@@ -127,9 +140,9 @@ rules:
 - name: nodes
   let:
     need: restNeed
-    room: copiesWithin(demand.perReplica, leftOf(usedAtRest)) + 1
-    short: exceededBy(demand.perReplica, usedAtRest + multipliedBy(demand.perReplica, room otherwise 0))
-  when: object.kind = "DaemonSet" and object.nodes is absent and demand.hasAllPods and room is present
+    room: roomIn(demand.perReplica, usedAtRest, 1)
+    short: exceededBy(demand.perReplica, usedAtRest + multipliedBy(demand.perReplica, room))
+  when: object.kind = "DaemonSet" and object.nodes is absent and demand.hasAllPods and short is not empty
   warn: >-
     ResourceQuota {quotaOf(firstOf(short))} has room for its Pods on {numberOf(room, "node")}, and the number of nodes is not known.
     `podlaw quota --nodes N` shows what N nodes need
@@ -217,8 +230,8 @@ define:
     about: A number of replicas that fits into some room together with the extra Pods of an update.
     given: {object: Object, room: int64}
     is: >-
-      larger(room - surgeOf(object, room),
-      if endsWith(object.maxSurge, "%") then (room * 100 div (100 + surgeOf(object, 100))) otherwise 0 else 0)
+      if endsWith(object.maxSurge, "%") then (room * 100 div (100 + surgeOf(object, 100))) otherwise room
+      else room - surgeOf(object, room)
   fewerReplicas:
     about: The advice to run fewer replicas, if that is enough and they can still be updated.
     given: {demand: Demand}

@@ -58,6 +58,8 @@ rules:
     silent: true
   - given: {hard: {cpu: 1}, object: {kind: StatefulSet}, template: {}}
     silent: true
+  - given: {hard: {cpu: 1}, object: {kind: StatefulSet}, template: {copies: 2}, status: {replicas: 2}}
+    silent: true
 
 - name: slow
   about: After a rejection, the ReplicaSet controller waits longer and longer, even if there is room again.
@@ -77,6 +79,8 @@ rules:
   - given: {hard: {cpu: 3}, template: {copies: 3}, rollingUpdate: {maxUnavailable: 33%}}
     silent: true
   - given: {hard: {cpu: 4}, template: {copies: 2}, rollingUpdate: {maxSurge: 5}}
+    silent: true
+  - given: {hard: {cpu: 4}, template: {copies: 3}}
     silent: true
 
 - name: not checked
