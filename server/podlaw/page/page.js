@@ -38,14 +38,15 @@ let shownFields = "";
 /** A call without an answer; the message says why. */
 class CallError extends Error {}
 
-async function call(method, message) {
-  const timeout = answers.now ? "10000" : "30000"; // the first answer may wait for the rules to be compiled
-  const headers = { "Content-Type": "application/json", "Connect-Timeout-Ms": timeout };
+async function call(method, message, retries = 3) {
+  const headers = { "Content-Type": "application/json", "Connect-Timeout-Ms": "10000" };
   const request = fetch(`/${SERVICE}/${method}`, { method: "POST", headers, body: JSON.stringify(message) });
   const response = await request.catch(() => {
     throw new CallError("The server does not answer. Is podlaw ui still running?");
   });
   const body = await response.json();
+  // On a slow machine, the first answer waits for the rules to be compiled.
+  if (body.code === "deadline_exceeded" && !answers.now && retries) return call(method, message, retries - 1);
   if (!response.ok) throw new CallError(body.message);
   return body;
 }
