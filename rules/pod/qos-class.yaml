@@ -57,6 +57,15 @@ rules:
       "pod.spec.containers.1": {name: b, image: b, resources: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 2, memory: 2Gi}}}
     concludes: {qosClass: Burstable}
   - {kubernetes: "1.37", given: {container: {requests: {cpu: 1}}, podLevel: {}}, concludes: {qosClass: Burstable}}
+  - kubernetes: "1.37"
+    given: {container: {}, podLevel: {requests: {cpu: 1, memory: 1}, limits: {cpu: 2, memory: 1}}}
+    concludes: {qosClass: Burstable}
+  - about: up to 1.36, the totals are compared, not the containers
+    kubernetes: "1.36"
+    given:
+      container: {requests: {cpu: 2}, limits: {cpu: 1, memory: 1}}
+      "pod.spec.containers.1": {name: b, image: b, resources: {requests: {cpu: 1}, limits: {cpu: 2, memory: 1}}}
+    concludes: {qosClass: Guaranteed}
 
 define:
   computedClass:
