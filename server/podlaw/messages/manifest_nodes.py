@@ -72,7 +72,8 @@ class _Placer:
     def add_nodes(self, nodes: Sequence[Subject], given: pb.NodeState, report: pb.NodeReport) -> None:
         """Make the state of each node. Of several Nodes, the first gets the Pods and the summary of the request."""
         self._has_nodes = bool(nodes)
-        for name, node in ({node.name: node for node in nodes} or {"": None}).items():
+        by_name: dict[str, Subject | None] = {node.name: node for node in nodes}
+        for name, node in (by_name or {"": None}).items():
             state = pb.NodeState(kubelet_config=given.kubelet_config)
             if not self._states:
                 state.CopyFrom(given)
