@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-limits
-version: 0.1.0
+version: 0.1.1
 about: Nothing can exceed a ResourceQuota. Only the first one that would be exceeded is reported.
 on: [CREATE, UPDATE, UPDATE/resize]
 begin: unless something was denied
@@ -16,8 +16,11 @@ rules:
   deny: "exceeded quota: {usage.quota.name}, requested: {listed(usage.added, exceeded)}, used: {listed(usage.quota.used, exceeded)}, limited: {listed(usage.quota.hard, exceeded)}"
   explain:
     summary: >-
-      message "{usage.title} needs {usage.added[firstName(exceeded)] otherwise 0} of {firstName(exceeded)}, but ResourceQuota "
-      + message "{usage.quota.name} has only {larger(leftOf(usage.quota, firstName(exceeded)) otherwise 0, 0)} left"
+      if (leftOf(usage.quota, firstName(exceeded)) otherwise 0) <= 0
+      then message "ResourceQuota {usage.quota.name} has no {firstName(exceeded)} left, and {usage.title} needs "
+      + message "{usage.added[firstName(exceeded)] otherwise 0}"
+      else message "{usage.title} needs {usage.added[firstName(exceeded)] otherwise 0} of {firstName(exceeded)}, but ResourceQuota "
+      + message "{usage.quota.name} has only {leftOf(usage.quota, firstName(exceeded)) otherwise 0} left"
     resource: resourceOf(firstName(exceeded))
     observed: usage.added[firstName(exceeded)]
     bound: usage.quota.hard[firstName(exceeded)]
