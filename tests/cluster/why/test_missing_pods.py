@@ -61,6 +61,7 @@ def test_a_stuck_update(namespace, memory, needed):
     assert all(part in text for part in ("0 new and 2 old", "exceeded quota", needed))
     assert ("use the amount that covers updates" in text) == (memory == "3Gi")
     assert not any(part in text for part in ("Fix", "kubectl", "disagree"))
+    assert namespace.run("why", "-f", namespace.file(old))[0] == 0  # a rollback needs no new Pod
     namespace.patch(quota, {"spec": {"hard": {"limits.memory": needed}}})
     namespace.wait_for(quota, needed)
     namespace.patch(old, {"metadata": {"annotations": {"retry": "now"}}})
@@ -120,6 +121,15 @@ def test_parallel_pods_and_an_event_that_is_over(namespace):
     assert "room for 2 of 5" in namespace.failure("job/web")
     namespace.patch(job, {"spec": {"parallelism": 2}})
     namespace.assert_quiet("job/web")
+
+
+def test_a_suspended_job_needs_no_room(namespace):
+    namespace.quota({"pods": "1"})
+    namespace.create(pod(name="other"), job := workload("Job", suspend=True))
+    namespace.pods(1)
+    namespace.assert_quiet()
+    namespace.patch(job, {"spec": {"suspend": False}})
+    assert "has no pods left, and the pod needs 1" in namespace.failure()
 
 
 def test_the_second_claim_of_a_stateful_set(namespace):

@@ -59,18 +59,19 @@ class Examination:
             key, previous = given.object_key, state.previous.get(given.object_key)
             if given.source is None:
                 self._observations[key] = Observation({"kind": given.kind, **given.value}, inventory)
-                self._add_old_revision(given, self._observations[key])
             elif previous is not None and previous.subjects:
                 self._observations[key] = Observation(previous.value, inventory)
                 if given.value.get("spec") != previous.value.get("spec"):
                     self._changed.add(key)
+            if key in self._observations:
+                self._add_old_revision(given, self._observations[key])
         unit.subjects = list(map(self._observed, unit.subjects))
 
     def _add_old_revision(self, given: Subject, observation: Observation) -> None:
         """Until a Deployment has a new Pod, the quotas hold the amounts of its old template."""
         running = [item for item in observation.descendants.values() if at(item, ("status", "replicas"))]
-        if running and update_progress(observation.value) and not at(given.value, ("status", "updatedReplicas")):
-            old = changed(given.value, ("spec", "template"), running[0]["spec"]["template"])
+        if running and update_progress(observation.value) and not at(observation.value, ("status", "updatedReplicas")):
+            old = changed(observation.value, ("spec", "template"), running[0]["spec"]["template"])
             self._unit.state.previous[given.object_key] = Previous(old, list(subjects_of(replace(given, value=old))))
 
     def _observed(self, subject: Subject) -> Subject:
@@ -82,7 +83,8 @@ class Examination:
             stem = subject.name.rpartition("-")[0]
             return replace(subject, may_exist=subject.may_exist and f'"{stem}-' not in observation.rejection)
         has_pods = bool(observation.pods or at(observation.value, ("status", "replicas")))
-        may_exist = subject.may_exist or (has_pods and (is_changed or not owner.missing))
+        is_idle = not owner.wanted and owner.replicas is None  # such as a suspended Job
+        may_exist = subject.may_exist or is_idle or (has_pods and (is_changed or not owner.missing))
         failure = "" if self._may_be_fixed(subject) else observation.rejection
         return replace(subject, may_exist=may_exist, owner=replace(owner, failure=failure))
 

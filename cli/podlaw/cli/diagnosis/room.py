@@ -55,6 +55,9 @@ class NodeRoom:
             yield f"Node {bound} is gone." if bound else "No node matches its node selector, affinity and tolerations."
             return
         requested = {room["resource"]: room["requested"] for room in self._fit(pod, nodes[0], [])}
+        if not requested:
+            yield "The room on the nodes was not checked: the rules have no answer for this Pod."
+            return
         shortages = {name_of(node): self._shortages(pod, node, requested) for node in nodes}
         closest = min(shortages, key=lambda name: (len(shortages[name]), -sum(item.share for item in shortages[name])))
         if not shortages[closest]:
