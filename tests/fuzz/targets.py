@@ -164,7 +164,7 @@ SEEDS = {
     expressions: [
         b'any c in pod.containers where c.limits["cpu"] is present and not c.name in ["a", "b\\n"]',
         b'if a.b >= 1.5Gi then "{x} of {y}" else text(-(1 + 2) * 3 div 4 otherwise 0)',
-        b"sum(c.requests for c in pod.containers where c.image is not empty)",
+        b"(sum of c.requests for c in pod.containers where c.image is not empty)",
     ],
     yaml_to_json: [
         b"a: &x {b: [1, 0x1f, 1e3, ~, yes, 1_0, 1:30]}\nc:\n  <<: *x\n  1.5: !!str 1\n---\n- |\n  text\n- ${A}\n",
