@@ -1,2 +1,2 @@
-apiVersion: v1
+about: A Pod.
 kind: Pod
