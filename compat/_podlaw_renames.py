@@ -26,6 +26,7 @@ NAMES = {
     "cli.serve_options:add": "podlaw.cli.commands.serve_arguments:add_arguments",
     "cli.serve_options:add_ui": "podlaw.cli.commands.ui_arguments:add_arguments",
     "cli.serve_options:add_webhook": "podlaw.cli.commands.webhook_arguments:add_arguments",
+    "engine.syntax.extension:version_number": "podlaw.engine.values.versions:version_number",
     "engine:Answer": "podlaw.analysis.node_report:Answer",
     "engine:Interrupted": "podlaw.engine.errors:Cancelled",
     "engine:TestResult": "podlaw.authoring.policy_tests:TestResult",

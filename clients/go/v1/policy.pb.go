@@ -409,8 +409,8 @@ type EvaluateRequest struct {
 	// The stored object, for an update: of the same kind and in the same form as the new one. It is an error on
 	// creation, and for LimitRanges alone.
 	OldObject *KubernetesObject `protobuf:"bytes,8,opt,name=old_object,json=oldObject,proto3" json:"old_object,omitempty"`
-	// The required policy: its version or digest, as returned by DescribePolicy. If the server has another one, it
-	// returns an error that names its own. Default: any.
+	// The required policy: a version, a range such as "^1.2.0" or ">=1.2.0 <3.0.0", or a digest. The highest version
+	// that matches answers. If none does, the error names those that are served. Default: the server's default policy.
 	Policy string `protobuf:"bytes,9,opt,name=policy,proto3" json:"policy,omitempty"`
 	// The parts of the verdict to return besides the decision, such as "values", "object" or "qosClass".
 	// DescribePolicy lists them. Default: all. They do not change the digest.
@@ -1551,7 +1551,9 @@ type EvaluateManifestsRequest struct {
 	// For the questions, its pods are replaced by the Pod.
 	Node *NodeState `protobuf:"bytes,9,opt,name=node,proto3" json:"node,omitempty"`
 	// Another Kubernetes version: each object then says what differs there, as `podlaw upgrade` does.
-	CompareWith   string `protobuf:"bytes,10,opt,name=compare_with,json=compareWith,proto3" json:"compare_with,omitempty"`
+	CompareWith string `protobuf:"bytes,10,opt,name=compare_with,json=compareWith,proto3" json:"compare_with,omitempty"`
+	// The required policy, as in EvaluateRequest.
+	Policy        string `protobuf:"bytes,11,opt,name=policy,proto3" json:"policy,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1652,6 +1654,13 @@ func (x *EvaluateManifestsRequest) GetNode() *NodeState {
 func (x *EvaluateManifestsRequest) GetCompareWith() string {
 	if x != nil {
 		return x.CompareWith
+	}
+	return ""
+}
+
+func (x *EvaluateManifestsRequest) GetPolicy() string {
+	if x != nil {
+		return x.Policy
 	}
 	return ""
 }
@@ -5279,7 +5288,9 @@ func (x *Check) GetComparisons() []*Comparison {
 
 // Asks for a description of the policy.
 type DescribePolicyRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The policy to describe, as in EvaluateRequest.
+	Policy        string `protobuf:"bytes,1,opt,name=policy,proto3" json:"policy,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5314,11 +5325,20 @@ func (*DescribePolicyRequest) Descriptor() ([]byte, []int) {
 	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{50}
 }
 
+func (x *DescribePolicyRequest) GetPolicy() string {
+	if x != nil {
+		return x.Policy
+	}
+	return ""
+}
+
 // The description of the policy.
 type DescribePolicyResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The policy.
-	Policy        *PolicyDescription `protobuf:"bytes,1,opt,name=policy,proto3" json:"policy,omitempty"`
+	Policy *PolicyDescription `protobuf:"bytes,1,opt,name=policy,proto3" json:"policy,omitempty"`
+	// The versions of all policies that the server holds. The first is the default.
+	Versions      []string `protobuf:"bytes,2,rep,name=versions,proto3" json:"versions,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5356,6 +5376,13 @@ func (*DescribePolicyResponse) Descriptor() ([]byte, []int) {
 func (x *DescribePolicyResponse) GetPolicy() *PolicyDescription {
 	if x != nil {
 		return x.Policy
+	}
+	return nil
+}
+
+func (x *DescribePolicyResponse) GetVersions() []string {
+	if x != nil {
+		return x.Versions
 	}
 	return nil
 }
@@ -5769,7 +5796,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\vBatchResult\x129\n" +
 	"\bresponse\x18\x01 \x01(\v2\x1b.podlaw.v1.EvaluateResponseH\x00R\bresponse\x12*\n" +
 	"\x05error\x18\x02 \x01(\v2\x12.google.rpc.StatusH\x00R\x05errorB\b\n" +
-	"\x06result\"\xf9\x02\n" +
+	"\x06result\"\x91\x03\n" +
 	"\x18EvaluateManifestsRequest\x12-\n" +
 	"\x05files\x18\x01 \x03(\v2\x17.podlaw.v1.ManifestFileR\x05files\x12\x1c\n" +
 	"\tnamespace\x18\x02 \x01(\tR\tnamespace\x12\x1e\n" +
@@ -5783,7 +5810,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\tquestions\x18\b \x03(\tR\tquestions\x12(\n" +
 	"\x04node\x18\t \x01(\v2\x14.podlaw.v1.NodeStateR\x04node\x12!\n" +
 	"\fcompare_with\x18\n" +
-	" \x01(\tR\vcompareWith\"6\n" +
+	" \x01(\tR\vcompareWith\x12\x16\n" +
+	"\x06policy\x18\v \x01(\tR\x06policy\"6\n" +
 	"\fManifestFile\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04text\x18\x02 \x01(\tR\x04text\"\xd0\x03\n" +
@@ -6156,10 +6184,12 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x05stage\x18\x01 \x01(\tR\x05stage\x12,\n" +
 	"\x04rule\x18\x02 \x01(\v2\x18.podlaw.v1.RuleReferenceR\x04rule\x128\n" +
 	"\vexplanation\x18\x03 \x01(\v2\x16.podlaw.v1.ExplanationR\vexplanation\x127\n" +
-	"\vcomparisons\x18\x04 \x03(\v2\x15.podlaw.v1.ComparisonR\vcomparisons\"\x17\n" +
-	"\x15DescribePolicyRequest\"N\n" +
+	"\vcomparisons\x18\x04 \x03(\v2\x15.podlaw.v1.ComparisonR\vcomparisons\"/\n" +
+	"\x15DescribePolicyRequest\x12\x16\n" +
+	"\x06policy\x18\x01 \x01(\tR\x06policy\"j\n" +
 	"\x16DescribePolicyResponse\x124\n" +
-	"\x06policy\x18\x01 \x01(\v2\x1c.podlaw.v1.PolicyDescriptionR\x06policy\"\xdb\x02\n" +
+	"\x06policy\x18\x01 \x01(\v2\x1c.podlaw.v1.PolicyDescriptionR\x06policy\x12\x1a\n" +
+	"\bversions\x18\x02 \x03(\tR\bversions\"\xdb\x02\n" +
 	"\x11PolicyDescription\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12\x16\n" +
 	"\x06digest\x18\x02 \x01(\tR\x06digest\x123\n" +

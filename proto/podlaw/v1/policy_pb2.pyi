@@ -277,7 +277,7 @@ class BatchResult(_message.Message):
     def __init__(self, response: _Optional[_Union[EvaluateResponse, _Mapping]] = ..., error: _Optional[_Union[_status_pb2.Status, _Mapping]] = ...) -> None: ...
 
 class EvaluateManifestsRequest(_message.Message):
-    __slots__ = ("files", "namespace", "kubernetes", "trace", "advice", "orders", "max_answer_bytes", "questions", "node", "compare_with")
+    __slots__ = ("files", "namespace", "kubernetes", "trace", "advice", "orders", "max_answer_bytes", "questions", "node", "compare_with", "policy")
     FILES_FIELD_NUMBER: _ClassVar[int]
     NAMESPACE_FIELD_NUMBER: _ClassVar[int]
     KUBERNETES_FIELD_NUMBER: _ClassVar[int]
@@ -288,6 +288,7 @@ class EvaluateManifestsRequest(_message.Message):
     QUESTIONS_FIELD_NUMBER: _ClassVar[int]
     NODE_FIELD_NUMBER: _ClassVar[int]
     COMPARE_WITH_FIELD_NUMBER: _ClassVar[int]
+    POLICY_FIELD_NUMBER: _ClassVar[int]
     files: _containers.RepeatedCompositeFieldContainer[ManifestFile]
     namespace: str
     kubernetes: str
@@ -298,7 +299,8 @@ class EvaluateManifestsRequest(_message.Message):
     questions: _containers.RepeatedScalarFieldContainer[str]
     node: NodeState
     compare_with: str
-    def __init__(self, files: _Optional[_Iterable[_Union[ManifestFile, _Mapping]]] = ..., namespace: _Optional[str] = ..., kubernetes: _Optional[str] = ..., trace: _Optional[_Union[TraceLevel, str]] = ..., advice: bool = ..., orders: bool = ..., max_answer_bytes: _Optional[int] = ..., questions: _Optional[_Iterable[str]] = ..., node: _Optional[_Union[NodeState, _Mapping]] = ..., compare_with: _Optional[str] = ...) -> None: ...
+    policy: str
+    def __init__(self, files: _Optional[_Iterable[_Union[ManifestFile, _Mapping]]] = ..., namespace: _Optional[str] = ..., kubernetes: _Optional[str] = ..., trace: _Optional[_Union[TraceLevel, str]] = ..., advice: bool = ..., orders: bool = ..., max_answer_bytes: _Optional[int] = ..., questions: _Optional[_Iterable[str]] = ..., node: _Optional[_Union[NodeState, _Mapping]] = ..., compare_with: _Optional[str] = ..., policy: _Optional[str] = ...) -> None: ...
 
 class ManifestFile(_message.Message):
     __slots__ = ("name", "text")
@@ -1039,14 +1041,18 @@ class Check(_message.Message):
     def __init__(self, stage: _Optional[str] = ..., rule: _Optional[_Union[RuleReference, _Mapping]] = ..., explanation: _Optional[_Union[Explanation, _Mapping]] = ..., comparisons: _Optional[_Iterable[_Union[Comparison, _Mapping]]] = ...) -> None: ...
 
 class DescribePolicyRequest(_message.Message):
-    __slots__ = ()
-    def __init__(self) -> None: ...
-
-class DescribePolicyResponse(_message.Message):
     __slots__ = ("policy",)
     POLICY_FIELD_NUMBER: _ClassVar[int]
+    policy: str
+    def __init__(self, policy: _Optional[str] = ...) -> None: ...
+
+class DescribePolicyResponse(_message.Message):
+    __slots__ = ("policy", "versions")
+    POLICY_FIELD_NUMBER: _ClassVar[int]
+    VERSIONS_FIELD_NUMBER: _ClassVar[int]
     policy: PolicyDescription
-    def __init__(self, policy: _Optional[_Union[PolicyDescription, _Mapping]] = ...) -> None: ...
+    versions: _containers.RepeatedScalarFieldContainer[str]
+    def __init__(self, policy: _Optional[_Union[PolicyDescription, _Mapping]] = ..., versions: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class PolicyDescription(_message.Message):
     __slots__ = ("version", "digest", "minors", "default_kubernetes", "operations", "questions", "facets", "rule_sets")

@@ -10,6 +10,14 @@ from podlaw.cli.command import Command
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
     options.rules(parser)
+    parser.add_argument(
+        "--also-rules",
+        metavar="DIR",
+        type=options.path,
+        action="append",
+        default=[],
+        help="another version of the policy, for callers that ask for it; can be repeated",
+    )
     serve_options.listen(parser, "127.0.0.1:50051")
     parser.add_argument(
         "--http",

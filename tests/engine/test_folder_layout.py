@@ -1,0 +1,62 @@
+"""A rules folder means the same wherever it is kept, and however its files are saved."""
+
+import pytest
+
+from podlaw.engine import Policy, PolicyError, Request
+from podlaw.engine.syntax.rule_files import rule_files
+from tests.config_map import mount
+from tests.places import ROOT, RULES
+from tests.server.test_versions import files
+
+HOUSE = ROOT / "examples" / "house"
+FOREIGN = {
+    ".github/workflows/ci.yaml": "name: CI\non: [push]\njobs: {}\n",
+    ".gitlab-ci.yml": "tests: &job\n  script: [make]\n",
+    "kustomization.yaml": "resources: [pods.yaml]\n",
+    "kyverno/policy.yaml": "apiVersion: kyverno.io/v1\nkind: ClusterPolicy\n---\nkind: Pod\n",
+    "chart/templates/all.yaml": '{{ include "all" . }}\n',
+    "chart/values.yaml": "",
+    "compose.yml": "version: '3'\nservices: {}\n",
+    "podlaw.yaml": "rules: .\n",
+}
+
+
+def write(folder, texts, encoding="utf-8", newline="\n"):
+    for name, text in texts.items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_text(text, encoding, newline=newline)
+    return folder
+
+
+def house_texts():
+    return {str(path.relative_to(HOUSE)): path.read_text() for path in HOUSE.rglob("*.yaml")}
+
+
+def test_a_config_map_volume(tmp_path):
+    volume = mount(tmp_path / "house", house_texts() | {"more/old.yaml": "ruleset: old"})
+    assert "more/old.yaml" in [file.path for file in rule_files(volume).files]
+    assert rule_files(mount(volume, house_texts())) == rule_files(HOUSE)
+
+
+def test_the_root_of_a_repository(tmp_path):
+    loaded = rule_files(write(tmp_path / "house", house_texts() | FOREIGN))
+    assert (loaded.files, set(loaded.skipped)) == (rule_files(HOUSE).files, set(FOREIGN))
+    assert rule_files(RULES).skipped == ()
+
+
+@pytest.mark.parametrize("text", ["", "rulset: a\n", "version: 1.0.0\nrules:\n- name: a\n", "<<<<<<< HEAD\n"])
+def test_a_damaged_rule_file_is_not_skipped(tmp_path, text):
+    with pytest.raises(PolicyError, match=r"damaged\.yml"):
+        Policy.load(write(tmp_path, files("1.0.0", 5) | {"damaged.yml": text}))
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+def test_files_saved_on_windows(tmp_path, encoding):
+    assert rule_files(write(tmp_path / "house", house_texts(), encoding, "\r\n")) == rule_files(HOUSE)
+
+
+def test_the_short_suffix(tmp_path):
+    write(tmp_path, {name.replace(".yaml", ".yml"): text for name, text in files("1.0.0", 5).items()})
+    assert not Policy.load(tmp_path).evaluate(Request({"pod": {"spec": {"priority": 6}}})).allowed
+    with pytest.raises(PolicyError, match="there is also"):
+        Policy.load(write(tmp_path, files("1.0.0", 5)))

@@ -1,0 +1,103 @@
+"""Callers choose among the policy versions of a server."""
+
+import json
+import threading
+from concurrent.futures import ThreadPoolExecutor
+
+import grpc
+import pytest
+
+from podlaw.engine import RequestError
+from podlaw.engine.values.versions import is_in_range
+from podlaw.messages.evaluation import evaluate
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.v1.policy_pb2_grpc import PolicyServiceStub
+from tests.config_map import mount
+from tests.serving import DEADLINE, started
+
+POD = "{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {priority: %d, containers: [{name: a, image: a}]}}"
+FACTS = """
+facts: 1
+inputs:
+  pod: {type: Pod, about: The Pod.}
+kinds:
+  Pod:
+    about: A Pod.
+    fields:
+      priority: {type: int64, path: spec.priority, about: Its priority.}
+"""
+
+
+def files(version, highest):
+    stages = [{"stage": "check", "code": 403, "rulesets": ["priority"]}]
+    policy = {"policy": "house", "version": version, "kubernetes": ["1.35"], "operations": ["CREATE"], "stages": stages}
+    rule = {"name": "high", "source": "us", "when": f"pod.priority > {highest}", "deny": "too high"}
+    rule["examples"] = [{"given": {"pod.spec": {"priority": 0}}, "silent": True}]
+    rules = {"ruleset": "priority", "version": version, "about": "Priority.", "rules": [rule]}
+    return {"policy.yaml": json.dumps(policy), "facts.yaml": FACTS, "rules.yaml": json.dumps(rules)}
+
+
+def request(policy, priority=0):
+    return pb.EvaluateRequest(pod=pb.KubernetesObject(text=POD % priority), policy=policy)
+
+
+@pytest.mark.parametrize(
+    ("text", "inside", "outside"),
+    [
+        ("1.2.3", "1.2.3", "1.2.4"),
+        (">=1.2.0 <2.0.0", "1.2.0 1.10.0", "1.1.9 2.0.0"),
+        ("> 1.2, <= 2", "1.3.0 2.9.0", "1.2.9 3.0.0"),
+        ("^1.2.3", "1.2.3 1.9.0", "1.2.2 2.0.0"),
+        ("^0.2.3", "0.2.9", "0.3.0"),
+        ("^0.0.3", "0.0.3", "0.0.4"),
+        ("~1.2.3", "1.2.9", "1.3.0"),
+        ("1.x", "1.0.0 1.9.9", "2.0.0 0.1.0"),
+        (">=1.0.0 latest", "", "1.0.0"),
+        (" ", "", "1.0.0"),
+    ],
+)
+def test_ranges(text, inside, outside):
+    assert [version for version in f"{inside} {outside}".split() if is_in_range(version, text)] == inside.split()
+
+
+def test_the_shipped_policy_serves_callers_of_its_first_version(policy):
+    for wanted in ("0.1.0", ">=0.1.0 <1.0.0"):
+        assert evaluate(request(wanted), policy).verdict.policy_version == policy.version != "0.1.0"
+    with pytest.raises(RequestError, match="is not served"):
+        evaluate(request("0.1.1"), policy)
+
+
+@pytest.mark.long
+def test_two_versions_answer_side_by_side_under_load_and_during_a_reload(tmp_path):
+    highest = {"1.0.0": 70, "2.0.0": 30, "2.1.0": 50}
+    old, new = mount(tmp_path / "old", files("1.0.0", 70)), mount(tmp_path / "new", files("2.0.0", 30))
+    with started("--also-rules", new, "--log-every", 1000, rules=old) as server, server.channel() as channel:
+        stub, reloaded = PolicyServiceStub(channel), threading.Event()
+
+        def call(wanted):
+            versions, remaining = set(), 250
+            for number in range(100_000):
+                verdict = stub.Evaluate(request(wanted, number % 100), timeout=DEADLINE).verdict
+                assert verdict.allowed == (number % 100 <= highest[verdict.policy_version])
+                versions.add(verdict.policy_version)
+                if not (remaining := remaining - reloaded.is_set()):
+                    break
+            return versions
+
+        with ThreadPoolExecutor(8) as pool:
+            answers = pool.map(call, ["", "1.0.0", "^2.0.0", ">=1.0.0"] * 2)
+            mount(new, files("2.1.0", 50))
+            server.wait_for("serving", 2)
+            reloaded.set()
+        assert list(answers) == [{"1.0.0"}, {"1.0.0"}, {"2.0.0", "2.1.0"}, {"2.0.0", "2.1.0"}] * 2
+
+        mount(new, files("1.0.0", 10))
+        assert "has version 1.0.0 too" in server.wait_for("rules not loaded")[0]["message"]
+        described = stub.DescribePolicy(pb.DescribePolicyRequest(policy="2"), timeout=DEADLINE)
+        assert (described.policy.version, described.versions) == ("2.1.0", ["1.0.0", "2.1.0"])
+        batch = pb.BatchEvaluateRequest(requests=[request(text, 60) for text in ("1", described.policy.digest, "3")])
+        first, second, third = stub.BatchEvaluate(batch, timeout=DEADLINE).results
+        assert (first.response.verdict.allowed, second.response.verdict.code) == (True, 403)
+        assert "version 2.1.0" in third.error.message
+        with pytest.raises(grpc.RpcError, match="is not served"):
+            stub.EvaluateManifests(pb.EvaluateManifestsRequest(policy="3"), timeout=DEADLINE)
