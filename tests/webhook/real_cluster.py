@@ -53,9 +53,11 @@ class Cluster:
         self.server.apply(webhook)
 
     @contextmanager
-    def webhook(self) -> Iterator[Asked]:
+    def webhook(self, *options: object) -> Iterator[Asked]:
         """Run the webhook; it is killed at the end."""
-        with asked(self.folder, self.kubeconfig, "--listen", self.address, authority=self.authority) as webhook:
+        with asked(
+            self.folder, self.kubeconfig, "--listen", self.address, *options, authority=self.authority
+        ) as webhook:
             wait_until(lambda: webhook.send("GET", "/readyz")[0] == 200)
             yield webhook
 

@@ -1,0 +1,85 @@
+"""A control plane that waits for the webhook, so that silence means "checked, and nothing is wrong"."""
+
+import json
+from collections import namedtuple
+from contextlib import contextmanager
+
+import yaml
+
+from tests.cluster.control_plane import control_plane
+from tests.cluster.namespaces.generator import manifest
+from tests.cluster.namespaces.lifecycle import Lifecycle, collection
+from tests.places import ROOT
+from tests.serving import wait_until
+from tests.webhook.manifests import configuration, objects
+from tests.webhook.real_cluster import Cluster
+
+Reply = namedtuple("Reply", "denial warnings body")
+_UNCHECKED = ("podlaw did not check", "no time", "status unknown for quota", "has not counted", "has been modified")
+
+
+class Enforcing(Cluster):
+    @contextmanager
+    def running(self, *options, mutating=False):
+        """Run the webhook with its shipped configurations."""
+        validating = configuration(f"https://{self.address}/review", self.authority)
+        defaults = yaml.safe_load((ROOT / "deploy/webhook-defaults/defaults.yaml").read_text("utf-8"))
+        url = f"https://{self.address}{defaults['webhooks'][0]['clientConfig']['service']['path']}"
+        defaults["webhooks"][0]["clientConfig"] = validating["webhooks"][0]["clientConfig"] | {"url": url}
+        configurations = [validating, defaults] if mutating else [validating]
+        for value in configurations:
+            value["webhooks"][0] |= {"failurePolicy": "Fail", "timeoutSeconds": 30}
+        with self.webhook(*options) as webhook:
+            self.server.apply(*configurations)
+            try:
+                yield webhook
+            finally:
+                for value in configurations:
+                    self.server.call("DELETE", f"{collection(value)}/podlaw")
+
+    def namespace(self, name, *contents, mode="deny"):
+        """Create a namespace whose workloads run, and then give it a mode."""
+        assert Lifecycle(self.server, name, contents, 0).create()
+        self.set_mode(name, mode)
+
+    def set_mode(self, name, mode):
+        """Return when the webhook knows the mode: it stops warning about an unknown one."""
+        probe = manifest("LimitRange", "probe", spec={"limits": []})
+        for label in ("unknown", mode):
+            self.server.call(
+                "PATCH", f"/api/v1/namespaces/{name}", {"metadata": {"labels": {"podlaw.dev/mode": label}}}
+            )
+            wait_until(lambda label=label: ("unknown label" in self.create(name, probe).warnings) == (label != mode))
+
+    def create(self, namespace, value):
+        return self.dry_run("POST", collection(value, namespace), value)
+
+    def patch(self, namespace, value, patch, subresource=""):
+        return self.dry_run("PATCH", f"{collection(value, namespace)}/{value['metadata']['name']}{subresource}", patch)
+
+    def dry_run(self, method, path, body):
+        """Repeat a request until the webhook has had time for it."""
+
+        def checked():
+            reply = self.send(method, f"{path}?dryRun=All", body)
+            return None if any(text in reply.denial + reply.warnings for text in _UNCHECKED) else reply
+
+        return wait_until(checked)
+
+    def send(self, method, path, body):
+        pool = self.server.connections
+        kind = "application/strategic-merge-patch+json" if method == "PATCH" else "application/json"
+        response = pool.request(method, path, body=json.dumps(body), headers={**pool.headers, "Content-Type": kind})
+        return Reply(response.json().get("message", ""), response.headers.get("Warning", ""), response.json())
+
+
+@contextmanager
+def enforcing(folder):
+    (folder / "webhook").mkdir()
+    policies = (
+        "--feature-gates=MutatingAdmissionPolicy=true",
+        "--runtime-config=admissionregistration.k8s.io/v1beta1=true",
+    )
+    with control_plane(folder, "--authorization-mode=RBAC", *policies) as server:
+        server.apply(*(value for value in objects() if value["kind"] != "ValidatingWebhookConfiguration"))
+        yield Enforcing(server, folder / "webhook")

@@ -1,0 +1,289 @@
+"""The webhook beside real controllers: it neither misses nor blocks wrongly."""
+
+import json
+import os
+import random
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+
+from podlaw.engine import Policy, Request
+from tests.cluster.namespaces.generator import CLUSTER_OBJECTS, Generator, manifest
+from tests.cluster.namespaces.lifecycle import Lifecycle, Phase, collection
+from tests.places import ROOT
+from tests.serving import wait_until
+from tests.webhook.enforcing import enforcing
+from tests.webhook.manifests import objects
+
+pytestmark = pytest.mark.cluster
+
+DENIED = 'admission webhook "resources.podlaw.dev" denied the request'
+HOUSE = ROOT / "examples" / "house"
+ADMISSION = "admissionregistration.k8s.io"
+NEW_PODS = {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["pods"]}
+QUIET = ("", "")
+
+
+def container(name="app", image="app:1", **limits):
+    return {"name": name, "image": image, "resources": {"limits": limits}}
+
+
+def workload(*containers, kind="Deployment", name="web", **spec):
+    template = {"metadata": {"labels": {"app": name}}, "spec": {"containers": containers or [container()]}}
+    return manifest(kind, name, spec={"selector": {"matchLabels": {"app": name}}, "template": template, **spec})
+
+
+def quota(hard, **spec):
+    return manifest("ResourceQuota", "budget", spec={"hard": hard, **spec})
+
+
+def maximum(kind="Container", **amounts):
+    return manifest("LimitRange", "bounds", spec={"limits": [{"type": kind, "max": amounts}]})
+
+
+def with_containers(*containers):
+    return {"spec": {"template": {"spec": {"containers": containers}}}}
+
+
+def scope(operator):
+    return {"matchExpressions": [{"scopeName": "PriorityClass", "operator": operator, "values": ["normal"]}]}
+
+
+def runs(cluster, namespace, value):
+    """Whether a workload is stored and gets its Pods."""
+    assert cluster.server.call("POST", collection(value, namespace), value)[0] == 201
+    return Lifecycle(cluster.server, namespace, [], Phase.DONE).settles([value], Phase.CREATE)
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory):
+    with enforcing(tmp_path_factory.mktemp("controllers")) as cluster:
+        cluster.server.apply(*CLUSTER_OBJECTS)
+        yield cluster
+
+
+@pytest.fixture(scope="class")
+def shipped_rules(cluster):
+    with cluster.running():
+        yield
+
+
+@pytest.mark.usefixtures("shipped_rules")
+class TestShippedRules:
+    @pytest.mark.parametrize("room", [3, 4])
+    def test_a_stuck_update(self, cluster, room):
+        name, web = f"surge-{room}", workload(replicas=3)
+        cluster.namespace(name, quota({"pods": room}), web)
+        update = with_containers(container(image="app:2"))
+        reply = cluster.patch(name, web, update)
+        life = Lifecycle(cluster.server, name, [], Phase.UPDATE if room == 3 else Phase.DONE)
+        life.patch(web, update)
+        assert life.settles([web], Phase.UPDATE) is (room == 4)
+        assert reply[:2] == QUIET if room == 4 else "a rolling update will be stuck" in reply.warnings
+
+    @pytest.mark.parametrize("kind", ["Deployment", "StatefulSet", "ReplicaSet"])
+    def test_scale(self, cluster, kind):
+        name, web = kind.lower(), workload(kind=kind, replicas=2)
+        cluster.namespace(name, quota({"pods": 5}), web)
+        replies = [cluster.patch(name, web, {"spec": {"replicas": count}}, "/scale") for count in (10, 5, 0)]
+        assert "room for 5 of 10 replicas" in replies[0].warnings
+        assert replies[1][:2] == replies[2][:2] == QUIET
+
+    def test_a_default_class(self, cluster):
+        cluster.namespace("outside", quota({"pods": 0}, scopeSelector=scope("NotIn")))
+        assert cluster.create("outside", workload())[:2] == QUIET
+        assert runs(cluster, "outside", workload())
+        cluster.namespace("inside", quota({"pods": 0}, scopeSelector=scope("In")))
+        assert DENIED in cluster.create("inside", workload()).denial
+
+    def test_another_webhook(self, cluster):
+        hook = {
+            "name": "limits.example.com",
+            "admissionReviewVersions": ["v1"],
+            "clientConfig": {"url": f"https://{cluster.address}/unused"},
+            "sideEffects": "None",
+            "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "mutated"}},
+            "rules": [NEW_PODS],
+        }
+        cluster.server.apply(
+            manifest("MutatingWebhookConfiguration", "a", apiVersion=f"{ADMISSION}/v1", webhooks=[hook])
+        )
+        for name in ("mutated", "plain"):
+            cluster.namespace(name, quota({"limits.cpu": 4}))
+        assert "limits.example.com may still add" in cluster.create("mutated", workload()).warnings
+        assert DENIED in cluster.create("mutated", workload(container(cpu=5))).denial
+        assert DENIED in cluster.create("plain", workload()).denial
+
+    def test_an_admission_policy(self, cluster):
+        selector = {"matchLabels": {"kubernetes.io/metadata.name": "completed"}}
+        patch = '[JSONPatch{op: "add", path: "/spec/containers/0/resources", value: {"limits": {"cpu": "1"}}}]'
+        spec = {
+            "matchConstraints": {"resourceRules": [NEW_PODS], "namespaceSelector": selector},
+            "reinvocationPolicy": "Never",
+            "mutations": [{"patchType": "JSONPatch", "jsonPatch": {"expression": patch}}],
+        }
+        version = f"{ADMISSION}/v1beta1"
+        cluster.server.apply(
+            manifest("MutatingAdmissionPolicy", "limits", apiVersion=version, spec=spec),
+            manifest("MutatingAdmissionPolicyBinding", "limits", apiVersion=version, spec={"policyName": "limits"}),
+        )
+        cluster.namespace("completed", quota({"limits.cpu": 4}))
+        assert "limits may still add" in cluster.create("completed", workload()).warnings
+        assert runs(cluster, "completed", workload())
+
+    def test_steps_towards_a_fix(self, cluster):
+        web = workload(container("a", cpu=3), container("b", cpu=3))
+        cluster.namespace("steps", web, mode="warn")
+        cluster.server.call("POST", collection(maximum(), "steps"), maximum(cpu=1))
+        cluster.set_mode("steps", "deny")
+        for step in (container("a", cpu=1), container("b", cpu=1), container("a", cpu=2)):
+            assert "will be rejected" in cluster.patch("steps", web, with_containers(step)).warnings
+        for step in (container("a", cpu=4), container("c", cpu=2), container("a", "app:2")):
+            assert DENIED in cluster.patch("steps", web, with_containers(step)).denial
+
+    def test_a_claim_that_exists(self, cluster):
+        spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "2Gi"}}}
+        claim = manifest("PersistentVolumeClaim", "data-old-0", spec=spec)
+        cluster.namespace("claims", claim, maximum("PersistentVolumeClaim", storage="1Gi"))
+        templates = [{"metadata": {"name": "data"}, "spec": spec}]
+        old, new = (workload(kind="StatefulSet", name=name, volumeClaimTemplates=templates) for name in ("old", "new"))
+        assert DENIED in cluster.create("claims", new).denial
+        assert "claim data-old-0 exists" in cluster.create("claims", old).warnings
+        assert runs(cluster, "claims", old)
+
+    def test_many_rejections(self, cluster):
+        cluster.namespace("many", maximum(cpu=1), mode="warn")
+        web = workload(*(container(f"{'long-' * 9}{number}", cpu=2) for number in range(11)))
+        warnings = wait_until(lambda: cluster.create("many", web).warnings)
+        assert (warnings.count("container long-"), warnings.endswith('"and 3 more"')) == (8, True)
+
+    def test_no_false_denial_in_generated_namespaces(self, cluster):
+        """Without ``deny``, a denied workload gets no Pod, even alone in its namespace."""
+        denied, count = [], 0
+        for seed in range(1, int(os.environ.get("PODLAW_NAMESPACES", "30")) + 1):
+            generated = Generator(random.Random(seed)).namespace()  # noqa: S311 - repeatable
+            limits = [value for value in generated if value["kind"] in ("LimitRange", "ResourceQuota")]
+            cluster.namespace(f"n{seed}", *limits)
+            for value in (value for value in generated if "template" in value.get("spec", {})):
+                count += 1
+                if DENIED in cluster.create(f"n{seed}", value).denial:
+                    denied.append(Lifecycle(cluster.server, f"n{seed}-{count}", [*limits, value], Phase.CREATE))
+        with ThreadPoolExecutor(8) as threads:
+            assert not any(threads.map(Lifecycle.create, denied))
+        assert 0 < len(denied) < count
+        assert [life.name for life in denied if life.items("Pod")] == []
+
+
+@pytest.fixture(scope="class")
+def house_rules(cluster):
+    with cluster.running("--rules", HOUSE, mutating=True) as webhook:
+        yield webhook
+
+
+@pytest.mark.usefixtures("house_rules")
+class TestHouseRules:
+    GOOD = manifest("Pod", "bare", spec={"containers": [container(memory="1Gi")]})
+    BAD = manifest("Pod", "bare", spec={"containers": [container(image="a\x1b:latest", memory="1Gi")]})
+    TEXT = "Pod bare breaks a house rule: container app uses the latest image"
+
+    def test_a_bare_pod(self, cluster):
+        cluster.namespace("house")
+        assert f"{DENIED}: {self.TEXT}" in cluster.create("house", self.BAD).denial
+        assert cluster.create("house", self.GOOD)[:2] == QUIET
+        cluster.set_mode("house", "warn")
+        assert self.TEXT in wait_until(lambda: cluster.create("house", self.BAD).warnings)
+
+    def test_a_changed_pod(self, cluster):
+        cluster.namespace("changed", self.GOOD)
+
+        def change(subresource="", **fields):
+            return cluster.patch("changed", self.GOOD, {"spec": {"containers": [container(**fields)]}}, subresource)
+
+        assert self.TEXT in change(image="app:latest").denial
+        assert "more than 8Gi needs" in change("/resize", memory="9Gi").denial
+        assert change(image="app:2")[:2] == change("/resize", memory="2Gi")[:2] == QUIET
+
+    def test_pods_of_a_scaled_workload(self, cluster):
+        web = workload(replicas=0)
+        cluster.namespace("scaled", web)
+        assert "break a house rule" in cluster.patch("scaled", web, {"spec": {"replicas": 2}}, "/scale").warnings
+        life = Lifecycle(cluster.server, "scaled", [], Phase.CREATE)
+        life.patch(web, {"spec": {"replicas": 5}})
+        wait_until(lambda: any("breaks a house rule" in event["message"] for event in life.items("Event")))
+        life.patch(web, {"spec": {"replicas": 0}})
+        assert runs(cluster, "scaled", workload(container(memory="1Gi"), name="good"))
+
+    def test_the_stored_pod_is_the_object_of_the_verdict(self, cluster, house_rules):
+        policy, minor, chance = Policy.load(HOUSE), cluster.server.minor(), random.Random(1)  # noqa: S311 - repeatable
+        optional = {"metadata": {"labels": {"memory-limits": "optional"}}}
+        ranges = {"free": [], "cpu": [maximum(cpu=2)], "both": [maximum(cpu=2, memory="4Gi")]}
+        for name, limits in ranges.items():
+            cluster.namespace(name, *limits, mode="warn")
+            cluster.server.call("PATCH", f"/api/v1/namespaces/{name}", optional)
+            cluster.set_mode(name, "deny")
+        defaulted = 0
+        for _ in range(200):
+            name, pod = chance.choice(list(ranges)), generated_pod(chance)
+            verdict = policy.evaluate(Request({"pod": pod, "limitRanges": ranges[name], "namespace": optional}, minor))
+            path = collection(pod, name)
+            stored = wait_until(lambda path=path, pod=pod: stored_pod(cluster, path, pod))
+            assert verdict.allowed
+            assert amounts(stored) == amounts(verdict.objects["pod"])
+            assert stored["metadata"].get("annotations") == verdict.objects["pod"]["metadata"].get("annotations")
+            assert stored["status"]["qosClass"] == verdict.conclusions["qosClass"]
+            defaulted += "128Mi" in json.dumps(stored)
+            again = {"request": {"uid": "1", "kind": {"kind": "Pod"}, "namespace": name, "object": stored}}
+            assert (
+                "patch"
+                not in json.loads(house_rules.send("POST", "/mutate", json.dumps(again).encode())[1])["response"]
+            )
+        assert 20 < defaulted < 180
+
+
+def generated_pod(chance):
+    def some(**amounts):
+        return {name: chance.choice(values) for name, values in amounts.items() if chance.random() < 0.35}
+
+    def containers(prefix, least):
+        for number in range(chance.randint(least, least + 2)):
+            requests, limits = some(cpu=["50m", "0.5"], memory=["64Mi", "1e8"]), some(cpu=["1"], memory=["1Gi", "2G"])
+            yield container(f"{prefix}{number}") | {"resources": {"requests": requests, "limits": limits}}
+
+    spec = {"containers": list(containers("app", 1)), "initContainers": list(containers("init", 0))}
+    return manifest("Pod", "", metadata={"generateName": "pod-"}, spec=spec)
+
+
+def stored_pod(cluster, path, pod):
+    reply = cluster.send("POST", path, pod)
+    assert not reply.denial
+    return None if "podlaw did not check" in reply.warnings else reply.body
+
+
+def amounts(pod):
+    return {
+        (entry["name"], side, resource): amount
+        for entry in pod["spec"]["containers"] + pod["spec"].get("initContainers", [])
+        for side, values in entry.get("resources", {}).items()
+        for resource, amount in values.items()
+    }
+
+
+def test_the_role_of_the_first_release(cluster):
+    role = next(value for value in objects() if value["kind"] == "ClusterRole")
+    rules = [
+        {"apiGroups": [""], "resources": ["namespaces", "limitranges", "resourcequotas"], "verbs": ["list", "watch"]},
+        {"apiGroups": ["apps"], "resources": ["deployments", "statefulsets", "daemonsets"], "verbs": ["list"]},
+        {"apiGroups": ["batch"], "resources": ["cronjobs"], "verbs": ["list"]},
+    ]
+    cluster.server.apply(role | {"rules": rules})
+    try:
+        with cluster.running():
+            web = workload(container(cpu=1), name="running")
+            cluster.namespace("old", quota({"limits.cpu": 4}), web)
+            assert DENIED in cluster.create("old", workload(container(cpu=5))).denial
+            assert "room for 4 of 9" in cluster.patch("old", web, {"spec": {"replicas": 9}}, "/scale").warnings
+            assert "cannot read mutatingwebhookconfigurations" in cluster.create("old", workload()).warnings
+            cluster.namespace("old-classes", quota({"pods": 0}, scopeSelector=scope("NotIn")))
+            assert "cannot list and watch priorityclasses" in cluster.create("old-classes", workload()).warnings
+    finally:
+        cluster.server.apply(role)
