@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: local-storage-report
-version: 0.3.0
+version: 0.4.0
 about: >-
   The numbers behind the checks of local storage - the limit and the usage of each Pod as sums, the space that is
   left, and what to change.
@@ -9,12 +9,19 @@ rules:
 - name: local storage of a Pod
   source: eviction.localStorageEviction
   for each: {pod: activePods where pod.statistics is present}
+  when: kubeletConfig.isolation otherwise true
   conclude:
     localStorageReport: >-
       StorageReport(pod: pod.nameOnNode, isProtected: pod.isProtected, budget: pod.storageBudget, budgetTerms: pod.budgetTerms,
       used: binaryQuantity(storageOf(pod.statistics)), usageTerms: usageTerms(pod), checks: storageLimits(pod))
   keep: each
   examples:
+  - question: localStorageReport
+    given:
+      first: {metadata: {name: web, uid: web}, spec: {containers: [{name: app}]}}
+      statistics: {ephemeral-storage: {usedBytes: 1024}}
+      kubeletConfig: {localStorageCapacityIsolation: false}
+    silent: true
   - about: >-
       container foo has no limit, container bar has one of 6Gi; the limit of the whole Pod is 6Gi, and foo exceeds it; the
       emptyDir has no size limit, and bar is within its own limit

@@ -16,6 +16,8 @@ PLURALS = {
     "PriorityClass": "priorityclasses",
     "RuntimeClass": "runtimeclasses",
     "StorageClass": "storageclasses",
+    "Node": "nodes",
+    "Pod": "pods",
     "Deployment": "deployments",
     "StatefulSet": "statefulsets",
 }
@@ -28,6 +30,8 @@ class FakeCluster:
         self.requests: list[str] = []
         self.is_refusing = False
         self.forbidden: tuple[str, ...] = ()
+        self.kubelets: dict[str, Any] = {}
+        """Answers by path; for other paths to a kubelet, the connection ends without one."""
         self.is_awake = Event()
         """Until this is set again, the server is silent when a client wants a list."""
         self.is_awake.set()
@@ -102,8 +106,15 @@ class _Handler(BaseHTTPRequestHandler):
         url = urlsplit(self.path)
         query = parse_qs(url.query)
         self.cluster.requests.append(self.path)
+        namespaces = {f"/api/v1/namespaces/{v['metadata']['name']}": v for v in self.cluster.items("namespaces")}
         if self.cluster.is_refusing or url.path.endswith(self.cluster.forbidden):
             self._answer(403, {"message": "no"})
+        elif url.path in self.cluster.kubelets:
+            self._answer(200, self.cluster.kubelets[url.path])
+        elif "/proxy/" in url.path:
+            self.close_connection = True
+        elif url.path in namespaces:
+            self._answer(200, namespaces[url.path])
         elif url.path == "/version":
             self._answer(200, {"gitVersion": self.cluster.version} if self.cluster.version else "<html>")
         elif "watch" not in query and not self.cluster.is_awake.is_set():

@@ -34,6 +34,11 @@ def amounts(found: dict[str, str]) -> str:
     return ", ".join(f"{name} {found[name]}" for name in sorted(found))
 
 
+def speaker(finding: pb.Finding) -> str:
+    """Return whose words the message of a finding is."""
+    return "House rule" if finding.rule.house else "Kubernetes"
+
+
 def kubernetes_message(finding: pb.Finding) -> str:
     """Return the message of Kubernetes; for a field error, with the field and its type."""
     return f"{finding.field}: {finding.message} ({finding.type})" if finding.field else finding.message

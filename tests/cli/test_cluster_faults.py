@@ -1,0 +1,63 @@
+"""Commands go on with an unknown version or a silent kubelet, and say so."""
+
+import json
+import socket
+
+import pytest
+
+from podlaw.fleet.ray_address import check_address
+from tests.cluster.fake_cluster import fake_cluster
+from tests.webhook.conftest import DEFAULT, limit_range, namespace
+from tests.webhook.real_cluster import deployment
+
+
+@pytest.fixture
+def cluster(tmp_path, monkeypatch):
+    with fake_cluster(tmp_path, namespace("shop"), limit_range("shop", DEFAULT), deployment("web")) as cluster:
+        monkeypatch.setenv("KUBECONFIG", str(cluster.kubeconfig))
+        yield cluster
+
+
+@pytest.mark.parametrize("command", ["why", "audit", "why --server {}"])
+@pytest.mark.parametrize(("version", "nearest"), [("v1.9.3-eks-1", min), ("v1.100.0", max), ("v1.35.1+k3s1", None)])
+def test_the_nearest_version(podlaw, policy, server, cluster, command, version, nearest):  # noqa: PLR0913, PLR0917 - fixtures
+    cluster.version = version
+    ran = podlaw(*command.format(server.address).split(), "--context", "fake", "-n", "shop")
+    assert ran.status == 1
+    assert f"{version}: answers are for {nearest(policy.minors)}," in ran.err if nearest else ran.err == ""
+
+
+@pytest.mark.parametrize("is_isolated", [True, False])
+def test_a_silent_kubelet_beside_one_that_answers(podlaw, cluster, is_isolated):
+    metadata = {"name": "full", "namespace": "other", "uid": "1"}
+    containers = [{"name": "app", "image": "a", "resources": {"limits": {"ephemeral-storage": "1Mi"}}}]
+    cluster.apply({"kind": "Pod", "metadata": metadata, "spec": {"nodeName": "b", "containers": containers}})
+    cluster.apply(*({"kind": "Node", "metadata": {"name": name}} for name in "ab"))
+    usage = {"podRef": metadata, "ephemeral-storage": {"usedBytes": 2**21}}
+    cluster.kubelets = {
+        "/api/v1/nodes/b/proxy/stats/summary": {"node": {"nodeName": "b"}, "pods": [usage]},
+        "/api/v1/nodes/b/proxy/configz": {"kubeletconfig": {"localStorageCapacityIsolation": is_isolated}},
+    }
+    ran = podlaw("audit", "--context", "fake", "--nodes", "-o", "jsonl")
+    assert "1 node without statistics: the kubelet of node a does not answer" in ran.err
+    assert (ran.status, "Node a" in ran.out, "Node b" in ran.out) == (1, True, False)
+    assert any("over" in json.loads(line).values() for line in ran.out.splitlines()) is is_isolated
+
+
+@pytest.mark.parametrize(("scheme", "reason"), [("ray://", "Ray Client"), ("http://", "not HOST"), ("", "reached")])
+def test_an_address_that_ray_cannot_use(podlaw, scheme, reason):
+    with socket.socket() as head:
+        head.bind(("127.0.0.1", 0))
+        address = f"127.0.0.1:{head.getsockname()[1]}"
+        ran = podlaw("audit", "-f", "examples/ratio-nine.yaml", "--ray", scheme + address)
+        assert (ran.status, reason in ran.err, "`ray job submit`" in ran.err) == (2, True, True)
+        head.listen()
+        check_address(address)
+
+
+def test_house_rules_are_not_the_words_of_kubernetes(podlaw, cluster):
+    out = podlaw("why", "-n", "shop", "--rules", "examples/house").out
+    of_kubernetes, _, of_house = out.partition("Kubernetes says")[2].partition("House rules say")
+    assert ("500m" in of_kubernetes, "latest" in of_kubernetes, "latest" in of_house) == (True, False, True)
+    cluster.delete(limit_range("shop", DEFAULT))
+    assert "Kubernetes says" not in podlaw("why", "-n", "shop", "--rules", "examples/house").out
