@@ -3,6 +3,7 @@
 import pytest
 
 from podlaw.engine import Policy, PolicyError, Request
+from podlaw.engine.syntax.parsed_files import parse_file
 from podlaw.engine.syntax.rule_files import rule_files
 from tests.config_map import mount
 from tests.places import ROOT, RULES
@@ -52,7 +53,11 @@ def test_a_damaged_rule_file_is_not_skipped(tmp_path, text):
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
 def test_files_saved_on_windows(tmp_path, encoding):
-    assert rule_files(write(tmp_path / "house", house_texts(), encoding, "\r\n")) == rule_files(HOUSE)
+    saved = rule_files(write(tmp_path / "house", house_texts() | FOREIGN, encoding, "\r\n"))
+    assert saved.extends == "kubernetes-resources"
+    assert [parse_file(file).digest for file in saved.files] == [
+        parse_file(file).digest for file in rule_files(HOUSE).files
+    ]
 
 
 def test_the_short_suffix(tmp_path):
