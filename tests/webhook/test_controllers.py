@@ -183,7 +183,7 @@ def house_rules(cluster):
 @pytest.mark.usefixtures("house_rules")
 class TestHouseRules:
     GOOD = manifest("Pod", "bare", spec={"containers": [container(memory="1Gi")]})
-    BAD = manifest("Pod", "bare", spec={"containers": [container(image="a\x1b:latest", memory="1Gi")]})
+    BAD = manifest("Pod", "bare", spec={"containers": [container(image="app:latest", memory="1Gi")]})
     TEXT = "Pod bare breaks a house rule: container app uses the latest image"
 
     def test_a_bare_pod(self, cluster):

@@ -55,4 +55,5 @@ def _excesses(verdict: pb.Verdict) -> Iterator[tuple[tuple[str, ...], Fraction]]
         except QuantityError:
             yield (finding.name, finding.summary), Fraction()
         else:
-            yield (finding.name, about.limit_range, about.subject, about.resource, about.at), excess
+            field = about.at.rpartition(".resources.")[2]  # the position of a container can change
+            yield (finding.name, about.limit_range, about.subject, about.resource, field), excess
