@@ -50,6 +50,17 @@ rules:
       - {name: app, image: a, resources: {limits: {cpu: 1, memory: 1Gi}}}
       - {name: worker, image: a, resources: {requests: {cpu: 100m}, limits: {cpu: 1, memory: 1Gi}}}
     silent: true
+  - given:
+      pod.spec.containers:
+      - {name: app, image: a, resources: {limits: {cpu: 1, memory: 1Gi}}}
+      - {name: worker, image: a, resources: {requests: {cpu: 100m}}}
+    silent: true
+  - about: another regular container was forgotten, and gets defaults
+    given:
+      pod.spec.containers: [{name: app, image: a, resources: {limits: {cpu: 1, memory: 1Gi}}}, {name: logs, image: a}]
+      limitRange: {default: {cpu: 1}, defaultRequest: {cpu: 100m}}
+    warns:
+    - the pod is Burstable instead of Guaranteed, because container logs does not have equal requests and limits of cpu
 
 define:
   isMeantToBeGuaranteed:
