@@ -20,7 +20,18 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         help="a new folder (default: %(default)s)",
     )
     parser.add_argument(
-        "--only", metavar="RULE", nargs="+", type=options.text, default=[], help="only these rules (default: all)"
+        "--only",
+        metavar="RULE",
+        nargs="+",
+        type=options.text,
+        default=[],
+        help="only these rules (default: all that set no values)",
+    )
+    parser.add_argument(
+        "--with-defaults", action="store_true", help="also the rules that set values; they need a mutating webhook"
+    )
+    parser.add_argument(
+        "--schemas", action="store_true", help="only write or update the schemas for editors in FOLDER/.schemas"
     )
 
 
