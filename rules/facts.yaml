@@ -147,7 +147,7 @@ kinds:
       ephemeralContainerStatuses: {type: list of ContainerStatus, path: status.ephemeralContainerStatuses, about: The statuses of the ephemeral containers.}
       allocated: {type: quantities, path: status.allocatedResources, since: "1.35", reading: rounded to milli, about: The pod-level resources that the node allocated.}
       inForce: {type: optional Resources, path: status.resources, since: "1.35", about: The pod-level resources in use.}
-      qosClass: {type: text, path: status.qosClass, about: The QoS class in the status. Empty if there is none.}
+      qosClass: {type: text, path: status.qosClass, about: "The QoS class in the status, or empty. For a new Pod, read `pod.computedClass`."}
       phase: {type: text, path: status.phase, about: "The phase - Pending, Running, Succeeded or Failed."}
       conditions: {type: list of PodCondition, path: status.conditions, about: The conditions of the Pod.}
       activeDeadline: {type: optional int64, path: spec.activeDeadlineSeconds, about: The seconds that the Pod may run.}

@@ -10,6 +10,11 @@ from podlaw.cli.command import Command
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
     options.folder(parser)
+    lock = parser.add_mutually_exclusive_group()
+    lock.add_argument("--lock", action="store_true", help="record the versions and their meaning in policy.lock")
+    lock.add_argument(
+        "--locked", action="store_true", help="for CI: fail if rules or versions differ from those in policy.lock"
+    )
 
 
 COMMAND: Final = Command(

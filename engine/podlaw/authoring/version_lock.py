@@ -1,0 +1,107 @@
+"""Records what each version of a policy and its rule sets means, and finds changes without a higher version."""
+
+import hashlib
+import json
+import re
+from dataclasses import replace
+from pathlib import Path
+from typing import Any, Final
+
+from podlaw.engine.codegen.digest import summary
+from podlaw.engine.errors import PolicyError, Problem
+from podlaw.engine.policy import Policy
+from podlaw.engine.syntax.parsed_files import SCHEMAS, parse_file
+from podlaw.engine.syntax.rule_files import MANIFEST, rule_files
+from podlaw.engine.syntax.yaml_nodes import plain_value
+from podlaw.engine.values.own_names import unqualified
+from podlaw.engine.values.versions import version_number
+
+LOCK_FILE: Final = "policy.lock"
+POLICY: Final = "the policy"
+_WITHOUT_MEANING: Final = ("version", "also serves", "extends", "examples")
+_VERSION: Final = re.compile(r"[0-9]{1,9}(\.[0-9]{1,9}){2}")
+
+Versions = dict[str, dict[str, str]]
+"""The ``version`` and the ``digest`` of each part, by its name."""
+
+
+def versions_of(policy: Policy, folder: Path) -> Versions:
+    """Return the versions of the policy in a folder and of its rule sets. Only the folder's own files count."""
+    main = policy.rules.tree
+    versions: Versions = {}
+    meaning: list[Any] = [_declarations(folder)]
+    for tree in (main, *main.parts.values()):
+        for rule_set in sorted(tree.own_rule_sets, key=lambda rule_set: unqualified(rule_set.name)):
+            own = replace(
+                rule_set,
+                name=unqualified(rule_set.name),
+                rules=tuple(tree.own_rules(rule_set)),
+                definitions=tuple(item for item in rule_set.definitions if tree.is_own(item.place.file)),
+                tables=tuple(table for table in rule_set.tables if tree.is_own(table.place.file)),
+            )
+            meaning.append(digest := summary(own, ()).digest)
+            if tree.is_own(rule_set.place.file):  # replaced rules keep the version of the shipped rule set
+                versions[f"rule set {own.name}"] = {"version": own.version, "digest": digest}
+        sources = (source for source in tree.sources() if tree.is_own(source.rule.place.file))
+        meaning += [(unqualified(source.stage), unqualified(source.rule_set.name)) for source in sources]
+    meaning += [_without_about(json.loads(table)) for table in main.kinds[bool(main.extends) :]]
+    digest = hashlib.sha256(json.dumps(meaning, sort_keys=True).encode()).hexdigest()
+    return {POLICY: {"version": policy.version, "digest": digest}, **versions}
+
+
+def _declarations(folder: Path) -> dict[str, Any]:
+    """Return what the files of stages and facts mean."""
+    declarations = {}
+    for file in rule_files(folder).files:
+        if file.path.rpartition("/")[2] in SCHEMAS and (node := parse_file(file).node) is not None:
+            content = _without_about(plain_value(node))
+            if file.path == MANIFEST:
+                content["switch off"] = sorted(content.get("switch off", ()))  # without the reasons
+            declarations[file.path] = {key: content[key] for key in content if key not in _WITHOUT_MEANING}
+    return declarations
+
+
+def _without_about(value: Any) -> Any:
+    if isinstance(value, dict):
+        return {key: _without_about(item) for key, item in value.items() if key != "about" or isinstance(item, dict)}
+    return list(map(_without_about, value)) if isinstance(value, list) else value
+
+
+def unraised(before: Versions, now: Versions) -> list[str]:
+    """Return the names of the parts that changed without a higher version."""
+    return [
+        name
+        for name, entry in now.items()
+        if name in before
+        and entry["digest"] != before[name]["digest"]
+        and version_number(entry["version"]) <= version_number(before[name]["version"])
+    ]
+
+
+def version_notes(before: Versions, now: Versions) -> list[str]:
+    """Return a sentence for each part that changed without a higher version."""
+    return [f"{name} has changed: raise its version above {before[name]['version']}" for name in unraised(before, now)]
+
+
+def read_lock(file: Path) -> Versions:
+    """Return the versions in a lock file; none if there is no file.
+
+    :raises PolicyError: if it is damaged.
+    """
+    if not file.exists():
+        return {}
+    try:
+        versions: Versions = json.loads(file.read_bytes())
+        if POLICY in versions and all(
+            _VERSION.fullmatch(entry["version"]) and entry["digest"] for entry in versions.values()
+        ):
+            return versions
+    except (AttributeError, KeyError, RecursionError, TypeError, ValueError):
+        pass
+    hint = "restore it, or delete it and run `podlaw check --lock`"
+    raise PolicyError([Problem(str(file), 1, 1, "the lock file is damaged", hint)])
+
+
+def write_lock(file: Path, versions: Versions) -> None:
+    """Write a lock file."""
+    file.write_text(json.dumps(versions, indent=2) + "\n", "utf-8")

@@ -1,0 +1,179 @@
+"""What policy authors are told: assumed defaults, hints, counter-examples and versions."""
+
+import json
+import re
+import shutil
+
+import jsonschema
+import pytest
+import yaml
+
+from podlaw.engine import Policy, Request
+from podlaw.engine.values.quantity import parse
+from tests.engine.test_folder_layout import write
+from tests.server.test_versions import files
+
+QUOTA = {"metadata": {"name": "q"}, "spec": {"hard": {"requests.cpu": "4"}}}
+QUOTA["status"] = {"hard": {"requests.cpu": "4"}, "used": {"requests.cpu": "0"}}
+OVERWRITE = """ruleset: house-equal
+version: 1.0.0
+stage: houseDefaults
+rules:
+- name: request equals limit
+  for each: {container: pod.containers}
+  when: container.limits["memory"] is present
+  overwrite: container.requests["memory"]
+  with: container.limits["memory"]
+  examples:
+  - given: {container: {limits: {memory: 2Gi}, requests: {memory: 1Gi}}}
+    fills: {container.requests.memory: 2Gi}
+  - given: {container: {limits: {memory: 2Gi}, requests: {memory: 2048Mi}}}
+    silent: true
+"""
+MISTAKES = """ruleset: house-mistakes
+version: 1.0.0
+stage: houseRules
+rules:
+- name: class
+  when: pod.qosClass != "Guaranteed"
+  deny: not guaranteed
+  examples: [{given: {container: {}}, denies: [not guaranteed]}]
+- name: class if known
+  when: pod.qosClass is not empty and pod.qosClass != pod.computedClass
+  deny: another class
+  examples: [{given: {container: {}}, silent: true}]
+- name: cpu
+  for each: {container: pod.containers}
+  when: container.requests["cpu"] is absent
+  deny: no cpu
+  examples:
+  - {given: {container: {}}, denies: [no cpu]}
+  - {given: {container: {}}, denies: [a wrong message]}
+"""
+
+
+def pod(**requests):
+    resources = {"limits": {"memory": "2Gi"}, "requests": {"memory": "1Gi", **requests}}
+    return {
+        "metadata": {"name": "web"},
+        "spec": {"containers": [{"name": "a", "image": "a:1", "resources": resources}]},
+    }
+
+
+def edit(file, old, new):
+    assert old in file.read_text()
+    file.write_text(file.read_text().replace(old, new))
+
+
+@pytest.fixture
+def init(podlaw, tmp_path):
+    def run(*options):
+        assert podlaw("init", tmp_path / "house", *options).status == 0
+        return tmp_path / "house"
+
+    return run
+
+
+def test_a_fresh_folder_hides_no_rejection(init):
+    verdict = Policy.load(init()).evaluate(Request({"pod": pod(), "resourceQuotas": [QUOTA]}))
+    assert "must specify requests.cpu" in verdict.refusals[0].message
+
+
+def test_an_admission_that_depends_on_a_default_says_so(init):
+    house = init("--with-defaults")
+
+    def warnings(value, quotas):
+        verdict = Policy.load(house).evaluate(Request({"pod": value, "resourceQuotas": quotas}))
+        assert verdict.allowed
+        return "".join(finding.summary for finding in verdict.warnings if finding.name == "defaults/assumed")
+
+    assert re.search("house-cpu-request/default.*must specify requests.cpu", warnings(pod(), [QUOTA]))
+    assert warnings(pod(), []) == warnings(pod(cpu="1"), [QUOTA]) == ""
+    edit(house / "policy.yaml", "applied: false", "applied: true")
+    assert warnings(pod(), [QUOTA]) == ""
+
+
+def test_each_file_finds_its_schema_in_the_folder(init):
+    house = init("--with-defaults")
+    shutil.rmtree(house / ".schemas")
+    init("--schemas")
+    for file in house.glob("*.yaml"):
+        schema = json.loads((house / file.read_text().splitlines()[0].partition("$schema=")[2]).read_text())
+        jsonschema.validate(yaml.safe_load(file.read_text()), schema)
+        assert not jsonschema.Draft7Validator(schema).is_valid({"rulset": "a"})
+
+
+def test_a_rule_overwrites_a_value(podlaw, init):
+    house = write(init("--only", "image-tag"), {"equal.yaml": OVERWRITE})
+    assert podlaw("check", house).status == 0
+    policy, given = Policy.load(house), pod()
+    verdict = policy.evaluate(Request({"pod": given}))
+    path = "/spec/containers/0/resources/requests/memory"
+    assert verdict.patches["pod"] == [{"op": "replace", "path": path, "value": "2Gi"}]
+    assert verdict.conclusions["podRequests"] == {"memory": "2Gi"}
+    assert given == pod()
+    assert policy.evaluate(Request({"pod": verdict.objects["pod"]})).patches["pod"] == []
+
+
+def test_hints(podlaw, init):
+    house = write(init("--only", "cpu-request", "memory-request"), {"mistakes.yaml": MISTAKES})
+    text = " ".join(podlaw("check", house).out.split())
+    assert text.count("`pod.qosClass` is empty on creation") == text.count("read `pod.computedClass`") == 1
+    assert re.findall(r"passes without the value set by (.*?):\d+:", text) == ["`default` at house/cpu-request.yaml"]
+    assert "2 problems" in text
+
+
+@pytest.mark.long
+def test_counter_examples_show_the_difference_in_realistic_amounts(podlaw, init, tmp_path):
+    old = init()
+    edit(old / "memory-ratio.yaml", "> 4", "> 2.5")
+    new = shutil.copytree(old, tmp_path / "new" / "house")
+    edit(new / "memory-ratio.yaml", "> 2.5", "> 2.6")
+    edit(new / "memory-limit.yaml", "allContainers", "containers")
+    limit, ratio = (
+        item["example"] for item in json.loads(podlaw("rules", "diff", old, new, "-o", "json").out)["generated"]
+    )
+    assert (limit["old"]["outcome"], limit["new"]["outcome"]) == ("rejected", "admitted")
+    amounts = re.findall(r'"memory": "(\w+)"', json.dumps([limit["input"], ratio["input"]]))
+    assert len(amounts) >= 2
+    assert min(map(parse, amounts)) >= parse("16Mi")
+
+
+@pytest.mark.parametrize(
+    ("file", "texts", "is_change"),
+    [
+        ("rules.yaml", ("> 5", "> 6"), True),
+        ("rules.yaml", ('"about"', '"mode": "warn", "about"'), True),
+        ("policy.yaml", ("403", "422"), True),
+        ("facts.yaml", ("spec.priority", "spec.rank"), True),
+        ("rules.yaml", ("Priority.", "Rank."), False),
+        ("rules.yaml", ('"priority": 0', '"priority": 1'), False),
+        ("facts.yaml", ("Its priority.", "Its rank."), False),
+    ],
+)
+def test_changed_meaning_needs_a_higher_version(podlaw, tmp_path, file, texts, is_change):
+    write(tmp_path, files("1.0.0", 5))
+    assert [podlaw("check", tmp_path, option).status for option in ("--locked", "--lock")] == [1, 0]
+    edit(tmp_path / file, *texts)
+    ran = podlaw("check", tmp_path)
+    assert (ran.status, "the policy has changed: raise its version above 1.0.0" in ran.out) == (0, is_change)
+    assert [podlaw("check", tmp_path, option).status for option in ("--lock", "--locked")] == [is_change] * 2
+    for name in ("policy.yaml", "rules.yaml"):
+        edit(tmp_path / name, "1.0.0", "2.0.0")
+    assert [podlaw("check", tmp_path, option).status for option in ("--locked", "--lock", "--locked")] == [1, 0, 0]
+
+
+@pytest.mark.parametrize("text", ["", "[]", "1", '{"the policy": {"version": "x", "digest": "a"}}'])
+def test_a_damaged_lock_file(podlaw, tmp_path, text):
+    ran = podlaw("check", write(tmp_path, files("1.0.0", 5) | {"policy.lock": text}), "--lock")
+    assert (ran.status, (tmp_path / "policy.lock").read_text()) == (2, text)
+    assert "the lock file is damaged" in ran.err
+
+
+@pytest.mark.parametrize(
+    ("version", "highest", "needed"),
+    [("1.1.0", 4, ["major"]), ("2.0.0", 4, []), ("1.0.1", 6, ["minor"]), ("1.1.0", 6, [])],
+)
+def test_a_diff_names_the_version_that_a_change_needs(podlaw, tmp_path, version, highest, needed):
+    old, new = write(tmp_path / "old", files("1.0.0", 5)), write(tmp_path / "new", files(version, highest))
+    assert re.findall(r"needs a new (\w+) version", podlaw("rules", "diff", old, new).out) == needed
