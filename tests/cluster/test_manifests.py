@@ -32,6 +32,7 @@ def test_the_manifests_are_valid(api_server, folder):
     assert "poddisruptionbudget.policy/podlaw" in ran.stdout
 
 
+@pytest.mark.parametrize("folder", ["service", "webhook", "house-rules"], indirect=True)
 def test_their_pods_are_admitted(api_server, folder):
     objects = yaml.safe_load_all(api_server.kubectl("kustomize", folder).stdout)
     (deployment,) = (one for one in objects if one["kind"] == "Deployment")
