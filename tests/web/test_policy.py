@@ -9,7 +9,7 @@ from grpc_status import rpc_status
 
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.v1 import policy_pb2_grpc
-from tests.serving import DEADLINE
+from tests.serving import DEADLINE, wait_until
 from tests.web.asking import POD, REFUSED, call
 
 BATCH = {"requests": [REFUSED, {}]}
@@ -111,7 +111,7 @@ def test_a_request_that_is_too_large(server):
 def test_the_request_id_is_returned_and_logged(server):
     response = call(server.url, "Evaluate", REFUSED, x_request_id="web-test.1")
     assert response.headers["x-request-id"] == "web-test.1"
-    (line,) = [line for line in server.log("call") if line["requestId"] == "web-test.1"]
+    (line,) = wait_until(lambda: [line for line in server.log("call") if line["requestId"] == "web-test.1"])
     assert (line["method"], line["code"], line["allowed"]) == ("Evaluate", "OK", False)
     assert line["caller"].startswith("ipv4:127.0.0.1:")
 

@@ -1,7 +1,7 @@
 """A bounded queue that gives each caller a fair share."""
 
 import itertools
-from collections import Counter, deque
+from collections import deque
 from collections.abc import Iterator
 from typing import Generic, TypeVar
 
@@ -23,7 +23,7 @@ class FairQueue(Generic[Item]):
         self._places = places
         self._share = share
         self._waiting: dict[str, deque[Item]] = {}
-        self._taken: Counter[str] = Counter()
+        self._taken: dict[str, int] = {}
         self._size = 0
 
     def __len__(self) -> int:
@@ -51,17 +51,23 @@ class FairQueue(Generic[Item]):
         self._size += 1
         return dropped
 
+    def put_back(self, caller: str, item: Item) -> None:
+        """Make an item that was taken out the next one, even if all places are taken."""
+        self._waiting = {caller: deque(), **self._waiting}
+        self._waiting[caller].appendleft(item)
+        self._size += 1
+
     def take(self) -> tuple[str, Item] | None:
         """Take out the first item of the caller whose turn it is, with the caller; :meth:`done` ends its use."""
         for caller, items in self._waiting.items():
-            if self._taken[caller] < self._share:
+            if (taken := self._taken.get(caller, 0)) < self._share:
                 item = items[0]
                 del self._waiting[caller]
                 if len(items) > 1:  # the caller goes to the end
                     items.popleft()
                     self._waiting[caller] = items
                 self._size -= 1
-                self._taken[caller] += 1
+                self._taken[caller] = taken + 1
                 return caller, item
         return None
 

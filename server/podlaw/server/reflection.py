@@ -3,15 +3,17 @@
 from typing import Final
 
 import grpc
+from google.protobuf import descriptor_pb2, descriptor_pool, text_format
 from grpc_health.v1 import health
 from grpc_reflection.v1alpha import reflection
-from grpc_reflection.v1alpha.reflection_pb2 import ServerReflectionRequest, ServerReflectionResponse
+from grpc_reflection.v1alpha.reflection_pb2 import DESCRIPTOR, ServerReflectionRequest, ServerReflectionResponse
 
 _VERSIONS: Final = tuple(f"grpc.reflection.{version}.ServerReflection" for version in ("v1", "v1alpha"))
 
 
 def add_reflection(server: grpc.aio.Server, service: str) -> None:
     """Offer the descriptions of a service; the messages of both versions have the same fields."""
+    _describe_v1()
     names = (service, health.SERVICE_NAME, *_VERSIONS)
     servicer = reflection.aio.ReflectionServicer(names)  # type: ignore[attr-defined] # the stubs are older
     method = grpc.stream_stream_rpc_method_handler(
@@ -22,3 +24,15 @@ def add_reflection(server: grpc.aio.Server, service: str) -> None:
     for version in _VERSIONS:
         handler = grpc.method_handlers_generic_handler(version, {"ServerReflectionInfo": method})
         server.add_generic_rpc_handlers((handler,))
+
+
+def _describe_v1() -> None:
+    """Register a descriptor for v1, which grpcio lacks: clients ask for one for each listed service."""
+    pool = descriptor_pool.Default()
+    try:
+        pool.FindServiceByName(_VERSIONS[0])
+    except KeyError:
+        alpha = text_format.MessageToString(descriptor_pb2.FileDescriptorProto.FromString(DESCRIPTOR.serialized_pb))
+        file = text_format.Parse(alpha.replace("v1alpha", "v1"), descriptor_pb2.FileDescriptorProto())
+        file.ClearField("options")
+        pool.AddSerializedFile(file.SerializeToString())

@@ -1,0 +1,157 @@
+"""Calls share workers without harming each other, and do not pay for compiling."""
+
+import asyncio
+import os
+import sys
+import time
+from contextlib import asynccontextmanager
+
+import pytest
+
+from podlaw.engine import Cancelled, Policy, compiler
+from podlaw.engine.cache import Cache
+from podlaw.engine.inspection import inputs_read, questions
+from podlaw.engine.precompilation import precompile
+from podlaw.messages.status import StoppingError, WorkerLostError
+from podlaw.server import worker_pool
+from podlaw.server.access import Caller
+from podlaw.server.process import Server, Settings
+from podlaw.server.workers import Worker
+from podlaw.v1 import policy_pb2 as pb
+from tests.places import RULES, SMALL_RULES
+from tests.server.conftest import answered
+from tests.serving import DEADLINE, environment
+
+SCRIPTED = """
+import os, pathlib, sys, time
+from podlaw.server import answering, worker
+
+def answer(job, *_):
+    if job.data == b"crash":
+        os._exit(1)
+    time.sleep({b"hang": 600, b"dawdle": 0.05}.get(job.data, 0))
+    if job.data == b"batch":
+        return answering.Answer(b"%d " % os.nice(0), rest=None if job.first else 1)
+    return answering.Answer(job.data, logged={"deadline": job.deadline})
+
+worker.answer = answer
+worker.main(pathlib.Path(sys.argv[1]))
+"""
+INNOCENT = [b"%d" % number for number in range(20)]
+
+
+@pytest.fixture(autouse=True)
+def _path(monkeypatch):
+    monkeypatch.setenv("PYTHONPATH", environment()["PYTHONPATH"])
+
+
+async def until(condition):
+    async with asyncio.timeout(DEADLINE):
+        while not condition():
+            await asyncio.sleep(0.001)
+
+
+@asynccontextmanager
+async def scripted_server():
+    server = Server((sys.executable, "-c", SCRIPTED, str(SMALL_RULES)), Settings(listen="", workers=1, grace_seconds=0))
+    await server.start()
+    try:
+        await until(lambda: server.is_prepared)
+        yield server
+    finally:
+        await server.stop()
+
+
+def send(server, data, seconds=DEADLINE):
+    return asyncio.ensure_future(server.dispatcher.answer("Evaluate", data, "id", "me", time.monotonic() + seconds))
+
+
+@pytest.fixture
+def groups(monkeypatch):
+    """The requests of each message to a worker."""
+    sent, begin = [], Worker.begin
+
+    def recording(worker, group):
+        sent.append([pending.job.data for pending in group])
+        begin(worker, group)
+
+    monkeypatch.setattr(Worker, "begin", recording)
+    return sent
+
+
+@pytest.mark.parametrize(("culprit", "error"), [(b"crash", WorkerLostError), (b"hang", Cancelled), (b"dawdle", None)])
+def test_a_call_does_not_harm_its_group(culprit, error, groups, monkeypatch):
+    monkeypatch.setattr(worker_pool, "_KILL_SECONDS", 0.2 - DEADLINE if error is Cancelled else 5)
+
+    async def run():
+        async with scripted_server() as server:
+            calls = [send(server, data, 2 * DEADLINE) for data in INNOCENT[:5]]
+            bad = send(server, culprit)
+            calls += [send(server, data, 2 * DEADLINE) for data in INNOCENT[5:]]
+            assert [answer.data for answer in await asyncio.gather(*calls)] == INNOCENT
+            assert isinstance(bad.exception(), error or type(None))
+
+    asyncio.run(run())
+    assert any(culprit in group[1:-1] for group in groups)
+
+
+def test_a_caller_that_leaves_does_not_cancel_its_group(groups):
+    async def run():
+        async with scripted_server() as server:
+            _, leaving, staying = (send(server, data) for data in (b"first", b"dawdle", b"last"))
+            await until(lambda: any(b"dawdle" in group for group in groups))
+            leaving.cancel()
+            assert (await staying).data == b"last"
+
+    asyncio.run(run())
+
+
+def test_a_stop_ends_all_calls_of_a_group(groups):
+    async def run():
+        async with scripted_server() as server:
+            calls = [send(server, data) for data in (b"first", b"hang", b"last")]
+            await until(lambda: any(b"hang" in group for group in groups))
+        return await asyncio.wait_for(asyncio.gather(*calls, return_exceptions=True), DEADLINE)
+
+    assert [type(error) for error in asyncio.run(run())[1:]] == [StoppingError] * 2
+
+
+def test_a_batch_continues_with_a_lower_priority(policy):
+    batch = pb.BatchEvaluateRequest(requests=[pb.EvaluateRequest()] * 3)
+    assert answered(policy, batch, "BatchEvaluate", batch_turn=-1.0).rest == 1
+
+    async def run():
+        async with scripted_server() as server:
+            return await send(server, b"batch")
+
+    assert list(map(int, asyncio.run(run()).data.split())) == [os.nice(0), min(os.nice(0) + 5, 19)]
+
+
+def test_a_reload_switches_when_everything_is_compiled():
+    async def run():
+        async with scripted_server() as server:
+            old = server.dispatcher.rules
+            server.reload()
+            await until(lambda: server.dispatcher.rules is not old)
+            assert server.dispatcher.rules.is_prepared
+
+    asyncio.run(run())
+
+
+def test_a_call_that_may_have_to_compile_gets_the_longest_time():
+    async def run():
+        async with scripted_server() as server:
+            server.dispatcher.rules.is_prepared, begin = False, time.monotonic()
+            answer = await server.calls.answer("Evaluate", Caller("unix:"), "id", None, lambda: asyncio.sleep(0, b""))
+            assert answer.logged["deadline"] >= begin + Settings().limits.max_seconds
+
+    asyncio.run(run())
+
+
+def test_precompiled_rules_need_neither_compiler_nor_cache(monkeypatch):
+    policy = Policy.load(RULES)
+    list(precompile(policy))
+    monkeypatch.delattr(compiler, "compile_policy")
+    monkeypatch.setattr(Cache, "read", lambda *_: None)
+    assert list(policy.compile())
+    assert all(inputs_read(part, question, minor) for question, part in questions(policy) for minor in part.minors)
