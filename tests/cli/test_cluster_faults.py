@@ -61,3 +61,10 @@ def test_house_rules_are_not_the_words_of_kubernetes(podlaw, cluster):
     assert ("500m" in of_kubernetes, "latest" in of_kubernetes, "latest" in of_house) == (True, False, True)
     cluster.delete(limit_range("shop", DEFAULT))
     assert "Kubernetes says" not in podlaw("why", "-n", "shop", "--rules", "examples/house").out
+
+
+def test_explain_lists_a_house_denial(podlaw, tmp_path):
+    (tmp_path / "web.json").write_text(json.dumps(deployment("web")))
+    out = podlaw("explain", "-f", tmp_path / "web.json", "--rules", "examples/house").out
+    assert "[house-rules/image-tag]" in out
+    assert "Kubernetes:" not in out
