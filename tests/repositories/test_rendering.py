@@ -224,3 +224,16 @@ def test_the_schema_of_an_overlay_decides_how_lists_merge(repository):
         "b.yaml": rollout.replace("main", "sidecar").replace("3Gi", "1Gi"),
     }
     assert rejections(repository(files, "-o", "sarif")) == [("a.yaml", MEMORY_LINE)]
+
+
+@pytest.mark.parametrize("platform", [{}, {"platform/kustomization.yaml": "resources: [limits.yaml]"}])
+def test_no_tick_beside_limits_that_are_probably_meant_for_a_unit(repository, platform):
+    files = {"app/kustomization.yaml": "resources: [web.yaml]", "app/web.yaml": deployment()}
+    assert "? app 1 not checked" in words(repository(files | platform | {"platform/limits.yaml": limit_range()}))
+    assert "1 rejected" in words(repository({"podlaw.yaml": "units: [{paths: [app, platform]}]"}))
+    assert "✓ app" in words(repository({"podlaw.yaml": "units: [{paths: [app]}]"}))
+
+
+def test_shared_limits_with_a_variable_leave_no_tick(repository):
+    ran = repository(WEB | {"limits.yaml": limit_range("'${MOST}'")}, "-f", "web", "limits.yaml")
+    assert "? web 1 not checked" in words(ran)

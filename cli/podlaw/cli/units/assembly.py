@@ -20,7 +20,7 @@ from podlaw.cli.units.files import Files, real
 from podlaw.cli.units.programs import RenderError
 from podlaw.cli.units.rendering import Job, Renderer
 from podlaw.cli.units.screen import NOT_RENDERED
-from podlaw.cli.units.sharing import Shared
+from podlaw.cli.units.sharing import Shared, mark_outside_limits
 from podlaw.cli.units.source_maps import kind_of
 from podlaw.cli.units.totals import emptiness, total
 from podlaw.manifests.documents import Documents, Reader
@@ -73,6 +73,7 @@ class Assembly:
         for part in parts:
             common.give(part)
             _count_unused(part)
+        mark_outside_limits(rest, parts[1:], {unit.name for unit, _ in declared})
         for part in (rest, *folders):
             self._changes.narrow(part)
         if len(parts) == 1:

@@ -1,11 +1,12 @@
 """Lets limits, Namespaces and classes apply outside of the unit that defines them."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
+from itertools import chain
 
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.state import EVERYWHERE, NAMESPACE, ClusterState, is_surrounding
-from podlaw.manifests.subjects import LIMIT_RANGE, Subject
+from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, Subject
 from podlaw.messages.answers import AFTER_ERROR
 
 
@@ -31,7 +32,26 @@ class Shared:
         for namespace in used.union(subject.namespace for subject in state.objects):
             for subject in self._by_namespace.get(namespace, ()):
                 state.add_stored(subject)
+                if subject.unchecked:
+                    state.add_gap(subject.kind, f"{subject.title} has variables", namespace)
                 if namespace in used:
                     self._owner.shared.add(subject.place)
         if self._has_errors:
             state.add_gap(LIMIT_RANGE, AFTER_ERROR)
+
+
+def mark_outside_limits(plain: Documents, others: Sequence[Documents], declared: Container[str]) -> None:
+    """Give units a gap for the limits that are probably meant for them, unless the settings say what they consist of.
+
+    These are the limits in plain files, and those that apply to nothing in their own unit.
+    """
+    outside: dict[str, dict[tuple[str, str], None]] = defaultdict(dict)
+    for limit in chain(plain.subjects, *(unit.unused_limits for unit in others if unit.unit not in declared)):
+        if limit.kind in LIMITING:
+            outside[limit.namespace][limit.kind, limit.name] = None
+    for unit in (plain, *others):
+        for namespace in () if unit.unit in declared else unit.used_namespaces:
+            for kind, name in outside[namespace]:
+                if all(own.name != name for own in unit.state.limits_in(namespace, kind)):
+                    remedy = "say under `units` in podlaw.yaml what is deployed together"
+                    unit.state.add_gap(kind, f"another unit has a {kind} for its namespace: {remedy}", namespace)
