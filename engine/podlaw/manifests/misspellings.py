@@ -7,10 +7,11 @@ from podlaw.manifests.json_path import Steps, path_text, text_at
 from podlaw.manifests.kinds import Kind, Kinds, group_of
 
 DUPLICATE_KEY: Final = "manifest/duplicate-key"
+DUPLICATE_OBJECT: Final = "manifest/duplicate-object"
 UNKNOWN_KIND: Final = "manifest/unknown-kind"
 API_VERSION: Final = "manifest/api-version"
 UNKNOWN_FIELD: Final = "manifest/unknown-field"
-WARNINGS: Final = (DUPLICATE_KEY, UNKNOWN_KIND, API_VERSION, UNKNOWN_FIELD)
+WARNINGS: Final = (DUPLICATE_KEY, DUPLICATE_OBJECT, UNKNOWN_KIND, API_VERSION, UNKNOWN_FIELD)
 _MAX_EXTRA_LETTERS: Final = 2
 
 

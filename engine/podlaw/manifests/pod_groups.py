@@ -53,9 +53,11 @@ class PodGroup:
     @property
     def unknown_count(self) -> str:
         """Why the number of Pods is unknown, "" if it is known."""
-        texts = (text for key in ("replicas", "minReplicas", "podsPerReplica") for text in self._texts(key))
-        variable = VARIABLE.search(" ".join(texts))
-        return f"the number of Pods depends on the variable {variable[0][:100]}" if variable else ""
+        texts = [text for key in ("replicas", "minReplicas", "podsPerReplica") for text in self._texts(key)]
+        if variable := VARIABLE.search(" ".join(texts)):
+            return f"the number of Pods depends on the variable {variable[0][:100]}"
+        is_known = all(text == str(None) or _WHOLE_NUMBER.fullmatch(text) for text in texts)
+        return "" if is_known else "the number of Pods is not a whole number"
 
     @property
     def replicas(self) -> int | None:

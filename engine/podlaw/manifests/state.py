@@ -8,7 +8,7 @@ from typing import Any, Final, NamedTuple
 from podlaw.manifests.classes import CLASSES, RUNTIME_CLASS, depends_on
 from podlaw.manifests.json_path import at, changed, text_at
 from podlaw.manifests.names import owner_of
-from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, POD, QUOTA, Subject, without_usage
+from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, POD, QUOTA, Subject, awaits_status, without_usage
 from podlaw.manifests.variables import VARIABLE, without_resources
 
 NAMESPACE: Final = "Namespace"
@@ -56,7 +56,18 @@ class ClusterState:
             self.surroundings[subject.kind, subject.name] = subject.value
             self._defaults.clear()
         elif subject.kind in LIMITING and is_of(subject.value, ("",)):
-            self._limiting(subject.kind).setdefault(subject.namespace, []).append(_with_status(subject))
+            replaced = self.replaced_by(subject)
+            known = self._limiting(subject.kind).setdefault(subject.namespace, [])
+            added = _with_status(subject)
+            if replaced and not subject.value.get("status"):
+                added = _with_usage(added, at(replaced.value, ("status", "used")))
+            known[:] = [*(other for other in known if other is not replaced), added]
+
+    def replaced_by(self, limit: Subject) -> Subject | None:
+        """Return the earlier LimitRange or ResourceQuota of the same name: the one that is applied last counts."""
+        name = text_at(limit.value, "metadata", "name")
+        known = self._limiting(limit.kind).get(limit.namespace, ()) if name and limit.kind in LIMITING else ()
+        return next((other for other in known if other.name == name), None)
 
     def add_stored(self, stored: Subject) -> None:
         """Add what a cluster has around the objects. One of the same name replaces it, and takes over its usage."""
@@ -201,11 +212,15 @@ def _takes_default(subject: Subject, kind: str) -> bool:
 
 
 def _with_status(subject: Subject) -> Subject:
-    """Give a ResourceQuota in a file the status of an empty namespace, also for ``status: {}``."""
-    if subject.kind != QUOTA or subject.source is None or subject.value.get("status") not in (None, {}):
+    """Give a ResourceQuota in a file the status that its controller will write, if it has none or an outdated one."""
+    if subject.kind != QUOTA or subject.source is None or not awaits_status(subject.value):
         return subject
-    return replace(subject, value=without_usage(subject.value))
+    return _with_usage(replace(subject, value=without_usage(subject.value)), at(subject.value, ("status", "used")))
 
 
 def _with_usage(quota: Subject, used: Any) -> Subject:
-    return replace(quota, value=changed(quota.value, ("status", "used"), used))
+    """Return a ResourceQuota with the usage of an earlier version; a resource that is new in it keeps its own."""
+    if not isinstance(used, dict):
+        return quota
+    own = at(quota.value, ("status", "used"))
+    return replace(quota, value=changed(quota.value, ("status", "used"), own | used if isinstance(own, dict) else used))
