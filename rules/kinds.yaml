@@ -28,6 +28,10 @@ kinds:
         matchExpressions: [scopeName, operator, values]
     status: [hard, used]
 
+- kind: HorizontalPodAutoscaler
+  apiVersions: [autoscaling/v2, autoscaling/v1]
+  removed: {autoscaling/v2beta1: "1.25", autoscaling/v2beta2: "1.26"}
+
 - kind: Deployment
   apiVersions: [apps/v1]
   removed: {extensions/v1beta1: "1.16", apps/v1beta1: "1.16", apps/v1beta2: "1.16"}
@@ -97,7 +101,7 @@ kinds:
 - kind: Service
   apiVersions: [serving.knative.dev/v1]
   source: knative/serving 0.51, RevisionSpec
-  adds: the queue-proxy container and the default resources of Knative
+  adds: the queue-proxy container, the default resources of Knative, and more Pods unless max-scale is set
   pods:
   - template: spec.template
     minReplicas:

@@ -13,8 +13,8 @@ rules:
   deny: "{error}"
   explain:
     summary: >-
-      message "`kubectl apply` itself rejects this {object.kind}, because its template is invalid"
-      + (if object.hasRejectedTemplate then "" else ": " + error)
+      message "`kubectl apply` itself rejects this {object.kind}: its template is invalid"
+      + (if object.hasRejectedTemplate then "" else ". " + error)
   examples:
   - given: {template: {errors: [{stage: validation, field: "spec.containers[0].resources.limits", message: Limit must be set}]}}
     denies: ["spec.containers[0].resources.limits: Limit must be set"]
@@ -33,6 +33,17 @@ rules:
       template: {errors: [{stage: validation, field: spec.resources.requests, message: must be less than or equal to cpu limit of 1}]}
       podSpec: {}
     denies: ["spec.resources.requests: must be less than or equal to cpu limit of 1"]
+  - about: only the requests that the template sets count against its pod-level requests
+    given:
+      spec: {template: {spec: {resources: {requests: {cpu: 1}}, containers: [{resources: {requests: {cpu: 2}}}]}}}
+      template: {errors: [{stage: validation, field: "spec.resources.requests[cpu]", message: below the aggregate}]}
+      podSpec: {resources: {requests: {cpu: 1}}, containers: [{resources: {requests: {cpu: 2}}}]}
+    denies: ["spec.resources.requests[cpu]: below the aggregate"]
+  - given:
+      spec: {template: {spec: {resources: {requests: {cpu: 1}}, containers: [{resources: {requests: {cpu: 1}}}, {}]}}}
+      template: {errors: [{stage: validation, field: "spec.resources.requests[cpu]", message: below the aggregate}]}
+      podSpec: {resources: {requests: {cpu: 1}}, containers: [{resources: {requests: {cpu: 1}}}, {resources: {requests: {cpu: 1}}}]}
+    silent: true
 
 - name: no progress
   source: apps/validation.ValidateRollingUpdateDeployment
@@ -45,6 +56,27 @@ rules:
   - given: {rollingUpdate: {maxSurge: 0, maxUnavailable: 0%}}
     denies: ["may not be 0 when `maxSurge` is 0"]
   - given: {rollingUpdate: {maxSurge: 0}}
+    silent: true
+
+- name: invalid setting
+  source: apps/validation.ValidateDeploymentStrategy, ValidateRollingUpdateDaemonSet, autoscaling/validation
+  for each: {object: objects}
+  when: object.settingError is not empty
+  deny: "{object.settingError}"
+  explain:
+    summary: 'message "`kubectl apply` itself rejects this {object.kind}: {object.settingError}"'
+  examples:
+  - given: {spec: {strategy: {type: Recreate, rollingUpdate: {maxSurge: 1}}}}
+    denies: ["spec.strategy.rollingUpdate: may not be specified when strategy `type` is 'Recreate'"]
+  - given: {object: {kind: DaemonSet}, spec: {updateStrategy: {rollingUpdate: {maxSurge: 10%}}}}
+    denies: ["spec.updateStrategy.rollingUpdate.maxSurge: may not be set when maxUnavailable is non-zero"]
+  - given: {object: {kind: DaemonSet}, spec: {updateStrategy: {rollingUpdate: {maxUnavailable: 0}}}}
+    denies: ["spec.updateStrategy.rollingUpdate.maxUnavailable: cannot be 0 when maxSurge is 0"]
+  - given: {object: {kind: DaemonSet}, spec: {updateStrategy: {type: OnDelete, rollingUpdate: {maxSurge: 1}}}}
+    silent: true
+  - given: {object: {}, autoscaler: {minReplicas: 3, maxReplicas: 2}}
+    denies: ["spec.maxReplicas: must be greater than or equal to `minReplicas`"]
+  - given: {spec: {strategy: {type: Recreate}}, autoscaler: {minReplicas: 2, maxReplicas: 2}}
     silent: true
 
 - name: exceeded quota
@@ -147,7 +179,42 @@ define:
     is: >-
       error.stage in ["defaulting", "validation"] and not startsWith(error.field, "metadata")
       and not (template.kind = "Pod" and startsWith(error.field, "spec.resources.requests")
-      and (no name in object.podLevelRequests where contains(error.message, name + " limit")))
+      and (no name in object.written.requests where contains(error.message, name + " limit")
+      or error.field = message "spec.resources.requests[{name}]" and (not contains(error.message, "aggregate")
+      or amountOf(writtenTotal(template, object.written), name) > amountOf(template.resources.requests, name))))
+  written:
+    about: The Pod template of a workload before any defaults.
+    given: {object: Object}
+    is: object.writtenJobPod otherwise object.writtenPod
+  writtenRequests:
+    about: The requests that a container has in its template already.
+    given: {container: Container, originals: list of WrittenContainer}
+    is: sum of only(container.resources.requests, original.requests) for original in originals where original.position = container.position
+  writtenTotal:
+    about: What the containers of a template request together (resource.AggregateContainerRequests).
+    given: {pod: Template, original: WrittenPod}
+    is: >-
+      larger((sum of writtenRequests(container, original.containers) for container in pod.containers)
+      + (sum of writtenRequests(init, original.initContainers) for init in pod.initContainers where init.restartPolicy = "Always"),
+      max of (sum of writtenRequests(other, original.initContainers) for other in pod.initContainers
+      where other = init or other.position < init.position and other.restartPolicy = "Always") for init in pod.initContainers)
+  daemonSteps:
+    about: The maxSurge and maxUnavailable of a DaemonSet with rolling updates.
+    given: {object: Object}
+    is: >-
+      if object.kind != "DaemonSet" or object.updateStrategy.type = "OnDelete" then ""
+      else object.maxSurge + " " + (object.updateStrategy.maxUnavailable otherwise "1")
+  settingError:
+    about: Why the settings for updates or scaling contradict each other, or empty.
+    given: {object: Object}
+    is: >-
+      if object.strategy.type = "Recreate" and (object.strategy.maxSurge is present or object.strategy.maxUnavailable is present)
+      then "spec.strategy.rollingUpdate: may not be specified when strategy `type` is 'Recreate'"
+      else if matches(object.daemonSteps, "[1-9][0-9]*%? [1-9][0-9]*%?")
+      then "spec.updateStrategy.rollingUpdate.maxSurge: may not be set when maxUnavailable is non-zero"
+      else if matches(object.daemonSteps, "0%? 0%?") then "spec.updateStrategy.rollingUpdate.maxUnavailable: cannot be 0 when maxSurge is 0"
+      else if (object.minReplicas otherwise 0) > object.maxReplicas
+      then "spec.maxReplicas: must be greater than or equal to `minReplicas`" else ""
   cannotProgress:
     about: Whether a Deployment may neither add nor remove a Pod.
     given: {object: Object}
@@ -155,7 +222,7 @@ define:
   isInvalid:
     about: Whether the API server rejects a workload before it checks the ResourceQuotas.
     given: {object: Object}
-    is: object.templateErrors is not empty or object.cannotProgress
+    is: object.templateErrors is not empty or object.cannotProgress or object.settingError is not empty
   hasRejectedTemplate:
     about: Whether admission rejects a Pod or claim of an object even if it comes alone.
     given: {object: Object}
@@ -164,7 +231,7 @@ define:
     about: What the API server tries to add to the usage when the object is applied. The ResourceQuotas exist already.
     given: {demand: Demand}
     is: >-
-      if demand.object.isInvalid or demand.object.phases is not empty or demand.object.kind = "ResourceQuota"
+      if demand.invalid or demand.hookPhases is not empty or demand.object.kind = "ResourceQuota"
       or (any template in demand.object.templates where template.kind = demand.object.kind and template.rejection is not empty)
       then {} else demand.applied
   chargedBefore:

@@ -85,6 +85,18 @@ rules:
       with the autoscalers at their maximum, a rolling update will be stuck: it needs 4 cpu, but ResourceQuota q allows 3. Raise
       cpu of q to 4
 
+- name: not checked
+  let: {key: "first name in keys of hard where amountOf(demand.perReplica, name) > 0"}
+  when: demand.hasAllPods and key is present and object.rayScales
+  warn: "it scales itself, and whether ResourceQuota {quotaOf(key)} has room for that was not checked"
+  examples:
+  - given: {hard: {cpu: 5}, object: {kind: RayCluster, byKind: {RayCluster: {spec: {enableInTreeAutoscaling: true}}}}, template: {}}
+    warns: ["it scales itself, and whether ResourceQuota q has room for that was not checked"]
+  - given: {hard: {cpu: 5}, object: {kind: RayCluster}, template: {}}
+    silent: true
+  - given: {hard: {secrets: 5}, object: {kind: RayCluster, byKind: {RayCluster: {spec: {enableInTreeAutoscaling: true}}}}, template: {}}
+    silent: true
+
 - name: missing request
   source: podautoscaler.calculateRequests
   for each:
@@ -105,7 +117,17 @@ rules:
     warn: "{problem}: container {lacking.name} has no {metric.name} request. Set one"
   - when: metric.container is not empty and measured is empty
     warn: "{problem}: the Pod has no container {metric.container}"
+  - when: not usesPodLevel and (no container in measured where amountOf(container.resources.requests, metric.name) > 0)
+    warn: "{problem}: the {metric.name} request is 0. Raise it"
   examples:
+  - given: {podSpec: {containers: [{name: app, resources: {requests: {cpu: 0}}}]}, autoscaler: {}}
+    warns: ["HorizontalPodAutoscaler second cannot scale on cpu utilization: the cpu request is 0. Raise it"]
+  - given:
+      podSpec: {containers: [{name: app}]}
+      second:
+        kind: ScaledObject
+        byKind: {ScaledObject: {spec: {scaleTargetRef: {name: web}, triggers: [{type: cpu, metadata: {type: Utilization}}, {type: memory}]}}}
+    warns: ["ScaledObject second cannot scale on cpu utilization: container app has no cpu request. Set one"]
   - given: {podSpec: {containers: [{name: app}]}, autoscaler: {}}
     warns: ["HorizontalPodAutoscaler second cannot scale on cpu utilization: container app has no cpu request. Set one"]
   - given:
@@ -137,7 +159,11 @@ define:
     about: The metrics of a workload that are relative to requests. Without any metric, the target is a share of the cpu request.
     given: {object: Object}
     is: >-
-      if object.autoscaler is absent or object.autoscaler.object.keda is present then []
+      if object.autoscaler is absent or object.autoscaler.object = object then []
+      else if object.autoscaler.object.keda is present
+      then (list of ResourceMetric(name: trigger.type, container: trigger.container, utilization: absent)
+      for trigger in object.autoscaler.object.keda.triggers
+      where trigger.type in ["cpu", "memory"] and "Utilization" in [trigger.metricType, trigger.oldMetricType])
       else if object.autoscaler.object.metrics is empty then [ResourceMetric(name: "cpu", container: "", utilization: absent)]
       else (list of metric.ofPod for metric in object.autoscaler.object.metrics where metric.ofPod.utilization is present)
       + (list of metric.ofContainer for metric in object.autoscaler.object.metrics where metric.ofContainer.utilization is present)
@@ -150,4 +176,4 @@ define:
     is: >-
       join(list of message ", or lower the maximum to {number}"
       for number in [updatable(demand.object, roomIn(demand.perReplica, scaleNeed, demand.object.mostReplicas))]
-      where number > demand.replicas, "")
+      where number > demand.replicas and demand.object.podsPerJob = 1, "")

@@ -55,6 +55,29 @@ rules:
   - given: {template: {}}
     silent: true
 
+- name: own maximum
+  source: KEDA, ScaledJob.MaxReplicaCount; Knative, scale bounds
+  for each: {object: objects}
+  let:
+    most: if object.scaledJob is present then (object.scaledJob.maxJobs otherwise 100) * object.podsPerJob else object.maxScale
+  when: most > 0
+  note:
+    autoscalers: {object: object, kind: object.kind, name: object.name, least: 0, most: most}
+  examples:
+  - given: {object: {kind: ScaledJob, byKind: {ScaledJob: {spec: {jobTargetRef: {parallelism: 3, completions: 2}}}}}, template: {copies: 2}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 2, duringUpdates: 2, atFullScale: 200, peak: 200, raiseTo: 200}
+  - given:
+      object: {apiVersion: serving.knative.dev/v1, kind: Service}
+      template: {quotaUsage: {}}
+      podMetadata: {annotations: {autoscaling.knative.dev/max-scale: "5"}}
+    concludes:
+      quotaNeeds:
+      - {quota: "", resource: pods, atRest: 1, duringUpdates: 1, atFullScale: 5, peak: 5, raiseTo: 5}
+  - given: {template: {}}
+    silent: true
+
 - name: numbered claim
   source: statefulset.createPersistentVolumeClaims
   for each: {object: objects}
@@ -80,6 +103,9 @@ rules:
   note:
     demands:
       object: object
+      invalid: object.isInvalid
+      hookPhases: object.phases
+      presence: object.presentIn
       replicas: object.replicas
       perReplica: object.replicaUsage
       current: if object.existing is present then object.existing.currentUsage else {}
@@ -311,6 +337,10 @@ define:
     is: >-
       if plural in neverCounted then []
       else if apiGroup is empty then [plural, "count/" + plural] else [message "count/{plural}.{apiGroup}"]
+  ownCountNames:
+    about: The same for an object.
+    given: {object: Object}
+    is: countNames(pluralOf(lowercased(object.kind)), object.group)
   isBuiltIn:
     about: Whether an object is not a custom resource with the kind of a workload or Service.
     given: {object: Object}
@@ -342,6 +372,20 @@ define:
     is: >-
       last scaler in autoscalers where scaler.kind = object.kind and scaler.name = object.name and object.kind not in ["Job", "CronJob", "DaemonSet"]
       and (scaler.object.keda is present or (any template in object.templates where template.copies > 0))
+  podsPerJob:
+    about: How many Pods each Job of a ScaledJob runs at once.
+    given: {object: Object}
+    is: smaller(object.scaledJob.parallelism otherwise 1, object.scaledJob.completions otherwise object.scaledJob.parallelism otherwise 1)
+  isKnative:
+    about: Whether an object belongs to Knative Serving.
+    given: {object: Object}
+    is: object.group = "serving.knative.dev"
+  maxScale:
+    about: The most Pods of a Knative Service. With 0, the settings of the cluster decide.
+    given: {object: Object}
+    is: >-
+      sum of (value(quantity(pod.annotations["autoscaling.knative.dev/max-scale"]
+      otherwise pod.annotations["autoscaling.knative.dev/maxScale"] otherwise "0")) otherwise 0) for pod in object.templates where object.isKnative
   nodes:
     about: On how many nodes a DaemonSet runs, if that is known.
     given: {object: Object}
@@ -397,7 +441,7 @@ define:
       if object.kind in ["Pod", "PersistentVolumeClaim"]
       then (sum of template.usage for template in object.templates where template.kind = object.kind)
       else if object.kind + "/" + object.name in ["ConfigMap/kube-root-ca.crt", "ServiceAccount/default"] then {}
-      else counted(countNames(pluralOf(lowercased(object.kind)), object.group), 1)
+      else counted(object.ownCountNames, 1)
       + (if object.serviceType = "LoadBalancer" then counted(["services.loadbalancers"], 1) else {})
       + (if object.serviceType in ["LoadBalancer", "NodePort"] then counted(["services.nodeports"], object.nodePorts) else {})
   nodePorts:

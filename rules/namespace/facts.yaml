@@ -30,8 +30,8 @@ kinds:
       owners: {type: list of Reference, path: metadata.ownerReferences, about: Its owners.}
       stored: {type: optional Object, path: stored, about: The stored object that it replaces.}
       templates: {type: list of Template, path: templates, about: "The Pods and claims that it creates. For a Pod or claim, also itself."}
-      podLevelRequests:
-        {type: list of text, path: spec.template.spec.resources.requests, reading: names, about: The pod-level requests that its template sets.}
+      writtenPod: {type: WrittenPod, path: spec.template.spec, about: Its template before any defaults.}
+      writtenJobPod: {type: optional WrittenPod, path: spec.jobTemplate.spec.template.spec, about: The same for a CronJob.}
       strategy: {type: Strategy, path: spec.strategy, about: How a Deployment replaces its Pods.}
       updateStrategy: {type: Strategy, path: spec.updateStrategy, about: How a DaemonSet does.}
       revisionHistoryLimit: {type: optional int64, path: spec.revisionHistoryLimit, about: How many old revisions it keeps.}
@@ -40,6 +40,7 @@ kinds:
       failedJobsKept: {type: optional int64, path: spec.failedJobsHistoryLimit, about: How many failed Jobs it keeps.}
       jobLifetime: {type: optional int64, path: spec.jobTemplate.spec.ttlSecondsAfterFinished, about: For how many seconds at most.}
       jobCompletions: {type: optional int64, path: spec.jobTemplate.spec.completions, about: How many Pods of each Job must succeed.}
+      lifetime: {type: optional int64, path: spec.ttlSecondsAfterFinished, about: For how many seconds a finished Job is kept.}
       completions: {type: optional int64, path: spec.completions, about: How many Pods of a Job must succeed.}
       serviceType: {type: text, path: spec.type, about: The type of a Service.}
       ports: {type: list of Port, path: spec.ports, about: Its ports.}
@@ -49,11 +50,23 @@ kinds:
       maxReplicas: {type: int64, path: spec.maxReplicas, about: Its maximum.}
       metrics: {type: list of Metric, path: spec.metrics, about: Its metrics.}
       keda: {type: optional ScaledObject, path: byKind.ScaledObject.spec, about: The spec of a ScaledObject.}
+      scaledJob: {type: optional ScaledJob, path: byKind.ScaledJob.spec, about: The spec of a ScaledJob.}
+      rayScales: {type: boolean, path: byKind.RayCluster.spec.enableInTreeAutoscaling, about: Whether a RayCluster adds workers itself.}
       currentReplicas: {type: int64, path: status.replicas, about: How many Pods a workload has.}
       currentNodes: {type: int64, path: status.currentNumberScheduled, about: How many Pods a DaemonSet has.}
       desiredNodes: {type: optional int64, path: status.desiredNumberScheduled, about: How many it wants.}
       activePods: {type: int64, path: byKind.Job.status.active, about: How many Pods a Job runs.}
       activeJobs: {type: list of Reference, path: byKind.CronJob.status.active, about: The Jobs that a CronJob runs.}
+  WrittenPod:
+    about: Which requests a template sets itself.
+    fields:
+      requests: {type: list of text, path: resources.requests, reading: names, about: Those at pod level.}
+      containers: {type: list of WrittenContainer, path: containers, about: Its containers.}
+      initContainers: {type: list of WrittenContainer, path: initContainers, about: Its init containers.}
+  WrittenContainer:
+    about: A container of a template.
+    fields:
+      requests: {type: list of text, path: resources.requests, reading: names, about: The requests that it sets.}
   Reference:
     about: The name of another object.
     fields:
@@ -86,6 +99,20 @@ kinds:
       target: {type: Reference, path: scaleTargetRef, about: What it scales.}
       minReplicas: {type: int64, path: minReplicaCount, about: Its minimum.}
       maxReplicas: {type: optional int64, path: maxReplicaCount, about: Its maximum.}
+      triggers: {type: list of Trigger, path: triggers, about: What it scales on.}
+  Trigger:
+    about: A metric of a ScaledObject.
+    fields:
+      type: {type: text, path: type, about: "The scaler, such as cpu."}
+      metricType: {type: text, path: metricType, about: Utilization for a share of the request.}
+      oldMetricType: {type: text, path: metadata.type, about: The same in its deprecated place.}
+      container: {type: text, path: metadata.containerName, about: The container. Empty for the whole Pod.}
+  ScaledJob:
+    about: The spec of KEDA's source of Jobs.
+    fields:
+      maxJobs: {type: optional int64, path: maxReplicaCount, about: How many Jobs may run at once.}
+      parallelism: {type: optional int64, path: jobTargetRef.parallelism, about: How many Pods each runs at once.}
+      completions: {type: optional int64, path: jobTargetRef.completions, about: How many must succeed.}
   Template:
     about: A Pod or claim after its defaults, with what admission says about it alone.
     fields:
@@ -96,6 +123,7 @@ kinds:
       containers: {type: list of Container, path: object.spec.containers, about: Its containers.}
       initContainers: {type: list of Container, path: object.spec.initContainers, about: Its init containers.}
       resources: {type: Resources, path: object.spec.resources, about: "The pod-level resources, or those of a claim."}
+      deviceClaims: {type: list of Reference, path: object.spec.resourceClaims, about: The claims of a Pod for devices.}
       deadline: {type: optional int64, path: object.spec.activeDeadlineSeconds, about: How long a Pod may run.}
       podRequests: {type: quantities, path: podRequests, about: "The requests of the whole Pod, with its overhead."}
       podLimits: {type: quantities, path: podLimits, about: Its limits.}
@@ -147,7 +175,7 @@ kinds:
   Autoscaler:
     about: What scales a workload.
     fields:
-      object: {type: Object, about: The HorizontalPodAutoscaler or ScaledObject.}
+      object: {type: Object, about: "The HorizontalPodAutoscaler or ScaledObject, or a workload that scales itself."}
       kind: {type: text, about: The kind of the workload.}
       name: {type: text, about: Its name.}
       least: {type: int64, about: The fewest replicas.}
@@ -161,6 +189,9 @@ kinds:
     about: What an object needs, by key.
     fields:
       object: {type: Object, about: The object.}
+      invalid: {type: boolean, about: Whether the API server rejects it before it checks the ResourceQuotas.}
+      hookPhases: {type: list of text, about: The phases in which Helm runs it as a hook.}
+      presence: {type: list of text, about: The phases in which that hook may exist.}
       replicas: {type: int64, about: How many Pods it has at rest.}
       perReplica: {type: quantities, about: What one Pod and its claims need.}
       current: {type: quantities, about: What it holds already.}

@@ -80,16 +80,29 @@ define:
     about: The phases in which a Helm hook exists. Empty for other objects, and for hooks that stay after the installation.
     given: {object: Object}
     is: >-
-      if object.kind not in ["Job", "Pod"] and contains(object.annotations["helm.sh/hook"] otherwise "", "install")
-      and not contains(object.annotations["helm.sh/hook-delete-policy"] otherwise "", "hook-succeeded") then []
-      else list of phase for phase in helmPhases where contains(object.annotations["helm.sh/hook"] otherwise "", phase)
+      if object.kind not in ["Job", "Pod"] and contains(object.hook, "install") and object.isKept then []
+      else list of phase for phase in helmPhases where contains(object.hook, phase)
+  hook:
+    about: The phases that an object names for Helm.
+    given: {object: Object}
+    is: lowercased(object.annotations["helm.sh/hook"] otherwise "")
+  isKept:
+    about: Whether a hook stays after it has succeeded.
+    given: {object: Object}
+    is: object.lifetime is absent and not contains(lowercased(object.annotations["helm.sh/hook-delete-policy"] otherwise ""), "hook-succeeded")
+  presentIn:
+    about: The phases of a hook, and those in which it may be left over from an earlier one.
+    given: {object: Object}
+    is: >-
+      if object.phases is empty or not object.isKept or endsWith(firstOf(object.phases), "delete") then object.phases
+      else list of phase for phase in helmPhases where phase in object.phases or not endsWith(phase, "install")
   helmPhases:
     about: The phases in which Helm runs hooks.
     is: >-
       ["pre-install", "post-install", "pre-upgrade", "post-upgrade", "pre-rollback", "post-rollback", "pre-delete", "post-delete", "test"]
   lasting:
     about: The demands of all objects but hooks.
-    is: list of demand for demand in demands where demand.object.phases is empty
+    is: list of demand for demand in demands where demand.hookPhases is empty
   whileRunning:
     about: What a Job or Pod gives back when it ends.
     given: {demand: Demand}
@@ -99,16 +112,17 @@ define:
   hooksIn:
     about: What the hooks of a phase keep until its end. Helm runs their Jobs and Pods one after the other.
     given: {phase: text}
-    is: sum of minus(demand.atRest, demand.whileRunning) for demand in demands where phase in demand.object.phases
+    is: sum of minus(demand.atRest, demand.whileRunning) for demand in demands where phase in demand.presence
   hookUsage:
     about: The same for all phases, each with its name before the keys.
     is: sum of prefixed(phase + " ", hooksIn(phase)) for phase in helmPhases
   duringHook:
-    about: The usage while a hook runs. The release does not exist before its installation and after its deletion.
+    about: The largest usage while a hook exists. The release does not exist before its installation and after its deletion.
     given: {demand: Demand, release: quantities}
     is: >-
-      max of (if phase in ["pre-install", "post-delete"] then usedByOthers else release) + demand.whileRunning
-      + (map of key: hookUsage[phase + " " + key] for key in keys of demand.atRest) for phase in demand.object.phases
+      max of (if phase in ["pre-install", "post-delete"] then usedByOthers else release)
+      + (if phase in demand.hookPhases then demand.whileRunning else {})
+      + (map of key: hookUsage[phase + " " + key] for key in keys of demand.atRest) for phase in demand.presence
   withHooks:
     about: The largest usage of a release and its hooks.
     given: {release: quantities}

@@ -110,7 +110,7 @@ rules:
     need: duringHook(demand, restNeed)
     short: exceededBy(demand.atRest, duringHook(demand, usedAtRest))
   when: not object.hasRejectedTemplate and short is not empty
-  warn: "while this Helm hook runs, the namespace needs {shortage(short, need)}. {raiseQuota(short, need)}"
+  warn: "with this Helm hook, the namespace needs {shortage(short, need)}. {raiseQuota(short, need)}"
   examples:
   - given:
       hard: {cpu: 2}
@@ -118,7 +118,7 @@ rules:
       second: {kind: Job, metadata: {name: a, annotations: {helm.sh/hook: "pre-install,pre-upgrade"}}, templates: [{copies: 2, quotaUsage: {q/cpu: 1}}]}
     warns:
     - >-
-      while this Helm hook runs, the namespace needs 3 cpu, but ResourceQuota q allows 2. Raise cpu of q to 3 (4 covers all updates
+      with this Helm hook, the namespace needs 3 cpu, but ResourceQuota q allows 2. Raise cpu of q to 3 (4 covers all updates
       and scaling)
   - given:
       hard: {cpu: 2}
@@ -135,7 +135,14 @@ rules:
       hard: {count/jobs.batch: 0}
       object: {apiVersion: batch/v1, kind: Job, metadata: {name: a, annotations: {helm.sh/hook: "test"}}}
     warns:
-    - "while this Helm hook runs, the namespace needs 1 count/jobs.batch, but ResourceQuota q allows 0. Raise count/jobs.batch of q to 1"
+    - "with this Helm hook, the namespace needs 1 count/jobs.batch, but ResourceQuota q allows 0. Raise count/jobs.batch of q to 1"
+  - about: a finished hook stays by default
+    given:
+      hard: {count/jobs.batch: 1}
+      object: {apiVersion: batch/v1, kind: Job, metadata: {name: a, annotations: {helm.sh/hook: pre-install}}}
+      second: {apiVersion: batch/v1, kind: Job}
+    warns:
+    - "with this Helm hook, the namespace needs 2 count/jobs.batch, but ResourceQuota q allows 1. Raise count/jobs.batch of q to 2"
 
 - name: nodes
   let:
@@ -174,7 +181,7 @@ define:
     about: Whether an object is no hook, and neither it nor its first Pod or claim is rejected.
     given: {demand: Demand}
     is: >-
-      demand.object.phases is empty and not demand.object.isInvalid and not demand.object.hasRejectedTemplate
+      demand.hookPhases is empty and not demand.invalid and not demand.object.hasRejectedTemplate
       and demand.exceededAtOnce is empty
   usedAtRest:
     about: The usage if all objects that are not rejected get what they need.

@@ -33,7 +33,7 @@ rules:
     - >-
       a rolling update will be stuck while Jobs run: ResourceQuota q has no room for an extra Pod, and maxUnavailable comes to 0.
       Raise cpu of q to 3, or set maxSurge: 0 and maxUnavailable: 1, which stops the only Pod first
-  - given: {hard: {cpu: 4}, object: {kind: DaemonSet}, template: {}, spec: {updateStrategy: {rollingUpdate: {maxSurge: 1}}}, nodeCount: 4}
+  - given: {hard: {cpu: 4}, object: {kind: DaemonSet}, template: {}, spec: {updateStrategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}}, nodeCount: 4}
     warns:
     - >-
       a rolling update will be stuck: ResourceQuota q has no room for an extra Pod, and maxUnavailable comes to 0. Raise cpu of q
@@ -84,11 +84,13 @@ rules:
     silent: true
 
 - name: not checked
-  about: These kinds have strategies of their own, which can double their Pods.
+  about: These kinds have strategies of their own, which can double their Pods. So can a maxSurge that is a variable.
   let:
     need: restNeed + multipliedBy(demand.perReplica, demand.replicas)
     short: exceededBy(demand.perReplica, start + multipliedBy(demand.perReplica, demand.replicas))
-  when: demand.hasAllPods and short is not empty and object.kind in ["Rollout", "DeploymentConfig", "Service"]
+  when: >-
+    demand.hasAllPods and short is not empty
+    and (object.kind in ["Rollout", "DeploymentConfig", "Service"] or not matches(object.maxSurge, "[0-9]+%?"))
   warn: >-
     its update strategy was not checked, and ResourceQuota {quotaOf(firstOf(short))} has room for only {room} of up to
     {numberOf(demand.replicas, "extra Pod")}. {raiseQuota(short, need)} to be safe
@@ -98,6 +100,8 @@ rules:
     - >-
       its update strategy was not checked, and ResourceQuota q has room for only 1 of up to 2 extra Pods. Raise cpu of q to 4 to be
       safe
+  - given: {hard: {cpu: 1}, template: {}, rollingUpdate: {maxSurge: $SURGE}}
+    warns: ["its update strategy was not checked, and ResourceQuota q has room for only 0 of up to 1 extra Pod. Raise cpu of q to 2 to be safe"]
   - given: {hard: {cpu: 4}, object: {kind: Rollout}, template: {copies: 2}}
     silent: true
 

@@ -17,7 +17,7 @@ from podlaw.manifests.positions import locate
 LIMITS = """apiVersion: v1
 kind: LimitRange
 metadata: {name: bounds}
-spec: {limits: [{type: Container, max: {memory: 1Gi}}]}
+spec: {limits: [{type: Container, max: {memory: 1Gi}, defaultRequest: {memory: 1Mi}}]}
 """
 POD = """apiVersion: v1
 kind: Pod

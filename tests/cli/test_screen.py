@@ -57,7 +57,9 @@ spec: {limits: [{type: Container, default: {cpu: 500m}, max: {cpu: 2, memory: 1G
 
 def test_a_missing_limit_is_as_high_as_the_request_needs(podlaw, tmp_path):
     container = "{name: app, image: a, resources: {requests: {cpu: 750m}, limits: {memory: 1Gi}}}"
-    assert "Fix: limits.cpu: 750m ✓" in screen(podlaw, tmp_path, f"{{containers: [{container}]}}\n{LIMIT_RANGE}")
+    assert "Fix: limits.cpu: 750m ! LimitRange" in screen(
+        podlaw, tmp_path, f"{{containers: [{container}]}}\n{LIMIT_RANGE}"
+    )
 
 
 def test_every_change_has_its_reason(podlaw, tmp_path):

@@ -1,0 +1,68 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: uncounted
+version: 0.1.0
+about: Limits of a ResourceQuota whose usage does not follow from the manifests.
+
+rules:
+- name: not checked
+  for each: {quota: resourceQuotas where not quota.hasScopes, name: keys of quota.hard}
+  let:
+    isUnmatched: startsWith(name, "count/") and meantName(name) != name and (no object in objects where name in object.ownCountNames)
+    cause: first object in objects where addsTo(object, name) or isUnmatched and not object.isBuiltIn and object.group = after(name, ".")
+    key: quota.name + "/" + name
+  first:
+  - when: cause is present
+    warn: "{name} was not checked: podlaw cannot count what {cause.kind} {cause.name} adds to it"
+  - when: name in ["secrets", "count/secrets"] and hasNewRelease and amountOf(restNeed, key) + decimalQuantity(10) > quota.hard[name]
+    warn: "{name} was not checked: Helm keeps up to 10 Secrets for each release, beside the {amountOf(restNeed, key)} that are counted"
+  explain: {subject: quota.name, resource: name, at: 'message "spec.hard[{name}]"'}
+  examples:
+  - given: {hard: {count/endpoints: 5}, object: {kind: Service}}
+    warns: ["count/endpoints was not checked: podlaw cannot count what Service web adds to it"]
+  - given: {hard: {gpu.deviceclass.resource.k8s.io/devices: 1}, podSpec: {resourceClaims: [{name: gpu}]}}
+    warns: ["gpu.deviceclass.resource.k8s.io/devices was not checked: podlaw cannot count what Deployment web adds to it"]
+  - about: an irregular plural
+    given: {hard: {count/redis.example.com: 1}, object: {apiVersion: example.com/v1, kind: Redis}}
+    warns: ["count/redis.example.com was not checked: podlaw cannot count what Redis web adds to it"]
+  - given: {hard: {count/widgets.example.com: 1, count/endpoints: 1}, object: {apiVersion: example.com/v1, kind: Widget}}
+    silent: true
+  - given: {hard: {count/ingresses.networking.k8s.io: 1}, object: {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy}}
+    silent: true
+  - given: {hard: {secrets: 9}, object: {metadata: {labels: {app.kubernetes.io/managed-by: Helm}}}}
+    warns: ["secrets was not checked: Helm keeps up to 10 Secrets for each release, beside the 0 that are counted"]
+  - given: {hard: {secrets: 10}, object: {metadata: {labels: {app.kubernetes.io/managed-by: Helm}}}}
+    silent: true
+
+tables:
+  dependentsOf:
+    by: [kind]
+    gives: text
+    rows:
+      Service: endpoints endpointslices
+      Certificate.cert-manager.io: secrets
+      DeploymentConfig: replicationcontrollers
+      DeploymentConfig.apps.openshift.io: replicationcontrollers
+      ExternalSecret.external-secrets.io: secrets
+      JobSet.jobset.x-k8s.io: jobs services
+      RayCluster.ray.io: services
+      Rollout.argoproj.io: replicasets
+      ScaledJob.keda.sh: jobs
+      ScaledObject.keda.sh: horizontalpodautoscalers
+      SealedSecret.bitnami.com: secrets
+      Service.serving.knative.dev: deployments replicasets services endpoints endpointslices
+    otherwise: none
+
+define:
+  addsTo:
+    about: Whether an object uses a resource in a way that the rules do not count, such as through what its controller creates.
+    given: {object: Object, name: text}
+    is: >-
+      if contains(name, "deviceclass.resource.") or name = "count/resourceclaims.resource.k8s.io"
+      then object.kind = "ResourceClaim" and not startsWith(name, "count/")
+      or (any template in object.templates where template.deviceClaims is not empty)
+      else if startsWith(name, "openshift.io/") then object.kind = "ImageStream"
+      else (any plural in split(dependentsOf[withoutEnd(object.kind + "." + object.group, ".")], " ")
+      where name in [plural, countName(plural) otherwise ""])
+  hasNewRelease:
+    about: Whether Helm manages an object that is not stored yet. The usage includes the Secrets of a stored release.
+    is: any object in objects where object.existing is absent and (object.labels["app.kubernetes.io/managed-by"] otherwise "") = "Helm"

@@ -1,0 +1,126 @@
+"""Namespaces that must not get a tick, each with a near miss that does.
+
+Expected values follow Kubernetes' validation and controllers, Helm's `execHook`, and KEDA's specification.
+"""
+
+import pytest
+import yaml
+
+from tests.cli.test_namespaces import defaults, deployment, named, quota, run  # noqa: F401 - a fixture
+
+ONE_CPU = {"requests": {"cpu": 1}}
+WEB = deployment(ONE_CPU)
+KEDA = "keda.sh/v1alpha1"
+
+
+def template(resources=ONE_CPU, annotations=None, /, **spec):
+    pod = deployment(resources)["spec"]["template"]["spec"]
+    return {"template": {"metadata": {"annotations": annotations or {}}, "spec": pod | spec}}
+
+
+def autoscaler(version="v2", **spec):
+    spec |= {"scaleTargetRef": {"kind": "Deployment", "name": "web"}, "maxReplicas": 3}
+    return named("HorizontalPodAutoscaler", "web", spec, f"autoscaling/{version}")
+
+
+def scaled_object(**trigger):
+    return named("ScaledObject", "web", {"scaleTargetRef": {"name": "web"}, "triggers": [trigger]}, KEDA)
+
+
+def job(name, phase="", policy=""):
+    annotations = {"helm.sh/hook": phase, "helm.sh/hook-delete-policy": policy} if phase else {}
+    return named("Job", name, template(), "batch/v1") | {"metadata": {"name": name, "annotations": annotations}}
+
+
+def knative(most):
+    spec = template(ONE_CPU, {"autoscaling.knative.dev/max-scale": most})
+    return named("Service", "web", spec, "serving.knative.dev/v1")
+
+
+def daemon_set(unavailable):
+    strategy = {"rollingUpdate": {"maxSurge": 1, "maxUnavailable": unavailable}}
+    return deployment({}, updateStrategy=strategy) | {"kind": "DaemonSet"}
+
+
+def ray_cluster(is_scaled):
+    return named("RayCluster", "a", {"headGroupSpec": template(), "enableInTreeAutoscaling": is_scaled}, "ray.io/v1")
+
+
+def counts(key, *objects):
+    return "uncounted/not-checked", lambda name: [quota({name: 5}), WEB, *objects], key, "configmaps"
+
+
+CASES = [
+    counts("count/endpoints", named("Service", "a", {})),
+    counts("count/endpointslices.discovery.k8s.io", named("Service", "a", {})),
+    counts("count/resourceclaims.resource.k8s.io", deployment({}, **template(resourceClaims=[{"name": "a"}]))),
+    counts("gpu.deviceclass.resource.k8s.io/devices", named("ResourceClaim", "a", {}, "resource.k8s.io/v1")),
+    counts("count/redis.example.com", named("Redis", "a", {}, "example.com/v1")),
+    counts("count/horizontalpodautoscalers.autoscaling", scaled_object()),
+    counts("secrets", WEB | {"metadata": {"name": "a", "labels": {"app.kubernetes.io/managed-by": "Helm"}}}),
+    ("quota-room/replicas", lambda n: [quota({"cpu": 2}), quota({"cpu": 2}), deployment(ONE_CPU, replicas=n)], 3, 1),
+    ("replaces the one", lambda cpu: [defaults({"cpu": cpu}), defaults({"cpu": 1}), WEB], 2, 1),
+    ("✗", lambda n: [quota({"cpu": n}) | {"status": {"hard": {"cpu": 2 - n}, "used": {"cpu": 0}}}, WEB], 0, 2),
+    ("not checked", lambda count: [quota({"cpu": 2}), deployment(ONE_CPU, replicas=count)], "REPLICAS", 1),
+    ("missing-request", lambda cpu: [deployment({"requests": {"cpu": cpu}}), autoscaler()], 0, 1),
+    ("missing-request", lambda name: [WEB, scaled_object(type=name, metricType="Utilization")], "memory", "cpu"),
+    ("1.26", lambda version: [WEB, autoscaler(version)], "v2beta2", "v1"),
+    ("apply/invalid-setting", lambda least: [WEB, autoscaler(minReplicas=least)], 4, 3),
+    ("apply/invalid-setting", lambda unavailable: [daemon_set(unavailable)], None, 0),
+    ("autoscalers/maximum", lambda most: [quota({"pods": 3}), knative(most)], "4", "3"),
+    ("autoscalers/not-checked", lambda is_scaled: [quota({"pods": 3}), ray_cluster(is_scaled)], True, False),
+    (
+        "autoscalers/maximum",
+        lambda cpu: [quota({"cpu": cpu}), named("ScaledJob", "a", {"jobTargetRef": template()}, KEDA)],
+        99,
+        100,
+    ),
+    (
+        "rolling-updates/not-checked",
+        lambda cpu: [quota({"cpu": cpu}), deployment(ONE_CPU, strategy={"rollingUpdate": {"maxSurge": "${SURGE}"}})],
+        1,
+        2,
+    ),
+    *(
+        (
+            "quota-room/helm-hook",
+            lambda policy, other=other: [quota({"count/jobs.batch": 1}), job("a", "pre-install", policy), other],
+            "before-hook-creation",
+            "hook-succeeded",
+        )
+        for other in (job("b"), job("b", "post-upgrade"))
+    ),
+]
+
+
+@pytest.mark.parametrize(("finding", "objects", "wrong", "right"), CASES)
+def test_only_the_near_miss_passes(run, finding, objects, wrong, right):  # noqa: F811
+    ran = run("evaluate --strict -v", *objects(wrong))
+    assert (ran.status, finding in ran.out) == (1, True), ran.out
+    ran = run("evaluate --strict", *objects(right))
+    assert ran.status == 0, ran.out
+
+
+@pytest.mark.parametrize("kind", ["Job", "CronJob"])
+@pytest.mark.parametrize(("field", "is_stored"), [("requests", False), ("limits", True)])
+def test_apply_compares_pod_level_requests_with_the_written_ones(run, kind, field, is_stored):  # noqa: F811
+    spec = template({field: {"cpu": 2}}, resources=ONE_CPU)
+    ran = run("evaluate", named(kind, "a", spec if kind == "Job" else {"jobTemplate": {"spec": spec}}, "batch/v1"))
+    assert (ran.status, "will accept" in ran.out, "itself rejects" in ran.out) == (1, is_stored, not is_stored)
+
+
+def test_each_release_of_a_helm_dry_run_has_its_namespace(podlaw, tmp_path):
+    header = "NAME: a\nNAMESPACE: {}\nSTATUS: pending-install\nHOOKS:\nMANIFEST:\n---\n# Source: a/templates/a.yaml\n"
+    text = "".join(header.format(name) + yaml.safe_dump(deployment({}, name)) + "\n---\n" for name in ("a", "b"))
+    (file := tmp_path / "all.yaml").write_text(text + yaml.safe_dump(WEB), "utf-16", newline="\r\n")
+    for options, titles in (((), ("a/a", "b/b", "default/web")), (("-n", "c"), ("c/a", "c/b", "c/web"))):
+        out = podlaw("evaluate", "-v", "-f", file, *options).out
+        assert all(f"Deployment {title} " in out for title in titles), out
+
+
+def test_a_warning_about_copies_of_an_object_is_shown_once(run):  # noqa: F811
+    lone = named("LimitRange", "", {"limits": [{"type": "Container", "max": {"cpu": 1}}]})
+    copies = [lone | {"metadata": {"name": "bounds", "namespace": name}} for name in "abc"]
+    out = run("evaluate", *copies).out
+    assert (out.count("also the default"), "and 2 more" in out) == (1, True)
+    assert run("evaluate -v", *copies).out.count("also the default") == 3
