@@ -46,6 +46,15 @@ def call(
     return _ask(_connection(url, trusted), "POST", path, body, {"content-type": f"application/{encoding}"} | named)
 
 
+def provide(url: str, keys: object) -> Any:
+    """Ask as Gatekeeper asks an external data provider."""
+    version = "externaldata.gatekeeper.sh/v1beta1"
+    body = json.dumps({"apiVersion": version, "kind": "ProviderRequest", "request": {"keys": keys}}).encode()
+    answer = _ask(_connection(url, None), "POST", "/gatekeeper", body, {"content-type": "application/json"}).json
+    assert (answer["apiVersion"], answer["kind"]) == (version, "ProviderResponse")
+    return answer["response"]
+
+
 def _connection(url: str, trusted: ssl.SSLContext | None) -> http.client.HTTPConnection:
     address = urlsplit(url).netloc
     if trusted:

@@ -1,0 +1,46 @@
+# Asks podlaw about each new Pod. The input is an AdmissionReview.
+package kubernetes.admission
+
+podlaw_url := "http://podlaw.podlaw.svc:8080"
+
+is_new_pod if {
+	input.request.kind.kind == "Pod"
+	input.request.operation == "CREATE"
+}
+
+default pod_namespace := null
+
+pod_namespace := data.kubernetes.namespaces[input.request.namespace]
+
+podlaw := http.send({
+	"method": "POST",
+	"url": concat("", [podlaw_url, "/podlaw.v1.PolicyService/Evaluate"]),
+	"headers": {"Content-Type": "application/json"},
+	"body": {
+		"pod": input.request.object,
+		"limitRanges": [range | some range in data.kubernetes.limitranges[input.request.namespace]],
+		"namespace": pod_namespace,
+		"user": object.filter(input.request.userInfo, ["username", "groups"]),
+		"time": time.format(time.now_ns()),
+	},
+	"timeout": "5s",
+	"raise_error": false,
+}) if is_new_pod
+
+deny contains finding.summary if {
+	some finding in podlaw.body.verdict.findings
+	finding.severity == "SEVERITY_REFUSED"
+}
+
+has_decision if podlaw.body.outcome in {"ADMISSION_ADMITTED", "ADMISSION_REJECTED"}
+
+# Remove this rule to admit Pods while podlaw is down.
+deny contains concat(": ", array.concat(["podlaw did not check the Pod"], reasons)) if {
+	is_new_pod
+	not has_decision
+	reasons := [reason |
+		some path in [["error", "message"], ["body", "message"], ["body", "reason"]]
+		reason := object.get(podlaw, path, "")
+		reason != ""
+	]
+}

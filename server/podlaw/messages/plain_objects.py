@@ -1,0 +1,82 @@
+"""Lets a JSON request contain Kubernetes objects and lists as they are, where the API has a ``KubernetesObject``.
+
+An object becomes the form ``text`` without being decoded, so its numbers keep their literals.
+"""
+
+from typing import Any, Final
+
+import msgspec
+
+from podlaw.messages.status import UnreadableError
+from podlaw.v1 import policy_pb2 as pb
+
+_OBJECT_KEYS: Final = frozenset({"apiVersion", "kind", "metadata", "spec"})
+_LIST_KINDS: Final = {"limit_ranges": "LimitRangeList", "resource_quotas": "ResourceQuotaList", "pods": "PodList"}
+_DOCUMENTS: Final = frozenset({"summary", "kubelet_config", "summary_after_reclaim"})
+_MEMBERS: Final = msgspec.json.Decoder(dict[str, msgspec.Raw])
+_ITEMS: Final = msgspec.json.Decoder(list[msgspec.Raw])
+
+
+class _ListMetadata(msgspec.Struct):
+    next_page: str = msgspec.field(name="continue", default="")
+
+
+class _List(msgspec.Struct):
+    items: list[msgspec.Raw] | None
+    kind: str = "List"
+    metadata: _ListMetadata | None = None
+
+
+def with_text_objects(data: bytes, descriptor: Any) -> bytes:
+    """Return a request as protobuf's JSON; other errors in it are left for protobuf to report.
+
+    :raises UnreadableError: for a list that is incomplete or of another kind.
+    """
+    try:
+        return msgspec.json.encode(_message(msgspec.Raw(data.strip()), descriptor, ""))
+    except (msgspec.DecodeError, RecursionError):
+        return data
+
+
+def _begins(value: msgspec.Raw, bracket: bytes) -> bool:
+    return memoryview(value)[:1] == bracket
+
+
+def _message(value: msgspec.Raw, descriptor: Any, path: str) -> Any:
+    if not _begins(value, b"{"):
+        return value
+    members = _MEMBERS.decode(value)
+    if descriptor is pb.KubernetesObject.DESCRIPTOR:
+        has_form = any(_field(descriptor, name) for name in members)
+        return value if has_form or _OBJECT_KEYS.isdisjoint(members) else {"text": bytes(value).decode()}
+    return {name: _member(member, _field(descriptor, name), path + name) for name, member in members.items()}
+
+
+def _field(descriptor: Any, name: str) -> Any:
+    return descriptor.fields_by_camelcase_name.get(name) or descriptor.fields_by_name.get(name)
+
+
+def _member(value: msgspec.Raw, field: Any, path: str) -> Any:
+    if field is None:
+        return value
+    if field.message_type is None:
+        return bytes(value).decode() if field.name in _DOCUMENTS and _begins(value, b"{") else value
+    if _begins(value, b"["):
+        items = _ITEMS.decode(value)
+    elif field.name in _LIST_KINDS and _begins(value, b"{"):
+        items = _list_items(value, _LIST_KINDS[field.name], path)
+    else:
+        return _message(value, field.message_type, f"{path}.")
+    return [_message(item, field.message_type, f"{path}[{index}].") for index, item in enumerate(items)]
+
+
+def _list_items(value: msgspec.Raw, kind: str, path: str) -> list[msgspec.Raw]:
+    try:
+        listing = msgspec.json.decode(value, type=_List)
+    except msgspec.ValidationError as error:
+        raise UnreadableError(f"{path} must be an array or a {kind}: {error}") from None
+    if listing.kind not in ("List", kind):
+        raise UnreadableError(f"{path} must be an array or a {kind}, not {listing.kind[:60]!r}")
+    if listing.metadata and listing.metadata.next_page:
+        raise UnreadableError(f"{path} is only one page of a list: send all items")
+    return listing.items or []

@@ -1,0 +1,168 @@
+"""The recipes of docs/integrations.md, with real OPA, Kyverno's command line and a real API server."""
+
+import json
+import os
+import socket
+import subprocess
+from base64 import b64encode
+from contextlib import contextmanager
+from pathlib import Path
+
+import pytest
+import yaml
+
+from tests.cluster.api_server import api_server
+from tests.places import ROOT
+from tests.serving import started, wait_until
+from tests.web.asking import provide
+
+pytestmark = pytest.mark.cluster
+
+CLIENTS = ROOT / "clients"
+URL = "http://podlaw.podlaw.svc:8080"
+NAMESPACE = "telemetry-ingest"
+RANGE, REJECTED, ADMITTED = (
+    yaml.safe_load((ROOT / "examples" / f"{name}.yaml").read_text())
+    for name in ("limit-range", "ratio-nine", "only-limits")
+)
+ADMITTED["metadata"]["annotations"] = {"template": "{{ .Values.name }} $(HOME)"}
+ENVIRONMENT = dict(os.environ)  # before a fixture moves the cache folder, which Go uses too
+MESSAGE = "the cpu limit of container app is 900m"
+UNCHECKED = "podlaw did not check the Pod: "
+
+
+@pytest.fixture(scope="module")
+def server():
+    with started("--default-seconds", 30, "--http", "127.0.0.1:0", rules=ROOT / "examples" / "house") as running:
+        running.wait_for("serving")
+        yield running
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory):
+    with api_server(tmp_path_factory.mktemp("recipes")) as running:
+        running.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}}, RANGE)
+        yield running
+
+
+@pytest.fixture
+def down():
+    """An address that is ours, and where nothing listens."""
+    with socket.socket() as reserved:
+        reserved.bind(("127.0.0.1", 0))
+        yield f"127.0.0.1:{reserved.getsockname()[1]}"
+
+
+def run(program, *arguments, stdin=None):
+    command = [Path(os.environ["PODLAW_POLICY_ENGINES"], program), *arguments]
+    return subprocess.run(command, input=stdin, capture_output=True, text=True, timeout=120, check=False)
+
+
+def request(pod, operation="CREATE"):
+    user = {"username": "admin", "uid": "1", "groups": ["system:masters"]}
+    return {"kind": {"kind": "Pod"}, "operation": operation, "namespace": NAMESPACE, "object": pod, "userInfo": user}
+
+
+def opa(folder, rego, data, document, *query):
+    (folder / "policy.rego").write_text(rego)
+    (folder / "data.json").write_text(json.dumps(data))
+    ran = run("opa", "eval", "--stdin-input", "--data", folder, *query, stdin=json.dumps(document))
+    assert ran.returncode == 0, ran.stdout + ran.stderr
+    return json.loads(ran.stdout)["result"][0]["expressions"][0]["value"]
+
+
+def test_opa(server, down, tmp_path):
+    def denials(url, review):
+        rego = (CLIENTS / "opa" / "podlaw.rego").read_text().replace(URL, url)
+        data = {"kubernetes": {"limitranges": {NAMESPACE: {"container-defaults": RANGE}}}}
+        return opa(tmp_path, rego, data, {"request": review}, "data.kubernetes.admission.deny")
+
+    assert denials(server.url, request(REJECTED))[0].startswith(MESSAGE)
+    assert denials(server.url, request(ADMITTED)) == []
+    assert denials(server.url, request({"kind": "Node"}))[0].startswith(UNCHECKED)
+    assert denials(f"http://{down}", request(ADMITTED))[0].startswith(UNCHECKED)
+    assert denials(f"http://{down}", request(ADMITTED, "DELETE")) == []
+
+
+def test_the_rego_for_gatekeeper(server, tmp_path):
+    """OPA lacks Gatekeeper's function `external_data`, so the test carries keys and answers in its format."""
+    *_, template = yaml.safe_load_all((CLIENTS / "gatekeeper" / "podlaw.yaml").read_text())
+    data = {"inventory": {"namespace": {NAMESPACE: {"v1": {"LimitRange": {"container-defaults": RANGE}}}}}}
+
+    def evaluate(pod, result, rule):
+        value = "input.result" if result else "call"
+        rego = f"{template['spec']['targets'][0]['rego']}\nexternal_data(call) = {value} {{ true }}\n"
+        document = {"review": request(pod), "result": result}
+        return opa(tmp_path, rego, data, document, "--v0-compatible", f"data.podlaw.{rule}")
+
+    def violations(pod):
+        items = provide(server.url, evaluate(pod, None, "answer")["keys"])["items"]
+        result = {
+            name: [[item["key"], item[field]] for item in items if field in item]
+            for name, field in (("responses", "value"), ("errors", "error"))
+        }
+        return evaluate(pod, result | {"system_error": ""}, "violation")
+
+    assert violations(REJECTED)[0]["msg"].startswith(MESSAGE)
+    assert violations(ADMITTED) == []
+    assert "pod.kind" in violations({"kind": "Node"})[0]["msg"]
+    outage = {"responses": None, "errors": None, "status_code": 500, "system_error": "timeout"}
+    assert evaluate(ADMITTED, outage, "violation") == [{"msg": f"{UNCHECKED}timeout"}]
+
+
+def test_kyverno(server, cluster, down, tmp_path):
+    """With a cluster, the command line checks stored Pods. These are older than their LimitRange."""
+    cluster.kubectl("delete", "limitranges", "--all", "-n", NAMESPACE)
+    wait_until(lambda: cluster.kubectl("apply", "-f", "-", stdin=json.dumps(REJECTED)).returncode == 0)
+    cluster.apply(ADMITTED)
+
+    def output(url):
+        policy = tmp_path / "policy.yaml"
+        policy.write_text((CLIENTS / "kyverno" / "podlaw.yaml").read_text().replace(URL, url))
+        ran = run("kyverno", "apply", policy, "--cluster", "--kubeconfig", cluster.kubeconfig, "-n", NAMESPACE)
+        return ran.stdout + ran.stderr
+
+    assert "warn: 0, error: 0" in output(server.url)  # without LimitRanges
+    cluster.apply(RANGE)
+    text = output(server.url)
+    assert "pass: 1, fail: 1, warn: 0, error: 0" in text, text
+    assert MESSAGE in text
+    assert "pass: 0, fail: 0, warn: 0, error: 2" in output(f"http://{down}")
+
+
+@contextmanager
+def go_webhook(folder, cluster, podlaw):
+    pem = folder / "webhook.pem"
+    cluster.authority.issue_cert("127.0.0.1").private_key_and_cert_chain_pem.write_to_path(pem)
+    command = ["timeout", "300", folder / "webhook", "127.0.0.1:0", pem, pem, podlaw]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
+        try:
+            webhook = {
+                "name": "example.podlaw.dev",
+                "admissionReviewVersions": ["v1"],
+                "sideEffects": "None",
+                "clientConfig": {
+                    "url": f"https://{process.stdout.readline().split()[-1]}",
+                    "caBundle": b64encode(cluster.authority.cert_pem.bytes()).decode(),
+                },
+                "rules": [{"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["pods"]}],
+            }
+            kind = {"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration"}
+            cluster.apply(kind | {"metadata": {"name": "example"}, "webhooks": [webhook]})
+            yield
+        finally:
+            process.terminate()
+            cluster.kubectl("delete", "validatingwebhookconfiguration", "example")
+
+
+def test_the_go_webhook(server, cluster, down, tmp_path):
+    def create(image):
+        return cluster.kubectl("run", "app", "-n", NAMESPACE, f"--image={image}", "--dry-run=server")
+
+    build = ["go", "build", "-o", tmp_path / "webhook"]
+    subprocess.run(build, cwd=CLIENTS / "go-webhook", env=ENVIRONMENT, check=True, timeout=600)
+    with go_webhook(tmp_path, cluster, server.address):
+        wait_until(lambda: "denied the request: container app uses the latest image" in create("app:latest").stderr)
+        assert create("app:1").returncode == 0
+    with go_webhook(tmp_path, cluster, down):
+        wait_until(lambda: UNCHECKED in create("app:1").stderr)
