@@ -8,6 +8,7 @@ import math
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from decimal import Decimal
+from itertools import groupby
 from typing import Any, Final
 
 _CLOSE: Final = 1e-6
@@ -90,7 +91,12 @@ def _clauses(text: str) -> Any:
 
 
 def _admission(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
-    return _admitted(recorded, recorded), _admitted(answered, recorded)
+    pair = _admitted(recorded, recorded), _admitted(answered, recorded)
+    if recorded.get("distinctErrors") or answered.get("distinctErrors"):
+        for parts in pair:
+            parts.pop("distinctErrors", None)
+            parts["errors"] = [error for error, _ in groupby(parts["errors"])]
+    return pair
 
 
 def _admitted(value: Any, recorded: Any) -> dict[str, Any]:

@@ -18,6 +18,17 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         type=options.text,
         help="requests as JSON Lines (`id`, `input`, `facets`), or - for standard input",
     )
+    what.add_argument(
+        "--audit-log",
+        metavar="FILE",
+        type=options.text,
+        nargs="+",
+        action="extend",
+        help="the audit log of an API server, or - for standard input",
+    )
+    parser.add_argument(
+        "--limits", metavar="FILE", type=options.path, help="the limits of the cluster when its audit log began"
+    )
     options.namespace(parser)
     options.kubernetes(parser)
     options.config(parser)
@@ -25,7 +36,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 COMMAND: Final = Command(
     "record",
-    "write cases with podlaw's own answers",
+    "write cases from manifests or an audit log",
     add_arguments,
-    ("podlaw record -f manifests/", "podlaw record --requests requests.jsonl"),
+    ("podlaw record -f manifests/", "podlaw record --requests requests.jsonl", "podlaw record --audit-log audit.log"),
 )

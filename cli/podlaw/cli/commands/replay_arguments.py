@@ -1,6 +1,7 @@
 """The arguments and the help of ``podlaw replay``."""
 
 import argparse
+import shlex
 from typing import Final
 
 from podlaw.cli import options
@@ -32,6 +33,29 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         help="ids of cases that fail, one a line: they count as passed, and one that passes fails the run",
     )
     options.junit(parser)
+    program = parser.add_argument_group("another implementation")
+    program.add_argument("--program", metavar="COMMAND", type=_command, help="ask a program like `podlaw conform`")
+    program.add_argument(
+        "--timeout",
+        metavar="SECONDS",
+        type=options.number(0.01, 3600),
+        default=30,
+        help="its time for each case (default: %(default)d)",
+    )
+    cluster = parser.add_argument_group("a cluster, through dry runs")
+    options.context(cluster, "no cluster")
+    options.kubeconfig(cluster)
+    cluster.add_argument(
+        "--create-namespaces", action="store_true", help="allow podlaw to create and delete scratch namespaces"
+    )
+
+
+def _command(value: str) -> str:
+    try:
+        options.text("".join(shlex.split(value)[:1]))
+    except ValueError as error:
+        raise argparse.ArgumentTypeError(str(error).lower()) from None
+    return value
 
 
 COMMAND: Final = Command(

@@ -1,0 +1,71 @@
+"""What ``podlaw replay`` asks: rules in this process, a server, another program, or a cluster."""
+
+import argparse
+import shlex
+import signal
+import sys
+import threading
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, closing, contextmanager
+from functools import partial
+
+from podlaw.cli.cases.asking import by_server
+from podlaw.cli.rules_folder import rules_folder
+from podlaw.cli.server import RemoteClient
+from podlaw.cli.text import counted, printable
+from podlaw.cluster.connection import connect
+from podlaw.cluster.errors import ClusterError
+from podlaw.conformance.dry_runs import DryRuns
+from podlaw.conformance.format import Case, CasesError
+from podlaw.conformance.program import Program
+from podlaw.conformance.replaying import Target, TargetError, evaluated
+from podlaw.engine import Policy
+
+
+def check_target(options: argparse.Namespace) -> None:
+    """Raise :class:`CasesError` unless the options name one target, and for a cluster give consent."""
+    named = [f"--{name}" for name in ("rules", "server", "program", "context") if getattr(options, name)]
+    if len(named) > 1:
+        raise CasesError([f"{' and '.join(named)} exclude each other"])
+    if (options.create_namespaces or options.kubeconfig) and not options.context:
+        raise CasesError(["name the cluster with --context: replay never uses the current one"])
+    if options.context and not options.create_namespaces:
+        raise CasesError(
+            [f"this creates and deletes namespaces in {options.context}: allow it with --create-namespaces"]
+        )
+
+
+@contextmanager
+def opened_target(options: argparse.Namespace, cases: Sequence[Case]) -> Iterator[Target]:
+    """Yield what answers cases, and clean up after it; raise :class:`TargetError`."""
+    if options.program or options.context:
+        target = Program(shlex.split(options.program), options.timeout) if options.program else _cluster(options, cases)
+        with _termination_as_interrupt(), closing(target):
+            yield target.outcome
+    elif options.server:
+        with RemoteClient.of(options) as client:
+            yield partial(evaluated, ask=by_server(client))
+    else:
+        yield partial(evaluated, ask=Policy.load(rules_folder(options.rules)).evaluate)
+
+
+def _cluster(options: argparse.Namespace, cases: Sequence[Case]) -> DryRuns:
+    try:
+        cluster = connect(options.kubeconfig, options.context)
+        version = cluster.version()
+    except ClusterError as error:
+        raise TargetError(str(error)) from None
+    if others := sum(not f"{version}.".startswith(f"v{case.kubernetes}.") for case in cases):
+        notice = f"the cluster runs {version}; {counted(others, 'case')} came from other versions"
+        sys.stderr.write(f"podlaw: {printable(notice)}\n")
+    return DryRuns(cluster, Policy.load(rules_folder(None)).evaluate)
+
+
+@contextmanager
+def _termination_as_interrupt() -> Iterator[None]:
+    """Let a cancelled CI job or a closed terminal clean up, as Ctrl-C does."""
+    with ExitStack() as stack:
+        for number in (signal.SIGTERM, signal.SIGHUP):
+            if threading.current_thread() is threading.main_thread() and signal.getsignal(number) == signal.SIG_DFL:
+                stack.callback(signal.signal, number, signal.signal(number, signal.default_int_handler))
+        yield

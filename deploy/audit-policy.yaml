@@ -1,0 +1,16 @@
+# What `podlaw record --audit-log` needs in the --audit-policy-file of an API server: see docs/conformance.md.
+# The first matching rule counts, so put these before your own. The log then contains the environment variables of Pods.
+apiVersion: audit.k8s.io/v1
+kind: Policy
+omitStages: [RequestReceived]
+omitManagedFields: true
+rules:
+- level: RequestResponse
+  verbs: [create]
+  resources:
+  - {group: "", resources: [pods, persistentvolumeclaims, namespaces]}
+- level: RequestResponse
+  verbs: [create, update, patch, delete, deletecollection, list]
+  resources:
+  - {group: "", resources: [limitranges, resourcequotas, resourcequotas/status]}
+  - {group: node.k8s.io, resources: [runtimeclasses]}

@@ -1,0 +1,114 @@
+"""``podlaw record --audit-log`` with gaps and races; ``tests/cluster/test_replay.py`` has the log of a real server."""
+
+import gzip
+import json
+
+import pytest
+
+
+def event(second, verb, resource, response=None, name="r", **more):
+    return {
+        "auditID": f"{resource}-{second}",
+        "stage": "ResponseComplete",
+        "verb": verb,
+        "requestURI": f"/api/v1/namespaces/shop/{resource}",
+        "objectRef": {"resource": resource, "namespace": "shop", "name": name},
+        "responseStatus": {"code": 201},
+        "responseObject": response,
+        "requestReceivedTimestamp": f"2026-01-01T00:00:{second:02}.000000Z",
+        "stageTimestamp": f"2026-01-01T00:00:{second:02}.100000Z",
+    } | more
+
+
+def limit_range(cpu, name="r"):
+    spec = {"limits": [{"type": "Container", "max": {"cpu": cpu}}]}
+    return {"kind": "LimitRange", "metadata": {"name": name, "namespace": "shop"}, "spec": spec}
+
+
+CONTAINERS = [{"name": name, "image": "a", "resources": {"limits": {"cpu": "2"}}} for name in "ab"]
+STATUS = {"message": 'pods "a" is forbidden: maximum cpu usage per Container is 1, but limit is 2'}
+POD = event(
+    9,
+    "create",
+    "pods",
+    STATUS,
+    responseStatus={"code": 403},
+    requestObject={"metadata": {"name": "a"}, "spec": {"containers": CONTAINERS}},
+)
+NAMESPACE = event(0, "create", "namespaces", name="shop")
+RANGE = event(1, "create", "limitranges", limit_range("1"))
+LOG = [NAMESPACE, RANGE, POD]
+RANGES = event(1, "list", "limitranges", {"kind": "LimitRangeList", "items": [limit_range("1")]})
+QUOTAS = event(1, "list", "resourcequotas", {"kind": "ResourceQuotaList", "items": []})
+MUTATED = {"mutation.webhook.admission.k8s.io/round_0_index_0": '{"webhook":"a","mutated":true}'}
+
+
+@pytest.fixture
+def record(podlaw, tmp_path):
+    def run(events, *options, encode=str.encode):
+        (tmp_path / "audit.log").write_bytes(encode("".join(f"{json.dumps(line)}\n" for line in events)))
+        return podlaw("record", "--audit-log", tmp_path / "audit.log", "--kubernetes", "1.35", *options)
+
+    return run
+
+
+@pytest.mark.parametrize(
+    "events",
+    [
+        LOG[::-1],
+        [*LOG, POD, POD | {"stage": "RequestReceived"}],
+        [RANGES, QUOTAS, POD],
+        [*LOG, event(10, "delete", "limitranges")],
+        [*LOG, event(2, "delete", "limitranges", responseStatus={"code": 403})],
+        [*LOG, event(2, "delete", "limitranges", requestObject={"dryRun": ["All"]})],
+        [*LOG, event(2, "create", "limitranges", limit_range("4", "s"), name="s")],
+    ],
+)
+def test_the_case_has_the_limits_in_force(podlaw, record, tmp_path, events):
+    (tmp_path / "cases.jsonl").write_text(record(events).out)
+    assert podlaw("replay", tmp_path).out.endswith("1 passed, 0 failed\n")
+
+
+def test_an_answer_that_podlaw_disagrees_with_is_recorded(podlaw, record, tmp_path):
+    (tmp_path / "cases.jsonl").write_text(record([NAMESPACE, POD]).out)
+    assert "admission.allowed: recorded false, answered true" in podlaw("replay", tmp_path).out
+
+
+@pytest.mark.parametrize(
+    ("events", "reason"),
+    [
+        ([RANGE, POD], "which limitranges existed"),
+        ([RANGES | {"requestURI": "/?labelSelector=a"}, QUOTAS, POD], "which limitranges existed"),
+        ([*LOG, event(2, "patch", "limitranges")], "which limitranges existed"),
+        ([*LOG, event(9, "delete", "limitranges")], "order or timing"),
+        ([*LOG, event(2, "create", "limitranges", limit_range("500m", "s"), name="s")], "order or timing"),
+        ([POD | {"requestObject": None}], "level RequestResponse"),
+        ([POD | {"verb": "patch"}], "update or patch"),
+        ([POD | {"annotations": MUTATED}], "mutating webhook"),
+        ([POD | {"responseObject": {"message": "violates PodSecurity"}}], "other than resources (status 403)"),
+    ],
+)
+def test_what_cannot_be_rebuilt_is_counted(record, events, reason):
+    ran = record(events)
+    assert "0 recorded, 1 not rebuilt" in ran.err
+    assert reason in ran.err
+    assert (ran.status, ran.out) == (2, "")
+
+
+def test_limits_from_before_the_log(record, tmp_path):
+    (tmp_path / "limits.json").write_text(json.dumps({"kind": "List", "items": [limit_range("1")]}))
+    assert record([POD], "--limits", tmp_path / "limits.json") == record(LOG)
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
+@pytest.mark.parametrize("pack", [bytes, gzip.compress])
+def test_saved_files_give_the_same_cases(record, encoding, pack):
+    assert record(LOG, encode=lambda text: pack(text.replace("\n", "\r\n\r\n").encode(encoding))) == record(LOG)
+
+
+def test_a_damaged_line_is_an_error_and_the_rest_is_kept(podlaw, record, tmp_path):
+    ran = record([*LOG, {"kind": "Pod"}])
+    assert "audit.log:4: not an audit event" in ran.err
+    assert (ran.status, ran.out) == (2, record(LOG).out)
+    assert "podlaw record --audit-log" in podlaw("replay", tmp_path / "audit.log").err
+    assert "--kubernetes" in podlaw("record", "--audit-log", tmp_path / "audit.log").err

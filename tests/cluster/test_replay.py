@@ -1,0 +1,107 @@
+"""The audit log of a real API server replays against podlaw, a program and that server."""
+
+import json
+import random
+import shlex
+import sys
+import time
+
+import pytest
+
+from tests.cli import conftest
+from tests.cluster.control_plane import control_plane
+from tests.places import ROOT
+from tests.serving import wait_until
+
+pytestmark = pytest.mark.cluster
+podlaw = conftest.podlaw
+
+PRIVATE = "do-not-record-this"
+CONTAINER = {"type": "Container", "default": {"cpu": "300m"}, "min": {"cpu": "50m"}, "max": {"memory": "1Gi"}}
+CLAIM = {"type": "PersistentVolumeClaim", "max": {"storage": "5Gi"}}
+
+
+def pod(generator):
+    amounts = {"cpu": ["10m", "100m", "0.25", "300m", "1"], "memory": ["64Mi", "0.5Gi", "2Gi"]}
+    resources = {
+        side: {name: generator.choice(values) for name, values in amounts.items() if generator.random() < 0.4}
+        for side in ("requests", "limits")
+    }
+    container = {
+        "image": "app:1",
+        "resources": resources,
+        "env": [{"name": "KEY", "value": PRIVATE}],
+        "args": [PRIVATE],
+    }
+    container |= {"readinessProbe": {"httpGet": {"port": 80}}, "volumeMounts": [{"name": "a", "mountPath": "/a"}]}
+    containers = [container | {"name": f"c{number}"} for number in range(generator.randint(1, 2))]
+    spec = {"containers": containers, "volumes": [{"name": "a", "secret": {"secretName": PRIVATE}}]}
+    return {"metadata": {"generateName": "app-", "annotations": {"note": PRIVATE}}, "spec": spec}
+
+
+def send_requests(cluster):
+    """Send 44 requests in each of four states of the limits, and two that cannot become cases."""
+    generator, base = random.Random(1), "/api/v1/namespaces/shop"  # noqa: S311 - test data
+    cluster.call("POST", "/api/v1/namespaces", {"metadata": {"name": "shop"}})
+    wait_until(lambda: cluster.items(f"{base}/serviceaccounts"))
+    quota = {"metadata": {"name": "q"}, "spec": {"hard": {"persistentvolumeclaims": "7", "limits.cpu": "1"}}}
+    for method, path, body in (
+        ("POST", "limitranges", {"metadata": {"name": "r"}, "spec": {"limits": [CONTAINER, CLAIM]}}),
+        ("PATCH", "limitranges/r", {"spec": {"limits": [CONTAINER | {"maxLimitRequestRatio": {"cpu": 2}}, CLAIM]}}),
+        ("POST", "resourcequotas", quota),
+        ("DELETE", "limitranges/r", None),
+    ):
+        assert cluster.call(method, f"{base}/{path}", body)[0] < 300
+        wait_until(lambda: all(quota["status"] for quota in cluster.items(f"{base}/resourcequotas")))
+        time.sleep(1)  # answers right after a change are not recorded
+        for _ in range(40):
+            cluster.call("POST", f"{base}/pods?dryRun=All", pod(generator))
+        for size in ("1Gi", "9Gi", "2Gi", "0"):
+            spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": size}}}
+            cluster.call("POST", f"{base}/persistentvolumeclaims", {"metadata": {"generateName": "c-"}, "spec": spec})
+    for spec in ({"priorityClassName": "absent"}, {"dnsPolicy": PRIVATE}):
+        manifest = pod(generator)
+        cluster.call("POST", f"{base}/pods", manifest | {"spec": manifest["spec"] | spec})
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("replay")
+    flags = f"--audit-policy-file={ROOT / 'deploy' / 'audit-policy.yaml'}", f"--audit-log-path={folder / 'audit.log'}"
+    with control_plane(folder, *flags) as running:
+        send_requests(running)
+        wait_until(lambda: "spec.dnsPolicy" in (folder / "audit.log").read_text())
+        (folder / "requests.log").write_bytes((folder / "audit.log").read_bytes())
+        yield running
+
+
+def consent(cluster):
+    return "--kubeconfig", cluster.kubeconfig, "--context", "test", "--create-namespaces"
+
+
+@pytest.mark.parametrize("target", ["podlaw", "program", "cluster"])
+def test_only_a_planted_difference_is_found(podlaw, cluster, tmp_path, target):
+    recorded = podlaw("record", "--audit-log", cluster.kubeconfig.with_name("requests.log"))
+    assert "178 requests for Pods and claims: 176 recorded, 2 not rebuilt" in recorded.err, recorded.err
+    assert PRIVATE not in recorded.out
+    cases = [json.loads(line) for line in recorded.out.splitlines()]
+    stages = {case["expect"]["admission"]["stage"] for case in cases}
+    assert stages == {"", "validation", "limitRanger", "resourceQuota"}
+    planted = next(case for case in cases if "qosClass" in case["expect"])
+    planted["expect"]["admission"]["resources"]["containers"]["c0"]["limits"]["cpu"] = "301m"
+    (tmp_path / "cases.jsonl").write_text(recorded.out + json.dumps(planted | {"id": "planted"}))
+    program = shlex.join([sys.executable, "-m", "podlaw", "conform"])
+    options = {"podlaw": (), "program": ("--program", program, "--timeout", 120), "cluster": consent(cluster)}
+    ran = podlaw("replay", tmp_path, *options[target])
+    assert ran.out.endswith("176 passed, 1 failed\n"), ran.out + ran.err
+    assert 'c0.limits.cpu: recorded "301m"' in ran.out
+    assert ran.status == 1
+
+
+def test_recorded_cases_hold_in_a_cluster_and_leave_nothing(podlaw, cluster):
+    selection = "--kubernetes", cluster.minor(), "--shard", "1/20"
+    ran = podlaw("replay", "tests/cases/resource-quota.jsonl", *selection, *consent(cluster))
+    assert ran.status == 0, ran.out + ran.err
+    assert "skipped: it needs a stored Pod or claim" in ran.out
+    assert cluster.items("/api/v1/pods") == []
+    wait_until(lambda: "podlaw-replay" not in str(cluster.items("/api/v1/namespaces")))
