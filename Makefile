@@ -46,10 +46,13 @@ test-long: install
 	timeout 5m $(MAKE) triples COUNT=800 MINORS=1.35,1.37
 	timeout 20m $(PYTEST) -m "long and not cluster and not browser and not clients and not ray and not wheel"
 
-# Tests with a real API server. It needs micromamba, unless PODLAW_API_SERVER names a folder with the programs.
+# Tests with a real API server. It needs Go. It also needs micromamba, unless PODLAW_API_SERVER names a folder with
+# the programs of Kubernetes, and PODLAW_POLICY_ENGINES one with opa and kyverno.
 test-cluster: install
 	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && \
-		PODLAW_API_SERVER="$$programs" timeout 20m $(BIN)/python -m pytest -m cluster tests/cluster tests/webhook
+		engines="$${PODLAW_POLICY_ENGINES:-$$(scripts/conda_forge.sh opa=1.17.0 kyverno-cli=1.17.1)}" && \
+		PODLAW_API_SERVER="$$programs" PODLAW_POLICY_ENGINES="$$engines" \
+		timeout 20m $(BIN)/python -m pytest -m cluster tests/cluster tests/webhook tests/integrations
 
 # Tests with the real Helm and Kustomize.
 test-repositories: install
