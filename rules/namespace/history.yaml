@@ -125,4 +125,4 @@ define:
     about: What kept objects can still add. Usage that the input does not explain is taken to be the history of stored workloads.
     is: >-
       minus(sum of demand.history for demand in lasting,
-      map of key: smaller(storedHistory[key], amountOf(usedByOthers, key)) for key in keys of storedHistory)
+      map of key: smaller(storedHistory[key], amountOf(usedByOthers, key)) for key in keys of storedHistory) + releaseSecrets

@@ -12,24 +12,24 @@ rules:
     key: quota.name + "/" + name
   first:
   - when: cause is present
-    warn: "{name} was not checked: podlaw cannot count what {cause.kind} {cause.name} adds to it"
-  - when: name in ["secrets", "count/secrets"] and hasNewRelease and amountOf(restNeed, key) + decimalQuantity(10) > quota.hard[name]
-    warn: "{name} was not checked: Helm keeps up to 10 Secrets for each release, beside the {amountOf(restNeed, key)} that are counted"
+    warn: "its limit on {name} was not checked: podlaw cannot count what {cause.kind} {cause.name} adds to it"
+  - when: key in exceededBy(releaseSecrets, restNeed + releaseSecrets)
+    warn: "Helm may keep 10 Secrets for a release, which do not fit. {raiseQuota([key], restNeed + releaseSecrets)}"
   explain: {subject: quota.name, resource: name, at: 'message "spec.hard[{name}]"'}
   examples:
   - given: {hard: {count/endpoints: 5}, object: {kind: Service}}
-    warns: ["count/endpoints was not checked: podlaw cannot count what Service web adds to it"]
+    warns: ["its limit on count/endpoints was not checked: podlaw cannot count what Service web adds to it"]
   - given: {hard: {gpu.deviceclass.resource.k8s.io/devices: 1}, podSpec: {resourceClaims: [{name: gpu}]}}
-    warns: ["gpu.deviceclass.resource.k8s.io/devices was not checked: podlaw cannot count what Deployment web adds to it"]
+    warns: ["its limit on gpu.deviceclass.resource.k8s.io/devices was not checked: podlaw cannot count what Deployment web adds to it"]
   - about: an irregular plural
     given: {hard: {count/redis.example.com: 1}, object: {apiVersion: example.com/v1, kind: Redis}}
-    warns: ["count/redis.example.com was not checked: podlaw cannot count what Redis web adds to it"]
+    warns: ["its limit on count/redis.example.com was not checked: podlaw cannot count what Redis web adds to it"]
   - given: {hard: {count/widgets.example.com: 1, count/endpoints: 1}, object: {apiVersion: example.com/v1, kind: Widget}}
     silent: true
   - given: {hard: {count/ingresses.networking.k8s.io: 1}, object: {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy}}
     silent: true
   - given: {hard: {secrets: 9}, object: {metadata: {labels: {app.kubernetes.io/managed-by: Helm}}}}
-    warns: ["secrets was not checked: Helm keeps up to 10 Secrets for each release, beside the 0 that are counted"]
+    warns: ["Helm may keep 10 Secrets for a release, which do not fit. Raise secrets of q to 10"]
   - given: {hard: {secrets: 10}, object: {metadata: {labels: {app.kubernetes.io/managed-by: Helm}}}}
     silent: true
 
@@ -66,3 +66,6 @@ define:
   hasNewRelease:
     about: Whether Helm manages an object that is not stored yet. The usage includes the Secrets of a stored release.
     is: any object in objects where object.existing is absent and (object.labels["app.kubernetes.io/managed-by"] otherwise "") = "Helm"
+  releaseSecrets:
+    about: The Secrets of one release, with the default of `helm upgrade --history-max`.
+    is: if hasNewRelease then counted(["secrets", "count/secrets"], 10) else {}

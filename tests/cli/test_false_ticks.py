@@ -124,3 +124,9 @@ def test_a_warning_about_copies_of_an_object_is_shown_once(run):  # noqa: F811
     out = run("evaluate", *copies).out
     assert (out.count("also the default"), "and 2 more" in out) == (1, True)
     assert run("evaluate -v", *copies).out.count("also the default") == 3
+
+
+def test_the_printed_quota_has_room_for_the_history_of_a_release(run):  # noqa: F811
+    managed = WEB | {"metadata": {"name": "a", "labels": {"app.kubernetes.io/managed-by": "Helm"}}}
+    ran = run("quota -o yaml", quota({"secrets": 3}), managed, named("Secret", "a", {}))
+    assert (yaml.safe_load(ran.out)["spec"]["hard"], ran.err) == ({"secrets": "11"}, "")
