@@ -7,9 +7,12 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
+from podlaw.cli.main import main
 from podlaw.engine import Policy, Request
+from tests.cli.test_authoring import OVERWRITE, edit
 from tests.cluster.namespaces.generator import CLUSTER_OBJECTS, Generator, manifest
 from tests.cluster.namespaces.lifecycle import Lifecycle, Phase, collection
+from tests.config_map import mount
 from tests.places import ROOT
 from tests.serving import wait_until
 from tests.webhook.enforcing import enforcing
@@ -39,6 +42,9 @@ def quota(hard, **spec):
 
 def maximum(kind="Container", **amounts):
     return manifest("LimitRange", "bounds", spec={"limits": [{"type": kind, "max": amounts}]})
+
+
+RANGES = {"free": [], "cpu": [maximum(cpu=2)], "both": [maximum(cpu=2, memory="4Gi")]}
 
 
 def with_containers(*containers):
@@ -213,31 +219,49 @@ class TestHouseRules:
         life.patch(web, {"spec": {"replicas": 0}})
         assert runs(cluster, "scaled", workload(container(memory="1Gi"), name="good"))
 
-    def test_the_stored_pod_is_the_object_of_the_verdict(self, cluster, house_rules):
-        policy, minor, chance = Policy.load(HOUSE), cluster.server.minor(), random.Random(1)  # noqa: S311 - repeatable
-        optional = {"metadata": {"labels": {"memory-limits": "optional"}}}
-        ranges = {"free": [], "cpu": [maximum(cpu=2)], "both": [maximum(cpu=2, memory="4Gi")]}
-        for name, limits in ranges.items():
-            cluster.namespace(name, *limits, mode="warn")
-            cluster.server.call("PATCH", f"/api/v1/namespaces/{name}", optional)
-            cluster.set_mode(name, "deny")
-        defaulted = 0
-        for _ in range(200):
-            name, pod = chance.choice(list(ranges)), generated_pod(chance)
-            verdict = policy.evaluate(Request({"pod": pod, "limitRanges": ranges[name], "namespace": optional}, minor))
-            path = collection(pod, name)
-            stored = wait_until(lambda path=path, pod=pod: stored_pod(cluster, path, pod))
-            assert verdict.allowed
-            assert amounts(stored) == amounts(verdict.objects["pod"])
-            assert stored["metadata"].get("annotations") == verdict.objects["pod"]["metadata"].get("annotations")
-            assert stored["status"]["qosClass"] == verdict.conclusions["qosClass"]
-            defaulted += "128Mi" in json.dumps(stored)
-            again = {"request": {"uid": "1", "kind": {"kind": "Pod"}, "namespace": name, "object": stored}}
-            assert (
-                "patch"
-                not in json.loads(house_rules.send("POST", "/mutate", json.dumps(again).encode())[1])["response"]
-            )
-        assert 20 < defaulted < 180
+
+def test_from_init_to_the_stored_pod(cluster, tmp_path):
+    """An author's defaults travel in a ConfigMap, and are changed after half of 200 Pods."""
+    house, volume, chance = tmp_path / "house", tmp_path / "mounted", random.Random(1)  # noqa: S311 - repeatable
+    assert main(["init", str(house), "--only", "image-tag", "--with-defaults"]) == 0
+    edit(house / "policy.yaml", "applied: false", "applied: true")
+    ship(cluster, house, volume)
+    with cluster.running("--rules", volume, mutating=True) as webhook:
+        for name, limits in RANGES.items():
+            cluster.namespace(name, *limits)
+        before = list(pods_as_in_their_verdicts(cluster, webhook, Policy.load(house), chance))
+        edit(house / "memory-request.yaml", "128Mi", "192Mi")
+        (house / "equal.yml").write_text(OVERWRITE)
+        ship(cluster, house, volume)
+        webhook.running.wait_for("prepared", 2)
+        after = list(pods_as_in_their_verdicts(cluster, webhook, Policy.load(house), chance))
+    for pods, default, other in ((before, "128Mi", "192Mi"), (after, "192Mi", "128Mi")):
+        assert 10 < sum(default in json.dumps(pod) for pod in pods) < 90
+        assert other not in json.dumps(pods)
+
+
+def ship(cluster, folder, volume):
+    """Store a folder as the manual says, and do the kubelet's part."""
+    words = "create configmap podlaw-rules -n podlaw --dry-run=client -o yaml"
+    text = cluster.server.kubectl(*words.split(), f"--from-file={folder}").stdout
+    stored = cluster.server.kubectl("apply", "--server-side", "-f", "-", "-o", "json", stdin=text).stdout
+    mount(volume, json.loads(stored)["data"])
+
+
+def pods_as_in_their_verdicts(cluster, webhook, policy, chance):
+    minor = cluster.server.minor()
+    for _ in range(100):
+        name, pod = chance.choice(list(RANGES)), generated_pod(chance)
+        verdict = policy.evaluate(Request({"pod": pod, "limitRanges": RANGES[name]}, minor))
+        path = collection(pod, name)
+        stored = wait_until(lambda path=path, pod=pod: stored_pod(cluster, path, pod))
+        assert verdict.allowed
+        assert amounts(stored) == amounts(verdict.objects["pod"])
+        assert stored["metadata"].get("annotations") == verdict.objects["pod"]["metadata"].get("annotations")
+        assert stored["status"]["qosClass"] == verdict.conclusions["qosClass"]
+        again = {"request": {"uid": "1", "kind": {"kind": "Pod"}, "namespace": name, "object": stored}}
+        assert "patch" not in json.loads(webhook.send("POST", "/mutate", json.dumps(again).encode())[1])["response"]
+        yield stored
 
 
 def generated_pod(chance):
