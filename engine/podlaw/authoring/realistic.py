@@ -1,0 +1,47 @@
+"""Gives a generated request amounts that people would write."""
+
+from collections.abc import Callable, Iterator, Mapping
+from typing import Final
+
+from podlaw.authoring.boundaries import Steps, changed, leaves_of, quantity
+from podlaw.engine.values.quantity import Quantity, parse
+from podlaw.engine.verdict import Request
+
+_USUAL: Final = {"bytes": ("16Mi", "256Mi", "1Gi", "8Gi", "1Ti"), "cpus": ("10m", "100m", "1", "4", "256")}
+"""By unit: the smallest realistic amount, some typical ones, and the largest."""
+_SCALES: Final = {"bytes": ((100, "Mi"), (1000, "Mi"), (100_000, "Mi")), "cpus": ((100_000, "m"),)}
+_SMALL: Final = parse("999")
+
+
+def realistic(request: Request, unit_of: Mapping[str, str], holds: Callable[[Request], bool]) -> Request:
+    """Return the request with realistic amounts, as far as a condition still holds with them."""
+    for unit, (_, *typical, _) in _USUAL.items():
+        names = {name for name in unit_of if unit_of[name] == unit}
+        if _odd_places(request, names, unit):
+            request = next(filter(holds, _scaled(request, names, unit)), request)
+        for steps in _odd_places(request, names, unit):
+            request = next(filter(holds, [changed(request, steps, text, {}) for text in typical]), request)
+    return request
+
+
+def _amounts(request: Request, names: set[str]) -> dict[Steps, Quantity]:
+    leaves = leaves_of(request.inputs, ())
+    return {steps: amount for steps, value in leaves if steps[-1] in names and (amount := quantity(value)) is not None}
+
+
+def _odd_places(request: Request, names: set[str], unit: str) -> list[Steps]:
+    least, *_, most = map(parse, _USUAL[unit])
+    return [steps for steps, amount in _amounts(request, names).items() if not least <= amount <= most]
+
+
+def _scaled(request: Request, names: set[str], unit: str) -> Iterator[Request]:
+    """Yield the request with all small amounts multiplied alike, which keeps their ratios."""
+    small = {steps: amount for steps, amount in _amounts(request, names).items() if amount <= _SMALL}
+    for factor, suffix in _SCALES[unit]:
+        numbers = {steps: amount.exact * factor for steps, amount in small.items()}
+        if all(number == int(number) for number in numbers.values()):
+            scaled = request
+            for steps, number in numbers.items():
+                scaled = changed(scaled, steps, f"{int(number)}{suffix}" if number else "0", {})
+            if len(_odd_places(scaled, names, unit)) < len(_odd_places(request, names, unit)):
+                yield scaled
