@@ -93,3 +93,40 @@ def test_a_field_of_another_kind_is_not_hidden(base):
     rule = "{name: names, for each: {container: pod.containers}, deny: '{pod.name} {container.name}'}"
     (house / "rules.yaml").write_text(f"ruleset: house\nversion: 1.0.0\nrules: [{rule}]\n", "utf-8")
     assert [finding.message for finding in Policy.load(house).evaluate(Request({"pod": POD})).findings] == ["ours app"]
+
+
+def messages_of(base, shipped, own, *rules):
+    """Evaluate a folder after the shipped facts have changed."""
+    (base / "facts.yaml").write_text(yaml.safe_dump(shipped), "utf-8")
+    house = shutil.copytree(ROOT / "tests/language/house", base.parent / "house")
+    (house / "facts.yaml").write_text(json.dumps({"facts": 1, **own}), "utf-8")
+    (house / "rules.yaml").write_text(json.dumps({"ruleset": "house", "version": "1.0.0", "rules": rules}), "utf-8")
+    return [finding.message for finding in Policy.load(house).evaluate(Request({"pod": POD})).findings]
+
+
+@pytest.mark.parametrize("theirs", [{"of": ["b.io/card"]}, {"most": "2"}, {"least": "50"}])
+def test_a_unit_that_both_declare_allows_what_either_does(base, theirs):
+    shipped = yaml.safe_load((base / "facts.yaml").read_bytes())
+    shipped["units"] = {"cards": {"about": "Theirs.", **theirs}}
+    own = {"units": {"cards": {"about": "Ours.", "of": ["card"], "most": "16"}}}
+    rule = {"name": "few", "when": '(pod.resources.limits["card"] otherwise 0) < 8', "deny": "few"}
+    assert messages_of(base, shipped, own, rule) == ["few"]
+
+
+@pytest.mark.parametrize(
+    "gained",
+    ["text", "optional text", "boolean", "int64", "quantity", "quantities", "map of text", "list of Pod", "Pod"],
+)
+def test_a_kind_that_the_folder_constructs_gains_fields(base, gained):
+    """The folder has a field `owner` of its own."""
+    shipped = yaml.safe_load((base / "facts.yaml").read_bytes())
+    fields = {"name": "text", "gained": gained, "owner": "int64"}
+    declared = {name: {"type": type_, "about": "A field."} for name, type_ in fields.items()}
+    shipped["kinds"]["Team"] = {"about": "A team.", "fields": declared}
+    own = {
+        "kinds": {"Team": {"fields": {"owner": declared["name"]}}},
+        "notes": {"teams": {"type": "list of Team", "about": "Teams."}},
+    }
+    note = {"name": "noted", "note": {"teams": {"name": '"a"', "owner": '"b"'}}}
+    deny = {"name": "all", "for each": {"team": 'teams + [Team(name: "c", owner: "d")]'}, "deny": "{team.owner}"}
+    assert messages_of(base, shipped, own, note, deny) == ["b", "d"]

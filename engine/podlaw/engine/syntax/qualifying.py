@@ -31,7 +31,7 @@ def qualify(path: str, file: ParsedFile, shadows: Shadows) -> ParsedFile:
     if file.node is not None and path in (MANIFEST, FACTS):
         return replace(file, node=_yaml(file.node, (), partial(_in_yaml, shadows)))
     stage = file.stage and replace(file.stage, value=_name(file.stage.value, shadows.stages))
-    return replace(file, rule_set=_in_rules(file.rule_set, shadows), stage=stage)
+    return replace(file, rule_set=rewritten(file.rule_set, partial(_changes, shadows=shadows)), stage=stage)
 
 
 def _name(name: str, names: Container[str]) -> str:
@@ -85,15 +85,16 @@ def _in_yaml(shadows: Shadows, path: _Path, text: str) -> str:
     return _name(text, names)
 
 
-def _in_rules(node: Any, shadows: Shadows) -> Any:
+def rewritten(node: Any, changes: Callable[[object], dict[str, Any]]) -> Any:
+    """Return a part of a rule set in which each part has the fields that ``changes`` returns for it."""
     if isinstance(node, Place | Example):
         return node
     if type(node) is tuple:
-        return tuple(_in_rules(part, shadows) for part in node)
+        return tuple(rewritten(part, changes) for part in node)
     if not is_dataclass(node) or isinstance(node, type):
         return node
-    inner = replace(node, **{field.name: _in_rules(getattr(node, field.name), shadows) for field in fields(node)})
-    return replace(inner, **_changes(inner, shadows))
+    inner = replace(node, **{field.name: rewritten(getattr(node, field.name), changes) for field in fields(node)})
+    return replace(inner, **changes(inner))
 
 
 def _changes(node: object, shadows: Shadows) -> dict[str, Any]:

@@ -27,7 +27,7 @@ class Shadows:
     """The names to qualify in a folder.
 
     ``facts`` holds names by section, ``fields`` by kind, and ``words`` by the form of the expressions that use them.
-    ``definitions`` includes tables.
+    ``definitions`` includes tables. ``gained`` has the fields of each shipped kind that the folder may not know.
     """
 
     stages: set[str] = field(default_factory=set)
@@ -36,6 +36,7 @@ class Shadows:
     kinds: set[str] = field(default_factory=set)
     facts: dict[str, set[str]] = field(default_factory=dict)
     fields: dict[str, set[str]] = field(default_factory=dict)
+    gained: dict[str, list[str]] = field(default_factory=dict)
     words: dict[str, set[str]] = field(default_factory=lambda: {"name": set(), "field": set(), "call": set()})
 
 
@@ -80,6 +81,8 @@ def shadows_of(base_files: Files[str, ParsedFile], own_files: Files[str, ParsedF
             if (_differs(node, shipped[name], shadows) if name in shipped else name in base.defined)
         }
         shadows.words["field"] |= shadows.fields[kind]
+    for kind, fields in base.fields.items():
+        shadows.gained[kind] = [name for name in fields if f"{kind}.{name}" not in original.get("fields", ())]
     _add_facts(shadows, base, own, original)
     _add_definitions(shadows, base, own, original)
     return shadows
