@@ -20,6 +20,8 @@ def on_node_lines(answers: Iterable[Answer], style: Style, detail: int) -> Itera
         for fit, count in Counter(_fit(answer, pod) for answer, pod in placed).items():
             yield from style.paragraph(f"{counted(count, 'Pod')}{', each on its own' * (count > 1)}: {fit}", 0, 2)
         return
+    if len(placed) > 1:
+        yield from style.paragraph("Each new Pod is tried on its own. Whether they fit together is not checked.", 0, 2)
     for answer, pod in placed:
         yield from style.paragraph(f"{answer.label}: {_fit(answer, pod)}", 0, 2)
         if pod.qos.reason:

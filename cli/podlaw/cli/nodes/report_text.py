@@ -34,6 +34,7 @@ def report_text(overview: Mapping[str, Any], report: pb.NodeReport, new_pods: Se
         _reasons(running, next(iter(overview["rankings"]), "")),
         *(_storage(pod) for pod in running),
         *(_new_pod(pod, style) for pod in new_pods),
+        iter(["Each new Pod is tried on its own. Whether they fit together is not checked."] if new_pods[1:] else []),
     ]
     return "\n".join(filter(None, (wrapped(lines, style) for lines in paragraphs)))
 
