@@ -113,7 +113,7 @@ conclusions:
   fits: {type: boolean, about: Whether the Pod fits on the node.}
   fitReasons: {type: list of text, about: "Why the Pod does not fit, in the scheduler's words. Empty if it fits."}
   knownFitReasons: {type: list of text, about: "For an incomplete Node, the reasons that hold whatever it leaves out."}
-  missingForFit: {type: text, about: The field that an incomplete Node lacks.}
+  missingForFit: {type: text, about: "The field that an incomplete Node lacks, or another missing input."}
   arrival: {type: Placement, about: How the Pod of the request reaches the node.}
   placements: {type: list of Placement, about: Changes of the Pods on the node.}
   fitResources: {type: list of Room, about: "For each resource that the Pod requests, the requested, used and available amounts."}
@@ -154,6 +154,7 @@ kinds:
       presence: {type: text, path: podlaw.presence, about: "Set by podlaw. The Pod of the request is new or running; another Pod can be replaced by it, a duplicate, or unbound."}
       uid: {type: text, path: metadata.uid, about: Its UID.}
       priority: {type: optional int64, path: spec.priority, about: "Its priority, which the API server takes from its PriorityClass."}
+      boundNode: {type: text, path: spec.nodeName, about: The node that it is bound to. Empty until it is scheduled.}
       priorityClassName: {type: text, path: spec.priorityClassName, about: The name of its PriorityClass.}
       affinities: {type: list of AffinityTerm, path: spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution, about: The Pods that must be near.}
       antiAffinities: {type: list of AffinityTerm, path: spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution, about: The Pods that must not be near.}

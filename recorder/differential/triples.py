@@ -52,7 +52,7 @@ def _written(draw: Draw, name: str) -> Object:
 
 
 def _admitted(kubernetes: Kubernetes, written: Object, ranges: list[Object]) -> tuple[bool | None, Object]:
-    """Return whether Kubernetes admits a Pod (None if that is out of scope), and the Pod as admission leaves it."""
+    """Return whether Kubernetes admits a Pod (None if that is out of scope), and the Pod as the kubelet reads it."""
     answer = kubernetes({"pod": written, "limitRanges": ranges}, "admission", "qosClass")
     if not answer["admission"]["allowed"]:
         return in_scope(answer["admission"])[0].get("allowed"), {}
@@ -62,6 +62,10 @@ def _admitted(kubernetes: Kubernetes, written: Object, ranges: list[Object]) -> 
             container["resources"] = resources[field][container["name"]]
     if resources["pod"]:
         stored["spec"]["resources"] = resources["pod"]
+        if ranges:  # the API server sets its defaults again when it decodes the stored Pod
+            stored = _admitted(kubernetes, stored, [])[1]
+            if not stored:
+                return None, {}
     return True, stored | {"status": {"qosClass": answer["qosClass"]}}
 
 
@@ -106,6 +110,8 @@ def _podlaw(draw: Draw, minor: str, triple: Object) -> pb.Verdict:
     state.only_pod = draw.chance(0.9)
     subject, *ranges = (pb.KubernetesObject(text=json.dumps(value)) for value in (written, *triple["limitRanges"]))
     request = pb.EvaluateRequest(pod=subject, limit_ranges=ranges, node=state, kubernetes=minor)
+    if "runtimeClassName" in written["spec"] and not written["spec"].get("overhead"):
+        request.runtime_class.text = json.dumps({"metadata": {"name": written["spec"]["runtimeClassName"]}})
     return evaluate(request, load_rules()).verdict
 
 

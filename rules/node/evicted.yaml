@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: evicted
-version: 0.1.0
+version: 0.1.1
 about: The findings about Pods that the kubelet evicts.
 for each: {pod: activePods}
 rules:
@@ -52,12 +52,19 @@ define:
       if pod.isProtected or pod.isFinished or localStorageCause[pod.nameOnNode] is present then []
       else if pod.statistics is absent then [unmeasured("eviction")]
       else if evictions is not empty and withoutPriority is present then priorityDoubts("eviction")
-      else if pod.underPressure is absent then []
+      else if pod.underPressure is absent then pod.storageDoubts
       else if summaryAfterReclaim is absent and keys of nodeReclaim is not empty
       then [Unknown(part: "eviction", input: "summaryAfterReclaim", reason: "is missing: the kubelet first deletes unused containers and images, which may be enough")]
       else if (count of eviction in evictions where eviction.pod = pod.nameOnNode) < size(candidates)
       then [Unknown(part: "eviction", input: "summary", reason: "crosses several thresholds, and the kubelet picks one at random")]
       else []
+  storageDoubts:
+    about: What is lacking if a Pod has a limit on local storage, but its statistics cover only CPU and memory.
+    given: {pod: Pod}
+    is: >-
+      if (kubeletConfig.isolation otherwise true) and pod.statistics.measuredStorage is absent and usageTerms(pod) is empty
+      and (pod.storageBudget is present or (any volume in pod.volumes where (volume.emptyDir.sizeLimit otherwise 0) > 0))
+      then [Unknown(part: "eviction", input: "summary.pods", reason: "does not measure the local storage of this Pod")] else []
   unmeasured:
     about: What a part of the answer lacks if a Pod has no statistics.
     given: {part: text}

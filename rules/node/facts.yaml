@@ -356,6 +356,7 @@ kinds:
       memoryBlock: {type: optional Other, path: memory, about: "Its memory statistics, if there are any."}
       memory: {type: int64, path: memory.workingSetBytes, unit: bytes, reading: unsigned, about: The memory in use.}
       storage: {type: int64, path: ephemeral-storage.usedBytes, unit: bytes, reading: unsigned, about: The local storage in use.}
+      measuredStorage: {type: optional int64, path: ephemeral-storage.usedBytes, unit: bytes, reading: unsigned, about: "The same, if measured."}
       processes: {type: int64, path: process_stats.process_count, reading: unsigned, about: The number of processes.}
   ContainerStats:
     about: The statistics of a container.

@@ -136,6 +136,46 @@ rules:
         unknown: [{part: eviction, input: summary.pods, reason: has no statistics of this Pod}, {part: ranks, input: summary.pods, reason: has no statistics of this Pod}]
       - {index: 1, eviction: {evicted: false, isProtected: false, message: it has finished}, unknown: []}
   - question: outlook
+    given: {first: {spec: {volumes: [{name: v, emptyDir: {sizeLimit: 1}}, {name: w}]}}, statistics: {}}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {isProtected: false}
+        storage: {used: 0, usageTerms: [], checks: []}
+        unknown: [{part: eviction, input: summary.pods, reason: does not measure the local storage of this Pod}, {part: nodePressure, input: summary.node, reason: has no measurements of the node}]
+  - question: outlook
+    given: {first: {spec: {volumes: [{name: v, emptyDir: {sizeLimit: 1}}, {name: w}]}}, statistics: {ephemeral-storage: {usedBytes: 0}}}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {evicted: false, isProtected: false, message: it exceeds no limit on local storage; node pressure is not checked}
+        storage: {used: 0, usageTerms: [], checks: []}
+        unknown: [{part: nodePressure, input: summary.node, reason: has no measurements of the node}]
+  - question: outlook
+    given: {first: {spec: {volumes: [{name: v, emptyDir: {}}]}}, statistics: {}}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {evicted: false, isProtected: false, message: it exceeds no limit on local storage; node pressure is not checked}
+        storage: {used: 0, usageTerms: [], checks: []}
+        unknown: [{part: nodePressure, input: summary.node, reason: has no measurements of the node}]
+  - question: outlook
+    given: {first: {spec: {volumes: [{name: v, emptyDir: {sizeLimit: 1}}, {name: w}]}}, statistics: {}, kubeletConfig: {localStorageCapacityIsolation: false}}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {evicted: false, isProtected: false, message: the kubelet does not limit local storage; node pressure is not checked}
+        storage: {used: 0, usageTerms: []}
+        unknown: [{part: nodePressure, input: summary.node, reason: has no measurements of the node}]
+  - question: outlook
+    given: {first: {spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}]}}, statistics: {}}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {isProtected: false}
+        storage: {used: 0, usageTerms: [], checks: [{check: pod, part: the Pod, most: 1, used: 0, left: 1, isOver: false, toChange: ""}]}
+        unknown: [{part: eviction, input: summary.pods, reason: does not measure the local storage of this Pod}, {part: nodePressure, input: summary.node, reason: has no measurements of the node}]
+  - question: outlook
     given: {first: {}, statistics: {}, second: {spec: {priority: 2000000000}}}
     concludes:
       outlooks:

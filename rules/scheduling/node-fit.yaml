@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: node-fit
-version: 0.3.0
+version: 0.4.0
 about: >-
   Whether a node has room for a Pod. Only resources count, not taints, ports, affinity or device claims. Every missing
   resource is reported.
@@ -470,6 +470,36 @@ rules:
   - {given: {container: {}, node.status: {capacity: {cpu: 1}}}, concludes: {missingForFit: node.status.capacity.pods}}
   - {given: {container: {requests: {cpu: 2}}, allocatable: {cpu: 1}}, concludes: {missingForFit: node.status.allocatable.pods, knownFitReasons: [Insufficient cpu]}}
   - {given: {container: {}, allocatable: {pods: 0}}, silent: true}
+
+- name: unknown overhead
+  about: The RuntimeClass of a new Pod may add overhead, which needs room.
+  source: podlaw
+  when: >-
+    "pods" in room and pod.runtimeClassName is present and runtimeClass is absent and pod.overheadList is absent
+    and pod.uid is empty
+  conclude: {missingForFit: '"runtimeClass"'}
+  examples:
+  - {given: {container: {}, pod.spec: {runtimeClassName: kata}, allocatable: {pods: 9}}, concludes: {missingForFit: runtimeClass}}
+  - {given: {container: {}, allocatable: {pods: 9}}, silent: true}
+  - {given: {container: {}, pod.spec: {runtimeClassName: kata}, node: {}}, silent: true}
+  - {given: {container: {}, pod.spec: {runtimeClassName: kata, overhead: {cpu: 1}}, allocatable: {pods: 9}}, silent: true}
+  - {given: {container: {}, pod.spec: {runtimeClassName: kata}, pod.metadata: {uid: u}, allocatable: {pods: 9}}, silent: true}
+  - {given: {container: {}, pod.spec: {runtimeClassName: kata}, runtimeClass: {metadata: {name: kata}}, allocatable: {pods: 9}}, silent: true}
+
+- name: bound elsewhere
+  about: Such Pods still count, so that the Pods of one node can be tried on another.
+  source: podlaw
+  let:
+    stranger: first other in [pod] + countedPods where other.boundNode is not empty and other.boundNode != node.nodeName
+  when: node.nodeName is not empty and stranger is present
+  warn: Pod {stranger.name} has spec.nodeName {stranger.boundNode}, but all Pods are counted on node {node.nodeName}
+  examples:
+  - given: {container: {}, node.metadata: {name: a}, nodePods: [{metadata: {name: api}, spec: {nodeName: b}}, {spec: {nodeName: c}}]}
+    warns: ["Pod api has spec.nodeName b, but all Pods are counted on node a"]
+  - given: {container: {}, node.metadata: {name: a}, pod.spec: {nodeName: b}}
+    warns: ["Pod web has spec.nodeName b, but all Pods are counted on node a"]
+  - {given: {container: {}, node.metadata: {name: a}, nodePods: [{spec: {nodeName: a}}]}, silent: true}
+  - {given: {container: {}, node.metadata: {name: ""}, pod.spec: {nodeName: b}}, silent: true}
 
 define:
   shortResources:

@@ -214,3 +214,43 @@ def test_a_logged_decision_replays(stub, policy, question, facet):
     entry = Entry(seconds=0, request_id="id", method="Evaluate", request=request.SerializeToString(), response=response)
     (case,) = CaseMaker(lambda: policy).cases(entry)
     assert expectation(case, [facet], policy.evaluate) == {facet: case["expect"][facet]}
+
+
+@pytest.mark.parametrize("minor", ["1.34", "1.36", "1.37"])
+def test_the_kubelet_reads_the_pod_with_pod_level_requests_from_limit_ranges(ask, minor):
+    """Up to 1.36, they appear only when the API server decodes the stored Pod."""
+    subject = pod("c", spec={"resources": {"limits": {"cpu": "4"}}})
+    defaults = DEFAULTS | {"spec": {"limits": [{"type": "Container", "defaultRequest": {"memory": "1Gi"}}]}}
+    response = ask(subject, [pod("a")], summary(a=1, c=GI // 2), limit_ranges=[sent(defaults)], kubernetes=minor)
+    assert rank(response.verdict.on_node) == (2, 2)
+
+
+@pytest.mark.parametrize(
+    ("subject", "evicted"),
+    [
+        (pod("c", limits={"ephemeral-storage": "1Mi"}), pb.DECISION_UNKNOWN),
+        (pod("c", spec={"volumes": [{"name": "v", "emptyDir": {"sizeLimit": "1Mi"}}]}), pb.DECISION_UNKNOWN),
+        (pod("c"), pb.DECISION_NO),
+    ],
+)
+def test_a_summary_of_only_cpu_and_memory_cannot_clear_storage_limits(ask, subject, evicted):
+    stats = summary(c=1)
+    del stats["pods"][0]["ephemeral-storage"]
+    assert ask(subject, [], stats).verdict.on_node.eviction.evicted == evicted
+
+
+@pytest.mark.parametrize(("cpu", "fits"), [("4", pb.DECISION_UNKNOWN), ("5", pb.DECISION_NO)])
+def test_unknown_overhead_may_not_fit(ask, cpu, fits):
+    on_node = ask(pod("c", spec={"runtimeClassName": "kata"}, requests={"cpu": cpu})).verdict.on_node
+    assert on_node.fit.fits == fits
+    assert unknown(on_node).get("fit") == ("runtimeClass" if fits == pb.DECISION_UNKNOWN else None)
+
+
+@pytest.mark.parametrize(("name", "names"), [("worker", []), ("other", ["node-fit/bound-elsewhere"])])
+def test_pods_of_another_node_are_reported(ask, name, names):
+    on_node = ask(pod("c"), [pod("a", spec={"nodeName": name})]).verdict.on_node
+    assert [finding.name for finding in on_node.findings] == names
+
+
+def test_the_library_takes_none_for_no_pods():
+    assert api.node_state(NODE, None) == api.node_state(NODE)

@@ -82,6 +82,8 @@ def hand_over(policy: Policy, request: Request, is_cancelled: IsCancelled, admis
     if admission is not None and admitted is not None:
         placement = conclusions.get("arrival", {})
         joining = _merged(admitted, placement.get("patch", {}))
+        reading = replace(preparing, inputs={joins: [joining]})  # once stored, it gets the defaults of the others
+        _, (joining,), _ = _prepare(policy, handover, reading, is_cancelled)
         inputs[subject] = {key: value for key, value in joining.items() if key != PRESENCE[0]}
         if admission.allowed:
             index = placement.get("index", len(elements))

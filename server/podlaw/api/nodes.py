@@ -11,7 +11,7 @@ from podlaw.v1 import policy_pb2 as pb
 
 def node_state(
     node: Manifest | None = None,
-    pods: Manifest | Iterable[Manifest] = (),
+    pods: Manifest | Iterable[Manifest] | None = (),
     summary: Manifest | None = None,
     kubelet_config: Manifest | None = None,
 ) -> pb.NodeState:
@@ -19,7 +19,8 @@ def node_state(
 
     :raises RequestError: if an argument cannot be read.
     """
-    state = pb.NodeState(pods=[pb.KubernetesObject(manifest=encode(pod)) for pod in objects_in(pods, "pods", POD)])
+    listed = () if pods is None else objects_in(pods, "pods", POD)
+    state = pb.NodeState(pods=[pb.KubernetesObject(manifest=encode(pod)) for pod in listed])
     if node is not None:
         state.node.manifest = encode(_single(node, "node", "Node"))
     if summary is not None:
