@@ -129,10 +129,12 @@ def test_counter_examples_show_the_difference_in_realistic_amounts(podlaw, init,
     edit(old / "memory-ratio.yaml", "> 4", "> 2.5")
     new = shutil.copytree(old, tmp_path / "new" / "house")
     edit(new / "memory-ratio.yaml", "> 2.5", "> 2.6")
-    edit(new / "memory-limit.yaml", "allContainers", "containers")
-    limit, ratio = (
+    for name in ("image-tag.yaml", "memory-limit.yaml"):
+        edit(new / name, "allContainers", "containers")
+    image, limit, ratio = (
         item["example"] for item in json.loads(podlaw("rules", "diff", old, new, "-o", "json").out)["generated"]
     )
+    assert "proxy" in image["old"]["texts"][0]
     assert (limit["old"]["outcome"], limit["new"]["outcome"]) == ("rejected", "admitted")
     amounts = re.findall(r'"memory": "(\w+)"', json.dumps([limit["input"], ratio["input"]]))
     assert len(amounts) >= 2
