@@ -10,7 +10,7 @@ import binascii
 import math
 import re
 from decimal import Decimal
-from typing import Any, Final, NamedTuple
+from typing import Any, Final, NamedTuple, Self
 
 MAX_DIGITS: Final = 512
 MAX_EXPONENT_DIGITS: Final = 6
@@ -47,6 +47,10 @@ class Number(Decimal):
     def __str__(self) -> str:
         """Return the literal: ``1e3`` and ``1000`` are the same number, but not the same quantity."""
         return self.literal
+
+    def __reduce__(self) -> tuple[type[Self], tuple[str]]:
+        """Keep the literal for other processes, and in the keys of cached answers."""
+        return type(self), (self.literal,)
 
 
 class Resolved(NamedTuple):
