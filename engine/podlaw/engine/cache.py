@@ -12,7 +12,6 @@ import marshal
 import os
 import stat
 import sys
-import tempfile
 from collections.abc import Callable, Iterator
 from functools import cache
 from pathlib import Path
@@ -135,6 +134,8 @@ def _write(path: Path, make: Callable[[], Any]) -> None:
 
     :raises OSError: if the folder cannot be written.
     """
+    import tempfile
+
     path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     number, temporary = tempfile.mkstemp(dir=path.parent, suffix=_SUFFIX)
     try:

@@ -11,6 +11,7 @@ from typing import Any
 import yaml
 
 from podlaw.engine import Policy
+from podlaw.engine.cache import Cache
 from podlaw.engine.syntax.rule_files import shipped_folder
 from podlaw.manifests.json_path import at, steps_of, text_at
 
@@ -94,7 +95,10 @@ class Kinds:
 def shipped_kinds() -> Kinds:
     """Return the table that comes with podlaw."""
     folder = shipped_folder()
-    return Kinds([yaml.load((folder / "kinds.yaml").read_bytes(), yaml.CSafeLoader)] if folder else [])
+    if folder is None:
+        return Kinds([])
+    text = (folder / "kinds.yaml").read_text("utf-8")
+    return Cache.of_user().kept(f"kinds/{text}", lambda: [yaml.load(text, yaml.CSafeLoader)], Kinds)
 
 
 def kinds_of(policy: Policy) -> Kinds:

@@ -41,7 +41,8 @@ def _plain_object(data: bytes) -> dict[str, Any] | None:
         value = _decode(data)
     except (ValueError, msgspec.DecodeError):
         return None
-    return value if _encode_roughly(value).translate(None, _NO_MARKS) == marks else None
+    again = _encode_roughly(value)
+    return value if again == data or again.translate(None, _NO_MARKS) == marks else None
 
 
 def _depth(data: bytes) -> int:

@@ -4,19 +4,19 @@ import os
 import re
 import resource
 import shutil
-import subprocess
 import sys
-import tempfile
 import time
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
-from signal import SIGKILL
 from threading import Event
-from typing import IO, Final
+from typing import IO, TYPE_CHECKING, Final
 
 from podlaw.manifests.documents import FILE
+
+if TYPE_CHECKING:
+    import subprocess
 
 MAX_SECONDS: Final = 120
 MAX_OUTPUT: Final = FILE.size
@@ -60,6 +60,10 @@ class Runner:
 
     def run(self, command: Sequence[str], on_failure: str) -> bytes:
         """Return the output of a program; raise :class:`RenderError`, with ``on_failure`` if the program fails."""
+        import subprocess
+        import tempfile
+        from signal import SIGKILL
+
         name = Path(command[0]).name
         with tempfile.TemporaryFile() as output, tempfile.TemporaryFile() as messages:
             try:

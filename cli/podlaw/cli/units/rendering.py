@@ -1,7 +1,6 @@
 """Renders charts and kustomizations, several at a time."""
 
 import os
-import tempfile
 from collections.abc import Generator, Sequence
 from pathlib import Path
 from threading import Event
@@ -61,6 +60,8 @@ class Renderer:
             pool.shutdown(cancel_futures=True)
 
     def _result(self, job: Job) -> list[Source] | RenderError:
+        import tempfile
+
         with tempfile.TemporaryDirectory(prefix="podlaw-") as folder:
             runner = Runner(real(folder), self._settings.allow_remote, self._cancelled)
             roots = [*self._roots, job.folder]

@@ -40,6 +40,8 @@ def standard_path(path: str) -> str:
 
 def is_foreign(path: str, data: bytes) -> bool:
     """Whether a file is meant for another program. A damaged rule file is not: its errors must be reported."""
+    if data.startswith(b"ruleset:") or b"\nruleset:" in data:  # most files: finding all their keys is slow
+        return False
     keys = set(_TOP_KEY.findall(data))
     if b"apiVersion" in keys and b"ruleset" not in keys:
         return True

@@ -9,9 +9,9 @@ from typing import Final
 
 _DIGITS: Final = "[0-9](?:_?[0-9])*"
 _HEX: Final = "[0-9a-f](?:_?[0-9a-f])*"
-_DECIMAL: Final = re.compile(rf"[+-]?(?:{_DIGITS}(?:\.(?:{_DIGITS})?)?|\.{_DIGITS})(?:e[+-]?{_DIGITS})?")
-_HEXADECIMAL: Final = re.compile(rf"[+-]?0x(?:_?{_HEX}(?:\.(?:{_HEX})?)?|\.{_HEX})p[+-]?{_DIGITS}")
-_SPECIAL: Final = re.compile("[+-]?(?:inf|infinity)|nan")
+_DECIMAL: Final = rf"[+-]?(?:{_DIGITS}(?:\.(?:{_DIGITS})?)?|\.{_DIGITS})(?:e[+-]?{_DIGITS})?"
+_HEXADECIMAL: Final = rf"[+-]?0x(?:_?{_HEX}(?:\.(?:{_HEX})?)?|\.{_HEX})p[+-]?{_DIGITS}"
+_SPECIAL: Final = "[+-]?(?:inf|infinity)|nan"
 
 SYNTAX: Final = "invalid syntax"
 RANGE: Final = "value out of range"
@@ -20,11 +20,11 @@ RANGE: Final = "value out of range"
 def float32_of(text: str) -> float | None:
     """Return the 32-bit float nearest to a Go literal; absent if the text is none, infinite if it is too large."""
     literal = text.lower() if text.isascii() else ""
-    if _HEXADECIMAL.fullmatch(literal):
+    if re.fullmatch(_HEXADECIMAL, literal):
         return _hexadecimal(literal.replace("_", ""))
-    if _SPECIAL.fullmatch(literal):
+    if re.fullmatch(_SPECIAL, literal):
         return float(literal)
-    if not _DECIMAL.fullmatch(literal):
+    if not re.fullmatch(_DECIMAL, literal):
         return None
     number = float(literal)
     # Exact numbers are made only within the range of float64: far beyond it, they would be too long.
@@ -36,7 +36,7 @@ def float32_error(text: str) -> str:
     found = float32_of(text)
     if found is None:
         return SYNTAX
-    return RANGE if math.isinf(found) and not _SPECIAL.fullmatch(text.lower()) else ""
+    return RANGE if math.isinf(found) and not re.fullmatch(_SPECIAL, text.lower()) else ""
 
 
 def as_float32(number: float) -> float:
