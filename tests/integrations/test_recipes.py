@@ -131,18 +131,21 @@ def test_kyverno(server, cluster, down, tmp_path):
 
 
 @contextmanager
-def go_webhook(folder, cluster, podlaw):
+def registered(command_for, folder, cluster, podlaw):
+    """Run a program as a validating webhook of the API server."""
     pem = folder / "webhook.pem"
     cluster.authority.issue_cert("127.0.0.1").private_key_and_cert_chain_pem.write_to_path(pem)
-    command = ["timeout", "300", folder / "webhook", "127.0.0.1:0", pem, pem, podlaw]
-    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
+    with socket.create_server(("127.0.0.1", 0)) as free:
+        address = f"127.0.0.1:{free.getsockname()[1]}"
+    command = ["timeout", "300", *command_for(folder, address, pem, podlaw)]
+    with subprocess.Popen(command) as process:
         try:
             webhook = {
                 "name": "example.podlaw.dev",
                 "admissionReviewVersions": ["v1"],
                 "sideEffects": "None",
                 "clientConfig": {
-                    "url": f"https://{process.stdout.readline().split()[-1]}",
+                    "url": f"https://{address}",
                     "caBundle": b64encode(cluster.authority.cert_pem.bytes()).decode(),
                 },
                 "rules": [{"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["pods"]}],
@@ -155,14 +158,28 @@ def go_webhook(folder, cluster, podlaw):
             cluster.kubectl("delete", "validatingwebhookconfiguration", "example")
 
 
-def test_the_go_webhook(server, cluster, down, tmp_path):
+def go_webhook(folder, address, pem, podlaw):
+    build = ["go", "build", "-o", folder / "webhook"]
+    subprocess.run(build, cwd=CLIENTS / "go-webhook", env=ENVIRONMENT, check=True, timeout=600)
+    return [folder / "webhook", address, pem, pem, podlaw]
+
+
+def opa_server(folder, address, pem, podlaw):
+    rego = folder / "podlaw.rego"
+    rego.write_text((CLIENTS / "opa" / "podlaw.rego").read_text().replace(URL, f"http://{podlaw}"))
+    program = Path(os.environ["PODLAW_POLICY_ENGINES"], "opa")
+    listening = "--addr", address, "--tls-cert-file", pem, "--tls-private-key-file", pem
+    return [program, "run", "--server", "--skip-version-check", *listening, rego, CLIENTS / "opa" / "main.rego"]
+
+
+@pytest.mark.parametrize("webhook", [go_webhook, opa_server])
+def test_an_api_server_rejects_with_the_message_of_podlaw(server, cluster, down, tmp_path, webhook):
     def create(image):
         return cluster.kubectl("run", "app", "-n", NAMESPACE, f"--image={image}", "--dry-run=server")
 
-    build = ["go", "build", "-o", tmp_path / "webhook"]
-    subprocess.run(build, cwd=CLIENTS / "go-webhook", env=ENVIRONMENT, check=True, timeout=600)
-    with go_webhook(tmp_path, cluster, server.address):
+    address = server.address if webhook is go_webhook else server.url.removeprefix("http://")
+    with registered(webhook, tmp_path, cluster, address):
         wait_until(lambda: "denied the request: container app uses the latest image" in create("app:latest").stderr)
         assert create("app:1").returncode == 0
-    with go_webhook(tmp_path, cluster, down):
+    with registered(webhook, tmp_path, cluster, down):
         wait_until(lambda: UNCHECKED in create("app:1").stderr)
