@@ -34,6 +34,7 @@ def pod(generator):
         "args": [PRIVATE],
     }
     container |= {"readinessProbe": {"httpGet": {"port": 80}}, "volumeMounts": [{"name": "a", "mountPath": "/a"}]}
+    container["env"].append({"name": "CPUS", "valueFrom": {"resourceFieldRef": {"resource": "limits.cpu"}}})
     containers = [container | {"name": f"c{number}"} for number in range(generator.randint(1, 2))]
     spec = {"containers": containers, "volumes": [{"name": "a", "secret": {"secretName": PRIVATE}}]}
     return {"metadata": {"generateName": "app-", "annotations": {"note": PRIVATE}}, "spec": spec}
