@@ -44,6 +44,20 @@ rules:
       template: {errors: [{stage: validation, field: "spec.resources.requests[cpu]", message: below the aggregate}]}
       podSpec: {resources: {requests: {cpu: 1}}, containers: [{resources: {requests: {cpu: 1}}}, {resources: {requests: {cpu: 1}}}]}
     silent: true
+  - given:
+      spec:
+        template:
+          spec: {resources: {requests: {cpu: 1}}, initContainers: [{resources: {requests: {cpu: 1}}, restartPolicy: Always}, {resources: {requests: {cpu: 1}}}]}
+      template: {errors: [{stage: validation, field: "spec.resources.requests[cpu]", message: below the aggregate}]}
+      podSpec: {resources: {requests: {cpu: 1}}, initContainers: [{resources: {requests: {cpu: 1}}, restartPolicy: Always}, {resources: {requests: {cpu: 1}}}]}
+    denies: ["spec.resources.requests[cpu]: below the aggregate"]
+  - given:
+      spec:
+        template:
+          spec: {resources: {requests: {cpu: 1}}, initContainers: [{resources: {requests: {cpu: 1}}}, {resources: {requests: {cpu: 1}}, restartPolicy: Always}]}
+      template: {errors: [{stage: validation, field: "spec.resources.requests[cpu]", message: below the aggregate}]}
+      podSpec: {resources: {requests: {cpu: 1}}, initContainers: [{resources: {requests: {cpu: 1}}}, {resources: {requests: {cpu: 1}}, restartPolicy: Always}]}
+    silent: true
 
 - name: no progress
   source: apps/validation.ValidateRollingUpdateDeployment
@@ -67,6 +81,8 @@ rules:
     summary: 'message "`kubectl apply` itself rejects this {object.kind}: {object.settingError}"'
   examples:
   - given: {spec: {strategy: {type: Recreate, rollingUpdate: {maxSurge: 1}}}}
+    denies: ["spec.strategy.rollingUpdate: may not be specified when strategy `type` is 'Recreate'"]
+  - given: {spec: {strategy: {type: Recreate, rollingUpdate: {maxUnavailable: 1}}}}
     denies: ["spec.strategy.rollingUpdate: may not be specified when strategy `type` is 'Recreate'"]
   - given: {object: {kind: DaemonSet}, spec: {updateStrategy: {rollingUpdate: {maxSurge: 10%}}}}
     denies: ["spec.updateStrategy.rollingUpdate.maxSurge: may not be set when maxUnavailable is non-zero"]

@@ -68,6 +68,10 @@ rules:
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 2, duringUpdates: 2, atFullScale: 200, peak: 200, raiseTo: 200}
+  - given: {object: {kind: ScaledJob, byKind: {ScaledJob: {spec: {maxReplicaCount: 3}}}}, template: {}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 1, duringUpdates: 1, atFullScale: 3, peak: 3, raiseTo: 3}
   - given:
       object: {apiVersion: serving.knative.dev/v1, kind: Service}
       template: {quotaUsage: {}}

@@ -21,6 +21,27 @@ rules:
     warns: ["its limit on count/endpoints was not checked: podlaw cannot count what Service web adds to it"]
   - given: {hard: {gpu.deviceclass.resource.k8s.io/devices: 1}, podSpec: {resourceClaims: [{name: gpu}]}}
     warns: ["its limit on gpu.deviceclass.resource.k8s.io/devices was not checked: podlaw cannot count what Deployment web adds to it"]
+  - given:
+      hard: {count/resourceclaims.resource.k8s.io: 1, gpu.deviceclass.resource.k8s.io/devices: 1, openshift.io/images: 1}
+      object: {apiVersion: resource.k8s.io/v1, kind: ResourceClaim}
+      second: {kind: ImageStream}
+    warns:
+    - "its limit on gpu.deviceclass.resource.k8s.io/devices was not checked: podlaw cannot count what ResourceClaim web adds to it"
+    - "its limit on openshift.io/images was not checked: podlaw cannot count what ImageStream second adds to it"
+  - given: {hard: {count/resourceclaims.resource.k8s.io: 1}, podSpec: {resourceClaims: [{name: gpu}]}}
+    warns: ["its limit on count/resourceclaims.resource.k8s.io was not checked: podlaw cannot count what Deployment web adds to it"]
+  - given: {hard: {gpu.deviceclass.resource.k8s.io/devices: 1, count/widgets: 1, secrets: 0}, podSpec: {}}
+    silent: true
+  - given: {hard: {count/endpoints: 5}, resourceQuotas.0.spec: {scopes: [PriorityClass]}, object: {kind: Service}}
+    silent: true
+  - given: {hard: {requests.example.com: 1, count/widgets.example.org: 1}, object: {apiVersion: example.com/v1, kind: Widget}}
+    silent: true
+  - given: {hard: {secrets: 1}, object: {metadata: {uid: a, labels: {app.kubernetes.io/managed-by: Helm}}}}
+    silent: true
+  - given:
+      hard: {secrets: 1}
+      object: {apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {name: tls, labels: {app.kubernetes.io/managed-by: Helm}}}
+    warns: ["its limit on secrets was not checked: podlaw cannot count what Certificate tls adds to it"]
   - about: an irregular plural
     given: {hard: {count/redis.example.com: 1}, object: {apiVersion: example.com/v1, kind: Redis}}
     warns: ["its limit on count/redis.example.com was not checked: podlaw cannot count what Redis web adds to it"]
