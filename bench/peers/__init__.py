@@ -1,0 +1,1 @@
+"""Compares ``podlaw serve`` with other policy services."""

@@ -1,0 +1,204 @@
+"""How each service is started and asked."""
+
+import json
+import subprocess
+import urllib.request
+from abc import ABC, abstractmethod
+from collections import Counter
+from contextlib import AbstractContextManager
+from functools import cached_property
+from importlib.metadata import version
+from pathlib import Path
+from typing import Any
+
+import grpc
+from google.protobuf.descriptor_pool import DescriptorPool
+from google.protobuf.message_factory import GetMessageClass
+from grpc_reflection.v1alpha.proto_reflection_descriptor_database import ProtoReflectionDescriptorDatabase
+
+from bench.beside import request_of
+from bench.peers.fleets import Item, millis
+from bench.serving import free_address, is_listening, podlaw_server, running
+from podlaw.v1 import policy_pb2 as pb
+
+FOLDER = Path(__file__).parent
+Decision = tuple[bool, str]
+"""Whether a Pod is admitted, and its QoS class."""
+
+
+class Service(ABC):
+    """A service on a free port."""
+
+    name = ""
+
+    def __init__(self) -> None:
+        """Select the port."""
+        self.address = free_address()
+
+    @abstractmethod
+    def version(self) -> str:
+        """Return the version of the program."""
+
+    @abstractmethod
+    def run(self) -> AbstractContextManager[None]:
+        """Run the server."""
+
+    @abstractmethod
+    def url(self, is_batch: bool) -> str:
+        """Return where the load generator sends requests."""
+
+    @abstractmethod
+    def request(self, items: list[Item]) -> bytes:
+        """Return the request for one Pod, or for a batch."""
+
+    @abstractmethod
+    def decide(self, items: list[Item]) -> list[Decision]:
+        """Return the server's decisions on a batch."""
+
+    def _call(self, items: list[Item]) -> bytes:
+        with grpc.insecure_channel(self.address) as channel:
+            method = channel.unary_unary(self.url(True).partition(self.address)[2])
+            return bytes(method(self.request(items), timeout=60))
+
+
+class Podlaw(Service):
+    """Gets JSON manifests over gRPC, and returns findings, values and a patch."""
+
+    name = "podlaw"
+
+    def version(self) -> str:
+        """Return the installed version."""
+        return version("podlaw")
+
+    def run(self) -> AbstractContextManager[None]:
+        """Run the server, which logs each call."""
+        return podlaw_server(self.address)
+
+    def url(self, is_batch: bool) -> str:
+        """Return the gRPC method."""
+        return f"grpc://{self.address}/podlaw.v1.PolicyService/{'BatchEvaluate' if is_batch else 'Evaluate'}"
+
+    def request(self, items: list[Item]) -> bytes:
+        """Return a serialized message."""
+        requests = [pb.EvaluateRequest.FromString(request_of(item)) for item in items]
+        for request in requests:
+            request.facets.append("qosClass")
+        return (pb.BatchEvaluateRequest(requests=requests) if len(items) > 1 else requests[0]).SerializeToString()
+
+    def decide(self, items: list[Item]) -> list[Decision]:
+        """Read the verdicts."""
+        verdicts = (
+            result.response.verdict for result in pb.BatchEvaluateResponse.FromString(self._call(items)).results
+        )
+        return [(verdict.allowed, verdict.conclusions.qos_class) for verdict in verdicts]
+
+
+class Opa(Service):
+    """Gets JSON over HTTP; it has no batch call, so a rule evaluates the policy for each item."""
+
+    name = "OPA"
+
+    def version(self) -> str:
+        """Ask the program."""
+        return _words("opa", "version")[1]
+
+    def run(self) -> AbstractContextManager[None]:
+        """Run the server without a log of calls."""
+        options = ("--skip-version-check", "--log-level=error", f"--addr={self.address}", str(FOLDER / "limits.rego"))
+        return running(("opa", "run", "--server", *options), lambda _: is_listening(self.address))
+
+    def url(self, is_batch: bool) -> str:
+        """Return the URL of the rule."""
+        return f"http://{self.address}/v1/data/podlaw/{'batch' if is_batch else 'decision'}"
+
+    def request(self, items: list[Item]) -> bytes:
+        """Return JSON."""
+        return json.dumps({"input": {"items": items} if len(items) > 1 else items[0]}, separators=(",", ":")).encode()
+
+    def decide(self, items: list[Item]) -> list[Decision]:
+        """Read the results."""
+        with urllib.request.urlopen(self.url(True), self.request(items), 60) as response:  # noqa: S310 - our own URL
+            return [(result["allowed"], result["qosClass"]) for result in json.load(response)["result"]]
+
+
+class Cerbos(Service):
+    """Gets filled, parsed and added amounts over gRPC, and says yes or no."""
+
+    name = "Cerbos"
+    _SERVICE = "cerbos.svc.v1.CerbosService"
+    _CLASSES = ("Guaranteed", "BestEffort")
+    _ALLOW = 1
+
+    def version(self) -> str:
+        """Ask the program."""
+        return _words("cerbos", "--version")[0]
+
+    def run(self) -> AbstractContextManager[None]:
+        """Run the server without a log of calls."""
+        settings = {
+            "server.grpcListenAddr": self.address,
+            "server.httpListenAddr": free_address(),
+            "storage.disk.directory": FOLDER / "cerbos",
+            "telemetry.disabled": "true",
+        }
+        options = (f"--set={name}={value}" for name, value in settings.items())
+        return running(("cerbos", "server", "--log-level=error", *options), lambda _: is_listening(self.address))
+
+    def url(self, is_batch: bool) -> str:  # noqa: ARG002 - each call is a batch
+        """Return the gRPC method."""
+        return f"grpc://{self.address}/{self._SERVICE}/CheckResources"
+
+    def request(self, items: list[Item]) -> bytes:
+        """Return a serialized message; the server must run, because it describes the type."""
+        request: Any = GetMessageClass(self._method.input_type)(principal={"id": "bench", "roles": ["user"]})
+        for number, item in enumerate(items):
+            entry = request.resources.add(
+                actions=("admit", *self._CLASSES), resource={"kind": "pod", "id": str(number)}
+            )
+            for name, values in _attributes(item).items():
+                entry.resource.attr[name].list_value.SetInParent()
+                entry.resource.attr[name].list_value.extend(values)
+        return request.SerializeToString()
+
+    def decide(self, items: list[Item]) -> list[Decision]:
+        """Read the allowed actions."""
+        response: Any = GetMessageClass(self._method.output_type).FromString(self._call(items))
+        allowed = (
+            {name for name in result.actions if result.actions[name] == self._ALLOW} for result in response.results
+        )
+        return [("admit" in actions, min(actions - {"admit"}, default="Burstable")) for actions in allowed]
+
+    @cached_property
+    def _method(self) -> Any:
+        with grpc.insecure_channel(self.address) as channel:
+            pool = DescriptorPool(ProtoReflectionDescriptorDatabase(channel))
+            return pool.FindServiceByName(self._SERVICE).methods_by_name["CheckResources"]
+
+
+def _attributes(item: Item) -> dict[str, list[Any]]:
+    """Do the work that Cerbos leaves to its caller."""
+    bounds = [bound for limit_range in item["limitRanges"] for bound in limit_range["spec"]["limits"]]
+    defaults: Item = next((bound for bound in bounds if "default" in bound), {})
+    containers, pod = [], {"requests": Counter[str](), "limits": Counter[str]()}
+    for field in ("containers", "initContainers"):
+        for container in item["pod"]["spec"].get(field, ()):
+            requests, limits = (_amounts(container["resources"], side) for side in pod)
+            filled = {
+                "requests": Counter(_amounts(defaults, "defaultRequest") | limits | requests),
+                "limits": Counter(_amounts(defaults, "default") | limits),
+            }
+            containers.append(filled)
+            pod = {
+                side: pod[side] + filled[side] if field == "containers" else pod[side] | filled[side] for side in pod
+            }
+    fields = ("min", "max", "maxLimitRequestRatio")
+    items = [{"type": bound["type"]} | {field: _amounts(bound, field) for field in fields} for bound in bounds]
+    return {"Container": containers, "Pod": [pod], "items": items}
+
+
+def _amounts(parent: dict[str, Any], field: str) -> dict[str, int]:
+    return {resource: millis(text) for resource, text in parent.get(field, {}).items()}
+
+
+def _words(*command: str) -> list[str]:
+    return subprocess.check_output(command, text=True).split()  # noqa: S603
