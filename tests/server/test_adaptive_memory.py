@@ -1,0 +1,23 @@
+"""The response cache of the workers follows the traffic."""
+
+from podlaw.messages.adaptive_memory import AdaptiveMemory
+from podlaw.messages.evaluation import evaluate
+from podlaw.messages.memory import Memory
+from podlaw.v1 import policy_pb2 as pb
+
+
+def test_a_memory_without_hits_takes_samples_until_requests_repeat(policy, monkeypatch):
+    monkeypatch.setattr(AdaptiveMemory, "_credit", 0)
+    adaptive, plain = AdaptiveMemory(1 << 20), Memory(1 << 20)
+
+    def ask(cpu):
+        text = "{metadata: {name: a}, spec: {containers: [{name: a, image: a, resources: {limits: {cpu: %d}}}]}}"
+        message = pb.EvaluateRequest(pod=pb.KubernetesObject(text=text % cpu))
+        assert evaluate(message, policy, memory=adaptive) == evaluate(message, policy, memory=plain)
+
+    for cpu in range(10, 40):
+        ask(cpu)
+    assert (adaptive.counts, adaptive.size * 10) == ((0, 30), plain.size)
+    for _ in range(50):
+        ask(1)
+    assert adaptive.counts[0] >= 30
