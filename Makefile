@@ -14,7 +14,7 @@ COMPILE := $(BIN)/pip-compile --quiet --generate-hashes --no-emit-index-url --no
 # durable_rules calls a function that Python 3.13 no longer has under this name.
 RENAMED := CPPFLAGS="$${CPPFLAGS:-} -DPyEval_CallObject=PyObject_CallObject"
 
-.PHONY: install example test test-all test-long test-install test-cluster namespaces test-repositories test-page test-clients test-image test-ray lint types check mutate second-opinion fuzz record differential triples proto picture pictures wheel image lock clean
+.PHONY: install example test test-all test-long test-install test-cluster namespaces test-repositories test-page test-clients test-image test-ray lint types check bench mutate second-opinion fuzz record differential triples proto picture pictures wheel image lock clean
 
 install: $(READY)
 
@@ -91,6 +91,10 @@ types: install
 
 check: install
 	$(BIN)/podlaw check
+
+# Compares the service with opa and cerbos, if they are on the PATH. It needs Go: see bench/README.md.
+bench: install
+	@$(BIN)/python -m bench.peers $(BENCH_OPTIONS)
 
 SHARD ?= 1/1
 LEAST ?= 100

@@ -136,9 +136,8 @@ def main() -> None:
             else:
                 sys.stderr.write(f"{peer.name.lower()} is not on the PATH, and is left out\n")
         services, fleets = [podlaw, *peers], {"w4": replicas(options.pods), "w5": distinct(options.pods)}
-        if peers:
-            with podlaw.run():
-                check_agreement(podlaw, peers, fleets)
+        with podlaw.run():
+            check_agreement(podlaw, peers, fleets)
         sys.stdout.write(f"{machine()}.\nPods per second (99th percentile of a call, in ms):\n\n")
         titles = [f"{service.name} {service.version()}" for service in services]
         print_row("", *titles, *(f"podlaw / {peer.name}" for peer in peers))

@@ -86,11 +86,11 @@ class Podlaw(Service):
         return (pb.BatchEvaluateRequest(requests=requests) if len(items) > 1 else requests[0]).SerializeToString()
 
     def decide(self, items: list[Item]) -> list[Decision]:
-        """Read the verdicts."""
-        verdicts = (
-            result.response.verdict for result in pb.BatchEvaluateResponse.FromString(self._call(items)).results
-        )
-        return [(verdict.allowed, verdict.conclusions.qos_class) for verdict in verdicts]
+        """Read the verdicts; the load generator would not notice errors inside a batch."""
+        results = pb.BatchEvaluateResponse.FromString(self._call(items)).results
+        if errors := [result.error.message for result in results if result.HasField("error")]:
+            raise SystemExit(f"podlaw fails: {errors[0]}")
+        return [(result.response.verdict.allowed, result.response.verdict.conclusions.qos_class) for result in results]
 
 
 class Opa(Service):
