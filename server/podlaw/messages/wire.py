@@ -56,8 +56,9 @@ def _texts(message: type[Message], *names: str) -> Callable[..., str]:
 
 
 _FINDINGS, _VALUES = _tags(pb.Verdict, "findings", "values")
-_EXPLANATION, _COMPARISONS = _tags(pb.Finding, "explanation", "comparisons")
+_EXPLANATION, _COMPARISONS, _OBJECT = _tags(pb.Finding, "explanation", "comparisons", "object")
 _ORIGIN, _EARLIER = *_tags(pb.Value, "origin"), *_tags(pb.Origin, "earlier")
+_RESULTS, _RESPONSE = *_tags(pb.BatchEvaluateResponse, "results"), *_tags(pb.BatchResult, "response")
 _ROLES: Final = {
     field.json_name: _tags(pb.Explanation, field.name)[0]
     for field in pb.Explanation.DESCRIPTOR.fields
@@ -66,7 +67,13 @@ _ROLES: Final = {
 _finding_texts: Final = _texts(pb.Finding, "summary", "message", "field", "root")
 _comparison_texts: Final = _texts(pb.Comparison, "left", "operator", "right", "left_value", "right_value")
 _value_texts: Final = _texts(pb.Value, "path", "subject", "list", "resource", "value")
+_object_texts: Final = _texts(pb.ObjectReference, "kind", "namespace", "name")
 _origin_texts: Final = _texts(pb.Origin, "source", "source_name")
+
+
+def with_response(response: pb.EvaluateResponse) -> bytes:
+    """Return a ``BatchEvaluateResponse`` with only this response; nesting the messages would copy it twice."""
+    return _field(_RESULTS, _field(_RESPONSE, _serialized(response))).encode("latin-1")
 
 
 def rule_message(rule: RuleReference) -> pb.RuleReference:
@@ -118,6 +125,11 @@ def with_findings(findings: Iterable[Finding]) -> bytes:
             content += _field(_COMPARISONS, texts)
         fields.append(_field(_FINDINGS, content))
     return "".join(fields).encode("latin-1")
+
+
+def with_object(kind: str, namespace: str, name: str) -> bytes:
+    """Return a ``Finding`` with only the name of its object."""
+    return _field(_OBJECT, _object_texts(kind, namespace, name)).encode("latin-1")
 
 
 @lru_cache(1024)
