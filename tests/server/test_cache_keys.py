@@ -14,6 +14,7 @@ FACTS = """
 inputs:
   pod: {type: Pod, about: A Pod.}
   limitRanges: {type: list of Named, about: Its LimitRanges.}
+  namespace: {type: Named, about: Its Namespace.}
   time: {type: optional text, about: The time.}
 conclusions:
   result: {type: text, about: A result.}
@@ -22,6 +23,7 @@ kinds:
     about: A Pod.
     fields:
       name: {type: text, path: metadata.name, about: Its name.}
+      uid: {type: text, path: metadata.uid, about: Its UID.}
       labels: {type: map of text, path: metadata.labels, about: Its labels.}
       labelNames: {type: list of text, path: metadata.labels, reading: names, about: Their names.}
       volumes: {type: list of Volume, path: spec.volumes, about: Its volumes.}
@@ -36,6 +38,7 @@ NAMES = [ADMIN, "kube-api-access-abcde", "kube-api-access-qzxjq", "kube-api-acce
 TEXTS = [
     *("volume.name", "disk.id", "mount.name", "pod.name", "text(volume)", "text(pod)", "text(pod.volumes)"),
     *("volume.title", 'join(pod.labelNames, ",")', '(pod.labels["a"] otherwise "")', '(time otherwise "")'),
+    '((first other in [pod] where other.volumes is not empty).name otherwise "")',
     *('(pod.labels[volume.name] otherwise "")', f'"{ADMIN}"'),
 ]
 FORMS = ["{0}", "{0}", "{0}", 'after({0}, "access-")', "({0} + {1})", "quoted({0})"]
@@ -57,7 +60,7 @@ def policy_with(folder, **rule):
 def request(names):
     volume, mount, name, key, label, day = names
     spec = {"volumes": [{"name": volume}], "mounts": [{"name": mount}]}
-    pod = json.dumps({"metadata": {"name": name, "labels": {"a": label, key: "n"}}, "spec": spec})
+    pod = json.dumps({"metadata": {"name": name, "uid": name, "labels": {"a": label, key: "n"}}, "spec": spec})
     time = f"2027-03-2{NAMES.index(day)}T00:00:00Z"
     return pb.EvaluateRequest(pod={"text": pod}, time=time, facets=["result"], trace=pb.TRACE_LEVEL_FIRINGS)
 
@@ -74,6 +77,16 @@ def test_the_name_of_a_token_volume_counts_if_a_rule_tests_it(tmp_path, mount):
 def test_it_does_not_count_if_rules_only_show_it(tmp_path):
     policy = policy_with(tmp_path, deny=f"not {ADMIN}", explain={"subject": "volume.name"})
     assert evaluated(policy, *replicas("data")) == 1
+
+
+@pytest.mark.parametrize("text", ["pod.name", "pod.uid"])
+def test_what_a_rule_reads_counts_only_with_the_inputs_that_it_needs(tmp_path, text):
+    policy = policy_with(tmp_path, when=f"{text} = namespace.name", deny="reserved")
+    messages = [request(["v", "m", name, "b", "c", ADMIN]) for name in ("web-1", "admin")]
+    assert evaluated(policy, *messages) == 1
+    for message in messages:
+        message.namespace.text = "name: admin"
+    assert evaluated(policy, *messages) == 2
 
 
 def generated_rule(dice, main_text):
