@@ -58,6 +58,13 @@ rules:
       template: {errors: [{stage: validation, field: "spec.resources.requests[cpu]", message: below the aggregate}]}
       podSpec: {resources: {requests: {cpu: 1}}, initContainers: [{resources: {requests: {cpu: 1}}}, {resources: {requests: {cpu: 1}}, restartPolicy: Always}]}
     silent: true
+  - given:
+      spec:
+        template:
+          spec: {resources: {requests: {cpu: 1}}, containers: [{resources: {requests: {cpu: 1}}}], initContainers: [{resources: {requests: {cpu: 1}}}]}
+      template: {errors: [{stage: validation, field: "spec.resources.requests[cpu]", message: below the aggregate}]}
+      podSpec: {resources: {requests: {cpu: 1}}, containers: [{resources: {requests: {cpu: 1}}}], initContainers: [{resources: {requests: {cpu: 1}}}]}
+    silent: true
 
 - name: no progress
   source: apps/validation.ValidateRollingUpdateDeployment
@@ -213,7 +220,7 @@ define:
       larger((sum of writtenRequests(container, original.containers) for container in pod.containers)
       + (sum of writtenRequests(init, original.initContainers) for init in pod.initContainers where init.restartPolicy = "Always"),
       max of (sum of writtenRequests(other, original.initContainers) for other in pod.initContainers
-      where other = init or other.position < init.position and other.restartPolicy = "Always") for init in pod.initContainers)
+      where other.position <= init.position and (other = init or other.restartPolicy = "Always")) for init in pod.initContainers)
   daemonSteps:
     about: The maxSurge and maxUnavailable of a DaemonSet with rolling updates.
     given: {object: Object}
@@ -229,7 +236,7 @@ define:
       else if matches(object.daemonSteps, "[1-9][0-9]*%? [1-9][0-9]*%?")
       then "spec.updateStrategy.rollingUpdate.maxSurge: may not be set when maxUnavailable is non-zero"
       else if matches(object.daemonSteps, "0%? 0%?") then "spec.updateStrategy.rollingUpdate.maxUnavailable: cannot be 0 when maxSurge is 0"
-      else if (object.minReplicas otherwise 0) > object.maxReplicas
+      else if object.minReplicas is present and object.minReplicas > object.maxReplicas
       then "spec.maxReplicas: must be greater than or equal to `minReplicas`" else ""
   cannotProgress:
     about: Whether a Deployment may neither add nor remove a Pod.

@@ -72,6 +72,20 @@ rules:
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 1, duringUpdates: 1, atFullScale: 3, peak: 3, raiseTo: 3}
+  - given: {object: {kind: ScaledJob, byKind: {ScaledJob: {spec: {maxReplicaCount: 1, jobTargetRef: {completions: 5}}}}}, template: {copies: 2}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1, raiseTo: 1}
+  - given: {object: {kind: ScaledJob, byKind: {ScaledJob: {spec: {maxReplicaCount: 3, jobTargetRef: {parallelism: 2}}}}}, template: {copies: 2}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 2, duringUpdates: 2, atFullScale: 6, peak: 6, raiseTo: 6}
+  - given: {object: {kind: ScaledJob, byKind: {ScaledJob: {spec: {jobTargetRef: {completions: 5}}}}}, template: {copies: 1}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 1, duringUpdates: 1, atFullScale: 100, peak: 100, raiseTo: 100}
+  - given: {object: {apiVersion: serving.knative.dev/v1, kind: Service}, podMetadata: {annotations: {autoscaling.knative.dev/max-scale: many}}}
+    silent: true
   - given:
       object: {apiVersion: serving.knative.dev/v1, kind: Service}
       template: {quotaUsage: {}}
@@ -379,7 +393,9 @@ define:
   podsPerJob:
     about: How many Pods each Job of a ScaledJob runs at once.
     given: {object: Object}
-    is: smaller(object.scaledJob.parallelism otherwise 1, object.scaledJob.completions otherwise object.scaledJob.parallelism otherwise 1)
+    is: >-
+      if object.scaledJob.completions is absent then object.scaledJob.parallelism otherwise 1
+      else smaller(object.scaledJob.parallelism otherwise 1, object.scaledJob.completions)
   isKnative:
     about: Whether an object belongs to Knative Serving.
     given: {object: Object}

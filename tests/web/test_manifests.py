@@ -45,7 +45,7 @@ def test_edits_make_the_fix(server):
     (edit,) = evaluated(server, POD, LIMIT_RANGE, advice=True)["objects"][0]["edits"]
     line, column = edit["place"]["line"] - 1, edit["place"]["column"] - 1
     lines = POD.splitlines()
-    assert lines[line][column : column + edit["length"]] == "900m"
+    assert lines[line][column : column + edit["length"]] == "100m"
     lines[line] = lines[line][:column] + edit["text"] + lines[line][column + edit["length"] :]
     assert evaluated(server, "\n".join(lines), LIMIT_RANGE)["objects"][0]["verdict"]["allowed"]
 
