@@ -158,7 +158,7 @@ class Cerbos(Service):
             for name, values in _attributes(item).items():
                 entry.resource.attr[name].list_value.SetInParent()
                 entry.resource.attr[name].list_value.extend(values)
-        return request.SerializeToString()
+        return bytes(request.SerializeToString())
 
     def decide(self, items: list[Item]) -> list[Decision]:
         """Read the allowed actions."""
