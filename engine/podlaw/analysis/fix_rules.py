@@ -13,6 +13,8 @@ from podlaw.engine.verdict import Finding, Verdict
 
 INPUTS: Final = ("written", "change", "rejection", "fix")
 """The inputs that the search supplies."""
+SURROUNDINGS: Final = ("owner", "resourceQuotas")
+"""The inputs of a request that advice can read, also where admission does not."""
 
 _FOLDER: Final = "fixes"
 _AMOUNT: Final = re.compile(r"([0-9][0-9.,]*)\s*([a-z]*)")
@@ -67,10 +69,11 @@ class FixRules:
             for fact in map(_rejection, rejections)
         }
         fix = {"changes": changes, "rejections": list(distinct.values()), "conclusions": dict(after.conclusions)}
+        inputs = {name: request.inputs.get(name) for name in SURROUNDINGS}
         try:
-            return self._ask("fixAdvice", fix={**fix, "inputs": dict(request.inputs)})
+            return self._ask("fixAdvice", fix={**fix, "inputs": inputs})
         except RequestError:  # admission has not read the owner, so it can be malformed
-            return self._ask("fixAdvice", fix={**fix, "inputs": {**request.inputs, "owner": None}})
+            return self._ask("fixAdvice", fix={**fix, "inputs": {**inputs, "owner": None}})
 
     def _ask(self, question: str, **inputs: Any) -> Mapping[str, Any]:
         if self._policy is None or question not in self._policy.outline.questions():

@@ -14,7 +14,6 @@ from podlaw.manifests.json_path import at, changed, steps_of, text_at
 from podlaw.manifests.state import is_of
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.answers import Answer, Ask, RefusedQuestion
-from podlaw.messages.node_report import PARTS
 from podlaw.messages.subjects import request_with
 from podlaw.v1 import policy_pb2 as pb
 
@@ -170,5 +169,7 @@ def _sent(value: Any) -> pb.KubernetesObject:
 
 
 def _unknown(field: str, reason: str) -> pb.PodOnNode:
+    from podlaw.messages.node_report import PARTS
+
     unknown = [pb.Unknown(part=part, input=field, reason=reason) for parts in PARTS.values() for part in parts]
     return pb.PodOnNode(fit={"fits": pb.DECISION_UNKNOWN}, eviction={"evicted": pb.DECISION_UNKNOWN}, unknown=unknown)

@@ -21,7 +21,6 @@ from podlaw.cli.units.programs import RenderError
 from podlaw.cli.units.rendering import Job, Renderer
 from podlaw.cli.units.screen import NOT_RENDERED
 from podlaw.cli.units.sharing import Shared, mark_outside_limits
-from podlaw.cli.units.source_maps import kind_of
 from podlaw.cli.units.totals import emptiness, total
 from podlaw.manifests.documents import Documents, Reader
 from podlaw.manifests.notices import Notice
@@ -114,7 +113,7 @@ class Assembly:
         for source in given if unit != PLAIN else logged(given, len(given), "read"):
             if patches and not source.origin and full_path(Path(source.label)) in patches:
                 reader.documents.skipped["Kustomize patch"] += 1
-            elif source.origin and kind_of(source.data) == _DEFINITION:
+            elif source.origin and _is_definition(source):
                 reader.documents.skipped[_DEFINITION] += 1
             else:
                 reader.source(source)
@@ -200,6 +199,12 @@ class Assembly:
     def _note_values(self, layout: Layout, rest: Documents) -> None:
         for label in map(self._files.label, layout.values):
             rest.unchecked.append(Notice("Values file", "name it for a unit in podlaw.yaml", label))
+
+
+def _is_definition(source: Source) -> bool:
+    from podlaw.cli.units.source_maps import kind_of
+
+    return kind_of(source.data) == _DEFINITION
 
 
 def _count_unused(documents: Documents) -> None:

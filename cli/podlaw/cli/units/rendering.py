@@ -13,7 +13,6 @@ from podlaw.cli.units.discovery import Discovery
 from podlaw.cli.units.files import real
 from podlaw.cli.units.kustomizations import Kustomization, build
 from podlaw.cli.units.programs import RenderError, Runner
-from podlaw.cli.units.source_maps import ChartMap, KustomizationMap
 from podlaw.manifests.subjects import Source
 
 _MAX_PROGRAMS: Final = 4
@@ -61,6 +60,8 @@ class Renderer:
 
     def _result(self, job: Job) -> list[Source] | RenderError:
         import tempfile
+
+        from podlaw.cli.units.source_maps import ChartMap, KustomizationMap
 
         with tempfile.TemporaryDirectory(prefix="podlaw-") as folder:
             runner = Runner(real(folder), self._settings.allow_remote, self._cancelled)
