@@ -28,11 +28,11 @@ def bash(script, *arguments):
     ("words", "offered"),
     [
         ("eval", {"evaluate"}),
-        ("evaluate --allow", {"--allow-empty"}),
+        ("evaluate --allow", {"--allow-empty", "--allow-remote"}),
         ("evaluate -o js", {"json"}),
         ("evaluate -f exam", {"examples"}),
         ("evaluate -f README.md exam", {"examples"}),
-        ("evaluate -f README.md --allow", {"--allow-empty"}),
+        ("evaluate -f README.md --allow", {"--allow-empty", "--allow-remote"}),
         ("check --rules rul", {"rules"}),
         ("rules l", {"list"}),
         ("completion f", {"fish"}),

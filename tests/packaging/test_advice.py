@@ -37,10 +37,10 @@ def test_the_packages_of_an_extra_are_named_instead_of_podlaw(extra):
 
 def test_environments_without_pip(monkeypatch, tmp_path):
     monkeypatch.setitem(sys.modules, "pip", None)
-    assert command("cluster")[:-1] == ["uv", "pip", "install", "--python", sys.executable]
+    assert command("cluster")[:5] == ["uv", "pip", "install", "--python", sys.executable]
     (tmp_path / "pipx_metadata.json").touch()
     monkeypatch.setattr(sys, "prefix", str(tmp_path))
-    assert command("cluster")[:-1] == ["pipx", "runpip", tmp_path.name, "install"]
+    assert command("cluster")[:4] == ["pipx", "runpip", tmp_path.name, "install"]
 
 
 def test_the_repair_keeps_the_version_of_the_engine():

@@ -4413,7 +4413,7 @@ type Finding struct {
 	// The object as people know it: for a pod, the workload that creates it.
 	Object *ObjectReference `protobuf:"bytes,13,opt,name=object,proto3" json:"object,omitempty"`
 	// The changes that make the object admitted, if the request asks for advice. Together with those of the other
-	// findings, they are the smallest such change, whatever the order of the LimitRanges.
+	// findings, they are the least harmful such change, given enough quota, whatever the order of the LimitRanges.
 	Changes []*Change `protobuf:"bytes,14,rep,name=changes,proto3" json:"changes,omitempty"`
 	// Why there is no fix, if the request asks for one: the requirements that contradict each other.
 	NoFix string `protobuf:"bytes,15,opt,name=no_fix,json=noFix,proto3" json:"no_fix,omitempty"`

@@ -57,7 +57,7 @@ def find_target(kubeconfig: str, context: str) -> Target:
     if ("context", context) not in entries:
         known = ", ".join(sorted(name for section, name in entries if section == "context")) or "none"
         problem = f"there is no context {context!r}" if context else "there is no current context: use --context"
-        raise ClusterError(f"{problem}; the kubeconfig has: {known}")
+        raise no_connection(f"{problem}; the kubeconfig has: {known}")
     chosen = entries["context", context]
     cluster, user = (entries.get((section, chosen.get(section, "")), {}) for section in ("cluster", "user"))
     if "server" not in cluster:
