@@ -25,6 +25,12 @@ rules:
   examples:
   - given: {container: {}, limitRange: {max: {memory: 768Mi}}}
     warns: ["container app reserves 768Mi of memory, because the max of LimitRange bounds is also its default request"]
+  - about: the amount is the request, even if an invalid LimitRange sets a higher limit
+    given:
+      container: {}
+      limitRange: {max: {cpu: 1}, default: {cpu: 2}, defaultRequest: {cpu: 1}}
+      limitRanges.0.metadata.uid: stored
+    warns: ["container app reserves 1 of cpu, because the max of LimitRange bounds is also its default request"]
   - about: a min does not help
     given: {container: {}, limitRange: {min: {cpu: 1}, max: {cpu: 2}}}
     warns: ["container app reserves 2 of cpu, because the max of LimitRange bounds is also its default request"]
@@ -45,6 +51,9 @@ rules:
     silent: true
   - about: no other request is allowed
     given: {container: {}, limitRange: {min: {cpu: 2}, max: {cpu: 2}}}
+    silent: true
+  - about: a max of zero reserves nothing
+    given: {container: {}, limitRange: {max: {cpu: 0}}}
     silent: true
 
 - name: request about a pod
