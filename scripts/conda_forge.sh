@@ -7,7 +7,7 @@ set -euo pipefail
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/podlaw/conda-forge
 prefix=$cache/${1//[^a-zA-Z0-9.]/-}-$(cksum <<<"$*" | cut -d' ' -f1)
 mkdir -p -- "$cache"
-exec 9>"$prefix.lock"
+exec 9>"$cache/lock" # installations share their downloads
 flock 9
 
 if [[ ! -e $prefix/.ready ]]; then
