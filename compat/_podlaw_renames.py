@@ -68,8 +68,6 @@ NAMES = {
 """Functions, classes and constants that are gone from their module, and members that are gone from their class."""
 
 KEYWORDS = {
-    "cli.formats:github": {"_": "documents"},
-    "cli.formats:junit_report": {"_": "documents"},
     "engine.policy:Policy.evaluate": {"interrupted": "is_cancelled"},
     "engine.policy:Policy.load": {"watch": "observer"},
 }
