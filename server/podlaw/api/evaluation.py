@@ -5,7 +5,7 @@ from functools import cache
 from os import PathLike
 from pathlib import Path
 
-from podlaw.api.inputs import Manifest, invalid, objects_in
+from podlaw.api.inputs import Manifest, object_in, objects_in
 from podlaw.api.nodes import node_state
 from podlaw.engine import Policy, PolicyError, Problem
 from podlaw.engine.syntax.rule_files import shipped_folder
@@ -40,13 +40,10 @@ def evaluate(  # noqa: PLR0913 - three arguments and their options
 
     :raises RequestError: if an argument cannot be evaluated. A rejected Pod is a verdict, not an error.
     """
-    pods = list(objects_in(pod, "pod", POD))
-    if len(pods) != 1:
-        raise invalid("pod", f"must be one Pod, not {len(pods)}")
+    subject = Subject(POD, object_in(pod, "pod", POD), place="", namespace="")
     state = ClusterState()
     state.add_values(LIMIT_RANGE, objects_in(limit_ranges or (), "limit_ranges", LIMIT_RANGE))
-    inputs = state.inputs_for(Subject(POD, pods[0], place="", namespace=""))
-    request = request_with(inputs, pb.EvaluateRequest(kubernetes=kubernetes, advice=advice))
+    request = request_with(state.inputs_for(subject), pb.EvaluateRequest(kubernetes=kubernetes, advice=advice))
     if node is not None:
         request.node.CopyFrom(node if isinstance(node, pb.NodeState) else node_state(node))
         request.node.only_pod = True

@@ -29,6 +29,14 @@ def objects_in(manifests: Manifest | Iterable[Manifest], argument: str, kind: st
         yield from _items(_json_value(manifests, argument), argument, kind)
 
 
+def object_in(manifest: Manifest, argument: str, kind: str) -> dict[str, Any]:
+    """Return the only object of an argument; raise :class:`RequestError` if it has none or several."""
+    objects = list(objects_in(manifest, argument, kind))
+    if len(objects) != 1:
+        raise invalid(argument, f"must be one {kind}, not {len(objects)}")
+    return objects[0]
+
+
 def invalid(argument: str, description: str) -> RequestError:
     """Return the error for an argument."""
     return RequestError([FieldViolation(argument, description)])

@@ -1,9 +1,8 @@
 """Turns the arguments of the library into the state of a node."""
 
 from collections.abc import Iterable
-from typing import Any
 
-from podlaw.api.inputs import Manifest, invalid, objects_in
+from podlaw.api.inputs import Manifest, object_in, objects_in
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.subjects import POD
 from podlaw.v1 import policy_pb2 as pb
@@ -22,16 +21,9 @@ def node_state(
     listed = () if pods is None else objects_in(pods, "pods", POD)
     state = pb.NodeState(pods=[pb.KubernetesObject(manifest=encode(pod)) for pod in listed])
     if node is not None:
-        state.node.manifest = encode(_single(node, "node", "Node"))
+        state.node.manifest = encode(object_in(node, "node", "Node"))
     if summary is not None:
-        state.summary = encode(_single(summary, "summary", "Summary")).decode()
+        state.summary = encode(object_in(summary, "summary", "Summary")).decode()
     if kubelet_config is not None:
-        state.kubelet_config = encode(_single(kubelet_config, "kubelet_config", "KubeletConfiguration")).decode()
+        state.kubelet_config = encode(object_in(kubelet_config, "kubelet_config", "KubeletConfiguration")).decode()
     return state
-
-
-def _single(manifest: Manifest, argument: str, kind: str) -> dict[str, Any]:
-    objects = list(objects_in(manifest, argument, kind))
-    if len(objects) != 1:
-        raise invalid(argument, f"must be one {kind}, not {len(objects)}")
-    return objects[0]
