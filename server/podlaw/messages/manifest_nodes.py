@@ -10,10 +10,10 @@ from typing import Any, Final
 from podlaw.analysis.handover import PRESENCE
 from podlaw.manifests.decoder import decode, encode
 from podlaw.manifests.documents import Documents
-from podlaw.manifests.json_path import at, changed, steps_of, text_at
+from podlaw.manifests.json_path import at, changed, text_at
 from podlaw.manifests.state import is_of
 from podlaw.manifests.subjects import POD, Subject
-from podlaw.messages.answers import Answer, Ask, RefusedQuestion
+from podlaw.messages.answers import Answer, Ask, RefusedQuestion, with_changes
 from podlaw.messages.subjects import request_with
 from podlaw.v1 import policy_pb2 as pb
 
@@ -125,11 +125,9 @@ class _Placer:
     def placed(self, answer: Answer) -> Answer:
         """Return an answer with what happens on the node; a problem of the node's state is a finding only once."""
         on_node = self._on_node(answer.subject)
-        fixed = answer.subject.value
-        for change in (change for finding in answer.refusals for change in finding.changes):
-            fixed = changed(fixed, steps_of(change.path), change.after or None)
-        if fixed is not answer.subject.value:
-            on_node.after_fix.CopyFrom(self._on_node(replace(answer.subject, value=fixed)))
+        fixed = with_changes(answer.subject, answer.refusals)
+        if fixed is not answer.subject:
+            on_node.after_fix.CopyFrom(self._on_node(fixed))
         findings = []
         for finding in on_node.findings:
             key = on_node.node_name, finding.summary
