@@ -11,8 +11,6 @@ from podlaw.messages.namespace_inputs import QUESTION
 from podlaw.v1 import policy_pb2 as pb
 
 AMOUNTS: Final = "quotaAmounts"
-TEMPLATE_FACETS: Final = ("object", "podRequests", "podLimits", AMOUNTS)
-"""The parts of a verdict that :func:`evaluated_template` reads."""
 
 _SENT: Final = ("apiVersion", "metadata", "spec", "status")
 _APPLIED: Final = "kubectl.kubernetes.io/last-applied-configuration"
