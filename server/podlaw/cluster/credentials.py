@@ -1,4 +1,4 @@
-"""The credentials of a kubeconfig user, renewed when they end. No error contains them."""
+"""The credentials of a kubeconfig user, renewed when they expire. No error contains them."""
 
 import json
 import math
@@ -25,7 +25,7 @@ _CLUSTER_INFO: Final = ("server", "tls-server-name", "insecure-skip-tls-verify",
 
 @dataclass(frozen=True, slots=True, repr=False)
 class Credential:
-    """The header Authorization, a client certificate with its key in PEM, and when they end."""
+    """The Authorization header, a client certificate with its key in PEM, and when they expire."""
 
     authorization: str = ""
     certificate: bytes = b""
@@ -42,7 +42,7 @@ class Credentials:
         self._current = Credential()
 
     def current(self, rejected: Credential | None = None) -> Credential:
-        """Return the credential, a new one if it has ended or was rejected; raise :class:`ClusterError`."""
+        """Return the credential, a new one if it has expired or was rejected; raise :class:`ClusterError`."""
         with self._lock:
             if self._current is rejected or self._current.end <= time.time():
                 self._current = self._load()

@@ -1,4 +1,4 @@
-"""A response cache that steps back while it does not pay."""
+"""A response cache that is mostly bypassed while hits are rare."""
 
 from collections.abc import Callable
 from typing import Final
@@ -9,11 +9,11 @@ from podlaw.v1 import policy_pb2 as pb
 
 _MAX_CREDIT: Final = 500
 _SAMPLE: Final = 10
-"""One hit justifies so many lookups; without hits, one of so many requests is looked up."""
+"""Each hit earns this many lookups; without hits, one in this many requests is looked up."""
 
 
 class AdaptiveMemory(Memory):
-    """A memory for one thread that only samples requests while nearly all differ: a miss costs more than no cache."""
+    """A single-threaded cache. If nearly all requests differ, it looks up only a sample, as misses add overhead."""
 
     _credit = _MAX_CREDIT
     """How many more misses are accepted; below zero, it counts the requests since the last sample."""

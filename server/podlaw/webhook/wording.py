@@ -46,7 +46,7 @@ def _lines(texts: Iterable[Text]) -> Iterator[str]:
 
 
 def _denial(texts: tuple[str, ...]) -> str:
-    """Join the texts that fit; there stays room for a notice."""
+    """Join the texts that fit, leaving room for a notice."""
     denial = texts[0]
     for shown, text in enumerate(texts[1:], 1):
         if len(denial) + len(text) > MAX_DENIAL - 2 * _MAX_LINE:
