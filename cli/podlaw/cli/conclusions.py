@@ -35,7 +35,7 @@ def amounts(found: dict[str, str]) -> str:
 
 
 def speaker(finding: pb.Finding) -> str:
-    """Return whose words the message of a finding is."""
+    """Return the source of the message of a finding: Kubernetes or a house rule."""
     return "House rule" if finding.rule.house else "Kubernetes"
 
 

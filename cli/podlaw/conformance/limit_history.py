@@ -50,10 +50,10 @@ class _Change:
 
 
 class LimitHistory:
-    """Takes all events, in any order, and then answers for any of them."""
+    """Collects events in any order, then looks up the limits in force at any of them."""
 
     def __init__(self) -> None:
-        """Begin without any knowledge."""
+        """Start with an empty history."""
         self._changes: defaultdict[tuple[str, str], list[_Change]] = defaultdict(list)
         self._timelines: dict[tuple[str, str], tuple[list[_Change], list[_State]]] = {}
 

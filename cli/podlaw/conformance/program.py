@@ -52,7 +52,7 @@ class Program:
         return compared(case, facets, answer.get("expect") or {}, str(answer.get("error") or "the answer lacks it"))
 
     def close(self, grace: float = 2) -> None:
-        """End the input of the program, and after ``grace`` seconds the program with all that it started."""
+        """Close the input of the program, wait up to ``grace`` seconds, then kill its process group."""
         process, self._process = self._process, None
         self._output.clear()
         if process is None or process.stdin is None:

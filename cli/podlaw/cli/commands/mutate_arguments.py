@@ -29,7 +29,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         metavar="N",
         type=options.whole(1, options.MAX_PROCESSES),
         default=min(os.cpu_count() or 1, _DEFAULT_PROCESSES),
-        help="how many work (default: %(default)d)",
+        help="how many processes to use (default: %(default)d)",
     )
     parser.add_argument(
         "--least",

@@ -17,8 +17,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     options.kubernetes(parser, "only cases of this minor")
     for name, metavar, what in (
         ("operation", "OPERATION", "only cases of this operation"),
-        ("prefix", "TEXT", "only cases whose id begins so"),
-        ("id", "ID", "only the case of this id"),
+        ("prefix", "TEXT", "only cases whose id starts with TEXT"),
+        ("id", "ID", "only the case with this id"),
         ("facets", "NAMES", "only these facets, separated by commas"),
     ):
         parser.add_argument(f"--{name}", metavar=metavar, action=options.StoreGiven, default="", help=what)
@@ -30,7 +30,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--expected-failures",
         metavar="FILE",
         type=options.path,
-        help="ids of cases that fail, one a line: they count as passed, and one that passes fails the run",
+        help="ids of cases that fail, one per line: they count as passed, and one that passes fails the run",
     )
     options.junit(parser)
     program = parser.add_argument_group("another implementation")

@@ -45,7 +45,7 @@ class Assembly:
     def __init__(
         self, names: Sequence[str], namespace: str, settings: Settings, reader: Callable[[str], Reader]
     ) -> None:
-        """Take the names, the default namespace, the settings, and what returns a reader for a namespace."""
+        """Take the names, the default namespace, the settings, and a function that makes a namespace's reader."""
         self._names = names
         self._namespace = namespace
         self._settings = settings

@@ -16,7 +16,7 @@ Identity = tuple[str, str, str, str]
 def environments(pooled: Documents) -> dict[Path, str]:
     """Return the folders to separate, each with the name of its unit.
 
-    They are the highest folders that part two definitions, and their siblings with both workloads and limits.
+    They are the highest folders that keep two definitions apart, and their siblings with both workloads and limits.
     """
     contents: dict[Path, set[Identity]] = defaultdict(set)
     own: dict[Path, set[Identity]] = defaultdict(set)

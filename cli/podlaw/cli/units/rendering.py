@@ -35,7 +35,7 @@ class Renderer:
     """Renders jobs. Charts may read the current folder, the named ones, and the Git repositories around them."""
 
     def __init__(self, discovery: Discovery, names: Sequence[str]) -> None:
-        """Take what knows the files, and the names that the user gave."""
+        """Take the discovery, for its settings and files, and the paths that the user named."""
         self._settings = discovery.settings
         self._files = discovery.files
         self._cancelled = Event()
