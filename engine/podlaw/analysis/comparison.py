@@ -4,6 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Literal, NamedTuple, TypeVar
 
+from podlaw.engine.values.minors import number
 from podlaw.engine.verdict import Finding, RuleReference, Verdict
 
 _Item = TypeVar("_Item")
@@ -116,11 +117,7 @@ def _cause(before: Verdict, after: Verdict) -> RuleReference | None:
     their results. Among them, one that rejects the object comes first.
     """
     rules = differing_rules(before, after)
-    low, high = sorted(_version(side.kubernetes) for side in (before, after))
-    versioned = [rule for rule in rules if any(low < _version(limit) <= high for limit in (rule.since, rule.until))]
+    low, high = sorted(number(side.kubernetes) for side in (before, after))
+    versioned = [rule for rule in rules if any(low < number(limit) <= high for limit in (rule.since, rule.until))]
     rejecting = {finding.rule for side in (before, after) for finding in side.refusals}
     return next(iter([rule for rule in versioned if rule in rejecting] or versioned or rules), None)
-
-
-def _version(minor: str) -> tuple[int, ...]:
-    return tuple(map(int, minor.split("."))) if minor else ()

@@ -7,6 +7,7 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.classes import CLASSES, RUNTIME_CLASS, depends_on
 from podlaw.manifests.json_path import at, changed, text_at
+from podlaw.manifests.kinds import group_of
 from podlaw.manifests.names import owner_of
 from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, POD, QUOTA, Subject, awaits_status, without_usage
 from podlaw.manifests.variables import VARIABLE, without_resources
@@ -200,8 +201,7 @@ def is_of(value: Mapping[str, Any], groups: tuple[str, ...]) -> bool:
     version = value.get("apiVersion")
     if not isinstance(version, str):
         return bool(groups)
-    group, slash, _ = version.rpartition("/")
-    return (group if slash else "") in groups
+    return group_of(version) in groups
 
 
 def _takes_default(subject: Subject, kind: str) -> bool:
