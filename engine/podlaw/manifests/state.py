@@ -116,13 +116,14 @@ class ClusterState:
 
     def inputs_for(self, subject: Subject) -> dict[str, Any]:
         """Return the inputs of the rules. An object that may exist does not need room in the ResourceQuotas again."""
+        limit_ranges = self.limits_of(subject, LIMIT_RANGE)
         quotas = [quota.value for quota in self.limits_of(subject, QUOTA)]
         is_counted = subject.may_exist and subject.kind != QUOTA
         inputs: dict[str, Any] = {
-            "limitRanges": [limit_range.value for limit_range in self.limits_of(subject, LIMIT_RANGE)],
+            "limitRanges": [limit_range.value for limit_range in limit_ranges],
             "resourceQuotas": list(map(without_usage, quotas)) if is_counted else quotas,
         }
-        of_ranges = (limit_range.unknown_resources for limit_range in self.limits_of(subject, LIMIT_RANGE))
+        of_ranges = (limit_range.unknown_resources for limit_range in limit_ranges)
         if unknown := subject.unknown_resources.union(*of_ranges):
             inputs = without_resources(inputs, unknown)
         value = subject.value
