@@ -27,7 +27,7 @@ _PATIENCE: Final = 30
 """How many changes are tried for a finding in the order of their cost. After that, those near a solution come first."""
 
 _ALL: Final = 100.0
-"""The depth of a cut to nothing. That of any other is the logarithm of its factor."""
+"""The size of a cut to zero. Other changes are measured by the logarithm of their factor."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)

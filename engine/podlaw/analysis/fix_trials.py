@@ -51,7 +51,7 @@ class Trials:
         self._verdicts: dict[frozenset[tuple[Amount, str]], Verdict] = {frozenset(): verdict}
         self.mended: Amounts = {}
         self._mend(verdict)
-        self._mend(self.verdict({}))  # an amount that is no quantity hides all other rejections
+        self._mend(self.verdict({}))  # an invalid quantity hides all other rejections
         self.start = self.verdict({})
         self._values = {value.path: value.value for value in self.start.values}
 
@@ -127,7 +127,7 @@ def text_at(value: Any, amount: Amount) -> str:
 
 
 def direction(before: str, after: str) -> str:
-    """Return the word of the rules for a change of an amount; "" if its size stays."""
+    """Return how an amount changes, as the rules name it; "" if its value is unchanged."""
     old, new = quantity_of(before), quantity_of(after)
     if old == new:
         return ""

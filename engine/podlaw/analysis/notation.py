@@ -16,7 +16,7 @@ _THREE_DIGITS: Final = 100
 
 
 def quantity_of(text: str) -> Quantity | None:
-    """Return the quantity of a text, None if it is none."""
+    """Parse a quantity; return None if the text is empty or invalid."""
     try:
         return parse(text) if text else None
     except QuantityError:

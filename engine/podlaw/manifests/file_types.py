@@ -30,7 +30,7 @@ def is_object(value: Any) -> bool:
 
 
 class UnreadableFile:
-    """What the text of a file that is no YAML suggests."""
+    """Guesses the purpose of a file that is not valid YAML."""
 
     def __init__(self, data: bytes, kinds: Kinds) -> None:
         """Take the content and the table of kinds."""

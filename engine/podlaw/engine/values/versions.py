@@ -12,7 +12,7 @@ def version_number(version: str) -> tuple[int, ...]:
 
 
 def is_in_range(version: str, text: str) -> bool:
-    """Whether a version meets all bounds of a range, such as ``>=1.2.0 <2.0.0``; false if the text is no range."""
+    """Whether a version meets all bounds of a range, such as ``>=1.2.0 <2.0.0``; false for an invalid range."""
     words = re.sub(r"(?<=[<>=^~]) +", "", text.replace(",", " ")).split()
     return bool(words) and all(_meets(version_number(version), word) for word in words)
 
