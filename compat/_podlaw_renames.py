@@ -18,6 +18,12 @@ MODULES = {
 """Modules that are gone from their place."""
 
 NAMES = {
+    "analysis.fixes:Amount": "podlaw.analysis.fix_trials:Amount",
+    "analysis.fixes:DESIRED": "podlaw.analysis.fix_trials:DESIRED",
+    "analysis.fixes:MAX_COMBINATIONS": "podlaw.analysis.fix_search:MAX_COMBINATIONS",
+    "analysis.fixes:MAX_EVALUATIONS": "podlaw.analysis.fix_search:MAX_EVALUATIONS",
+    "analysis.fixes:MAX_OWNERS": "podlaw.analysis.fix_options:MAX_OWNERS",
+    "analysis.fixes:MAX_READ": "podlaw.analysis.fix_search:MAX_READ",
     "cli.commands.evaluate:answers_for": "podlaw.cli.evaluation:answers_for",
     "cli.commands.evaluate:checked": "podlaw.cli.evaluation:checked",
     "cli.commands.evaluate:client_for": "podlaw.cli.evaluation:client_for",
