@@ -9,6 +9,7 @@ from podlaw.engine.errors import FieldViolation, RequestError
 from podlaw.engine.inspection import inputs_read, questions
 from podlaw.engine.policy import Policy
 from podlaw.engine.questions import minor_of
+from podlaw.engine.runtime.json_patch import Objects
 from podlaw.engine.syntax.outline import Handover, Question
 from podlaw.engine.verdict import WARNING, Finding, Request, Verdict
 
@@ -147,7 +148,8 @@ def _prepare(
             damaged |= indices
             violations += error.violations
         else:
-            prepared = enumerate(verdict.objects[handover.joins])
+            objects = verdict.objects
+            prepared = enumerate((objects.uncopied if isinstance(objects, Objects) else objects.get)(handover.joins))
             return verdict, [elements[index] if index in damaged else new for index, new in prepared], tuple(violations)
 
 

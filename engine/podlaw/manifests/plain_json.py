@@ -18,6 +18,8 @@ _LEVELS: Final = {ord("{"): 1, ord("["): 1, ord("]"): -1, ord("}"): -1}
 _NO_STRUCTURE: Final = bytes(set(range(256)) - {*_LEVELS, ord('"')})
 _ESCAPED_MARK: Final = re.compile(rb"\\u00(?:3a|2d|[57]b)", re.IGNORECASE)
 _FOUR_DIGITS: Final = re.compile(rb"[0-9]{4}")
+_ZEROS: Final = bytes.maketrans(b"123456789", b"0" * 9)
+_LONG: Final = b"0" * (MAX_DIGITS // 4)
 
 
 def decode(data: bytes) -> dict[str, Any]:
@@ -31,7 +33,7 @@ def _plain_object(data: bytes) -> dict[str, Any] | None:
     Encoding it again shows what msgspec has dropped: a repeated key loses its colon, and `-0` its sign.
     """
     limits = decoder.REQUEST
-    may_have_long_number = _FOUR_DIGITS.search(data[:: MAX_DIGITS // 4])
+    may_have_long_number = _FOUR_DIGITS.search(data[:: MAX_DIGITS // 4]) and _LONG in data.translate(_ZEROS)
     if len(data) > limits.size or may_have_long_number or (b"\\" in data and _ESCAPED_MARK.search(data)):
         return None
     marks = data.translate(None, _NO_MARKS)

@@ -8,7 +8,7 @@ from typing import Any, NoReturn
 from podlaw.engine.runtime.facts import Reading, Record, Top
 from podlaw.engine.runtime.field_readers import MAX_ENTRIES, field_reader
 from podlaw.engine.syntax.facts import FactSchema, Field
-from podlaw.engine.syntax.types import QUANTITIES, TEXT, map_of
+from podlaw.engine.syntax.types import INT64, QUANTITIES, TEXT, map_of
 from podlaw.engine.values.functions import Memo
 from podlaw.engine.values.minors import covers
 from podlaw.engine.values.quantity import Quantity, QuantityError, parse
@@ -177,6 +177,8 @@ class GeneratedReaders:
             yield f"{target} = _names({'v0' if _is_own_names(field) else value})"
         elif type_ == TEXT:
             yield f"{target} = {value} if type({value}) is str and {value}.isascii() else {careful}"
+        elif type_ == INT64:
+            yield f"{target} = {value} if type({value}) is int and 0 <= {value} < {2**63} else {careful}"
         elif type_ == map_of(TEXT):
             is_map = f"type({value}) is dict and len({value}) <= {MAX_ENTRIES}"
             is_valid = f"{is_map} and _are_ascii([*{value}, *{value}.values()])"
