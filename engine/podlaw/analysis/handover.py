@@ -80,7 +80,7 @@ def hand_over(policy: Policy, request: Request, is_cancelled: IsCancelled, admis
         own = {name: value for name, value in inputs.items() if name not in others}
         admission = policy.evaluate(replace(request, inputs=own, question=""), is_cancelled)
     admitted = admission.objects[subject] if admission is not None and admission.conclusions else None
-    preparing = Request(inputs | {subject: admitted}, minor_of(policy.outline, request.kubernetes))
+    preparing = Request(inputs | {subject: admitted}, minor_of(policy.outline, request.kubernetes), known=request.known)
     verdict, elements, violations = _prepare(policy, handover, preparing, is_cancelled)
     conclusions: Mapping[str, Any] = verdict.conclusions
     for placement in conclusions.get("placements", ()):
