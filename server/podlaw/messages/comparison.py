@@ -9,7 +9,7 @@ from podlaw.analysis.orders import RANDOM_ORDER
 from podlaw.engine.verdict import DECLARED, REFUSED, WARNING, Finding, Firing, RuleReference, Value, Verdict
 from podlaw.manifests.documents import Documents
 from podlaw.messages.answers import Answer, Ask, single_answers
-from podlaw.messages.wire import rule_message
+from podlaw.messages.findings import rule_message
 from podlaw.v1 import policy_pb2 as pb
 
 

@@ -17,9 +17,6 @@ from podlaw.engine.values.quantity.amount import MILLI
 Read = Callable[[Any, str, str, int, Top | None], Record]
 """Takes an object, its root, path and position, and the whole object that it belongs to."""
 
-Used = Collection[tuple[str, str]] | None
-"""The fields that rules read or set, with their kinds; None for all."""
-
 _MAX_DEPTH = 50
 """The most steps of a path that are followed: Python limits indentation."""
 
@@ -77,10 +74,7 @@ def _compiled(source: str) -> CodeType:
 class GeneratedReaders:
     """The functions by kind; each is generated when it is first needed."""
 
-    def __init__(
-        self, schema: FactSchema, classes: Mapping[str, type[Record]], minor: str, as_given: bool, used: Used
-    ) -> None:
-        self._used = used
+    def __init__(self, schema: FactSchema, classes: Mapping[str, type[Record]], minor: str, as_given: bool) -> None:
         self._functions: Mapping[str, Read] = Memo(self._generated)
         self._kinds, self._classes, self._minor, self._as_given = schema.kinds, classes, minor, as_given
 
@@ -91,14 +85,13 @@ class GeneratedReaders:
     def _generated(self, kind: str) -> Read:
         fields = [field for field in self._kinds[kind].fields.values() if field.path]
         known = [field for field in fields if covers(field.since, "", self._minor)]
-        unread = {field.name for field in fields if self._is_unread(kind, field)}
         lines = [
             "def read(v0, root, path, position, outer):",
             "if type(v0) is not dict: raise Unusual",
             "fact = Kind(); fact.root = root; fact.path = path; fact.position = position; fact.source = v0",
             "fact.top = top = outer or Top(fact.kind, v0)",
             *(self._absent(field) for field in fields if field not in known),
-            *self._within(known, 0, unread),
+            *self._within(known, 0),
             "if outer is None: top.title = fact.title",
             "return fact",
         ]
@@ -110,7 +103,7 @@ class GeneratedReaders:
         read: Read = names["read"]
         return read
 
-    def _within(self, fields: list[Field], depth: int, unread: set[str]) -> Iterator[str]:
+    def _within(self, fields: list[Field], depth: int) -> Iterator[str]:
         """Yield the lines for fields whose paths begin alike: each step is looked up once."""
         value = f"v{depth + 1}"
         for step in dict.fromkeys(field.path[depth] for field in fields):
@@ -123,37 +116,12 @@ class GeneratedReaders:
             if any(field.type == QUANTITIES for field in here):
                 yield f" amounts = _amounts({value})"
             for field in here:
-                write = self._validated if field.name in unread else self._present
-                yield from (f" {line}" for line in write(field, value))
+                yield from (f" {line}" for line in self._present(field, value))
             if below and depth == _MAX_DEPTH:
                 yield " raise Unusual"
             elif below:
                 yield f" if type({value}) is not dict: raise Unusual"
-                yield from (f" {line}" for line in self._within(below, depth + 1, unread))
-
-    def _is_unread(self, kind: str, field: Field) -> bool:
-        """Whether a field is a list of facts that no rule reads, and that a verdict needs only for its amounts."""
-        element = field.type.of
-        if self._used is None or (kind, field.name) in self._used or element is None or not element.kind:
-            return False
-        if any(inner.type.kind and not inner.optional for inner in self._kinds[element.name].fields.values()):
-            return False
-        others = (other for other in self._kinds[kind].fields.values() if other.path and other is not field)
-        return not any(overlap(field, other) for other in others if "names" not in other.reading)
-
-    def _validated(self, field: Field, value: str) -> Iterator[str]:
-        """Yield the lines for an unread list: it gets no facts if they would contain nothing but valid texts."""
-        tests = ["type(item) is dict"]
-        for inner in self._kinds[(field.type.of or field.type).name].fields.values():
-            if len(inner.path) == 1 and inner.type == TEXT:
-                tests.append(f"type(text := item.get({inner.path[0]!r}, '')) is str and text.isascii()")
-            elif inner.path:
-                first, *rest = map(repr, inner.path)
-                lacks_next = f"type(item[{first}]) is dict and {rest[0]} not in item[{first}]" if rest else "False"
-                tests.append(f"({first} not in item or {lacks_next})")
-        check, *reading = self._present(field, value)
-        yield from (check, f"fact.f_{field.name} = []", f"for item in {value}:", f" if not ({' and '.join(tests)}):")
-        yield from (f"  {line}" for line in (*reading, "break"))
+                yield from (f" {line}" for line in self._within(below, depth + 1))
 
     def _absent(self, field: Field) -> str:
         type_ = field.type
