@@ -8,7 +8,7 @@ from podlaw.messages.memory import Memory
 from podlaw.v1 import policy_pb2 as pb
 
 _MAX_CREDIT: Final = 500
-_SAMPLE: Final = 10
+_SAMPLE: Final = 50
 """Each hit earns this many lookups; without hits, one in this many requests is looked up."""
 
 
