@@ -15,6 +15,7 @@ MODULES = {
     "engine.coverage": "podlaw.authoring.coverage",
     "engine.quantity": "podlaw.engine.values.quantity",
     "messages.together": "_podlaw_retired.together",
+    "messages.wire": "_podlaw_retired.wire",
 }
 """Modules that are gone from their place."""
 
@@ -78,7 +79,6 @@ NAMES = {
     "manifests.workloads:STATEFUL_SET": "_podlaw_retired.workloads:STATEFUL_SET",
     "manifests.workloads:WORKLOADS": "_podlaw_retired.workloads:WORKLOADS",
     "manifests.workloads:Workload": "_podlaw_retired.workloads:Workload",
-    "messages.findings:rule_message": "podlaw.messages.wire:rule_message",
     "messages.subjects:request_about": "_podlaw_retired.surroundings:request_about",
     "messages.subjects:rooms": "_podlaw_retired.rooms:rooms",
     "messages.subjects:shortages": "_podlaw_retired.rooms:shortages",

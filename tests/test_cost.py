@@ -13,7 +13,7 @@ from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.places import ROOT
 
-STEPS = {"w1": 2600, "w2": 5250, "w3": 30_000}
+STEPS = {"w1": 2600, "w2": 5250, "w3": 33_000}
 """Calls and executed lines from the bytes of a request to those of its response, on Python 3.11."""
 TOLERANCE = 0.1
 

@@ -15,9 +15,9 @@ def test_a_memory_without_hits_takes_samples_until_requests_repeat(policy, monke
         message = pb.EvaluateRequest(pod=pb.KubernetesObject(text=text % cpu))
         assert evaluate(message, policy, memory=adaptive) == evaluate(message, policy, memory=plain)
 
-    for cpu in range(10, 40):
+    for cpu in range(100, 250):
         ask(cpu)
-    assert (adaptive.counts, adaptive.size * 10) == ((0, 30), plain.size)
-    for _ in range(50):
+    assert (adaptive.counts, adaptive.size * 50) == ((0, 150), plain.size)
+    for _ in range(130):
         ask(1)
     assert adaptive.counts[0] >= 30

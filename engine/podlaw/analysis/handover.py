@@ -149,7 +149,8 @@ def _prepare(
             violations += error.violations
         else:
             objects = verdict.objects
-            prepared = enumerate((objects.uncopied if isinstance(objects, Objects) else objects.get)(handover.joins))
+            joined = objects.uncopied(handover.joins) if isinstance(objects, Objects) else objects[handover.joins]
+            prepared = enumerate(joined)
             return verdict, [elements[index] if index in damaged else new for index, new in prepared], tuple(violations)
 
 
