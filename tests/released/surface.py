@@ -42,9 +42,10 @@ def problem(name, parameters=None):
 
 
 def problems():
-    for module, names in json.loads((RELEASE / "surface.json").read_bytes())["names"].items():
-        yield problem(f"{module}:")
-        yield from (problem(f"{module}:{name}", parameters) for name, parameters in names.items())
+    for surface in sorted(RELEASE.parent.glob("*/surface.json")):
+        for module, names in json.loads(surface.read_bytes())["names"].items():
+            yield problem(f"{module}:")
+            yield from (problem(f"{module}:{name}", parameters) for name, parameters in names.items())
     for module, names in json.loads((RELEASE / "constants.json").read_bytes()).items():
         yield from (problem(f"{module}:{name}") for name in names)
     for cls, members in json.loads((RELEASE / "members.json").read_bytes()).items():

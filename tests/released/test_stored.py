@@ -11,7 +11,7 @@ STORED = Path(__file__).parent / "13b3c2b"
 
 @pytest.mark.parametrize(
     "name",
-    ["44580e0/recorded.jsonl", "13b3c2b/recorded.jsonl", "13b3c2b/decisions.jsonl", "13b3c2b/update-decision.jsonl"],
+    [str(file.relative_to(STORED.parent)) for file in sorted(STORED.parent.glob("*/*.jsonl"))],
 )
 def test_cases_and_decisions_replay(podlaw, name):
     """Details may be corrected, but every line is answered, and admission stays the same."""
@@ -33,6 +33,7 @@ def test_every_setting_takes_effect(podlaw, monkeypatch):
     assert "storage/lone-limit" not in [finding["name"] for finding in quiet["findings"]]
 
 
-def test_a_folder_that_extends_the_shipped_rules_is_sound(podlaw):
-    ran = podlaw("check", STORED / "own-rules")
-    assert (ran.status, ran.err) == (0, "")
+@pytest.mark.parametrize(("release", "options"), [("13b3c2b", ()), ("28000ff", ("--locked",))])
+def test_a_folder_that_extends_the_shipped_rules_is_sound(podlaw, release, options):
+    ran = podlaw("check", STORED.parent / release / "own-rules", *options)
+    assert (ran.status, ran.err) == (0, ""), ran.out
