@@ -6,8 +6,8 @@ import tempfile
 import textwrap
 from pathlib import Path
 
-from podlaw.engine.syntax.house_rules import RELEASED, fingerprint
-from podlaw.engine.syntax.loader import load
+from podlaw.engine.loading.house_rules import RELEASED, fingerprint
+from podlaw.engine.loading.loader import load
 
 
 def main() -> None:

@@ -6,7 +6,7 @@ from typing import Any
 from podlaw.cli.nodes.new_pods import NewPod
 from podlaw.cli.nodes.old_rules import report_from
 from podlaw.cli.nodes.report_text import report_text
-from podlaw.cli.style import Style
+from podlaw.cli.output.style import Style
 from podlaw.v1 import policy_pb2 as pb
 
 

@@ -6,10 +6,10 @@ from collections.abc import Iterable, Iterator
 from fractions import Fraction
 from typing import Final
 
+from podlaw.answers.pipeline import Answer
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.names import listed
 from podlaw.manifests.subjects import Subject
-from podlaw.messages.answers import Answer
 
 _AMOUNTS: Final = "quotaAmounts"
 

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
-from podlaw.analysis.reducing import reduced
+from podlaw.authoring.reducing import reduced
 from recorder.differential.comparing import Comparison
 from recorder.differential.tally import Case, Found
 

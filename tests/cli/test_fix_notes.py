@@ -2,7 +2,7 @@
 
 import pytest
 
-from podlaw.messages.manifests import evaluate_manifests
+from podlaw.answers.response import evaluate_manifests
 from podlaw.v1 import policy_pb2 as pb
 
 LIMITS = """

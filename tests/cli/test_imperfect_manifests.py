@@ -2,9 +2,9 @@
 
 import pytest
 
+from podlaw.answers.pipeline import answers
 from podlaw.manifests.documents import Reader
 from podlaw.manifests.subjects import Source
-from podlaw.messages.answers import answers
 from podlaw.v1 import policy_pb2 as pb
 from tests.cli.test_saved_files import LIMITS, POD
 

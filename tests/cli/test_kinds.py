@@ -4,12 +4,12 @@ import json
 
 import pytest
 
+from podlaw.answers.response import evaluate_manifests
 from podlaw.engine import Policy, PolicyError
 from podlaw.manifests.documents import Reader
 from podlaw.manifests.json_path import at
 from podlaw.manifests.kinds import load_kinds
 from podlaw.manifests.subjects import Source
-from podlaw.messages.manifests import evaluate_manifests
 from podlaw.v1 import policy_pb2 as pb
 from tests.cli.test_saved_files import LIMITS
 

@@ -4,12 +4,12 @@ import json
 
 import pytest
 
+from podlaw.answers.namespaces import Namespaces
 from podlaw.engine import Request
 from podlaw.engine.input_adapter import CONTEXT, InputAdapter
 from podlaw.engine.inspection import inputs_needed
 from podlaw.manifests.documents import Reader
 from podlaw.manifests.subjects import Source
-from podlaw.messages.namespaces import Namespaces
 from tests.cli.situations import in_shop, quota
 
 

@@ -4,10 +4,10 @@ import json
 
 import pytest
 
-from podlaw.cli.reading import read
 from podlaw.manifests.decoder import REQUEST, ManifestError, decode, decode_all, encode
 from podlaw.manifests.documents import FILE
 from podlaw.manifests.scalars import Number
+from podlaw.repositories.reading import read
 
 BOMB = b"a: &a [1,1,1,1,1,1,1,1,1,1]\n" + b"".join(
     b"%c: &%c [%s]\n" % (98 + level, 98 + level, b",".join([b"*%c" % (97 + level)] * 10)) for level in range(8)

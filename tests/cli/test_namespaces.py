@@ -5,8 +5,8 @@ import json
 import pytest
 import yaml
 
-from podlaw.messages.manifests import evaluate_manifests
-from podlaw.messages.namespace_request import namespace_object
+from podlaw.answers.namespace_request import namespace_object
+from podlaw.answers.response import evaluate_manifests
 from podlaw.v1 import policy_pb2 as pb
 from tests.places import ROOT
 

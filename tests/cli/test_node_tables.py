@@ -1,7 +1,7 @@
 """Tables about a node stay readable with the long names of real Pods."""
 
 from podlaw.cli.nodes.text import table
-from podlaw.cli.style import Style
+from podlaw.cli.output.style import Style
 
 
 def test_long_names_get_a_line_of_their_own():

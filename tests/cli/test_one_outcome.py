@@ -9,13 +9,13 @@ import pytest
 
 from podlaw import api
 from podlaw.cli.arguments import parser
-from podlaw.cli.supplied import supplied
+from podlaw.cli.diff_inputs import supplied
 from podlaw.cluster.connection import connect
 from podlaw.engine import Policy
 from podlaw.fleet.answers import without_defaults
 from podlaw.manifests.classes import default_class
 from podlaw.messages.evaluation import evaluate
-from podlaw.messages.subjects import request_with
+from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.v1.policy_pb2_grpc import PolicyServiceStub
 from podlaw.webhook.view import View

@@ -7,8 +7,8 @@ from signal import SIGKILL, raise_signal
 
 import pytest
 
-from podlaw.analysis.processes import ProcessPool
 from podlaw.authoring.mutation import Mutation
+from podlaw.processes import ProcessPool
 from tests.cli.test_mutate import rules  # noqa: F401 - a fixture
 
 

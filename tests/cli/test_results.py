@@ -9,7 +9,7 @@ from xml.etree import ElementTree
 import pytest
 import yaml
 
-from podlaw.cli.sarif import line_hash, line_windows
+from podlaw.cli.output.sarif import line_hash, line_windows
 from tests.cli.situations import CPU, in_shop, pod, workload
 from tests.cli.test_one_outcome import saved
 

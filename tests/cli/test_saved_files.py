@@ -9,10 +9,10 @@ import yaml
 
 from podlaw import api
 from podlaw.cli.nodes.files import NodeFiles
-from podlaw.cli.settings import read_settings
 from podlaw.engine.syntax.rule_files import rule_files
 from podlaw.manifests.decoder import ManifestError, decode_all
 from podlaw.manifests.positions import locate
+from podlaw.repositories.settings import read_settings
 
 LIMITS = """apiVersion: v1
 kind: LimitRange

@@ -5,7 +5,7 @@ import shutil
 
 import pytest
 
-from podlaw.cli.diagnosis.merging import applied
+from podlaw.diagnosis.merging import applied
 from tests.cli.recorded_cluster import recorded_cluster
 from tests.cluster.fake_cluster import PLURALS, fake_cluster
 from tests.cluster.why.objects import claim, container, limit_range, node, pod, workload

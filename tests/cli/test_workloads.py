@@ -5,7 +5,7 @@ import json
 import pytest
 import yaml
 
-from podlaw.cli.reading import read
+from podlaw.repositories.reading import read
 
 TEMPLATE = {
     "metadata": {"name": "ignored", "labels": {"app": "a"}},

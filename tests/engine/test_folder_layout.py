@@ -3,7 +3,7 @@
 import pytest
 
 from podlaw.engine import Policy, PolicyError, Request
-from podlaw.engine.syntax.parsed_files import parse_file
+from podlaw.engine.loading.parsed_files import parse_file
 from podlaw.engine.syntax.rule_files import rule_files
 from tests.config_map import mount
 from tests.places import ROOT, RULES

@@ -7,9 +7,9 @@ import shutil
 import pytest
 
 from podlaw.analysis.comparison import compare
-from podlaw.analysis.verdict_differences import answer, are_alike, difference
+from podlaw.analysis.policy_differences import answer, are_alike, difference
 from podlaw.cli.cases.changes import changes
-from podlaw.cli.style import Style
+from podlaw.cli.output.style import Style
 from podlaw.conformance.format import Case
 from podlaw.conformance.replaying import compared
 from podlaw.engine import Policy, Request

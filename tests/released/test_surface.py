@@ -64,6 +64,14 @@ def test_a_moved_module_can_be_imported_from_its_old_package():
     assert python("-c", "from cli.cases import looks; print(looks.__name__)").strip() == MODULES["cli.cases.looks"]
 
 
+@pytest.mark.parametrize("package", sorted({module.rpartition(".")[0] for module in MODULES}))
+def test_a_moved_module_keeps_its_name_under_podlaw(package):
+    """Each package has its own process, because the first old name starts the finder for all."""
+    moved = {old.rpartition(".")[2]: new for old, new in MODULES.items() if old.rpartition(".")[0] == package}
+    program = "".join(f"from podlaw.{package} import {name}; print({name}.__name__)\n" for name in moved)
+    assert python("-c", program).split() == list(moved.values())
+
+
 @pytest.mark.parametrize("command", FLAGS)
 def test_commands_keep_their_flags(podlaw, command):
     shown = podlaw(*command.split(), "--help").out

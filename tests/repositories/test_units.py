@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from podlaw.cli import progress
-from podlaw.cli.units import programs
+from podlaw import progress
+from podlaw.repositories import programs
 from tests.repositories.manifests import CHART, MEMORY_LINE, deployment, limit_range, rejections, words
 
 KUSTOMIZATION = {"app/kustomization.yaml": "resources: [web.yaml]", "app/web.yaml": deployment()}

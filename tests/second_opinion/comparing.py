@@ -9,9 +9,9 @@ import time
 from collections import Counter
 from typing import NamedTuple
 
-from podlaw.analysis.processes import end_with_parent
 from podlaw.engine import Policy, RequestError
-from podlaw.engine.syntax.loader import load
+from podlaw.engine.loading.loader import load
+from podlaw.processes import end_with_parent
 from recorder.differential.generator import Generator
 from tests.places import RULES
 from tests.second_opinion.policy import second_opinion

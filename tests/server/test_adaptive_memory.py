@@ -1,8 +1,8 @@
 """The response cache of the workers follows the traffic."""
 
-from podlaw.messages.adaptive_memory import AdaptiveMemory
+from podlaw.messages.adaptive_cache import AdaptiveMemory
 from podlaw.messages.evaluation import evaluate
-from podlaw.messages.memory import Memory
+from podlaw.messages.response_cache import Memory
 from podlaw.v1 import policy_pb2 as pb
 
 

@@ -5,7 +5,7 @@ import random
 
 import pytest
 
-from podlaw.messages.memory import Memory
+from podlaw.messages.response_cache import Memory
 from podlaw.v1 import policy_pb2 as pb
 from tests.language.small import load
 from tests.server.test_memory import LARGE, answer, evaluated

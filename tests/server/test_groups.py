@@ -16,7 +16,7 @@ from podlaw.messages.status import StoppingError, WorkerLostError
 from podlaw.server import worker_pool
 from podlaw.server.access import Caller
 from podlaw.server.process import Server, Settings
-from podlaw.server.workers import Worker
+from podlaw.server.worker_handles import Worker
 from podlaw.v1 import policy_pb2 as pb
 from tests.places import RULES, SMALL_RULES
 from tests.server.conftest import answered

@@ -4,8 +4,8 @@ import json
 
 import pytest
 
+from podlaw.answers.response import evaluate_manifests
 from podlaw.api import node_state
-from podlaw.messages.manifests import evaluate_manifests
 from podlaw.v1 import policy_pb2 as pb
 from tests.server.test_pod_on_node import DEFAULTS, GI, LIMITS, NODE, pod, rank, summary, unknown
 

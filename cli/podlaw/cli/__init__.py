@@ -1,1 +1,3 @@
 """The ``podlaw`` command."""
+
+import _podlaw_moved  # noqa: F401 - keeps the old names of moved modules

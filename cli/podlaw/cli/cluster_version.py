@@ -3,8 +3,8 @@
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 
+from podlaw.cli.output.text import write_errors
 from podlaw.cli.rules_folder import rules_folder
-from podlaw.cli.text import write_errors
 from podlaw.engine import Policy
 
 

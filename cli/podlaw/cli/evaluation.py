@@ -7,22 +7,22 @@ from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from podlaw.cli.asking import LocalClient
-from podlaw.cli.progress import logged
-from podlaw.cli.reading import read
-from podlaw.cli.results import is_clean
+from podlaw.answers.local_client import LocalClient
+from podlaw.answers.pipeline import Answer, Ask, single_answers, with_namespaces
+from podlaw.answers.placement import with_nodes
+from podlaw.cli.output.results import is_clean
+from podlaw.cli.output.style import Style
+from podlaw.cli.output.text import write_errors
+from podlaw.cli.project import settings_for
 from podlaw.cli.rules_folder import rules_folder
-from podlaw.cli.settings import settings_for
-from podlaw.cli.style import Style
-from podlaw.cli.text import write_errors
 from podlaw.engine import Policy
 from podlaw.manifests.documents import Documents
-from podlaw.messages.answers import Answer, Ask, single_answers, with_namespaces
-from podlaw.messages.manifest_nodes import with_nodes
+from podlaw.progress import logged
+from podlaw.repositories.reading import read
 from podlaw.v1 import policy_pb2 as pb
 
 if TYPE_CHECKING:
-    from podlaw.cli.server import RemoteClient
+    from podlaw.cli.remote_client import RemoteClient
 
 
 def show(
@@ -40,7 +40,7 @@ def show(
     if options.output == "text":
         sys.stdout.write("".join(f"{line}\n" for line in as_text(found, documents, Style.of(sys.stdout))))
     else:
-        from podlaw.cli.formats import formatted
+        from podlaw.cli.output.formats import formatted
 
         sys.stdout.write(formatted(options.output, found, documents, is_strict=is_strict))
     return 2 if documents.errors else exit_status(found) or int(is_strict and not is_clean(found, documents))
@@ -96,7 +96,7 @@ def answers_for(
     later: Sequence[pb.EvaluateRequest] = (),
     node: pb.NodeState | None = None,
 ) -> Iterator[Answer]:
-    """Evaluate all objects, here or on a server, as :func:`podlaw.messages.answers.answers` does."""
+    """Evaluate all objects, here or on a server, as :func:`podlaw.answers.pipeline.answers` does."""
     wanted.kubernetes = options.kubernetes
     with client_for(options) as door:
         yield from answers_from(door.ask, documents, wanted, later, node)
@@ -117,7 +117,7 @@ def answers_from(
 def client_for(options: argparse.Namespace) -> "AbstractContextManager[LocalClient | RemoteClient]":
     """Return the client: for a server if the options name one, else for this process."""
     if options.server:
-        from podlaw.cli.server import RemoteClient
+        from podlaw.cli.remote_client import RemoteClient
 
         return RemoteClient.of(options)
     return nullcontext(LocalClient(Policy.load(rules_folder(options.rules))))

@@ -4,12 +4,12 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 from podlaw.analysis.orders import RANDOM_ORDER
+from podlaw.answers.node_room import TOGETHER
 from podlaw.engine import Policy
 from podlaw.engine.inspection import finding_names
 from podlaw.manifests.misspellings import WARNINGS, closest
 from podlaw.manifests.notices import Notice
 from podlaw.messages.node_report import UNUSABLE
-from podlaw.messages.node_room import TOGETHER
 
 UNKNOWN_FINDING: Final = "settings/unknown-finding"
 

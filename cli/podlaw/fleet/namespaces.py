@@ -11,7 +11,7 @@ from typing import Any, Final, NamedTuple
 
 import re2
 
-from podlaw.analysis.processes import ProcessPool
+from podlaw.answers.pipeline import RefusedQuestion, namespaces_of, single_answers
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
 from podlaw.fleet.counting import PLANNED, Fact, Tally
 from podlaw.fleet.files import Part, records
@@ -24,9 +24,9 @@ from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.kinds import Kinds, kinds_of
 from podlaw.manifests.state import EVERYWHERE, SURROUNDINGS, ClusterState
 from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, POD, Source, Subject
-from podlaw.messages.answers import RefusedQuestion, namespaces_of, single_answers
 from podlaw.messages.evaluation import evaluate
 from podlaw.messages.status import status_of
+from podlaw.processes import ProcessPool
 from podlaw.v1 import policy_pb2 as pb
 
 _BUFFERED: Final = 2000

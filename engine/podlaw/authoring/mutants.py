@@ -11,9 +11,9 @@ from podlaw.engine.checker.dependencies import words_of
 from podlaw.engine.checker.expressions import Checker
 from podlaw.engine.compiler import lower_policy
 from podlaw.engine.errors import Place, PolicyError
+from podlaw.engine.loading.loader import PolicyTree
 from podlaw.engine.syntax.expression_tree import Tree
 from podlaw.engine.syntax.facts import reached
-from podlaw.engine.syntax.loader import PolicyTree
 from podlaw.engine.syntax.minors import is_empty
 from podlaw.engine.syntax.rule_tree import Case, Definition, Rule, RuleSet
 from podlaw.engine.syntax.types import INT64, QUANTITIES, QUANTITY

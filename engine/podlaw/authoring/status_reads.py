@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from podlaw.authoring.variations import trees
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.errors import Problem
+from podlaw.engine.loading.loader import PolicyTree
 from podlaw.engine.syntax.facts import reached
-from podlaw.engine.syntax.loader import PolicyTree
 
 
 def status_hints(tree: PolicyTree) -> Iterator[Problem]:

@@ -9,8 +9,8 @@ from typing import Any, Final
 
 from podlaw.engine.codegen.digest import summary
 from podlaw.engine.errors import PolicyError, Problem
+from podlaw.engine.loading.parsed_files import SCHEMAS, parse_file
 from podlaw.engine.policy import Policy
-from podlaw.engine.syntax.parsed_files import SCHEMAS, parse_file
 from podlaw.engine.syntax.rule_files import MANIFEST, rule_files
 from podlaw.engine.syntax.yaml_nodes import plain_value
 from podlaw.engine.values.own_names import unqualified

@@ -66,7 +66,7 @@ class InputAdapter:
 
     @cached_property
     def _shipped(self) -> tuple[FactSchema, ...]:
-        from podlaw.engine.syntax.shipped_facts import shipped_facts
+        from podlaw.engine.loading.shipped_facts import shipped_facts
 
         return shipped_facts()[1:] if self._is_subpolicy else shipped_facts()[:1]
 

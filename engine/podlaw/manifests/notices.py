@@ -1,6 +1,10 @@
 """What reading or rendering has to say about the input, apart from errors."""
 
 from dataclasses import dataclass
+from typing import Final
+
+NOT_RENDERED: Final = "unit/not-rendered"
+"""The name of a notice about a chart or kustomization; the message of the program follows its text in brackets."""
 
 
 @dataclass(frozen=True, slots=True)

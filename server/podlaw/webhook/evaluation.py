@@ -7,10 +7,10 @@ from typing import Final
 
 from google.rpc import status_pb2
 
+from podlaw.answers.namespace_request import AMOUNTS
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import Subject
-from podlaw.messages.namespace_request import AMOUNTS
-from podlaw.messages.subjects import is_own, request_with
+from podlaw.messages.request_builder import is_own, request_with
 from podlaw.server.access import Caller
 from podlaw.server.calls import Calls
 from podlaw.v1 import policy_pb2 as pb

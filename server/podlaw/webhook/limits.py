@@ -1,10 +1,10 @@
 """Says which workloads can run now, and will not be able to under a new LimitRange or ResourceQuota."""
 
+from podlaw.answers.namespaces import shortages_among
 from podlaw.manifests.names import listed
 from podlaw.manifests.subjects import POD
 from podlaw.manifests.workloads import subjects_of
-from podlaw.messages.namespaces import shortages_among
-from podlaw.messages.subjects import unchecked_inputs
+from podlaw.messages.request_builder import unchecked_inputs
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.evaluation import Evaluation, findings_of
 from podlaw.webhook.messages import AdmissionResponse

@@ -4,10 +4,10 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import Final
 
+from podlaw.answers.namespace_request import AMOUNTS, evaluated_template, namespace_object, namespace_request
+from podlaw.answers.namespaces import shortages_among
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.subjects import Owner, Subject
-from podlaw.messages.namespace_request import AMOUNTS, evaluated_template, namespace_object, namespace_request
-from podlaw.messages.namespaces import shortages_among
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.evaluation import Check, Evaluation, NoAnswerError
 

@@ -10,7 +10,7 @@ from podlaw.cluster.errors import ClusterError, UnreadableError
 from podlaw.manifests.state import NOT_CHECKED
 from podlaw.manifests.subjects import CLAIM, POD, QUOTA, RANDOM, Subject
 from podlaw.manifests.workloads import subjects_of
-from podlaw.messages.subjects import unchecked_inputs
+from podlaw.messages.request_builder import unchecked_inputs
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.certainty import UNREAD_MUTATORS, doubt_about, is_step_towards_fix
 from podlaw.webhook.evaluation import Evaluation, NoAnswerError, findings_of

@@ -6,11 +6,7 @@ from itertools import chain
 from pathlib import Path
 from typing import Any, Final
 
-from podlaw.cli.reading import read
-from podlaw.cli.settings import settings_for
-from podlaw.cli.sources import SUFFIXES, inside
-from podlaw.cli.units.discovery import MARKERS
-from podlaw.cli.units.gitops import is_deployer
+from podlaw.cli.project import settings_for
 from podlaw.fleet.files import COMPRESSED
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.documents import FILE, OTHER_FILE, Documents, Reader
@@ -18,6 +14,10 @@ from podlaw.manifests.json_path import changed
 from podlaw.manifests.misspellings import DUPLICATE_KEY, UNKNOWN_KIND
 from podlaw.manifests.state import is_surrounding
 from podlaw.manifests.subjects import LIMITING, Source
+from podlaw.repositories.discovery import MARKERS
+from podlaw.repositories.gitops import is_deployer
+from podlaw.repositories.reading import read
+from podlaw.repositories.sources import SUFFIXES, inside
 
 _HEAD: Final = 64 * 1024
 _MAX_PLAIN: Final = 16 * 1024 * 1024

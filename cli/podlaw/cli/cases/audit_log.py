@@ -5,7 +5,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from podlaw.cli.text import counted, printable, printable_json, write_errors
+from podlaw.cli.output.text import printable, printable_json, write_errors
 from podlaw.conformance.audit_cases import AuditCases
 from podlaw.conformance.audit_events import read_events
 from podlaw.conformance.format import CasesError
@@ -14,6 +14,7 @@ from podlaw.engine import Policy
 from podlaw.manifests.decoder import ManifestError, decode_file, encode
 from podlaw.manifests.documents import FILE
 from podlaw.manifests.json_path import text_at
+from podlaw.manifests.names import counted
 
 
 def record_audit_log(options: argparse.Namespace, policy: Policy) -> int:

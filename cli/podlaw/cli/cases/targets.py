@@ -9,17 +9,18 @@ from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, closing, contextmanager
 from functools import partial
 
-from podlaw.cli.cases.asking import by_server
+from podlaw.cli.cases.remote import by_server
 from podlaw.cli.connecting import connection_for
+from podlaw.cli.output.text import printable
+from podlaw.cli.remote_client import RemoteClient
 from podlaw.cli.rules_folder import rules_folder
-from podlaw.cli.server import RemoteClient
-from podlaw.cli.text import counted, printable
 from podlaw.cluster.errors import ClusterError
 from podlaw.conformance.dry_runs import DryRuns
 from podlaw.conformance.format import Case, CasesError
 from podlaw.conformance.program import Program
 from podlaw.conformance.replaying import Target, TargetError, evaluated
 from podlaw.engine import Policy
+from podlaw.manifests.names import counted
 
 
 def check_target(options: argparse.Namespace) -> None:

@@ -7,14 +7,14 @@ from collections.abc import Iterator, Sequence
 from dataclasses import asdict, replace
 from typing import Final
 
-from podlaw.cli.data import yaml_text
+from podlaw.answers.outcomes import input_warnings
+from podlaw.answers.quota_needs import NamespaceNeeds, caveats, quota_needs
 from podlaw.cli.evaluation import client_for, readable
-from podlaw.cli.quota_needs import NamespaceNeeds, caveats, quota_needs
-from podlaw.cli.style import Style
-from podlaw.cli.text import printable, printable_json, write_errors
-from podlaw.cli.unchecked import notice_lines
+from podlaw.cli.output.data import yaml_text
+from podlaw.cli.output.style import Style
+from podlaw.cli.output.text import printable, printable_json, write_errors
+from podlaw.cli.output.unchecked import notice_lines
 from podlaw.manifests.notices import Notice, in_unit
-from podlaw.messages.outcomes import input_warnings
 
 _COLUMNS: Final = {
     "atRest": "at rest",

@@ -8,14 +8,15 @@ from podlaw.authoring.checks import check
 from podlaw.authoring.coverage import Coverage, coverage
 from podlaw.authoring.observer import Observer
 from podlaw.authoring.policy_tests import TestResult, run_tests
-from podlaw.cli import junit
-from podlaw.cli.frames import framed
-from podlaw.cli.junit import Tested
+from podlaw.cli.output import junit
+from podlaw.cli.output.frames import framed
+from podlaw.cli.output.junit import Tested
+from podlaw.cli.output.text import printable, write_errors
 from podlaw.cli.rules_folder import rules_folder
-from podlaw.cli.text import counted, printable, write_errors
 from podlaw.conformance.accounting import ask_all
 from podlaw.conformance.format import CasesError, read_cases
 from podlaw.engine import Policy, Problem
+from podlaw.manifests.names import counted
 
 
 def run(options: argparse.Namespace) -> int:

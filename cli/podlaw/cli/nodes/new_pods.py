@@ -7,13 +7,13 @@ from typing import Any
 from google.protobuf.json_format import MessageToDict
 
 from podlaw.analysis.node_report import Answer, NodeSurvey, survey
+from podlaw.answers.node_room import SharedRoom, new_pod_count
 from podlaw.engine import Policy
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.misspelt_limits import misspelt_limits
 from podlaw.messages.node_report import node_messages
-from podlaw.messages.node_room import SharedRoom, new_pod_count
 from podlaw.v1 import policy_pb2 as pb
 
 

@@ -6,9 +6,9 @@ from typing import Any, Final
 
 from podlaw.cli.nodes.new_pods import NewPod
 from podlaw.cli.nodes.text import eviction_text, table, wrapped
-from podlaw.cli.style import Style
-from podlaw.cli.text import counted
+from podlaw.cli.output.style import Style
 from podlaw.engine.values.quantity import parse
+from podlaw.manifests.names import counted
 from podlaw.v1 import policy_pb2 as pb
 
 _UNITS: Final = ("", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei")

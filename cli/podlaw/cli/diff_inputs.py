@@ -1,0 +1,82 @@
+"""The requests that a user supplies to compare answers: objects in manifests or in a cluster, or a decision log."""
+
+import argparse
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import NamedTuple
+
+from podlaw.cli.cases.changes import title
+from podlaw.cli.project import settings_for
+from podlaw.conformance.facets import CaseError, Question
+from podlaw.conformance.format import Case, read_cases
+from podlaw.engine import Policy, Request, RequestError, UnsupportedRequest, Verdict
+from podlaw.manifests.documents import Documents
+from podlaw.manifests.notices import in_unit
+from podlaw.messages.request import engine_request
+from podlaw.messages.request_builder import request_with
+from podlaw.repositories.reading import read
+from podlaw.v1 import policy_pb2 as pb
+
+
+class Supplied(NamedTuple):
+    """A request about an object with the title that people use, or why there is none."""
+
+    title: str
+    request: Request | None
+    error: str = ""
+    unchecked: str = ""
+    """Why its answer, if it has one, may differ from that of Kubernetes."""
+
+
+def supplied(options: argparse.Namespace, policy: Policy) -> list[Supplied]:
+    """Return the requests that the options name, [] if they name none.
+
+    :raises cli.cases.format.CasesError: for a decision log that cannot be read.
+    :raises cluster.errors.ClusterError: if the cluster cannot be used.
+    """
+    if options.decisions:
+        return [one for case in read_cases(options.decisions) for one in _of_case(case, policy)]
+    if options.filename:
+        settings = settings_for(options)
+        options.kubernetes = settings.kubernetes
+        return list(_of_documents(read(options.filename, options.namespace, settings), policy, options.kubernetes))
+    if options.context:
+        from podlaw.cli.live import live_documents
+
+        live = {"names": [], "all_namespaces": not options.namespace, "dry_run": False, "server": ""}
+        options = argparse.Namespace(**vars(options), **live)
+        return list(_of_documents(live_documents(options), policy, options.kubernetes))
+    return []
+
+
+def _of_documents(documents: Documents, policy: Policy, kubernetes: str) -> Iterator[Supplied]:
+    wanted = pb.EvaluateRequest(kubernetes=kubernetes)
+    yield from (Supplied("", None, error) for error in documents.errors)
+    if (documents.emptiness or not documents.subjects) and not documents.errors:
+        yield Supplied("", None, "there is nothing to evaluate")
+    yield from (Supplied(f"{gap.place}: {gap.label}", None, unchecked=gap.text) for gap in documents.unchecked)
+    for part, subject in ((unit, own) for unit in documents.parts for own in unit.subjects):
+        label = in_unit(subject.title, part.unit)
+        if subject.error:
+            yield Supplied(label, None, subject.error)
+            continue
+        try:
+            request = engine_request(request_with(part.state.inputs_for(subject), wanted), policy)
+            yield Supplied(label, request, unchecked=part.state.gap_for(subject))
+        except RequestError as error:
+            yield Supplied(label, None, str(error))
+
+
+def _of_case(case: Case, policy: Policy) -> Iterator[Supplied]:
+    """Yield the requests that were asked to record a case."""
+    asked: list[Request] = []
+
+    def ask(request: Request) -> Verdict:
+        asked.append(request)
+        return policy.evaluate(request)
+
+    question = Question(case.input, case.kubernetes, ask)
+    for facet in case.expect:
+        with suppress(CaseError, RequestError, UnsupportedRequest):
+            question.answer(facet)
+    return (Supplied(title(case.input), request) for request in asked)

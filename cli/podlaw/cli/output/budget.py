@@ -1,0 +1,37 @@
+"""Bars that show how much of a shared budget each container requests."""
+
+from collections.abc import Iterator
+from typing import Final
+
+from podlaw.answers.pipeline import Answer
+from podlaw.cli.output.style import Style
+from podlaw.engine.values.quantity import parse
+from podlaw.v1 import policy_pb2 as pb
+
+_WIDTH: Final = 30
+_BARS: Final = {True: ("█", "░"), False: ("#", "-")}
+
+
+def budget_lines(answer: Answer, finding: pb.Finding, style: Style) -> Iterator[str]:
+    """Yield a bar for each container that requests the resource of a finding about a budget."""
+    budget = finding.explanation.budget
+    if not budget or answer.verdict is None:
+        return
+    requests = {
+        value.subject: value.value
+        for value in answer.verdict.values
+        if value.subject and value.list == "requests" and value.resource == finding.explanation.resource
+    }
+    amounts = {name: int(1000 * parse(text).exact) for name, text in requests.items()}
+    limit = int(1000 * parse(budget).exact)
+    longest = max([*amounts.values(), limit])
+    if not longest:
+        return
+    names = max(map(len, amounts), default=0)
+    inside, outside = _BARS[style.signs]
+    for name, amount in amounts.items():
+        within = round(_WIDTH * min(amount, limit) / longest)
+        above = round(_WIDTH * max(amount - limit, 0) / longest)
+        yield f"    {name:{names}}  {inside * within}{outside * above} {requests[name]}"
+    if any(amount > limit for amount in amounts.values()):
+        yield f"    {'':{names}}  {outside} is above the budget of {budget}"

@@ -1,0 +1,40 @@
+"""Conclusions as text."""
+
+from collections.abc import Iterator
+
+from podlaw.manifests.names import amounts
+from podlaw.v1 import policy_pb2 as pb
+
+
+def conclusions(found: pb.Conclusions) -> Iterator[tuple[str, str]]:
+    """Yield the conclusions by name, as text."""
+    for descriptor, value in found.ListFields():
+        if descriptor.name == "more":
+            yield from ((name, _other(value[name])) for name in sorted(value))
+        else:
+            yield descriptor.json_name, value if isinstance(value, str) else amounts(value)
+
+
+def main_conclusions(found: pb.Conclusions) -> Iterator[tuple[str, str]]:
+    """Yield the conclusions without duplicates, such as limitRangerPodRequests if it equals podRequests.
+
+    Lists of facts have no text.
+    """
+    all_ = {name: text for name, text in conclusions(found) if text}
+    for name, text in all_.items():
+        if not any(name.lower().endswith(other.lower()) and all_[other] == text for other in all_ if other != name):
+            yield name, text
+
+
+def _other(conclusion: pb.OtherConclusion) -> str:
+    return conclusion.text or ", ".join(conclusion.items) or amounts(dict(conclusion.entries))
+
+
+def speaker(finding: pb.Finding) -> str:
+    """Return the source of the message of a finding: Kubernetes or a house rule."""
+    return "House rule" if finding.rule.house else "Kubernetes"
+
+
+def kubernetes_message(finding: pb.Finding) -> str:
+    """Return the message of Kubernetes; for a field error, with the field and its type."""
+    return f"{finding.field}: {finding.message} ({finding.type})" if finding.field else finding.message

@@ -1,0 +1,124 @@
+"""Answers as data, for `--output json` and `yaml`."""
+
+import json
+from collections.abc import Sequence
+from dataclasses import asdict
+from typing import Any, Final
+
+import yaml
+from google.protobuf.json_format import MessageToDict
+
+from podlaw.answers.outcomes import input_warnings, overall_outcome
+from podlaw.answers.pipeline import Answer
+from podlaw.answers.places import add_places
+from podlaw.cli.output.dry_run import changes
+from podlaw.cli.output.text import printable, printable_json, printable_lines
+from podlaw.manifests.documents import Documents
+from podlaw.manifests.subjects import CLAIM, KINDS, LIMIT_RANGE, LIMITING, POD, QUOTA
+from podlaw.v1 import policy_pb2 as pb
+
+_GROUPS: Final = {POD: "pods", CLAIM: "persistentVolumeClaims", LIMIT_RANGE: "limitRanges", QUOTA: "resourceQuotas"}
+
+
+def as_json(found: Sequence[Answer], documents: Documents) -> str:
+    """Return all answers as one JSON object."""
+    return json_text(answers_data(found, documents))
+
+
+def json_text(value: Any) -> str:
+    """Return a JSON value as indented text."""
+    return printable_json(json.dumps(value, indent=2, ensure_ascii=False, sort_keys=True)) + "\n"
+
+
+def as_yaml(found: Sequence[Answer], documents: Documents) -> str:
+    """Return the same as YAML; texts that a YAML parser could misread are quoted."""
+    return yaml_text(answers_data(found, documents))
+
+
+def yaml_text(value: Any) -> str:
+    """Return a JSON value as one YAML document."""
+    return printable_lines(yaml.dump(value, Dumper=_Dumper, allow_unicode=True, sort_keys=True, width=120))
+
+
+class _Dumper(yaml.SafeDumper):
+    """Quotes every text that does not begin like a word."""
+
+    def ignore_aliases(self, data: Any) -> bool:  # noqa: ARG002 - the signature is PyYAML's
+        """Write repeated values in full, without YAML aliases."""
+        return True
+
+
+def _quoted(dumper: yaml.SafeDumper, text: str) -> yaml.ScalarNode:
+    style = None if text[:1].isalpha() and len(text) > 1 else "'"
+    if "::" in text or printable(text) != text:  # only double quotes have escapes
+        style = '"'
+    return dumper.represent_scalar("tag:yaml.org,2002:str", text, style=style)
+
+
+_Dumper.add_representer(str, _quoted)
+
+
+def answers_data(found: Sequence[Answer], documents: Documents, more: Sequence[dict[str, Any]] = ()) -> dict[str, Any]:
+    """Return all answers as a JSON value; ``more`` has further keys for each."""
+    add_places(found)
+    data: dict[str, Any] = {_GROUPS[kind]: [] for kind in KINDS}
+    for answer, keys in zip(found, more or [{}] * len(found), strict=True):
+        data.setdefault(_GROUPS.get(answer.subject.kind, "others"), []).append(_entry(answer) | keys)
+    return data | {
+        "skipped": dict(documents.skipped),
+        "passedOver": dict(documents.skipped),
+        "notes": list(documents.notes),
+        "errors": documents.errors,
+        "outcome": overall_outcome(found, documents).value,
+        "notChecked": list(map(asdict, documents.unchecked)),
+        "warnings": list(map(asdict, input_warnings(documents))),
+    }
+
+
+def _entry(answer: Answer) -> dict[str, Any]:
+    subject = answer.subject
+    entry: dict[str, Any] = {"namespace": subject.namespace, "name": subject.name, "place": subject.place}
+    entry |= {"kind": subject.kind, "outcome": answer.outcome.value}
+    optional = {"reason": answer.reason, "unit": answer.unit, "shortages": answer.shortages}
+    entry |= {key: value for key, value in optional.items() if value}
+    if subject.owner:
+        entry["owner"] = str(subject.owner)
+    if subject.kind not in LIMITING:
+        entry["limitRanges"] = [limit_range.place for limit_range in answer.limit_ranges]
+        entry["order"] = [limit_range.name for limit_range in answer.limit_ranges]
+    if subject.dry_run is not None:
+        entry["dryRun"] = {"accepted": not subject.dry_run.message, "changes": list(changes(answer))}
+        entry["dryRun"] |= {"note": subject.dry_run.note} if subject.dry_run.note else {}
+    if subject.cluster_message:
+        entry["clusterMessage"] = subject.cluster_message
+    if answer.orders is not None:
+        entry["orders"] = MessageToDict(answer.orders, always_print_fields_with_no_presence=True)
+    if answer.verdict is not None:
+        return entry | {"verdict": _verdict(answer.verdict)}
+    violations = [{"field": field_path, "description": text} for field_path, text in answer.errors]
+    return entry | {"error": {"fieldViolations": violations}}
+
+
+def _verdict(verdict: pb.Verdict) -> dict[str, Any]:
+    """Return a verdict as protobuf JSON, with its manifests as objects."""
+    data = MessageToDict(verdict, always_print_fields_with_no_presence=True)
+    for name, manifest in (("pod", verdict.pod), ("persistentVolumeClaim", verdict.persistent_volume_claim)):
+        data.pop(name, None)
+        if manifest.manifest:
+            data[name] = _object(manifest)
+    data["limitRanges"] = [_object(manifest) for manifest in verdict.limit_ranges]
+    return data | _by_severity(data["findings"])
+
+
+def _by_severity(findings: Sequence[dict[str, Any]]) -> dict[str, Any]:
+    """Return the findings under the keys of builds before 0.1.0."""
+    rejections = [finding for finding in findings if finding["severity"] == "SEVERITY_REFUSED"]
+    return {
+        "violations": [finding for finding in rejections if finding["reported"]],
+        "unreported": [finding for finding in rejections if not finding["reported"]],
+        "warnings": [finding["summary"] for finding in findings if finding["severity"] == "SEVERITY_WARNING"],
+    }
+
+
+def _object(manifest: pb.KubernetesObject) -> Any:
+    return json.loads(manifest.manifest, parse_float=str)

@@ -1,0 +1,74 @@
+"""What a cluster changes in a new Pod beyond the answer of podlaw, for example through webhooks."""
+
+import json
+from collections.abc import Iterator, Mapping
+from itertools import chain
+from typing import Any, Final
+
+from podlaw.answers.pipeline import Answer
+from podlaw.engine.values.quantity import QuantityError, parse
+from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.subjects import POD, Subject, containers
+
+_METADATA: Final = ("labels", "annotations")
+
+
+def noun(subject: Subject) -> str:
+    """Return what a dry run sends."""
+    return "Pod" if subject.kind == POD else "claim"
+
+
+def dry_run_lines(answer: Answer) -> Iterator[tuple[int, str]]:
+    """Yield the answer of the cluster to a Pod or claim, and what it changes, with indentation depths.
+
+    If the cluster alone rejects the Pod, its message is already the first that people read.
+    """
+    dry_run = answer.subject.dry_run
+    if dry_run is None:
+        return
+    if dry_run.note:
+        yield 0, dry_run.note
+        return
+    if dry_run.message:
+        if answer.refused:
+            yield 0, f"the cluster rejects the {noun(answer.subject)}: {dry_run.message}"
+        return
+    found = list(changes(answer))
+    yield 0, f"the cluster accepts the {noun(answer.subject)}" + (", and changes it:" if found else "")
+    yield from ((1, one) for one in found)
+
+
+def changes(answer: Answer) -> Iterator[str]:
+    """Yield what the Pod of a dry run has, and the Pod that podlaw expects does not; or the other way round."""
+    dry_run, verdict = answer.subject.dry_run, answer.verdict
+    if dry_run is None or not dry_run.pod or verdict is None or not verdict.pod.manifest:
+        return
+    expected, stored = (_parts(pod) for pod in (json.loads(verdict.pod.manifest), dry_run.pod))
+    for name in dict.fromkeys(chain(expected, stored)):
+        if name not in stored:
+            yield f"removes {name}"
+        elif expected.get(name) != stored[name]:
+            amounts = f" with {stored[name]}" if stored[name] else ""
+            yield f"{'changes' if name in expected else 'adds'} {name}{amounts}"
+
+
+def _parts(pod: Mapping[str, Any]) -> dict[str, str]:
+    """Return the labels, annotations and containers of a Pod by name, the containers with their amounts."""
+    found = {f"{kind.removesuffix('s')} {name}": "" for kind in _METADATA for name in at(pod, ("metadata", kind)) or {}}
+    for container in containers(pod).values():
+        lists = at(container, ("resources",)) or {}
+        texts = [f"{kind} {_amounts(lists[kind])}" for kind in sorted(lists) if isinstance(lists[kind], Mapping)]
+        found[f"container {text_at(container, 'name')}"] = "; ".join(texts)
+    return found
+
+
+def _amounts(amounts: Mapping[str, Any]) -> str:
+    return ", ".join(f"{resource} {_amount(amounts[resource])}" for resource in sorted(amounts))
+
+
+def _amount(value: Any) -> str:
+    """Return an amount in the notation of Kubernetes."""
+    try:
+        return parse(str(value)).canonical
+    except QuantityError:
+        return str(value)

@@ -1,0 +1,111 @@
+"""Formats findings as SARIF, GitHub annotations, JUnit and HTML, each with the line of its field."""
+
+from collections.abc import Callable, Mapping, Sequence
+from functools import partial
+from typing import Final
+
+from podlaw.answers.pipeline import Answer
+from podlaw.cli.output import data, junit
+from podlaw.cli.output.results import Level, Result, answer_results, finding_text, input_results, results, split_place
+from podlaw.cli.output.sarif import sarif_log
+from podlaw.cli.output.text import printable
+from podlaw.manifests.documents import Documents
+from podlaw.repositories.sources import STANDARD_INPUT
+from podlaw.v1 import policy_pb2 as pb
+
+_COMMANDS: Final = {
+    Level.REJECTION: "error",
+    Level.WARNING: "warning",
+    Level.NOT_CHECKED: "notice",
+    Level.ERROR: "error",
+}
+_ESCAPES: Final = {"%": "%25", "\r": "%0D", "\n": "%0A"}
+_PROPERTY_ESCAPES: Final = _ESCAPES | {":": "%3A", ",": "%2C"}
+
+
+def text_of(answer: Answer, finding: pb.Finding) -> str:
+    """Return a finding in one line: the object, what is wrong, and the fix."""
+    return f"{answer.label}: {finding_text(answer, finding)}"
+
+
+def sarif(answers: Sequence[Answer], documents: Documents) -> str:
+    """Return a SARIF log, for code scanning."""
+    return sarif_log(list(results(answers, documents)), documents.notes)
+
+
+def github(answers: Sequence[Answer], _: Documents) -> str:
+    """Return workflow commands, which GitHub shows at the lines of a pull request."""
+    documents = _  # the name of the parameter is released
+    notes = (f"::notice title=podlaw::{_escaped(printable(note), _ESCAPES)}\n" for note in documents.notes)
+    return "".join((*map(_annotation, results(answers, documents)), *notes))
+
+
+def _annotation(result: Result) -> str:
+    notice = result.notice
+    place = {} if notice.file == STANDARD_INPUT else {"file": notice.file, "line": notice.line, "col": notice.column}
+    properties = {**place, "title": "no answer" if result.level is Level.ERROR else notice.name}
+    about = ",".join(f"{key}={_escaped(str(value), _PROPERTY_ESCAPES)}" for key, value in properties.items() if value)
+    return f"::{_COMMANDS[result.level]} {about}::{_escaped(printable(result.message), _ESCAPES)}\n"
+
+
+def _escaped(text: str, escapes: Mapping[str, str]) -> str:
+    return printable("".join(escapes.get(character, character) for character in text))
+
+
+def junit_report(answers: Sequence[Answer], _: Documents, *, is_strict: bool = False) -> str:
+    """Return a JUnit report with a test for each object, and for each result of reading."""
+    documents = _  # the name of the parameter is released
+    test = partial(_test, is_strict=is_strict)
+    tests = [test(answer.label, answer.subject.place, list(answer_results(answer))) for answer in answers]
+    tests += [
+        test(result.notice.label or result.notice.file or "input", result.notice.place, [result])
+        for result in input_results(documents)
+    ]
+    if notes := "\n".join(documents.notes):
+        tests.append(junit.Tested("notes", "podlaw", "", output=notes))
+    return junit.text(tests)
+
+
+def _test(name: str, place: str, own: Sequence[Result], *, is_strict: bool) -> junit.Tested:
+    def messages(*levels: Level) -> list[str]:
+        return [result.message for result in own if result.level in levels]
+
+    failures = messages(Level.REJECTION, *((Level.WARNING, Level.NOT_CHECKED) if is_strict else ()))
+    return junit.Tested(
+        name,
+        split_place(place)[0] or "podlaw",
+        place,
+        failure="; ".join(failures),
+        text="\n".join(failures),
+        error="; ".join(result.notice.text for result in own if result.level is Level.ERROR),
+        skipped="" if failures else "; ".join(messages(Level.NOT_CHECKED)),
+        output="\n".join(messages(Level.WARNING)),
+    )
+
+
+def html(answers: Sequence[Answer], documents: Documents) -> str:
+    """Return a page that needs no server."""
+    from podlaw.answers.response import manifests_message
+    from podlaw.page.report import report
+
+    return report(manifests_message(answers, documents))
+
+
+Format = Callable[[Sequence[Answer], Documents], str]
+
+FORMATS: Final[dict[str, Format]] = {
+    "json": data.as_json,
+    "yaml": data.as_yaml,
+    "sarif": sarif,
+    "github": github,
+    "junit": junit_report,
+    "html": html,
+}
+"""The functions that format answers, by the name of the format."""
+
+
+def formatted(name: str, answers: Sequence[Answer], documents: Documents, *, is_strict: bool) -> str:
+    """Return the answers in a format; only JUnit says what fails."""
+    if name == "junit":
+        return junit_report(answers, documents, is_strict=is_strict)
+    return FORMATS[name](answers, documents)

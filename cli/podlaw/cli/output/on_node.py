@@ -1,0 +1,44 @@
+"""What `evaluate` prints about Pods if a Node is among the manifests."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator
+
+from podlaw.answers.node_room import TOGETHER, new_pod_count
+from podlaw.answers.pipeline import Answer
+from podlaw.cli.output.style import Style
+from podlaw.manifests.names import counted
+from podlaw.v1 import policy_pb2 as pb
+
+
+def on_node_lines(answers: Iterable[Answer], style: Style, detail: int) -> Iterator[str]:
+    """Yield how many Pods fit where; with ``detail``, what each container gets there."""
+    placed = [
+        (answer, answer.verdict.on_node)
+        for answer in answers
+        if answer.verdict is not None and answer.verdict.HasField("on_node") and not answer.refused
+    ]
+    if not detail:
+        for fit, count in Counter(_fit(answer, pod) for answer, pod in placed).items():
+            yield from style.paragraph(f"{counted(count, 'Pod')}: {fit}", 0, 2)
+        return
+    for answer, pod in placed:
+        yield from style.paragraph(f"{answer.label}: {_fit(answer, pod)}", 0, 2)
+        if pod.qos.reason:
+            yield from style.paragraph(f"{pod.qos.qos_class} ({pod.qos.cgroup_tier}): {pod.qos.reason}", 2, 2)
+        for container in pod.containers:
+            score = container.oom_score_adj if container.HasField("oom_score_adj") else "unknown"
+            cgroup = container.cgroup
+            files = f"cpu.max {cgroup.cpu_max or 'unknown'}, memory.max {cgroup.memory_max or 'unknown'}"
+            yield from style.paragraph(f"{container.name}: OOM score {score}, {files}", 2, 2)
+        if pod.storage.budget:
+            yield from style.paragraph(f"Local storage of the whole Pod: at most {pod.storage.budget}", 2, 2)
+
+
+def _fit(answer: Answer, pod: pb.PodOnNode) -> str:
+    if gap := next((entry for entry in pod.unknown if entry.part == "fit"), None):
+        return f"fit not checked, {gap.input} {gap.reason}"
+    if any(finding.name == TOGETHER for finding in pod.findings):
+        return f"room on node {pod.node_name}, but not for all new Pods"
+    if pod.fit.fits == pb.DECISION_YES and new_pod_count(answer.subject) > 1:
+        return f"room for all replicas, the first on node {pod.node_name}"
+    return f"{'room' if pod.fit.fits == pb.DECISION_YES else 'no room'} on node {pod.node_name}"

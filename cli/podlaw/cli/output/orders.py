@@ -1,0 +1,33 @@
+"""Formats the answers for other orders of the LimitRanges in a namespace."""
+
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+from podlaw.cli.output.style import Style
+from podlaw.v1 import policy_pb2 as pb
+
+if TYPE_CHECKING:
+    from podlaw.answers.pipeline import Answer
+
+
+def order_lines(answer: "Answer", style: Style) -> Iterator[str]:
+    """Yield the answers for all orders of the LimitRanges, if requested."""
+    orders = answer.orders
+    if orders is None or orders.possible == 1:
+        return
+    if orders.tried < orders.possible:
+        text = f"Only the given order was tried: {len(answer.limit_ranges)} LimitRanges have too many."
+        yield from style.paragraph(text, 2)
+    elif not orders.depends:
+        yield from style.paragraph(f"All {orders.possible} orders of the LimitRanges give the same answer.", 2)
+    else:
+        for outcome in orders.outcomes:
+            yield from style.paragraph(_outcome(outcome), 2, 2)
+
+
+def _outcome(one: pb.Outcome) -> str:
+    order = f"{', '.join(one.order)}{' (checked in another order)' if one.other_first else ''}"
+    if one.allowed:
+        filled = [f"{value.path} {value.value}" for value in one.values if value.origin.kind == pb.ORIGIN_KIND_FILLED]
+        return f"{order}: admitted, with {', '.join(filled) or 'no defaults'}"
+    return f"{order}: rejected, because {'; '.join(dict.fromkeys(finding.summary for finding in one.findings))}"

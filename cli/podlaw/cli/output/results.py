@@ -1,0 +1,104 @@
+"""Everything that a run has to say, as one list. The formats for CI and `--strict` are made from it."""
+
+import os
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from enum import Enum, auto
+from typing import Final, NamedTuple
+
+from podlaw.answers.outcomes import input_warnings
+from podlaw.answers.pipeline import AFTER_ERROR, Answer
+from podlaw.answers.places import add_places
+from podlaw.cli.output.evaluate_text import fix_text
+from podlaw.manifests.documents import Documents
+from podlaw.manifests.notices import Notice
+from podlaw.messages.fix_notes import fix_lines, own_changes
+from podlaw.v1 import policy_pb2 as pb
+
+_PLACE: Final = re.compile(
+    r"(?P<file>.*?)(?::(?P<line>\d{1,9})(?::(?P<column>\d{1,9}))?)?(?: items\[\d+\])*", re.DOTALL
+)
+_NOT_CHECKED: Final = "input/not-checked"
+_UNREADABLE: Final = "input/unreadable"
+_MAX_COLONS: Final = 8
+"""How many colons of an error are tried as the end of its file name."""
+
+
+class Level(Enum):
+    """What kind of result it is."""
+
+    REJECTION = auto()
+    WARNING = auto()
+    NOT_CHECKED = auto()
+    ERROR = auto()
+
+
+class Result(NamedTuple):
+    """A notice with its level, and the name of its rule if it has one."""
+
+    level: Level
+    notice: Notice
+    rule: str = ""
+
+    @property
+    def message(self) -> str:
+        """The result in one line."""
+        notice = self.notice
+        outcome = "not checked" if self.level is Level.NOT_CHECKED else ""
+        return ": ".join(filter(None, (notice.label, outcome, notice.text)))
+
+
+def results(answers: Sequence[Answer], documents: Documents) -> Iterator[Result]:
+    """Yield all results with their places. An error of reading is not repeated for each object."""
+    add_places(answers)
+    for answer in answers:
+        yield from (result for result in answer_results(answer) if result.notice.text != AFTER_ERROR)
+    yield from input_results(documents)
+
+
+def answer_results(answer: Answer) -> Iterator[Result]:
+    """Yield the results about one object."""
+    whole = Notice(answer.title, "", *split_place(answer.subject.place), unit=answer.unit)
+    rejections = [finding for finding in answer.refusals if finding.reported or finding.changes]
+    for level, findings in ((Level.REJECTION, rejections), (Level.WARNING, answer.warnings)):
+        for finding in findings:
+            notice, place = replace(whole, text=finding_text(answer, finding), name=finding.name), finding.place
+            if place.file:
+                notice = replace(notice, file=place.file, line=place.line, column=place.column)
+            yield Result(level, notice, finding.rule.rule)
+    if answer.reason:
+        level = Level.ERROR if answer.errors else Level.NOT_CHECKED
+        yield Result(level, replace(whole, text=answer.reason, name=_NOT_CHECKED))
+
+
+def input_results(documents: Documents) -> Iterator[Result]:
+    """Yield the results of reading."""
+    yield from (Result(Level.ERROR, _error_notice(error)) for error in documents.errors)
+    yield from (Result(Level.WARNING, notice) for notice in input_warnings(documents))
+    yield from (Result(Level.NOT_CHECKED, replace(notice, name=_NOT_CHECKED)) for notice in documents.unchecked)
+
+
+def finding_text(answer: Answer, finding: pb.Finding) -> str:
+    """Return what is wrong, and the fix."""
+    changes = fix_text(answer, own_changes(finding, answer.findings))
+    return ". ".join((finding.summary, *fix_lines(changes, [finding])))
+
+
+def split_place(place: str) -> tuple[str, int, int]:
+    """Return the file, the line and the column of a place such as ``pod.yaml:3``; 0 for what it lacks."""
+    match = _PLACE.fullmatch(place)
+    return (match["file"], int(match["line"] or 0), int(match["column"] or 0)) if match else (place, 0, 0)
+
+
+def _error_notice(error: str) -> Notice:
+    """Find the place that an error begins with; a file name can contain a colon, too."""
+    parts = error.split(": ", _MAX_COLONS)
+    places = [split_place(": ".join(parts[:end])) for end in range(1, len(parts))] or [("", 0, 0)]
+    place = next((place for place in places if os.path.lexists(place[0])), places[0])
+    return Notice("", error, *place, name=_UNREADABLE)
+
+
+def is_clean(answers: Sequence[Answer], documents: Documents) -> bool:
+    """Whether everything is checked and admitted, without a warning."""
+    return not any(input_results(documents)) and not any(any(answer_results(answer)) for answer in answers)

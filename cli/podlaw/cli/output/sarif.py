@@ -1,0 +1,115 @@
+"""SARIF logs, with the properties that GitHub code scanning requires."""
+
+import json
+import os
+from collections import Counter
+from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
+from functools import cache
+from pathlib import Path
+from typing import Any, Final
+from urllib.parse import quote
+
+from podlaw.cli.output.results import Level, Result
+from podlaw.cli.output.text import printable_json
+from podlaw.manifests.documents import FILE
+from podlaw.repositories.sources import STANDARD_INPUT
+
+SCHEMA: Final = "https://json.schemastore.org/sarif-2.1.0.json"
+_LEVELS: Final = {Level.REJECTION: "error", Level.WARNING: "warning", Level.NOT_CHECKED: "note", Level.ERROR: "error"}
+_UNKNOWN: Final = ("podlaw cannot tell what Kubernetes does with this input.", "The message says what is missing.")
+_DESCRIPTIONS: Final = {
+    Level.REJECTION: (
+        "Kubernetes rejects the object, or the Pods or claims that it creates.",
+        "Apply the fix in the message. `podlaw explain -f FILE` shows where each value comes from.",
+    ),
+    Level.WARNING: (
+        "The object may not work as intended.",
+        "If it is intended, list this finding under `ignore` in podlaw.yaml, with the reason.",
+    ),
+    Level.NOT_CHECKED: _UNKNOWN,
+    Level.ERROR: _UNKNOWN,
+}
+"""What the results of each level mean, and what to do about them."""
+
+_WINDOW: Final = 100
+
+
+def sarif_log(results: Sequence[Result], notes: Iterable[str]) -> str:
+    """Return the log of a run. GitHub needs a file for each result, so errors without one are only notifications."""
+    located = [result for result in results if result.notice.file]
+    errors = [result.message for result in results if result.level is Level.ERROR]
+    others = [result.message for result in results if result.level is not Level.ERROR and not result.notice.file]
+    notifications = [
+        {"message": {"text": text}, "level": level}
+        for level, texts in (("error", errors), ("note", (*others, *notes)))
+        for text in texts
+    ]
+    rules = {result.notice.name: _rule(result) for result in located}
+    windows_of = cache(_windows_of_file)
+    run = {
+        "tool": {"driver": {"name": "podlaw", "rules": list(rules.values())}},
+        "results": [_result(result, windows_of) for result in located],
+        "invocations": [{"executionSuccessful": not errors, "toolExecutionNotifications": notifications}],
+    }
+    return printable_json(json.dumps({"$schema": SCHEMA, "version": "2.1.0", "runs": [run]}, indent=2)) + "\n"
+
+
+def _rule(result: Result) -> dict[str, Any]:
+    name = result.notice.name
+    meaning, advice = _DESCRIPTIONS[result.level]
+    return {
+        "id": name,
+        "shortDescription": {"text": result.rule or name},
+        "fullDescription": {"text": f"{name}: {meaning}"},
+        "help": {"text": advice},
+    }
+
+
+def _result(result: Result, windows_of: Callable[[str], list[tuple[str, int]]]) -> dict[str, Any]:
+    notice = result.notice
+    line, column = notice.line or 1, notice.column or 1
+    region = {"startLine": line, "startColumn": column, "endLine": line, "endColumn": column + 1}
+    windows = windows_of(notice.file)
+    window = windows[line - 1] if line <= len(windows) else (notice.label or notice.text, 1)
+    return {
+        "ruleId": notice.name,
+        "level": _LEVELS[result.level],
+        "message": {"text": result.message},
+        "locations": [{"physicalLocation": {"artifactLocation": {"uri": _uri(notice.file)}, "region": region}}],
+        "partialFingerprints": {"primaryLocationLineHash": line_hash(*window)},
+    }
+
+
+def _uri(file: str) -> str:
+    return "stdin" if file == STANDARD_INPUT else quote(os.fsencode(file))
+
+
+def _windows_of_file(file: str) -> list[tuple[str, int]]:
+    path = Path(file)
+    with suppress(OSError, ValueError):
+        if path.is_file() and path.stat().st_size <= FILE.size:
+            return line_windows(path.read_text("utf-8", "replace"))
+    return []
+
+
+def line_windows(text: str) -> list[tuple[str, int]]:
+    """Return for each line the characters from its start, without blanks, and which occurrence of them it is."""
+    text = text.replace(" ", "").replace("\t", "") + "\uffff"
+    seen: Counter[str] = Counter()
+    windows, start = [], 0
+    for line in text.split("\n"):
+        window = text[start : start + _WINDOW]
+        seen[window] += 1
+        windows.append((window, seen[window]))
+        start += len(line) + 1
+    return windows
+
+
+def line_hash(window: str, occurrence: int) -> str:
+    """Return the fingerprint that GitHub's upload-sarif action expects; it warns about any other."""
+    units = memoryview(window.ljust(_WINDOW, "\0").encode("utf-16", "replace")).cast("H")[1 : _WINDOW + 1]
+    value = 0
+    for unit in units:
+        value = (value * 37 + unit) % 2**64
+    return f"{value:x}:{occurrence}"

@@ -1,0 +1,70 @@
+"""Formats text: line width, and colours and signs if the output supports them."""
+
+import os
+import shutil
+import textwrap
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Final, TextIO
+
+from podlaw.cli.output.text import printable
+
+PIPED_WIDTH: Final = 80
+MAX_WIDTH: Final = 120
+
+_SIGNS: Final = {"refused": "✗", "admitted": "✓", "warning": "!", "error": "?"}
+_LETTERS: Final = {"refused": "x", "admitted": "+", "warning": "!", "error": "?"}
+_COLOURS: Final = {"refused": "31", "admitted": "32", "warning": "33", "error": "33", "bold": "1", "dim": "2"}
+
+
+@dataclass(frozen=True, slots=True)
+class Style:
+    """The line width, and whether the output supports colours and non-ASCII signs."""
+
+    width: int = PIPED_WIDTH
+    colours: bool = False
+    signs: bool = True
+
+    @classmethod
+    def of(cls, stream: TextIO) -> "Style":
+        """Return the style that a stream supports."""
+        terminal = stream.isatty()
+        width = min(shutil.get_terminal_size((PIPED_WIDTH, 0)).columns, MAX_WIDTH) if terminal else PIPED_WIDTH
+        colours = terminal and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
+        return cls(max(width, 40), colours, _can_show_signs(stream))
+
+    def sign(self, kind: str) -> str:
+        """Return the sign of an outcome (``refused``, ``admitted``, ``warning`` or ``error``) in its colour."""
+        return self.painted((_SIGNS if self.signs else _LETTERS)[kind], kind)
+
+    def painted(self, text: str, colour: str) -> str:
+        """Return a text in a colour."""
+        return f"\033[{_COLOURS[colour]}m{text}\033[0m" if self.colours else text
+
+    def heading(self, kind: str, title: str, place: str = "") -> str:
+        """Return a line with a sign, a title, and a place at its right end, or below it if they do not fit."""
+        title, place = printable(title), printable(place)
+        gap = self.width - 2 - len(title) - len(place)
+        between = " " * gap if gap > 1 else "\n  "
+        return f"{self.sign(kind)} {self.painted(title, 'bold')}{between}{self.painted(place, 'dim')}".rstrip()
+
+    def paragraph(self, text: str, indent: int, hanging: int = 0) -> Iterator[str]:
+        """Yield a text wrapped to the line width; ``hanging`` indents all lines but the first further."""
+        first, others = " " * indent, " " * (indent + hanging)
+        lines = textwrap.wrap(
+            printable(text),
+            self.width,
+            initial_indent=first,
+            subsequent_indent=others,
+            break_long_words=False,
+            break_on_hyphens=False,
+        )
+        yield from map(printable, lines)  # wrapping can move a command to the start of a line
+
+
+def _can_show_signs(stream: TextIO) -> bool:
+    try:
+        "".join(_SIGNS.values()).encode(stream.encoding or "ascii")
+    except (UnicodeEncodeError, LookupError):
+        return False
+    return True

@@ -1,0 +1,53 @@
+"""Words and characters of the output."""
+
+import json
+import re
+import shlex
+import sys
+from collections.abc import Iterable
+from typing import Final
+
+_COMMAND: Final = re.compile(r"(?<=#)#(?=\w*\[)")
+"""The second sign of ``##[`` or ``##vso[``, which CI runners take for a command anywhere in a line."""
+
+_LINE_COMMAND: Final = re.compile(r"^( *):(?=:)", re.MULTILINE)
+"""The first sign of ``::``, which GitHub takes for a command at the start of a line."""
+
+_NOT_ASCII: Final = re.compile(r"[^ -~\n]")
+
+
+def printable(text: str) -> str:
+    """Return the text with everything escaped that could control a terminal or a CI runner."""
+    return printable_lines(text.replace("\n", "\\n"))
+
+
+def printable_lines(text: str) -> str:
+    """Escape as :func:`printable` does, but keep line ends. The escapes are also those of YAML in double quotes."""
+    text = _NOT_ASCII.sub(lambda match: match[0] if match[0].isprintable() else ascii(match[0])[1:-1], text)
+    return _LINE_COMMAND.sub(r"\1\\x3a", _COMMAND.sub(r"\\x23", text))
+
+
+def printable_json(text: str) -> str:
+    """Return JSON with the same value that cannot control a terminal or a CI runner."""
+    text = _NOT_ASCII.sub(lambda match: match[0] if match[0].isprintable() else json.dumps(match[0])[1:-1], text)
+    return _COMMAND.sub(r"\\u0023", text)
+
+
+def write_errors(errors: Iterable[str]) -> None:
+    """Write errors to standard error, one in a line."""
+    sys.stderr.write("".join(f"podlaw: {printable(error)}\n" for error in errors))
+
+
+def quoted(word: str) -> str:
+    """Quote a word for a shell; a word with unprintable characters becomes `$'...'` with escaped bytes."""
+    if printable(word) == word:
+        return shlex.quote(word)
+    return f"$'{''.join(map(_escaped, word))}'"
+
+
+def _escaped(character: str) -> str:
+    if character in "\\'":
+        return f"\\{character}"
+    if character.isprintable() and character != "#":
+        return character
+    return "".join(f"\\{byte:03o}" for byte in character.encode("utf-8", "surrogatepass"))

@@ -1,0 +1,43 @@
+"""Diagnoses as data, for ``--output json`` and ``yaml``."""
+
+from collections.abc import Sequence
+from typing import Any, Final
+
+from podlaw.answers.pipeline import Outcome
+from podlaw.cli.output.data import answers_data
+from podlaw.cli.output.kubectl import fix_commands
+from podlaw.diagnosis.diagnoses import Diagnosis
+from podlaw.diagnosis.symptoms import Symptom
+from podlaw.manifests.documents import Documents
+
+_FAILING: Final = {"outcome": "failing"}
+
+
+def why_data(diagnoses: Sequence[Diagnosis], documents: Documents, cluster_options: str) -> dict[str, Any]:
+    """Return the data of ``evaluate``, with what the cluster reports."""
+    more = [_keys(diagnosis, cluster_options) for diagnosis in diagnoses]
+    data = answers_data([diagnosis.answer for diagnosis in diagnoses], documents, more)
+    is_failing = data["outcome"] != Outcome.REJECTED and any(diagnosis.is_failing for diagnosis in diagnoses)
+    return data | _FAILING if is_failing else data
+
+
+def _keys(diagnosis: Diagnosis, cluster_options: str) -> dict[str, Any]:
+    keys = {
+        "symptoms": list(map(_symptom, diagnosis.symptoms)),
+        "notes": diagnosis.notes,
+        "commands": list(fix_commands(diagnosis.answer, cluster_options)),
+    }
+    return keys | _FAILING if diagnosis.is_failing and diagnosis.answer.outcome is not Outcome.REJECTED else keys
+
+
+def _symptom(symptom: Symptom) -> dict[str, Any]:
+    return {
+        "topic": symptom.topic.value,
+        "object": symptom.title,
+        "container": symptom.container,
+        "count": symptom.count,
+        "reason": symptom.reason,
+        "message": symptom.message,
+        "failure": symptom.is_failure,
+        "causes": list(symptom.causes),
+    }

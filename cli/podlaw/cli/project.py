@@ -1,0 +1,34 @@
+"""Applies the options of a command to the settings of a project."""
+
+import argparse
+from dataclasses import replace
+
+from podlaw.cli.rules_folder import rules_folder
+from podlaw.engine import Policy
+from podlaw.manifests.kinds import load_kinds
+from podlaw.repositories.settings import Settings, read_settings
+from podlaw.repositories.settings_error import SettingsError
+
+
+def settings_for(options: argparse.Namespace) -> Settings:
+    """Return the settings with the options of a command; raise :class:`SettingsError`."""
+    given = vars(options)
+    settings = read_settings(given.get("config"))
+    if given.get("changed_files") and not given.get("changed"):
+        raise SettingsError(f"{given['changed_files'][0]}: name files with -f, or add --changed")
+    named = given.get("rules") or given.get("new")
+    rules = rules_folder(named[-1] if isinstance(named, list) else named)
+    warnings = settings.warnings
+    if settings.ignored and not given.get("server"):
+        from podlaw.cli.ignored_names import unknown_names
+
+        warnings += tuple(unknown_names(settings.ignored, Policy.load(rules), str(settings.file)))
+    return replace(
+        settings,
+        kinds=load_kinds(rules),
+        warnings=warnings,
+        kubernetes=given.get("kubernetes") or settings.kubernetes,
+        render=not given.get("no_render"),
+        allow_remote=given.get("allow_remote", False),
+        changed=tuple(given.get("changed_files", ())),
+    )

@@ -1,0 +1,111 @@
+"""Evaluates on a server; this process gives the same answers (:mod:`podlaw.answers.local_client`)."""
+
+import argparse
+import ssl
+from pathlib import Path
+from types import TracebackType
+from typing import Final
+
+import grpc
+from google.rpc import code_pb2, status_pb2
+from grpc_status import rpc_status
+
+from podlaw.answers.pipeline import RefusedQuestion
+from podlaw.server.access import is_local
+from podlaw.server.answering import MAX_ANSWER_BYTES
+from podlaw.server.service import SERVICE_NAME
+from podlaw.v1 import policy_pb2 as pb
+
+TIMEOUT_SECONDS: Final = 30.0
+_OPTIONS: Final = (("grpc.max_receive_message_length", MAX_ANSWER_BYTES),)
+
+
+class RemoteClient:
+    """Evaluates on a server."""
+
+    def __init__(self, address: str, tls: grpc.ChannelCredentials | None = None, token: str = "") -> None:
+        """Take the address of the server, and what it requires."""
+        self._address = address
+        self._calls = 0
+        self._channel = (
+            grpc.insecure_channel(address, options=_OPTIONS)
+            if tls is None
+            else grpc.secure_channel(address, tls, options=_OPTIONS)
+        )
+        self._metadata = (("authorization", f"Bearer {token}"),) if token else ()
+        self._call = self._channel.unary_unary(
+            f"/{SERVICE_NAME}/Evaluate",
+            request_serializer=pb.EvaluateRequest.SerializeToString,
+            response_deserializer=pb.EvaluateResponse.FromString,
+        )
+
+    @classmethod
+    def of(cls, options: argparse.Namespace) -> "RemoteClient":
+        """Return the client for the server that the options name; raise :class:`OSError` for unusable files."""
+        if not options.ca and (options.cert or options.key or (options.token and not is_local(options.server))):
+            raise OSError("--cert, --key and --token need --ca: without it, there is no TLS")
+        tls = _credentials(options.ca, options.cert, options.key or options.cert) if options.ca else None
+        return cls(options.server, tls, _token(options.token) if options.token else "")
+
+    def __enter__(self) -> "RemoteClient":
+        """Return itself."""
+        return self
+
+    def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, at: TracebackType | None) -> None:
+        """Close the connection."""
+        self._channel.close()
+
+    def minors(self) -> list[str]:
+        """Return the Kubernetes versions of the server's rules; none if it fails, which :meth:`ask` reports."""
+        call: grpc.UnaryUnaryMultiCallable[bytes, bytes] = self._channel.unary_unary(
+            f"/{SERVICE_NAME}/DescribePolicy", None, None
+        )
+        try:
+            data = call(b"", timeout=TIMEOUT_SECONDS, metadata=self._metadata)
+        except grpc.RpcError:
+            return []
+        return [minor.kubernetes for minor in pb.DescribePolicyResponse.FromString(data).policy.minors]
+
+    def ask(self, request: pb.EvaluateRequest) -> pb.EvaluateResponse:
+        """Return the answer, or raise :class:`RefusedQuestion`; if no server is there, raise :class:`OSError`."""
+        asked = pb.EvaluateRequest()
+        asked.CopyFrom(request)
+        asked.max_answer_bytes = MAX_ANSWER_BYTES
+        self._calls += 1
+        try:
+            response: pb.EvaluateResponse = self._call(asked, timeout=TIMEOUT_SECONDS, metadata=self._metadata)
+        except grpc.RpcError as error:
+            status = _status(error)
+            if self._calls == 1 and status.code == code_pb2.UNAVAILABLE and not status.details:
+                reason = status.message.rpartition("Failed to connect to remote host: ")[2]
+                raise OSError(f"{self._address} does not answer: {reason}") from None
+            raise RefusedQuestion(status) from None
+        return response
+
+
+def _credentials(authority: Path, certificate: Path | None, key: Path | None) -> grpc.ChannelCredentials:
+    """Return credentials from files; they are checked first, because gRPC ends the process if it cannot use them."""
+    roots, context = authority.read_bytes(), ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    secret, chain = (key.read_bytes(), certificate.read_bytes()) if key and certificate else (None, None)
+    try:
+        context.load_verify_locations(authority)
+        if certificate is not None:
+            context.load_cert_chain(certificate, key, password="")
+    except (ssl.SSLError, ValueError):
+        raise OSError(f"{certificate or authority} is not a certificate, or has another private key") from None
+    return grpc.ssl_channel_credentials(roots, secret, chain)
+
+
+def _token(file: Path) -> str:
+    token = file.read_bytes().decode("latin-1").strip()
+    if not (token.isascii() and token.isprintable() and token):
+        raise OSError(f"{file} is not a file with one token")
+    return token
+
+
+def _status(error: grpc.RpcError) -> status_pb2.Status:
+    call: grpc.Call = error  # type: ignore[assignment] # what a unary call raises is its call, too
+    status = rpc_status.from_call(call)
+    if status is not None:
+        return status
+    return status_pb2.Status(code=call.code().value[0], message=call.details())

@@ -1,0 +1,190 @@
+"""Collects the symptoms of an object and of everything that it controls."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import Any, Final
+
+from podlaw.diagnosis.inventory import BUILT_IN, Inventory, created_at, items_at, name_of, uid_of
+from podlaw.diagnosis.symptoms import (
+    Symptom,
+    Topic,
+    condition,
+    condition_symptoms,
+    is_active,
+    overdue_deletion,
+    pod_symptoms,
+    reported,
+)
+from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.kinds import shipped_kinds
+from podlaw.manifests.pod_groups import is_stopped
+from podlaw.manifests.subjects import CLAIM, POD, Subject
+from podlaw.manifests.workloads import subjects_of
+
+_CHILDREN: Final = {"Deployment": "replicaset", "CronJob": "job"}
+_SECONDS: Final = len("2000-01-01T00:00:00")
+
+
+class Observation:
+    """What the cluster has for an object, the newest first. ``gaps`` say what could not be read."""
+
+    def __init__(self, value: Any, inventory: Inventory) -> None:
+        """Read the status and the events of a stored object and its descendants."""
+        self._inventory, self._namespace = inventory, text_at(value, "metadata", "namespace")
+        self.value = value
+        self.descendants: dict[str, Any] = {}
+        self.gaps: list[str] = []
+        self.symptoms = _grouped(self._symptoms(value))
+
+    @property
+    def pods(self) -> list[Any]:
+        """The Pods that have not ended."""
+        return [pod for pod in (self.value, *self.descendants.values()) if pod["kind"] == POD and is_active(pod)]
+
+    @property
+    def rejection(self) -> str:
+        """Why a controller cannot create something, "" if it can."""
+        return next((symptom.message for symptom in self.symptoms if symptom.topic is Topic.CREATION), "")
+
+    def _symptoms(self, value: Any) -> list[Symptom]:
+        if value["kind"] == POD:
+            symptoms = pod_symptoms(value)
+            is_waiting = is_active(value) and not condition(value, "Ready")
+        elif value["kind"] == CLAIM:
+            symptoms = list(condition_symptoms(value))
+            is_waiting = text_at(value, "status", "phase") != "Bound"
+        else:
+            return [] if condition(value, "Complete") else self._of_workload(value)
+        if is_waiting and not _has_failure(symptoms):
+            symptoms += self._waiting(value)
+        if is_waiting and not text_at(value, "spec", "nodeName"):
+            symptoms += self._of_claims(value)
+        return [*symptoms, *overdue_deletion(value)]
+
+    def _of_claims(self, pod: Any) -> Iterator[Symptom]:
+        """Yield the failures of the claims that a Pod without a node may wait for."""
+        for volume in items_at(pod, "spec", "volumes"):
+            generated = f"{name_of(pod)}-{volume['name']}" if "ephemeral" in volume else ""
+            if name := generated or text_at(volume, "persistentVolumeClaim", "claimName"):
+                listing = self._inventory.listing(BUILT_IN[CLAIM.lower()], self._namespace)
+                self.gaps += filter(None, [listing.error])
+                for claim in listing.where(("metadata", "name"), name):
+                    if text_at(claim, "metadata", "namespace") == self._namespace:
+                        yield from (symptom for symptom in self._symptoms(claim) if symptom.is_failure)
+
+    def _waiting(self, value: Any) -> list[Symptom]:
+        """Return why a Pod is not ready or a claim not bound: the latest warning, else its state."""
+        events = [event for event in self._events(value) if event.get("reason") != "FailedScheduling"]
+        if events:
+            return [reported(events[0], value)]
+        report = condition(value, "Ready", "False") or value.get("status")
+        return [reported(report, value, Topic.PROGRESS, is_failure=False)] if report else []
+
+    def _of_workload(self, value: Any) -> list[Symptom]:
+        children = self._children(value)
+        is_built_in = shipped_kinds().is_built_in_workload(value)
+        active = [child for child in children if child["kind"] == POD and is_active(child)]
+        wanted = _wanted(value) if is_built_in else 0
+        is_short = value["kind"] not in _CHILDREN and len(active) < wanted and not self.gaps
+        is_scheduled = value["kind"] == "CronJob" and wanted > 0
+        symptoms = list(condition_symptoms(value))
+        if not symptoms and (is_short or is_scheduled or update_progress(value) or not is_built_in):
+            symptoms += self._failed_creation(value, children)
+        for child in children:
+            if value["kind"] == "CronJob" and child is not children[0] and _has_ended(child):
+                continue
+            is_replaced = child["kind"] == POD and not is_active(child) and bool(active) and not is_short
+            for symptom in self._symptoms(child):
+                is_over = is_replaced and symptom.topic is Topic.OTHER
+                symptoms.append(replace(symptom, is_failure=False) if is_over else symptom)
+        if not symptoms and is_short and {"observedGeneration", "startTime"} & set(value.get("status") or ()):
+            text = f"{len(active)} of {wanted} Pods exist, and no recent event says why"
+            symptoms.append(Symptom(Topic.PROGRESS, "", text, value, is_failure=False))
+        paused = update_progress(value) and condition(value, "Progressing", "Unknown")
+        report = paused or condition(value, "Available", "False") or condition(value, "Ready", "False")
+        if report and not symptoms:
+            symptoms.append(reported(report, value, Topic.PROGRESS, is_failure=False))
+        if not symptoms and (progress := update_progress(value)):
+            text = f"its update is not finished. Pods: {progress}"
+            symptoms.append(Symptom(Topic.PROGRESS, "", text, value, is_failure=False))
+        if not children and not is_built_in:
+            self.gaps.append("no Pod or built-in workload names it as its controller")
+        return [*symptoms, *self._deleted_after_eviction(value)]
+
+    def _children(self, value: Any) -> list[Any]:
+        is_built_in = shipped_kinds().is_built_in_workload(value)
+        children: list[Any] = []
+        for kind in [_CHILDREN.get(value["kind"], "pod")] if is_built_in else BUILT_IN:
+            listing = self._inventory.listing(BUILT_IN[kind], self._namespace)
+            self.gaps += filter(None, [listing.error])
+            children += listing.by_controller.get(uid_of(value), ())
+        unseen = {uid_of(child): child for child in children if uid_of(child) not in self.descendants}
+        self.descendants |= unseen
+        return list(unseen.values())
+
+    def _events(self, value: Any) -> list[Any]:
+        listing = self._inventory.warning_events(self._namespace)
+        self.gaps += filter(None, [listing.error])
+        return sorted(listing.where(("involvedObject", "uid"), uid_of(value)), key=_last_seen, reverse=True)
+
+    def _failed_creation(self, value: Any, children: list[Any]) -> list[Symptom]:
+        """Return the latest failure to create a child, unless one was created since: events outlive their cause."""
+        since = max([text_at(value, "status", "lastScheduleTime"), *map(created_at, children)])[:_SECONDS]
+        recent = (reported(event, value) for event in self._events(value) if _last_seen(event) >= since)
+        return [symptom for symptom in recent if symptom.topic is Topic.CREATION][:1]
+
+    def _deleted_after_eviction(self, value: Any) -> Iterator[Symptom]:
+        """Yield the evictions of which only an event is left: these controllers delete their failed Pods."""
+        suffix = {"StatefulSet": r"-\d+", "DaemonSet": r"-\w{5}"}.get(value["kind"])
+        if suffix is None:
+            return
+        for event in self._inventory.warning_events(self._namespace).where(("reason",), "Evicted"):
+            pod = event["involvedObject"]
+            is_gone = pod.get("namespace") == self._namespace and pod.get("uid") not in self.descendants
+            if is_gone and re.fullmatch(re.escape(name_of(value)) + suffix, text_at(pod, "name")):
+                yield reported(event, {"kind": POD, "metadata": pod})
+
+
+def update_progress(workload: Any) -> str:
+    """Return how far an unfinished update is, "" if there is none."""
+    status = workload.get("status") or {}
+    if not shipped_kinds().is_built_in_workload(workload) or "observedGeneration" not in status:
+        return ""
+    if workload["kind"] not in ("Deployment", "StatefulSet", "DaemonSet"):
+        return ""
+    updated = status.get("updatedReplicas", status.get("updatedNumberScheduled", 0))
+    old = status.get("replicas", status.get("currentNumberScheduled", 0)) - updated
+    return f"{updated} new and {old} old" if old > 0 else ""
+
+
+def _wanted(workload: Any) -> int:
+    if at(workload, ("spec", "replicas")) == 0:
+        return 0
+    owner = next(subjects_of(Subject(workload["kind"], workload, "", ""))).owner
+    return owner.wanted if owner is not None else 0
+
+
+def _has_ended(job: Any) -> bool:
+    return is_stopped(shipped_kinds().built_in[job["kind"]].entry, job)
+
+
+def _has_failure(symptoms: list[Symptom]) -> bool:
+    return any(symptom.is_failure for symptom in symptoms)
+
+
+def _last_seen(event: Any) -> str:
+    times = text_at(event, "series", "lastObservedTime"), text_at(event, "lastTimestamp"), text_at(event, "eventTime")
+    return (max(times) or created_at(event))[:_SECONDS]
+
+
+def _grouped(symptoms: list[Symptom]) -> list[Symptom]:
+    """Return failures first, and what several Pods have in common once."""
+    groups: dict[tuple[object, ...], list[Symptom]] = {}
+    for symptom in sorted(symptoms, key=lambda symptom: not symptom.is_failure):
+        check = symptom.message.partition(". ")[0] if symptom.topic is Topic.EVICTION else ""
+        groups.setdefault((symptom.topic, symptom.reason, symptom.container, check), []).append(symptom)
+    return [
+        replace(group[0], count=len({item.title for item in group if item.value["kind"] == group[0].value["kind"]}))
+        for group in groups.values()
+    ]

@@ -1,0 +1,94 @@
+"""Asks the rules how much room the nodes of a cluster have for a Pod."""
+
+import json
+from collections.abc import Iterator
+from fractions import Fraction
+from typing import Any, NamedTuple
+
+from podlaw.answers.pipeline import Ask
+from podlaw.cluster.resources import NODES, PODS
+from podlaw.diagnosis.inventory import Inventory, items_at, name_of, uid_of
+from podlaw.diagnosis.questions import is_eligible
+from podlaw.engine.values.quantity import parse
+from podlaw.manifests.decoder import encode
+from podlaw.manifests.json_path import text_at
+from podlaw.messages.request_builder import request_with
+from podlaw.v1 import policy_pb2 as pb
+
+
+class _Shortage(NamedTuple):
+    node: str
+    resource: str
+    requested: str
+    free: str
+    allocatable: str
+
+    @property
+    def share(self) -> float:
+        return float(parse(self.free).exact / parse(self.requested).exact)
+
+    def text(self, holder: str) -> str:
+        if self.resource == PODS.plural:
+            return f"Node {self.node} has reached its maximum number of Pods, {self.allocatable}."
+        return (
+            f"Short of {self.resource}: the Pod requests {self.requested}. The largest request that {holder} has room"
+            f" for is {self.free if self.share > 0 else 0} (node {self.node}, {self.allocatable} allocatable)."
+        )
+
+
+class NodeRoom:
+    """The room on each node; waiting Pods that request the same resources share one evaluation of it."""
+
+    def __init__(self, inventory: Inventory, ask: Ask, kubernetes: str) -> None:
+        """Take the cluster and the rules."""
+        self._inventory, self._ask, self._kubernetes = inventory, ask, kubernetes
+        self._rooms: dict[tuple[str, ...], list[dict[str, str]]] = {}
+
+    def causes(self, pod: Any) -> Iterator[str]:
+        """Yield which resources are short on the node of a Pod, or on all that it may use."""
+        listing, bound = self._inventory.listing(NODES), text_at(pod, "spec", "nodeName")
+        if error := listing.error or self._inventory.listing(PODS).error:
+            yield f"The room on the nodes was not checked: {error}"
+            return
+        nodes = [node for node in listing.items if (name_of(node) == bound if bound else is_eligible(pod, node))]
+        if not nodes:
+            yield f"Node {bound} is gone." if bound else "No node matches its node selector, affinity and tolerations."
+            return
+        requested = {room["resource"]: room["requested"] for room in self._fit(pod, nodes[0], [])}
+        if not requested:
+            yield "The room on the nodes was not checked: the rules have no answer for this Pod."
+            return
+        shortages = {name_of(node): self._shortages(pod, node, requested) for node in nodes}
+        closest = min(shortages, key=lambda name: (len(shortages[name]), -sum(item.share for item in shortages[name])))
+        is_pinned = bound or any(owner["kind"] == "DaemonSet" for owner in items_at(pod, "metadata", "ownerReferences"))
+        if not shortages[closest]:
+            yield (
+                f"podlaw finds room on node {closest}, but the cluster wins: the room may be new, or something else"
+                " keeps the Pod away, such as a volume, a port or Pod affinity."
+            )
+        elif is_pinned or len(shortages[closest]) > 1:
+            yield from (
+                shortage.text("its node" if is_pinned else "the closest node") for shortage in shortages[closest]
+            )
+        else:
+            single = sorted((items[0] for items in shortages.values() if len(items) == 1), key=lambda item: item.share)
+            yield from {shortage.resource: shortage.text("a node") for shortage in single}.values()
+
+    def _shortages(self, pod: Any, node: Any, requested: dict[str, str]) -> list[_Shortage]:
+        name = name_of(node)
+        key = name, text_at(pod, "spec", "nodeName") and uid_of(pod), *requested
+        if key not in self._rooms:
+            on_node = self._inventory.listing(PODS).where(("spec", "nodeName"), name)
+            self._rooms[key] = self._fit(pod, node, [other for other in on_node if uid_of(other) != uid_of(pod)])
+        return [
+            _Shortage(name, room["resource"], requested[room["resource"]], room["free"], room["allocatable"])
+            for room in self._rooms[key]
+            if parse(requested[room["resource"]]).exact > max(parse(room["free"]).exact, Fraction())
+        ]
+
+    def _fit(self, pod: Any, node: Any, others: list[Any]) -> list[dict[str, str]]:
+        wanted = pb.EvaluateRequest(kubernetes=self._kubernetes, question="fit", node=pb.NodeState(stored=True))
+        wanted.node.node.manifest = encode(node)
+        wanted.node.pods.extend(pb.KubernetesObject(manifest=encode(other)) for other in others)
+        conclusions = self._ask(request_with({"pod": {**pod, "status": {}}}, wanted)).verdict.conclusions
+        return list(json.loads(conclusions.more["fitResources"].json or "[]"))

@@ -1,0 +1,173 @@
+"""Fixes: the least harmful change of an object's own requests and limits that solves its rejections.
+
+The policy judges each change that is tried. The rules in ``rules/fixes`` say which to prefer, and what it risks.
+"""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+from podlaw.analysis.fixes.search import Search
+from podlaw.analysis.fixes.trials import Amount, Amounts, Trials, direction, path_of, text_at
+from podlaw.engine.policy import Policy
+from podlaw.engine.values.functions import quantity_of
+from podlaw.engine.verdict import Finding, Request, Verdict
+from podlaw.manifests.json_path import at
+
+
+@dataclass(frozen=True, slots=True)
+class Change:
+    """One amount of the object: its path, and its text before and after ("" if it is absent)."""
+
+    path: str
+    before: str
+    after: str
+
+
+@dataclass(frozen=True, slots=True)
+class Fix:
+    """The changes that solve the rejections of an object; without any, ``conflict`` contains what prevents it.
+
+    ``risks`` say what its cuts can cause; ``alternatives`` together make the cuts unnecessary. ``quota_needs`` are the
+    changes of ResourceQuotas without which not all replicas are admitted; ``alternative_quota_needs`` are those for
+    the alternatives. ``after_changes`` and ``without_cuts`` are the verdicts on the object that each way leads to.
+    """
+
+    changes: tuple[Change, ...] = ()
+    conflict: tuple[Finding, ...] = ()
+    risks: tuple[str, ...] = ()
+    alternatives: tuple[str, ...] = ()
+    quota_needs: tuple[str, ...] = ()
+    alternative_quota_needs: tuple[str, ...] = ()
+    after_changes: Verdict | None = field(default=None, repr=False, compare=False)
+    without_cuts: Verdict | None = field(default=None, repr=False, compare=False)
+
+
+def find_fix(policy: Policy, request: Request, verdict: Verdict, is_cancelled: Callable[[], bool] | None = None) -> Fix:
+    """Return a change of requests and limits that solves the rejections of an object in every order.
+
+    It has the least harm, and then the fewest changes; for several containers, a better one may exist.
+    ``verdict`` is the answer to the request.
+
+    :raises Cancelled: if ``is_cancelled`` returns true.
+    """
+    inputs = policy.outline.fact_schema.inputs
+    judged = next((name for name, declared in inputs.items() if declared.type.kind and request.inputs.get(name)), "")
+    no_fix = Fix(conflict=verdict.refusals[:1])
+    if not judged or verdict.allowed:
+        return no_fix
+    trials = Trials(policy, request, judged, verdict, is_cancelled)
+    if any(text and quantity_of(text) is None for text in trials.mended.values()):
+        return no_fix
+    search = Search(trials)
+    changes = search.run()
+    if changes is None:
+        return Fix(conflict=search.conflict or no_fix.conflict)
+    fix = _fix(trials, changes, _advice(trials, changes))
+    if not fix.changes:
+        return replace(fix, conflict=no_fix.conflict)
+    return (_within_quota(trials, changes, fix) if fix.quota_needs else None) or fix
+
+
+def _within_quota(trials: Trials, changes: Amounts, safest: Fix) -> Fix | None:
+    """Return a moderate cut in place of a raise for which the quota has no room; None if there is none."""
+    raised = sorted(
+        {amount[1] for amount, text in changes.items() if direction(trials.effective(amount), text) == "raise"}
+    )
+    tried = [changes]
+    for scarce in dict.fromkeys((*((resource,) for resource in raised), tuple(raised))) if raised else ():
+        cut = Search(trials, scarce).run()
+        if cut is None or cut in tried:
+            continue
+        tried.append(cut)
+        advice = _advice(trials, cut)
+        if not advice.get("quotaNeeds") and not advice.get("isDrastic"):
+            fix = _changing(trials, cut, advice)
+            if not fix.risks:
+                return fix
+            if safest.risks:
+                return replace(
+                    safest, changes=fix.changes, risks=fix.risks, quota_needs=(), after_changes=fix.after_changes
+                )
+            return _with_alternative(fix, trials, changes, (), safest.quota_needs)
+    return None
+
+
+def _without_cuts(trials: Trials, changes: Amounts) -> Amounts:
+    """Return the harmless changes. An amount that was raised to meet a cut one rises to the uncut value."""
+    cuts = {
+        amount: text
+        for amount, text in changes.items()
+        if (word := direction(trials.effective(amount), text))
+        and trials.rules.harm(str(amount[0][-1]), amount[1], word)
+    }
+
+    def level(amount: Amount) -> object:
+        return amount[0][:-1], amount[1], quantity_of(changes[amount])
+
+    uncut = {level(amount): trials.effective(amount) for amount in cuts}
+    return {amount: uncut.get(level(amount)) or text for amount, text in changes.items() if amount not in cuts}
+
+
+def _advice(trials: Trials, changes: Amounts) -> Mapping[str, Any]:
+    """Return what the rules say about the effect of changes, which includes that on defaults."""
+    verdict = trials.verdict(changes)
+    values = {value.path: value.value for value in verdict.values}
+    effects = {}
+    for resource in dict.fromkeys(resource for _, resource in changes):
+        for steps in trials.lists:
+            amount = steps, resource
+            old = trials.effective(amount)
+            new = changes.get(amount, trials.written(amount)) or values.get(path_of(amount), "")
+            if word := direction(old, new):
+                effect = {
+                    "side": steps[-1],
+                    "resource": resource,
+                    "direction": word,
+                    "old": old or None,
+                    "new": new or None,
+                }
+                effects[repr(effect)] = effect
+    unsolved = trials.rejections(trials.verdict(_without_cuts(trials, changes)))
+    return trials.rules.advice(trials.request, unsolved, list(effects.values()), verdict)
+
+
+def _fix(trials: Trials, changes: Amounts, advice: Mapping[str, Any]) -> Fix:
+    """Return the fix with these changes, and the way around its cuts if the rules know one."""
+    fix, widenings = _changing(trials, changes, advice), _texts(advice, "alternatives")
+    if not widenings or advice.get("isUnavoidable"):
+        return fix
+    harmless = _without_cuts(trials, changes)
+    has_quotas = trials.request.inputs.get("resourceQuotas")
+    needs = _texts(_advice(trials, harmless), "quotaNeeds") if has_quotas else ()
+    return _with_alternative(fix, trials, harmless, widenings, needs)
+
+
+def _changing(trials: Trials, changes: Amounts, advice: Mapping[str, Any]) -> Fix:
+    edits = trials.edits(changes).items()
+    return Fix(
+        tuple(Change(path_of(amount), text_at(trials.object, amount), text) for amount, text in edits),
+        risks=_texts(advice, "risks"),
+        quota_needs=_texts(advice, "quotaNeeds"),
+        after_changes=trials.verdict(changes) if edits else None,
+    )
+
+
+def _with_alternative(
+    fix: Fix, trials: Trials, harmless: Amounts, widenings: tuple[str, ...], needs: tuple[str, ...]
+) -> Fix:
+    """Return a fix with its alternative: wider limits, and harmless changes of the object."""
+    holders = {steps[:-2] for steps in trials.lists}
+    names = {holder: name for holder in holders if (name := at(trials.object, (*holder, "name")))}
+    settings = []
+    for (steps, resource), text in trials.edits(harmless).items():
+        name = names.get(steps[:-2])
+        amount = ".".join(map(str, (*(steps[-1:] if name else steps), resource)))
+        settings.append(f"set {amount}{f' of {name}' if name and len(names) > 1 else ''} to {text}")
+    return replace(
+        fix, alternatives=(*widenings, *settings), alternative_quota_needs=needs, without_cuts=trials.verdict(harmless)
+    )
+
+
+def _texts(advice: Mapping[str, Any], name: str) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(advice.get(name, ())))

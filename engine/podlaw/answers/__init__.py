@@ -1,0 +1,1 @@
+"""Evaluates the objects of manifests."""

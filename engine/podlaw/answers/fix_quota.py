@@ -1,0 +1,46 @@
+"""Says with each fix which quotas run short once all fixes of its namespace are applied."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+from typing import Final
+
+from podlaw.answers.namespaces import Member
+from podlaw.messages.fix_notes import QUOTA_NEEDED, is_risky
+from podlaw.v1 import policy_pb2 as pb
+
+_MAX_OTHERS: Final = 5
+"""The most findings about other objects in one note."""
+
+
+def note_quota_needs(
+    fixes: Mapping[int, tuple[str, pb.Finding, str]], before: Iterable[Member], after: Iterable[Member]
+) -> None:
+    """Write the notes, given the objects with findings before and after the fixes.
+
+    ``fixes`` has the namespace, the first finding with changes and the key of its note, by the position of the subject.
+    What the fixes do to other objects is noted with the first one of the namespace.
+    """
+    known = {(member.subject.title, finding.summary) for member in before for finding in member.findings}
+    firsts = {namespace: position for position, (namespace, *_) in reversed(list(fixes.items()))}
+    own: dict[int, list[str]] = defaultdict(list)
+    others: dict[int | None, dict[str, str]] = defaultdict(dict)
+    for member in after:
+        subject = member.subject
+        position = next((position for position in member.positions if position in fixes), None)
+        for text in (finding.summary for finding in member.findings if finding.explanation.at_least):
+            if position is not None:
+                own[position].append(text)
+            elif (subject.title, text) not in known:
+                others[firsts.get(subject.namespace)].setdefault(text, f"for {subject.kind} {subject.name}, {text}")
+    for position, (_, finding, key) in fixes.items():
+        if texts := own[position] or list(others[position].values())[:_MAX_OTHERS]:
+            change = "cut" if key == QUOTA_NEEDED and is_risky([finding]) else "fix"
+            finding.explanation.more[key] = f"after the {change}, {'; '.join(texts)}"
+
+
+def drop_repeated_need(findings: Iterable[pb.Finding], member: Member) -> None:
+    """Remove the quota that a workload needs by itself, if a finding names the one that its whole namespace needs."""
+    if any(finding.explanation.at_least for finding in member.findings):
+        for finding in findings:
+            if not finding.changes:
+                finding.explanation.more.pop(QUOTA_NEEDED, None)

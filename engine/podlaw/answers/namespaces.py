@@ -1,0 +1,211 @@
+"""Asks the rules about each namespace as a whole, and finds the object that each finding is about."""
+
+import json
+import re
+from collections import defaultdict
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Final
+
+from podlaw.answers.namespace_request import evaluated_template, namespace_object, namespace_request
+from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.state import EVERYWHERE, ClusterState, is_surrounding
+from podlaw.manifests.subjects import CLAIM, LIMITING, QUOTA, Subject
+from podlaw.messages.request_builder import request_with
+from podlaw.v1 import policy_pb2 as pb
+
+Evaluated = tuple[Subject, pb.Verdict | None]
+Evaluate = Callable[[pb.EvaluateRequest], pb.Verdict | list[tuple[str, str]]]
+"""Returns the verdict on a request, or its errors as pairs of a field and a text."""
+
+APPLY: Final = "apply"
+CONTROLLERS: Final = "controllers"
+"""The stages of the findings: what the API server rejects at once, and what runs short later."""
+
+_ROOT: Final = re.compile(r"(objects|resourceQuotas)\[(\d+)\]\.?(.*)", re.DOTALL)
+_NODE: Final = "Node"
+_NOT_CHECKED: Final = "notChecked"
+_SHORTAGE: Final = "shortage"
+_NEEDS: Final = "quotaNeeds"
+
+
+@dataclass(slots=True)
+class Member:
+    """An object of a namespace, its findings, and why it is not checked.
+
+    ``positions`` are those of its Pods and claims, or its own, among the evaluated subjects.
+    """
+
+    subject: Subject
+    positions: list[int] = field(default_factory=list)
+    findings: list[pb.Finding] = field(default_factory=list)
+    gap: str = ""
+
+
+class Namespaces:
+    """The objects of a state by namespace; :meth:`check` gives them their findings."""
+
+    def __init__(
+        self,
+        state: ClusterState,
+        evaluated: Sequence[Evaluated],
+        evaluate: Evaluate,
+        node_count: int = 0,
+        ignored: Container[str] = (),
+    ) -> None:
+        """Take the verdict on each subject alone, and the names of the findings that do not make a gap."""
+        self._ignored = ignored
+        self._state, self._evaluated, self._evaluate = state, evaluated, evaluate
+        self._kubernetes = next((verdict.kubernetes for _, verdict in evaluated if verdict is not None), "")
+        self._validates = True
+        self._by_name: dict[tuple[str, ...], list[Member]] = defaultdict(list)
+        self.members: dict[str, list[Member]] = defaultdict(list)
+        self._node_count = node_count or len({subject.name for subject in state.objects if subject.kind == _NODE})
+        for subject in state.objects:
+            if subject.kind not in ("", _NODE) and not is_surrounding(subject):
+                self._add(subject)
+        for position, (subject, _) in enumerate(evaluated):
+            self._member(subject).positions.append(position)
+
+    def _add(self, subject: Subject) -> Member:
+        member = Member(subject)
+        self.members[subject.namespace].append(member)
+        self._by_name[subject.namespace, subject.kind, subject.name, subject.place].append(member)
+        return member
+
+    def _member(self, subject: Subject) -> Member:
+        """Return the object that a subject is, or is created by."""
+        if subject.owner is not None:
+            subject = replace(subject, kind=subject.owner.kind, value=subject.owner.manifest, owner=None)
+        for member in reversed(self._by_name[subject.namespace, subject.kind, subject.name, subject.place]):
+            path = member.subject.path
+            if subject.path[: len(path)] == path and subject.source is member.subject.source:
+                return member
+        return self._add(replace(subject, path=()))
+
+    @property
+    def names(self) -> list[str]:
+        """The names of the namespaces."""
+        return [name for name in self.members if name != EVERYWHERE]
+
+    def checked(self, after_fixes: Collection[str] = ()) -> Iterator[Member]:
+        """Check each namespace that has a ResourceQuota, workload or claim; yield the objects with findings or a gap.
+
+        With ``after_fixes``, check only these namespaces, and take their templates to be valid.
+        """
+        self._validates = not after_fixes
+        relevant = {subject.namespace for subject, _ in self._evaluated if subject.owner or subject.kind == CLAIM}
+        for name in after_fixes or self.names:
+            if name in relevant or self._state.limits_in(name, QUOTA):
+                self.check(name)
+        return (member for members in self.members.values() for member in members if member.findings or member.gap)
+
+    def check(self, namespace: str) -> list[dict[str, str]]:
+        """Ask about one namespace, and return the quota that it needs. Malformed objects are left out, with a gap."""
+        quotas = self._state.limits_in(namespace, QUOTA)
+        members = self.members[namespace][:] if quotas else _relevant_without_quotas(self.members[namespace])
+        if not members:
+            return []
+        verdict = self._ask(namespace, members)
+        if isinstance(verdict, list) and _mark_malformed(members, verdict):
+            members = [member for member in members if not member.gap]
+            verdict = self._ask(namespace, members) if members else pb.Verdict()
+        if isinstance(verdict, list):
+            reason = ": ".join(filter(None, verdict[0]))
+            for member in members:
+                member.gap = f"its namespace as a whole could not be evaluated: {reason}"
+            return []
+        for finding in verdict.findings:
+            root = _ROOT.match(finding.root)
+            if root is None or (root[1] == "objects" and int(root[2]) >= len(members)):
+                continue
+            member = members[int(root[2])] if root[1] == "objects" else self._member(quotas[int(root[2])])
+            if _NOT_CHECKED not in finding.explanation.more:
+                _attach(finding, member)
+            elif finding.name not in self._ignored:
+                member.gap = member.gap or finding.summary
+        conclusions = verdict.conclusions.more
+        return json.loads(conclusions[_NEEDS].json) if _NEEDS in conclusions else []
+
+    def _ask(self, namespace: str, members: Sequence[Member]) -> pb.Verdict | list[tuple[str, str]]:
+        objects = list(map(self._object, members))
+        malformed = (member.subject for member in self.members[namespace] if member.gap and member.positions)
+        unknown = {subject.object_key: subject for subject in (*self._state.unknown_users[namespace], *malformed)}
+        for member, sent in zip(members, objects, strict=True):
+            sent.unknown_usage |= member.subject.object_key in unknown
+        present = {member.subject.object_key for member in members}
+        objects += (_stand_in(subject) for key, subject in unknown.items() if key not in present)
+        request = namespace_request(self._state, namespace, objects, self._kubernetes)
+        request.node_count = self._node_count
+        return self._evaluate(request)
+
+    def _object(self, member: Member) -> pb.NamespaceObject:
+        """Return an object for the rules; for an update, with the stored one."""
+        sent = namespace_object(member.subject.kind, member.subject.value, self._templates(member))
+        sent.unknown_usage = any(
+            subject.kind not in LIMITING and (verdict is None or self._state.has_unknown_usage(subject))
+            for subject, verdict in map(self._evaluated.__getitem__, member.positions)
+        )
+        if previous := self._state.previous.get(member.subject.object_key):
+            sent.stored.CopyFrom(namespace_object(member.subject.kind, previous.value))
+            wanted = pb.EvaluateRequest(kubernetes=self._kubernetes)
+            for subject in previous.subjects:
+                verdict = self._evaluate(request_with(self._state.inputs_for(replace(subject, may_exist=True)), wanted))
+                if not isinstance(verdict, list):
+                    sent.stored.templates.append(evaluated_template(subject, verdict))
+        return sent
+
+    def _templates(self, member: Member) -> Iterator[pb.EvaluatedTemplate]:
+        for subject, verdict in map(self._evaluated.__getitem__, member.positions):
+            if verdict is not None and subject.kind not in LIMITING:
+                yield evaluated_template(subject, verdict, self._alone(subject, verdict))
+
+    def _alone(self, subject: Subject, verdict: pb.Verdict) -> pb.Verdict | None:
+        """Return the verdict on a template in a file without the defaults of LimitRanges."""
+        if subject.owner is None or subject.source is None or not self._validates:
+            return None
+        if not verdict.conclusions.annotation:
+            return verdict
+        wanted = pb.EvaluateRequest(kubernetes=self._kubernetes, facets=["annotation"])
+        alone = self._evaluate(request_with(ClusterState().inputs_for(subject), wanted))
+        return None if isinstance(alone, list) else alone
+
+
+def shortages_among(findings: Iterable[pb.Finding]) -> list[str]:
+    """Return what findings say about room for all replicas, without the advice that follows."""
+    return [finding.explanation.more[_SHORTAGE] for finding in findings if _SHORTAGE in finding.explanation.more]
+
+
+def _stand_in(subject: Subject) -> pb.NamespaceObject:
+    """Return only the name of an object that takes room, but is malformed or in another namespace."""
+    metadata = {"name": subject.name, "uid": text_at(subject.value, "metadata", "uid")}
+    sent = namespace_object(subject.kind, {"metadata": metadata})
+    sent.unknown_usage = True
+    return sent
+
+
+def _relevant_without_quotas(members: Sequence[Member]) -> list[Member]:
+    """Return the objects that are evaluated, the autoscalers, and their targets."""
+    references = [at(member.subject.value, ("spec", "scaleTargetRef")) for member in members]
+    targets = {(text_at(reference, "kind"), text_at(reference, "name")) for reference in references if reference}
+    return [
+        member
+        for member, reference in zip(members, references, strict=True)
+        if member.positions or reference or (member.subject.kind, member.subject.name) in targets
+    ]
+
+
+def _mark_malformed(members: Sequence[Member], errors: Sequence[tuple[str, str]]) -> bool:
+    """Give each object that an error is about a gap; return whether there is one."""
+    for path, text in errors:
+        if (root := _ROOT.match(path)) and root[1] == "objects" and int(root[2]) < len(members):
+            members[int(root[2])].gap = f"{root[3]} {text}".strip()
+    return any(member.gap for member in members)
+
+
+def _attach(finding: pb.Finding, member: Member) -> None:
+    subject = member.subject
+    finding.root = ""
+    finding.object.CopyFrom(pb.ObjectReference(kind=subject.kind, namespace=subject.namespace, name=subject.name))
+    if finding not in member.findings:  # a ResourceQuota can apply to all namespaces
+        member.findings.append(finding)

@@ -1,0 +1,343 @@
+"""The answers about the objects of manifests."""
+
+from collections import Counter
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from enum import StrEnum
+from itertools import islice
+from typing import TYPE_CHECKING, Final
+
+from podlaw.answers.fix_quota import drop_repeated_need, note_quota_needs
+from podlaw.answers.namespaces import Member, Namespaces, shortages_among
+from podlaw.manifests.documents import Documents
+from podlaw.manifests.json_path import changed, steps_of
+from podlaw.manifests.notices import in_unit
+from podlaw.manifests.subjects import LIMIT_RANGE, POD, Subject
+from podlaw.messages.fix_notes import ALTERNATIVE_QUOTA_NEEDED, QUOTA_NEEDED
+from podlaw.messages.request_builder import is_own, request_with, unchecked_inputs
+from podlaw.v1 import policy_pb2 as pb
+
+if TYPE_CHECKING:
+    from google.rpc import status_pb2
+
+
+Ask = Callable[[pb.EvaluateRequest], pb.EvaluateResponse]
+
+
+class RefusedQuestion(Exception):
+    """A request that got an error status instead of a verdict."""
+
+    def __init__(self, status: "status_pb2.Status") -> None:
+        """Take the status."""
+        super().__init__(status.message)
+        self.status = status
+
+
+_ABOUT_QUOTAS: Final = {"quotaRoom", "quotaAmounts"}
+
+AFTER_ERROR: Final = "part of the input cannot be read, and may contain limits"
+"""Why nothing counts as admitted after an error of reading."""
+
+
+class Outcome(StrEnum):
+    """What podlaw says about an object."""
+
+    ADMITTED = "admitted"
+    REJECTED = "rejected"
+    NOT_CHECKED = "not checked"
+
+
+@dataclass(frozen=True, slots=True)
+class Answer:
+    """The answer for one subject: a verdict, or the errors of the request as pairs of a field and a text.
+
+    ``orders`` contains the answers for other orders of its LimitRanges, and ``later`` those to questions about the
+    admitted Pod, if requested. For a rejected Pod, it is the one that the changes of the findings lead to.
+    ``gap`` says why the object does not count as admitted although its verdict allows it.
+    ``after_changes`` and ``without_cuts`` are the verdicts that the advice leads to, where they are needed.
+    """
+
+    subject: Subject
+    limit_ranges: list[Subject]
+    verdict: pb.Verdict | None
+    errors: list[tuple[str, str]] = field(default_factory=list)
+    orders: pb.Orders | None = None
+    quotas: list[Subject] = field(default_factory=list)
+    later: list[pb.Answer] = field(default_factory=list)
+    gap: str = ""
+    unit: str = ""
+    after_changes: pb.Verdict | None = None
+    without_cuts: pb.Verdict | None = None
+
+    @property
+    def outcome(self) -> Outcome:
+        """Whether the object is admitted, rejected or not checked."""
+        if self.refused or self.subject.cluster_message:
+            return Outcome.REJECTED
+        return Outcome.NOT_CHECKED if self.verdict is None or self.gap else Outcome.ADMITTED
+
+    @property
+    def reason(self) -> str:
+        """Why the object is not checked; "" if it is."""
+        return "" if self.outcome is Outcome.REJECTED else "; ".join(self.error_texts) or self.gap
+
+    def with_findings(self, findings: Iterable[pb.Finding]) -> "Answer":
+        """Return the answer with more findings; a rejection among them rejects the object. An error stays one."""
+        if self.verdict is None:
+            return self
+        added = list(findings)
+        verdict = pb.Verdict()
+        verdict.CopyFrom(self.verdict)
+        verdict.findings.extend(added)
+        verdict.allowed &= all(finding.severity != pb.SEVERITY_REFUSED for finding in added)
+        return replace(self, verdict=verdict)
+
+    @property
+    def title(self) -> str:
+        """The name that people use for the subject."""
+        return self.subject.title
+
+    @property
+    def label(self) -> str:
+        """The title with the unit."""
+        return in_unit(self.title, self.unit)
+
+    @property
+    def error_texts(self) -> list[str]:
+        """Why there is no verdict: each error with its field."""
+        return [f"{path}: {text}" if path else text for path, text in self.errors]
+
+    @property
+    def refused(self) -> bool:
+        """Whether Kubernetes would reject the object."""
+        return self.verdict is not None and not self.verdict.allowed
+
+    @property
+    def findings(self) -> list[pb.Finding]:
+        """Return the findings about the subject."""
+        return list(self.verdict.findings) if self.verdict is not None else []
+
+    @property
+    def refusals(self) -> list[pb.Finding]:
+        """Return the findings for which Kubernetes rejects the object; those that it reports come first."""
+        return [one for one in self.findings if one.severity == pb.SEVERITY_REFUSED]
+
+    @property
+    def warnings(self) -> list[pb.Finding]:
+        """Return the warnings about the subject itself; those about what limits it belong to other answers."""
+        warnings = [finding for finding in self.findings if finding.severity == pb.SEVERITY_WARNING]
+        return warnings if self.subject.kind == LIMIT_RANGE else list(filter(is_own, warnings))
+
+    @property
+    def shortages(self) -> list[str]:
+        """Return the ResourceQuotas that have no room for all missing replicas of an admitted workload."""
+        return shortages_among(self.findings)
+
+
+def answer_about(subject: Subject, findings: Iterable[pb.Finding], documents: Documents) -> Answer:
+    """Return the answer about an object that has findings but no evaluation of its own, such as a Service."""
+    answer = Answer(subject, [], pb.Verdict(allowed=True), gap=_gap(subject, documents), unit=documents.unit)
+    return answer.with_findings(findings)
+
+
+def _gap(subject: Subject, documents: Documents) -> str:
+    return documents.state.gap_for(subject) or (AFTER_ERROR if documents.errors else "")
+
+
+def answers(
+    documents: Documents, wanted: pb.EvaluateRequest, ask: Ask, later: Sequence[pb.EvaluateRequest] = ()
+) -> Iterator[Answer]:
+    """Yield the answers for all subjects, in order; in each unit, those for other objects with findings follow.
+
+    ``wanted`` is a request without objects; ``ask`` returns the response to one, or raises :class:`RefusedQuestion`.
+    ``later`` are questions about each Pod after its admission, which replaces the Pods of their nodes. A rejected Pod
+    is first changed as its findings propose; without changes, there are no answers.
+    """
+    return with_namespaces(single_answers(documents, wanted, ask, later), documents, ask)
+
+
+def single_answers(
+    documents: Documents, wanted: pb.EvaluateRequest, ask: Ask, later: Sequence[pb.EvaluateRequest] = ()
+) -> Iterator[Answer]:
+    """Yield the answer for each subject as if it came alone; the arguments are those of :func:`answers`."""
+    for part in documents.parts:
+        yield from _unit_answers(part, wanted, ask, later)
+
+
+def with_namespaces(singles: Iterable[Answer], documents: Documents, ask: Ask, node_count: int = 0) -> Iterator[Answer]:
+    """Yield the result of :func:`single_answers` with the findings about each namespace as a whole."""
+    remaining = iter(list(singles))
+    for part in documents.parts:
+        results = list(islice(remaining, len(part.subjects)))
+        members = list(namespaces_of(results, part, ask, node_count).checked())
+        _check_fixes(results, members, part, ask, node_count)
+        for member in members:
+            findings = _without(pb.Verdict(findings=member.findings), part.ignored).findings
+            if not findings and not member.gap:
+                continue
+            if not member.positions:
+                member.positions.append(len(results))
+                results.append(answer_about(member.subject, (), part))
+                documents.skipped -= Counter([member.subject.kind])
+            at = next((position for position in member.positions if results[position].refused), member.positions[0])
+            drop_repeated_need(results[at].findings, member)
+            results[at] = results[at].with_findings(findings)
+            for position in member.positions:
+                results[position] = replace(results[position], gap=results[position].gap or member.gap)
+        yield from results
+
+
+def _check_fixes(singles: Sequence[Answer], members: list[Member], unit: Documents, ask: Ask, node_count: int) -> None:
+    """Check the namespaces again with the fixes applied, and note with each fix the quota that it needs."""
+    fixable = {
+        position: finding
+        for position, answer in enumerate(singles)
+        if answer.quotas and answer.after_changes is not None
+        for finding in islice((finding for finding in answer.findings if finding.changes), 1)
+    }
+
+    def check(noted: Mapping[int, str]) -> None:
+        """Write these notes, by position. Objects without one get their changes, too."""
+        fixed = list(singles)
+        for position in fixable:
+            answer, is_uncut = singles[position], noted.get(position) == ALTERNATIVE_QUOTA_NEEDED
+            verdict = _under_wider_limits(answer.without_cuts) if is_uncut else answer.after_changes
+            fixed[position] = replace(answer, verdict=verdict)
+        fixes = {at: (singles[at].subject.namespace, fixable[at], key) for at, key in noted.items()}
+        after = namespaces_of(fixed, unit, ask, node_count).checked({name for name, *_ in fixes.values()})
+        note_quota_needs(fixes, members, after)
+
+    cuts = [position for position in fixable if singles[position].without_cuts is not None]
+    if fixable:
+        check(dict.fromkeys(fixable, QUOTA_NEEDED) | dict.fromkeys(cuts, ALTERNATIVE_QUOTA_NEEDED))
+    if cuts:
+        check(dict.fromkeys(cuts, QUOTA_NEEDED))
+
+
+def _under_wider_limits(verdict: pb.Verdict | None) -> pb.Verdict:
+    """Return a verdict without its rejections, which the alternative to a cut solves."""
+    admitted = pb.Verdict()
+    admitted.CopyFrom(verdict or pb.Verdict())
+    admitted.ClearField("findings")
+    return admitted
+
+
+def namespaces_of(singles: Iterable[Answer], unit: Documents, ask: Ask, node_count: int = 0) -> Namespaces:
+    """Return the namespaces of one unit; without ``node_count``, the Nodes among its objects count."""
+
+    def evaluate(request: pb.EvaluateRequest) -> pb.Verdict | list[tuple[str, str]]:
+        try:
+            return ask(request).verdict
+        except RefusedQuestion as refused:
+            return list(_errors(refused.status, [], []))
+
+    evaluated = [(answer.subject, answer.verdict) for answer in singles]
+    return Namespaces(unit.state, evaluated, evaluate, node_count, unit.ignored)
+
+
+def _unit_answers(
+    documents: Documents, wanted: pb.EvaluateRequest, ask: Ask, later: Sequence[pb.EvaluateRequest]
+) -> Iterator[Answer]:
+    with_verdicts = pb.EvaluateRequest(advice_verdicts=wanted.advice)
+    with_verdicts.MergeFrom(wanted)
+    for subject in documents.subjects:
+        limit_ranges, quotas = documents.around(subject), documents.quotas_of(subject)
+        if subject.error:
+            yield Answer(subject, limit_ranges, None, [("", subject.error)], unit=documents.unit)
+            continue
+        try:
+            answered = _answered(subject, with_verdicts if quotas or later else wanted, documents, ask)
+        except RefusedQuestion as refused:
+            yield Answer(
+                subject, limit_ranges, None, list(_errors(refused.status, limit_ranges, quotas)), unit=documents.unit
+            )
+            continue
+        if subject.unknown_resources:
+            _drop_uncertain(answered, subject.unknown_resources)
+        orders = answered.orders if answered.HasField("orders") else None
+        gap = unchecked_inputs(answered.verdict) or _gap(subject, documents)
+        verdict = _without(answered.verdict, documents.ignored)
+        fixed = answered.after_changes if answered.HasField("after_changes") else None
+        uncut = answered.without_cuts if answered.HasField("without_cuts") else None
+        admitted = verdict if verdict.allowed or fixed is None else fixed
+        asked = [_later(admitted, question, ask) for question in later if admitted.allowed and subject.kind == POD]
+        yield Answer(subject, limit_ranges, verdict, [], orders, quotas, asked, gap, documents.unit, fixed, uncut)
+
+
+def _drop_uncertain(response: pb.EvaluateResponse, unknown_resources: Iterable[str]) -> None:
+    """Keep only rejections about other resources: to the rules, an unknown amount looked like a missing one."""
+    verdict, uncertain = response.verdict, {"", *unknown_resources}
+    rejections = (finding for finding in verdict.findings if finding.severity == pb.SEVERITY_REFUSED)
+    certain = [finding for finding in rejections if finding.explanation.resource not in uncertain]
+    if any(finding.reported for finding in certain):
+        del verdict.findings[:]
+        verdict.findings.extend(certain)
+    elif verdict.allowed:
+        del verdict.findings[:]
+    else:
+        response.ClearField("orders")
+        verdict.CopyFrom(pb.Verdict(allowed=True, kubernetes=verdict.kubernetes, pod=verdict.pod))
+
+
+def _answered(subject: Subject, wanted: pb.EvaluateRequest, documents: Documents, ask: Ask) -> pb.EvaluateResponse:
+    """Return the answer about a subject; one that exists already does not need room in the ResourceQuotas again."""
+    state = documents.state
+    answered = ask(request_with(state.inputs_for(replace(subject, may_exist=False)), wanted))
+    if answered.verdict.allowed or not subject.may_exist or not documents.quotas_of(subject):
+        return answered
+    alone = ask(request_with(state.inputs_for(subject), wanted))
+    left = answered.verdict.conclusions.more
+    for name in _ABOUT_QUOTAS & set(left):  # they say how many more there could be
+        alone.verdict.conclusions.more[name].CopyFrom(left[name])
+    return alone
+
+
+def with_changes(subject: Subject, findings: Iterable[pb.Finding]) -> Subject:
+    """Return a subject with the changes that findings propose, or the same subject if there are none."""
+    value = subject.value
+    for change in (change for finding in findings for change in finding.changes):
+        value = changed(value, steps_of(change.path), change.after or None)
+    return subject if value is subject.value else replace(subject, value=value)
+
+
+def _later(verdict: pb.Verdict, question: pb.EvaluateRequest, ask: Ask) -> pb.Answer:
+    """Return the answer to a question about a Pod after its admission, without the Pod."""
+    request = pb.EvaluateRequest(kubernetes=verdict.kubernetes, pod=verdict.pod)
+    request.MergeFrom(question)
+    del request.node.pods[:]
+    request.node.pods.append(verdict.pod)
+    try:
+        answer = ask(request).verdict
+    except RefusedQuestion as refused:
+        return pb.Answer(question=question.question, refused=str(refused))
+    answer.ClearField("pod")
+    answer.ClearField("json_patch")
+    return pb.Answer(question=question.question, verdict=answer)
+
+
+def _without(verdict: pb.Verdict, ignored: Container[str]) -> pb.Verdict:
+    """Remove the warnings with ignored names from a verdict, and return it."""
+    kept = [one for one in verdict.findings if one.severity != pb.SEVERITY_WARNING or one.name not in ignored]
+    del verdict.findings[:]
+    verdict.findings.extend(kept)
+    return verdict
+
+
+def _errors(
+    status: "status_pb2.Status", limit_ranges: list[Subject], quotas: list[Subject]
+) -> Iterator[tuple[str, str]]:
+    """Yield the field and the text of each error; errors in a LimitRange or ResourceQuota also name its file."""
+    from google.rpc import error_details_pb2
+
+    around = (("limitRanges", limit_ranges), ("resourceQuotas", quotas))
+    places = {f"{name}[{at}]": one.place for name, objects in around for at, one in enumerate(objects)}
+    reported = False
+    for detail in status.details:
+        found = error_details_pb2.BadRequest()
+        if detail.Unpack(found):
+            for violation in found.field_violations:
+                reported = True
+                place = places.get(violation.field.partition(".")[0])
+                yield violation.field, f"{violation.description} [{place}]" if place else violation.description
+    if not reported:
+        yield "", status.message

@@ -1,0 +1,205 @@
+"""Takes the Pods of manifests to a node: one of the Nodes among them, or that of the request."""
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from itertools import islice
+from typing import Any, Final
+
+from podlaw.analysis.handover import PRESENCE
+from podlaw.answers.node_room import TOGETHER, SharedRoom, new_pod_count
+from podlaw.answers.pipeline import Answer, Ask, RefusedQuestion, with_changes
+from podlaw.manifests.decoder import decode, encode
+from podlaw.manifests.documents import Documents
+from podlaw.manifests.json_path import at, changed, text_at
+from podlaw.manifests.state import is_of
+from podlaw.manifests.subjects import POD, Subject
+from podlaw.messages.objects import read
+from podlaw.messages.request_builder import request_with
+from podlaw.v1 import policy_pb2 as pb
+
+_NODE: Final = "Node"
+_STATISTICS: Final = "node.summary.pods"
+"""The input that ``unknown`` names for a Pod without statistics."""
+
+
+def with_nodes(
+    singles: Iterable[Answer],
+    documents: Documents,
+    ask: Ask,
+    state: pb.NodeState | None = None,
+    report: pb.NodeReport | None = None,
+) -> Iterator[Answer]:
+    """Yield the result of ``single_answers``; where there is a node, each Pod has ``on_node`` and its findings.
+
+    If ``state`` has a summary, ``report`` receives the report on its node.
+    """
+    remaining = iter(list(singles))
+    for unit in documents.parts:
+        answers = list(islice(remaining, len(unit.subjects)))
+        nodes = [node for node in unit.state.objects if node.kind == _NODE and is_of(node.value, ("",))]
+        pods = [answer for answer in answers if _is_placed(answer)] if nodes or state is not None else []
+        if not pods:
+            yield from answers
+            continue
+        documents.skipped -= Counter({_NODE: len(nodes)})
+        placer = _Placer(unit, pods, ask)
+        placer.add_nodes(nodes, state or pb.NodeState(), pb.NodeReport() if report is None else report)
+        yield from (placer.placed(answer) if _is_placed(answer) else answer for answer in answers)
+
+
+def _is_placed(answer: Answer) -> bool:
+    return answer.subject.kind == POD and answer.verdict is not None and not answer.subject.unknown_resources
+
+
+def _node_name(subject: Subject) -> str:
+    return text_at(subject.value, "spec", "nodeName")
+
+
+class _Placer:
+    """Asks about the Pods of one unit on its nodes."""
+
+    def __init__(self, unit: Documents, pods: Sequence[Answer], ask: Ask) -> None:
+        self._unit, self._ask = unit, ask
+        self._kubernetes = next(answer.verdict.kubernetes for answer in pods if answer.verdict is not None)
+        self._bound: dict[str, list[Answer]] = defaultdict(list)
+        for answer in pods:
+            if not answer.refused or _is_stored(answer.subject):
+                self._bound["" if answer.subject.owner else _node_name(answer.subject)].append(answer)
+        self._names = {(pod.subject.namespace, pod.subject.name) for pod in pods if pod.subject.owner is None}
+        self._states: dict[str, pb.NodeState] = {}
+        self._has_nodes = False
+        self._room = SharedRoom()
+        self._running: set[tuple[str, str]] = set()
+        self._reported: set[tuple[str, str]] = set()
+
+    def add_nodes(self, nodes: Sequence[Subject], given: pb.NodeState, report: pb.NodeReport) -> None:
+        """Make the state of each node. Of several Nodes, the first gets the Pods and the summary of the request."""
+        self._has_nodes = bool(nodes)
+        by_name: dict[str, Subject | None] = {node.name: node for node in nodes}
+        for name, node in (by_name or {"": None}).items():
+            state = pb.NodeState(kubelet_config=given.kubelet_config)
+            if not self._states:
+                state.CopyFrom(given)
+            self._states[name] = state
+            state.only_pod = state.stored = False
+            if node is not None:
+                state.node.manifest = encode(node.value)
+                state.pods.extend(_sent(self._stored(answer)) for answer in self._bound[name])
+            self._running.update(_identity(read(pod, "", POD, [])) for pod in state.pods)
+            if state.summary:
+                unbound = self._bound[""] if nodes else [pod for pods in self._bound.values() for pod in pods]
+                self._add_measured(state, unbound, report)
+            state.only_pod = True
+
+    def _add_measured(self, state: pb.NodeState, unbound: Sequence[Answer], report: pb.NodeReport) -> None:
+        """Report on a node with Pods that name none, and leave those on it that have statistics."""
+        request = pb.EvaluateRequest(kubernetes=self._kubernetes, node=state)
+        request.node.pods.extend(_sent(changed(self._stored(answer), PRESENCE, "unbound")) for answer in unbound)
+        try:
+            report.CopyFrom(self._ask(request).node_report)
+        except RefusedQuestion:
+            return  # the answer about each Pod has the same error
+        measured = {pod.about for pod in report.pods if all(gap.input != _STATISTICS for gap in pod.unknown)}
+        added = range(len(state.pods), len(request.node.pods))
+        state.pods.extend(request.node.pods[index] for index in added if f"nodePods[{index}]" in measured)
+
+    def _stored(self, answer: Answer) -> Any:
+        """Return a Pod as a cluster has it, with the value of its PriorityClass, which the node's state lacks."""
+        subject, value = answer.subject, answer.subject.value
+        inputs = self._unit.state.inputs_for(subject)
+        if not _is_stored(subject) and answer.verdict is not None:
+            admitted = answer.verdict.pod
+            if not admitted.manifest:
+                admitted = self._ask(request_with(inputs, pb.EvaluateRequest(kubernetes=self._kubernetes))).verdict.pod
+            value = decode(admitted.manifest)
+        if "priorityClass" in inputs and at(value, ("spec", "priority")) is None:
+            value = changed(value, ("spec", "priority"), at(inputs, ("priorityClass", "value"), 0))
+        return self._identified(value, subject)
+
+    def _identified(self, value: Any, subject: Subject) -> Any:
+        """Return a Pod with the namespace and the name by which statistics find it; a workload lends its own."""
+        value = changed(value, ("metadata", "namespace"), subject.namespace)
+        if text_at(value, "metadata", "name"):
+            return value
+        owner = subject.owner
+        name = "-".join([owner.name, *re.findall("[a-z0-9]+", owner.group.lower())]) if owner else subject.stored_name
+        if (subject.namespace, name) in self._names:
+            name = subject.stored_name
+        return changed(value, ("metadata", "name"), name or None)
+
+    def placed(self, answer: Answer) -> Answer:
+        """Return an answer with what happens on the node; a problem of the node's state is a finding only once."""
+        subject = answer.subject
+        is_running = subject.owner is None and _identity(self._identified(subject.value, subject)) in self._running
+        on_node = self._on_node(subject, 0 if answer.refused or is_running else new_pod_count(subject))
+        fixed = with_changes(answer.subject, answer.refusals)
+        if fixed is not answer.subject:
+            on_node.after_fix.CopyFrom(self._on_node(fixed))
+        findings = []
+        for finding in on_node.findings:
+            key = on_node.node_name, finding.summary
+            is_new = finding.root != "node" or (self._has_nodes and key not in self._reported)
+            self._reported.add(key)
+            if is_new and finding.name not in self._unit.ignored:
+                findings.append(finding)
+        answer = answer.with_findings(findings)
+        if self._has_nodes:
+            answer = replace(answer, gap=answer.gap or subject.unknown_usage)
+        if answer.verdict is not None:
+            answer.verdict.on_node.CopyFrom(on_node)
+        return answer
+
+    def _on_node(self, subject: Subject, count: int = 0) -> pb.PodOnNode:
+        """Return what happens on the first node with room; ``count`` new Pods take their room, node by node."""
+        tried, hosts, placed = [], [], 0
+        for on_node in self._attempts(subject):
+            tried.append(on_node)
+            if taken := self._room.take(on_node, count - placed):
+                hosts.append(on_node)
+                placed += taken
+            if placed == count and on_node.fit.fits == pb.DECISION_YES:
+                break
+        best = min(hosts or tried, key=lambda pod: (pod.fit.fits != pb.DECISION_YES, pod.fit.fits == pb.DECISION_NO))
+        if placed < count and best.fit.fits == pb.DECISION_YES:
+            text = f"the Pod {self._room.shortage(best, placed, count)}"
+            if len(self._states) > 1:
+                text += f". The {len(self._states)} nodes were filled in order; the scheduler may pack them differently"
+            best.findings.add(
+                name=TOGETHER, severity=pb.SEVERITY_WARNING, root="pod", object=best.object, message=text, summary=text
+            )
+        return best
+
+    def _attempts(self, subject: Subject) -> Iterator[pb.PodOnNode]:
+        """Yield what happens to a Pod on its own: on the node that it names, or else on each."""
+        name = _node_name(subject) if self._has_nodes else ""
+        if name and name not in self._states:
+            yield _unknown("node.node", f"is missing: the Pod is bound to node {name}")
+            return
+        inputs = self._unit.state.inputs_for(replace(subject, value=self._identified(subject.value, subject)))
+        for state in [self._states[name]] if name else self._states.values():
+            try:
+                request = request_with(inputs, pb.EvaluateRequest(kubernetes=self._kubernetes, node=state))
+                yield self._ask(request).verdict.on_node
+            except RefusedQuestion as error:
+                yield _unknown("node", str(error))
+
+
+def _identity(pod: Any) -> tuple[str, str]:
+    return text_at(pod, "metadata", "namespace") or "default", text_at(pod, "metadata", "name")
+
+
+def _is_stored(subject: Subject) -> bool:
+    return subject.owner is None and bool(text_at(subject.value, "metadata", "uid"))
+
+
+def _sent(value: Any) -> pb.KubernetesObject:
+    return pb.KubernetesObject(manifest=encode(value))
+
+
+def _unknown(field: str, reason: str) -> pb.PodOnNode:
+    from podlaw.messages.node_report import PARTS
+
+    unknown = [pb.Unknown(part=part, input=field, reason=reason) for parts in PARTS.values() for part in parts]
+    return pb.PodOnNode(fit={"fits": pb.DECISION_UNKNOWN}, eviction={"evicted": pb.DECISION_UNKNOWN}, unknown=unknown)

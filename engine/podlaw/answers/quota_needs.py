@@ -1,0 +1,60 @@
+"""The quota that each namespace needs, and ResourceQuotas that provide it."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from typing import Any, Final
+
+from podlaw.answers.namespaces import CONTROLLERS
+from podlaw.answers.pipeline import Answer, Ask, namespaces_of, single_answers, with_namespaces
+from podlaw.manifests.documents import Documents
+from podlaw.manifests.json_path import at
+from podlaw.manifests.notices import Notice
+from podlaw.manifests.subjects import QUOTA, Subject, without_usage
+from podlaw.v1 import policy_pb2 as pb
+
+NEW_NAME: Final = "resources"
+"""The name of the ResourceQuota for a namespace that has none."""
+
+
+@dataclass(frozen=True, slots=True)
+class NamespaceNeeds:
+    """The conclusion ``quotaNeeds`` about a namespace, and ResourceQuotas that suffice."""
+
+    namespace: str
+    unit: str
+    needs: list[dict[str, str]]
+    quotas: list[dict[str, Any]]
+
+
+def quota_needs(unit: Documents, kubernetes: str, ask: Ask, nodes: int) -> tuple[list[NamespaceNeeds], list[Answer]]:
+    """Return what the namespaces of a unit need, and the answers under the ResourceQuotas that provide it."""
+    wanted = pb.EvaluateRequest(kubernetes=kubernetes)
+    namespaces = namespaces_of(single_answers(unit, wanted, ask), unit, ask, nodes)
+    results, raised = [], dict(unit.quotas)
+    for name in namespaces.names:
+        if needs := namespaces.check(name):
+            new = Subject(QUOTA, {"metadata": {"name": NEW_NAME}}, "", name)
+            quotas = {quota.name: quota for quota in unit.state.limits_in(name, QUOTA)} or {"": new}
+            manifests = {key: _raised(quota, name, key, needs) for key, quota in quotas.items()}
+            raised[name] = [replace(quota, value=without_usage(manifests[key])) for key, quota in quotas.items()]
+            results.append(NamespaceNeeds(name, unit.unit, needs, list(manifests.values())))
+    after = replace(unit, quotas=raised)
+    return results, list(with_namespaces(single_answers(after, wanted, ask), after, ask, nodes))
+
+
+def _raised(quota: Subject, namespace: str, key: str, needs: list[dict[str, str]]) -> dict[str, Any]:
+    """Return a ResourceQuota in which the limits that are too low are raised; none is lowered."""
+    amounts = {need["resource"]: need.get("raiseTo", need.get("hard")) for need in needs if need["quota"] == key}
+    hard = {resource: amount for resource, amount in amounts.items() if amount is not None}
+    kept = {name: value for name in ("labels", "annotations") if (value := at(quota.value, ("metadata", name)))}
+    metadata = {"name": quota.name, "namespace": namespace, **kept}
+    spec = {**(quota.value.get("spec") or {}), "hard": hard}
+    return {"apiVersion": "v1", "kind": QUOTA, "metadata": metadata, "spec": spec}
+
+
+def caveats(answer: Answer) -> Iterator[Notice]:
+    """Yield what more quota does not solve for an object, and what the amounts leave out."""
+    texts = [f"rejected even with enough quota: {finding.summary}" for finding in answer.refusals[:1]]
+    texts += [f"not checked: {answer.reason}"] if answer.reason else []
+    texts += [finding.summary for finding in answer.warnings if finding.stage == CONTROLLERS]
+    return (Notice(answer.title, text, answer.subject.place, unit=answer.unit) for text in texts)

@@ -1,0 +1,95 @@
+"""Compares verdicts that are messages, such as those of a server."""
+
+import json
+from collections.abc import Sequence
+from typing import Any
+
+from podlaw.analysis.comparison import VerdictComparison, compare
+from podlaw.analysis.orders import RANDOM_ORDER
+from podlaw.answers.pipeline import Answer, Ask, single_answers
+from podlaw.engine.verdict import DECLARED, REFUSED, WARNING, Finding, Firing, RuleReference, Value, Verdict
+from podlaw.manifests.documents import Documents
+from podlaw.messages.findings import rule_message
+from podlaw.v1 import policy_pb2 as pb
+
+
+def comparable_request(kubernetes: str) -> pb.EvaluateRequest:
+    """Return a request without objects that asks for all that a comparison needs."""
+    return pb.EvaluateRequest(kubernetes=kubernetes, trace=pb.TRACE_LEVEL_FIRINGS)
+
+
+def compared_answers(
+    documents: Documents, wanted: pb.EvaluateRequest, ask: Ask, later: Sequence[pb.EvaluateRequest], kubernetes: str
+) -> tuple[list[Answer], list[pb.VersionComparison]]:
+    """Return the result of ``single_answers``, and how each answer differs in another Kubernetes version."""
+    traced = pb.EvaluateRequest()
+    traced.CopyFrom(wanted)
+    traced.trace = max(wanted.trace, pb.TRACE_LEVEL_FIRINGS)
+    answers = list(single_answers(documents, traced, ask, later))
+    others = single_answers(documents, comparable_request(kubernetes), ask)
+    comparisons = [comparison_message(old, new, kubernetes) for old, new in zip(answers, others, strict=True)]
+    for verdict in (answer.verdict for answer in answers if answer.verdict is not None):
+        if wanted.trace < pb.TRACE_LEVEL_FIRINGS:
+            verdict.ClearField("trace")
+        if wanted.trace < pb.TRACE_LEVEL_CHECKS:
+            verdict.ClearField("checks")
+    return answers, comparisons
+
+
+def compare_messages(before: pb.Verdict, after: pb.Verdict) -> VerdictComparison:
+    """Return how two verdicts differ, and why."""
+    return compare(_verdict(before), _verdict(after))
+
+
+def comparison_message(before: Answer, after: Answer, kubernetes: str) -> pb.VersionComparison:
+    """Return how the answer of another Kubernetes version differs."""
+    if before.verdict is None or after.verdict is None:
+        return pb.VersionComparison(kubernetes=kubernetes, errors=after.error_texts or before.error_texts)
+    if after.reason:
+        return pb.VersionComparison(kubernetes=after.verdict.kubernetes, errors=[after.reason])
+    changes, cause = compare_messages(before.verdict, after.verdict)
+    return pb.VersionComparison(
+        kubernetes=after.verdict.kubernetes,
+        allowed=after.verdict.allowed,
+        differences=[pb.VerdictDifference(**change._asdict()) for change in changes],
+        cause=rule_message(cause) if cause else None,
+    )
+
+
+def _verdict(message: pb.Verdict) -> Verdict:
+    """Return the parts of a verdict that are compared; advice is not among them."""
+    return Verdict(
+        allowed=message.allowed,
+        stage=message.stage,
+        code=message.code,
+        findings=tuple(_finding(finding) for finding in message.findings if finding.name != RANDOM_ORDER.finding),
+        values=tuple(
+            Value(value.path, value.subject, value.list, value.resource, value.value, DECLARED)
+            for value in message.values
+        ),
+        conclusions=_conclusions(message.conclusions),
+        kubernetes=message.kubernetes,
+        policy_version=message.policy_version,
+        policy_digest=message.policy_digest,
+        objects={},
+        trace=tuple(
+            Firing(firing.stage, _rule(firing.rule), firing.bindings, firing.effect, (), firing.target, firing.value)
+            for firing in message.trace
+        ),
+        patches={"": json.loads(message.json_patch or "[]")},
+    )
+
+
+def _conclusions(message: pb.Conclusions) -> dict[str, Any]:
+    fields = {field.json_name: value for field, value in message.ListFields() if field.name != "more"}
+    return fields | {name: json.loads(message.more[name].json) for name in sorted(message.more)}
+
+
+def _finding(message: pb.Finding) -> Finding:
+    severity = REFUSED if message.severity == pb.SEVERITY_REFUSED else WARNING
+    texts = message.summary, message.stage, message.message, message.field, message.type
+    return Finding(severity, *texts, _rule(message.rule), {}, (), message.reported)
+
+
+def _rule(rule: pb.RuleReference) -> RuleReference:
+    return RuleReference(rule.ruleset, rule.version, rule.rule, rule.case, rule.file, rule.line, rule.since, rule.until)

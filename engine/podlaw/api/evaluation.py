@@ -1,0 +1,76 @@
+"""Loads rules and evaluates a Pod."""
+
+from collections.abc import Iterable
+from os import PathLike
+from pathlib import Path
+from typing import NamedTuple
+
+from podlaw.api.inputs import Manifest, object_in, objects_in
+from podlaw.api.nodes import node_state
+from podlaw.engine import Policy, PolicyError, Problem
+from podlaw.engine.policy import shipped_policy
+from podlaw.manifests.state import NOT_CHECKED, ClusterState
+from podlaw.manifests.subjects import LIMIT_RANGE, POD, Subject
+from podlaw.messages import evaluation
+from podlaw.messages.request_builder import request_with, unchecked_inputs
+from podlaw.v1 import policy_pb2 as pb
+
+
+def load_rules(folder: str | PathLike[str] | None = None) -> Policy:
+    """Load a rules folder, or the rules that come with podlaw. Threads may share the result.
+
+    :raises PolicyError: with every problem in the rule files.
+    """
+    return _shipped_rules() if folder is None else Policy.load(Path(folder))
+
+
+def evaluate(  # noqa: PLR0913 - three arguments and their options
+    pod: Manifest,
+    limit_ranges: Manifest | Iterable[Manifest] | None = None,
+    node: pb.NodeState | Manifest | None = None,
+    *,
+    rules: Policy | str | PathLike[str] | None = None,
+    kubernetes: str = "",
+    advice: bool = True,
+) -> pb.Verdict:
+    """Return what Kubernetes does with a new Pod in a namespace that has these LimitRanges.
+
+    With ``node``, a Node or the result of :func:`node_state`, ``on_node`` of the verdict says what happens there.
+    ``kubernetes`` is a version such as ``1.35``. With ``advice``, findings contain the changes that fix them.
+
+    :raises RequestError: if an argument cannot be evaluated. A rejected Pod is a verdict, not an error.
+    """
+    subject = Subject(POD, object_in(pod, "pod", POD), place="", namespace="")
+    state = ClusterState()
+    state.add_values(LIMIT_RANGE, objects_in(() if limit_ranges is None else limit_ranges, "limit_ranges", LIMIT_RANGE))
+    request = request_with(state.inputs_for(subject), pb.EvaluateRequest(kubernetes=kubernetes, advice=advice))
+    if node is not None:
+        request.node.CopyFrom(node if isinstance(node, pb.NodeState) else node_state(node))
+        request.node.only_pod = True
+    response = evaluation.evaluate(request, rules if isinstance(rules, Policy) else load_rules(rules))
+    if response.reason and not unchecked_inputs(response.verdict):
+        text = response.reason
+        response.verdict.findings.add(name=NOT_CHECKED, severity=pb.SEVERITY_WARNING, summary=text, message=text)
+    return response.verdict
+
+
+class Outcome(NamedTuple):
+    """Whether a Pod is admitted, rejected or not checked, and why it is not checked."""
+
+    outcome: "pb.Admission"
+    reason: str = ""
+
+
+def outcome_of(verdict: pb.Verdict) -> Outcome:
+    """Return the outcome of a result of :func:`evaluate`; ``allowed`` only says that no rule rejects the Pod."""
+    if not verdict.allowed:
+        return Outcome(pb.ADMISSION_REJECTED)
+    reason = unchecked_inputs(verdict)
+    return Outcome(pb.ADMISSION_NOT_CHECKED if reason else pb.ADMISSION_ADMITTED, reason)
+
+
+def _shipped_rules() -> Policy:
+    policy = shipped_policy()
+    if policy is None:
+        raise PolicyError([Problem("rules", 1, 1, "this installation has no rules", "name a rules folder")])
+    return policy

@@ -1,0 +1,84 @@
+"""The format from which published digests of rules are computed; no Python name is part of it."""
+
+import hashlib
+import marshal
+from dataclasses import fields
+from functools import cache
+from typing import Any, Final
+
+from podlaw.engine.errors import Place
+from podlaw.engine.loading.plain_data import to_data
+from podlaw.engine.syntax.effects import Assignment, Choose, Conclude, Deny, Fill, Leave, NewFact, Rank, Take
+from podlaw.engine.syntax.expression_tree import Loop, Tree
+from podlaw.engine.syntax.facts import FactSchema, Field, Input, Kind
+from podlaw.engine.syntax.rule_tree import Binding, Case, Definition, Rule, RuleSet
+from podlaw.engine.syntax.tables import Table
+from podlaw.engine.syntax.types import Type
+from podlaw.engine.values.quantity import Quantity
+
+FORMAT: Final[dict[type, tuple[str, str]]] = {
+    Assignment: ("engine.syntax.effects:Assignment", "name key value place"),
+    Choose: ("engine.syntax.effects:Choose", "value into preferred place"),
+    Conclude: ("engine.syntax.effects:Conclude", "conclusions keep place"),
+    Deny: ("engine.syntax.effects:Deny", "kind message field type each"),
+    Fill: ("engine.syntax.effects:Fill", "kind target value note"),
+    Leave: ("engine.syntax.effects:Leave", "kind fact"),
+    NewFact: ("engine.syntax.effects:NewFact", "into fields place kind"),
+    Rank: ("engine.syntax.effects:Rank", "value into ties order place"),
+    Take: ("engine.syntax.effects:Take", "value into paths but"),
+    Loop: ("engine.syntax.expression_tree:Loop", "name source running running_of running_where"),
+    Tree: ("engine.syntax.expression_tree:Tree", "form word parts place loops where -written -named -depth"),
+    FactSchema: (
+        "engine.syntax.facts:FactSchema",
+        "kinds inputs notes conclusions memories -shorthands -bases units unit_of sensible",
+    ),
+    Field: ("engine.syntax.facts:Field", "name type optional path -about words reported reading unit -since"),
+    Input: (
+        "engine.syntax.facts:Input",
+        "name type optional -about refused_stage words place unit stands_at needed_on needed_beside unordered",
+    ),
+    Kind: ("engine.syntax.facts:Kind", "name -about fields place"),
+    Binding: ("engine.syntax.rule_tree:Binding", "loop where backwards place"),
+    Case: ("engine.syntax.rule_tree:Case", "number when effect explain -since -until place"),
+    Definition: ("engine.syntax.rule_tree:Definition", "name -about given body -since -until place -given_at"),
+    Rule: (
+        "engine.syntax.rule_tree:Rule",
+        "name -about -source -since -until bindings lets when cases -examples place on -exceptions",
+    ),
+    RuleSet: (
+        "engine.syntax.rule_tree:RuleSet",
+        "name version -about definitions rules explain stop_after place ends_stage only_if_clean tables -mode",
+    ),
+    Table: ("engine.syntax.tables:Table", "name -about keys gives rows otherwise place"),
+    Type: ("engine.syntax.types:Type", "name of kind entry"),
+}
+"""The tag of each class, and a label for each of its fields in order.
+
+Tags are fixed: they stay when a class is renamed or moved. A label with ``-`` marks a field that does not affect the
+answers on one minor version, or that the cases of the rules contain already.
+"""
+
+
+def published_digest(*values: Any) -> str:
+    """Return the SHA-256 digest of parts of a policy in hexadecimal."""
+    return hashlib.sha256(marshal.dumps(_encoded(values), 2)).hexdigest()
+
+
+def _encoded(value: Any) -> Any:
+    if value is None or isinstance(value, str | int | float | Quantity):
+        return to_data(value)
+    if isinstance(value, Place):
+        return None
+    if isinstance(value, tuple | list):
+        return [_encoded(item) for item in value]
+    if isinstance(value, dict):
+        return {key: _encoded(item) for key, item in value.items()}
+    tag, names = _layout(value.__class__)
+    return tag, *[_encoded(getattr(value, name)) for name in names]
+
+
+@cache
+def _layout(class_: type) -> tuple[str, tuple[str, ...]]:
+    tag, labels = FORMAT[class_]
+    labelled = zip(fields(class_), labels.split(), strict=True)
+    return tag, tuple(field.name for field, label in labelled if not label.startswith("-"))

@@ -1,0 +1,226 @@
+"""Adds the files of a folder to the policy that it extends, before anything is checked."""
+
+import re
+from collections.abc import Iterable, Iterator
+from collections.abc import Mapping as Files
+from dataclasses import replace
+from functools import partial
+
+from podlaw.engine.loading.gained_fields import completed
+from podlaw.engine.loading.parsed_files import ParsedFile
+from podlaw.engine.loading.qualifying import qualify, rewritten
+from podlaw.engine.loading.replacing import SwitchedOff, add_rule_sets
+from podlaw.engine.loading.shadowing import FACTS, declared_meaning, shadows_of
+from podlaw.engine.syntax.fact_schema import read_fact_schema
+from podlaw.engine.syntax.reader import Reader, nearest
+from podlaw.engine.syntax.rule_files import MANIFEST
+from podlaw.engine.syntax.rule_tree import RuleSet
+from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Sequence, Text
+from podlaw.engine.values.finding_names import finding_name
+from podlaw.engine.values.versions import is_in_range
+
+OWN = "/"
+"""Begins the keys of the added files, so that they differ from all paths of the extended policy."""
+FROM_OWN = "policy", "version", "about", "also serves", "defaults are applied"
+_EXTENDS = re.compile(r"(\S+)((?: +>=[0-9.]+)?(?: +<[0-9.]+)?)")
+
+
+def extended(files: Files[str, ParsedFile]) -> tuple[dict[str, ParsedFile], tuple[SwitchedOff, ...]]:
+    """Return the files of the extended policy with the added ones, and the rules that are switched off or replaced.
+
+    Problems are in the merged ``policy.yaml`` and ``facts.yaml``.
+    """
+    base = {name: file for name, file in files.items() if not name.startswith(OWN)}
+    written = {name.removeprefix(OWN): file for name, file in files.items() if name.startswith(OWN)}
+    shadows = shadows_of(base, written)
+    own = {OWN + path: qualify(path, file, shadows) for path, file in written.items()}
+    manifest, added = own.pop(OWN + MANIFEST), own.pop(OWN + FACTS, None)
+    reader = Reader()
+    top, old = reader.mapping(manifest.node), reader.mapping(base[MANIFEST].node)
+    _check_range(reader, top, old)
+    off = _switched_off(reader, top.get("switch off"), base)
+    merged = base | {FACTS: _facts(base[FACTS], added)}
+    schema = read_fact_schema(Reader(), Reader().mapping(merged[FACTS].node))  # the loader reports its problems
+    complete = partial(completed, schema, shadows.gained)
+    own = {path: replace(file, rule_set=rewritten(file.rule_set, complete)) for path, file in own.items()}
+    for name, file in base.items() if off else ():
+        if file.rule_set is not None:
+            merged[name] = replace(file, rule_set=_without(file.rule_set, {one.name for one in off}))
+    off += add_rule_sets(reader, merged, own)
+    staged = [(file.stage, file.rule_set.name) for file in own.values() if file.stage and file.rule_set]
+    policy = _policy(reader, old, top, staged)
+    merged[MANIFEST] = ParsedFile(
+        None, policy, manifest.digest, (*base[MANIFEST].problems, *manifest.problems, *reader.problems)
+    )
+    return merged, tuple(off)
+
+
+def _facts(old: ParsedFile, added: ParsedFile | None) -> ParsedFile:
+    if added is None:
+        return old
+    reader = Reader()
+    facts = _with(reader, reader.mapping(old.node), reader.mapping(added.node))
+    return ParsedFile(None, facts, added.digest, (*old.problems, *added.problems, *reader.problems))
+
+
+def _without(rule_set: RuleSet, off: set[str]) -> RuleSet:
+    kept = tuple(one for one in rule_set.rules if finding_name(rule_set.name, one.name) not in off)
+    return replace(rule_set, rules=kept)
+
+
+def _policy(reader: Reader, old: Mapping, top: Mapping, staged: Iterable[tuple[Text, str]]) -> Mapping:
+    """Return ``policy.yaml`` of the extended policy, with the name, the version and the stages of the added one.
+
+    ``staged`` are the stages that added rule sets name themselves, with these rule sets.
+    """
+    all_stages = _stages(reader, old.get("stages"), top.get("stages"))
+    for stage, rule_set in staged:
+        _add_to_stage(reader, all_stages, stage, rule_set)
+    stages = Sequence(tuple(all_stages), top.place)
+    questions = Sequence(tuple(_questions(reader, old.get("questions"), top.get("stages"))), top.place)
+    about = (one for one in top.entries if one[0].value in FROM_OWN)
+    rest = (one for one in old.entries if one[0].value not in (*FROM_OWN, "stages", "questions"))
+    merged = (Text("questions", top.place), questions), (Text("stages", top.place), stages)
+    return Mapping((*about, *rest, *merged), top.place)
+
+
+def _questions(reader: Reader, old: Node | None, added: Node | None) -> Iterator[Node]:
+    """Yield the questions: each runs a new stage if it runs the stage that this one names in `after` or `before`.
+
+    Questions about the unchanged object are about stages of Kubernetes alone.
+    """
+    for question in map(reader.mapping, reader.items(old)):
+        stages = list(reader.items(question.get("stages")))
+        for stage in map(reader.mapping, reader.items(added)):
+            near, name = reader.text(stage.get("after") or stage.get("before")), stage.get("stage")
+            if near in map(reader.text, stages) and name is not None and question.get("as given") is None:
+                stages.append(name)
+        kept = (one for one in question.entries if one[0].value != "stages")
+        named = Text("stages", question.place), Sequence(tuple(stages), question.place)
+        yield Mapping((*kept, named), question.place)
+
+
+def _check_range(reader: Reader, top: Mapping, old: Mapping) -> None:
+    """Report an unknown policy in ``extends``, and a version of it outside the range."""
+    node, known, version = top.get("extends"), reader.text(old.get("policy")), reader.text(old.get("version"))
+    match = _EXTENDS.fullmatch(reader.text(node))
+    if node is None or match is None:
+        return  # the schema reports it
+    name, bounds = match.groups()
+    if name != known:
+        hint = f"write `{known}`, which includes the rules about nodes"
+        reader.problem(node.place, f"the policy `{name}` cannot be extended", hint)
+    elif bounds and not any(is_in_range(served, bounds) for served in (version, *reader.texts(old.get("also serves")))):
+        message = f"this podlaw has {known} {version}, outside the range of `extends`"
+        reader.problem(
+            node.place, message, "change the range, then run `podlaw check` and `podlaw test` on this folder"
+        )
+
+
+def _switched_off(reader: Reader, node: Node | None, base: Files[str, ParsedFile]) -> list[SwitchedOff]:
+    sets = [file.rule_set for file in base.values() if file.rule_set is not None]
+    rules = {finding_name(one.name, rule.name): rule.place for one in sets for rule in one.rules}
+    found = []
+    for name, reason in reader.mapping(node).entries:
+        if name.value in rules:
+            found.append(SwitchedOff(name.value, rules[name.value], reader.text(reason)))
+        else:
+            hint = nearest(name.value, rules) or "write the name of its finding: `podlaw evaluate -v` shows it"
+            reader.problem(name.place, f"the extended policy has no rule `{name.value}`", hint)
+    return found
+
+
+def _add_to_stage(reader: Reader, stages: list[Mapping], stage: Text, rule_set: str) -> None:
+    names = [reader.text(one.get("stage")) for one in stages]
+    if stage.value not in names:
+        hint = nearest(stage.value, names) or "declare it under `stages` in policy.yaml"
+        reader.problem(stage.place, f"there is no stage `{stage.value}`", hint)
+        return
+    added = Text("rulesets", stage.place), Sequence((Text(rule_set, stage.place),), stage.place)
+    at = names.index(stage.value)
+    stages[at] = _with_rule_sets(reader, stages[at], Mapping((added,), stage.place))
+
+
+def _stages(reader: Reader, old: Node | None, added: Node | None) -> list[Mapping]:
+    """Return all stages in order; a stage that is there already gets more rule sets.
+
+    A new stage with a problem comes last, so that its rule sets are checked too.
+    """
+    stages = [reader.mapping(item) for item in reader.items(old)]
+    new = [reader.mapping(item) for item in reader.items(added)]
+    latest: dict[str, str] = {}  # of several stages after the same one, the first in the file runs first
+    for stage in new:
+        names = [reader.text(one.get("stage")) for one in stages]
+        name, near = reader.text(stage.get("stage")), reader.text(stage.get("after") or stage.get("before"))
+        if not near and name in names:
+            stages[names.index(name)] = _with_rule_sets(reader, stages[names.index(name)], stage)
+        elif _is_misplaced(reader, stage, names, {reader.text(one.get("stage")) for one in new}):
+            stages.append(stage)
+        elif stage.get("after") is None:
+            stages.insert(names.index(near), stage)
+        else:
+            stages.insert(names.index(latest.get(near, near)) + 1, stage)
+            latest[near] = name
+    return stages
+
+
+def _is_misplaced(reader: Reader, stage: Mapping, names: list[str], new: set[str]) -> bool:
+    """Report a new stage that has no place among the stages so far; ``new`` are all that the file adds."""
+    name, node = reader.text(stage.get("stage")), stage.get("after") or stage.get("before")
+    near = reader.text(node)
+    if node is None:
+        hint = nearest(name, names) or "add `after:` or `before:` with the name of a stage"
+        reader.problem(stage.place, f"it is not known when stage `{name}` runs", hint)
+    elif name in names:
+        reader.problem(stage.place, f"there is a stage `{name}` already", "give this one another name")
+    elif near in names:
+        return False
+    elif near in new:
+        hint = "name a stage of the extended policy, or a new one that is above"
+        reader.problem(node.place, f"there is no stage `{near}` above this one", hint)
+    else:
+        hint = nearest(near, names) or f"known: {', '.join(names)}"
+        reader.problem(node.place, f"there is no stage `{near}`", hint)
+    return True
+
+
+def _with_rule_sets(reader: Reader, old: Mapping, added: Mapping) -> Mapping:
+    for key, _ in added.entries:
+        if key.value not in ("stage", "rulesets"):
+            message = f"`{key.value}` of stage `{reader.text(old.get('stage'))}` cannot be changed"
+            reader.problem(key.place, message, "leave it out, or say `after:` and give the stage another name")
+    both = Sequence((*reader.items(old.get("rulesets")), *reader.items(added.get("rulesets"))), added.place)
+    kept = tuple(one for one in old.entries if one[0].value != "rulesets")
+    return Mapping((*kept, (Text("rulesets", added.place), both)), added.place)
+
+
+def _unit(reader: Reader, old: Mapping, added: Mapping) -> Mapping:
+    """Return a unit that allows the rules of both: it has all their resources, and the bounds on which they agree."""
+    resources = Sequence((*reader.items(old.get("of")), *reader.items(added.get("of"))), added.place)
+    entries = {key.value: (key, value) for key, value in (*added.entries, *old.entries)}
+    entries["of"] = Text("of", added.place), resources
+    for bound in ("least", "most"):
+        if reader.text(old.get(bound)) != reader.text(added.get(bound)):
+            del entries[bound]
+    return Mapping(tuple(entries.values()), added.place)
+
+
+def _with(reader: Reader, old: Mapping, added: Mapping, section: str = "") -> Mapping:
+    """Return the declarations of both; one that is there already must be the same, except in units and examples."""
+    entries = {key.value: (key, value) for key, value in old.entries}
+    for key, value in added.entries:
+        there = entries.get(key.value)
+        if there is None:
+            entries[key.value] = key, value
+        elif section == "units":
+            entries[key.value] = key, _unit(reader, reader.mapping(there[1]), reader.mapping(value))
+        elif (
+            isinstance(there[1], Mapping) and isinstance(value, Mapping) and not isinstance(there[1].get("type"), Text)
+        ):
+            entries[key.value] = key, _with(reader, there[1], value, section or key.value)
+        elif section == "examples":
+            entries[key.value] = key, value
+        elif key.value != "about" and declared_meaning(there[1]) != declared_meaning(value):
+            place = there[0].place
+            reader.problem(key.place, f"`{key.value}` is declared already, at {place.file}:{place.line}", "rename it")
+    return Mapping(tuple(entries.values()), added.place)

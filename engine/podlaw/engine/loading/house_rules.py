@@ -1,0 +1,41 @@
+"""Tells the house rules in a folder without ``extends`` from the copies of shipped rules."""
+
+import json
+import re
+from collections.abc import Iterable
+from contextlib import suppress
+from pathlib import Path
+from typing import Final
+
+from podlaw.engine.errors import Place, PolicyError
+from podlaw.engine.loading.digest_format import published_digest
+from podlaw.engine.loading.parsed_files import Parse
+from podlaw.engine.syntax.rule_files import RuleFiles, rule_files, shipped_folder
+from podlaw.engine.syntax.rule_tree import Rule, RuleSet
+
+RELEASED: Final = Path(__file__).parents[1] / "syntax" / "schema" / "released_rules.json"
+"""The fingerprints of the rules of all releases; ``python -m scripts.released_rules`` writes them."""
+
+_RULE_SET: Final = re.compile(rb"^ruleset: (\S+)", re.MULTILINE)
+
+
+def fingerprint(rule: Rule) -> str:
+    """Return a short digest of when a rule applies, and of its effects."""
+    cases = [(case.when, case.effect) for case in rule.cases]
+    return published_digest(rule.bindings, rule.lets, rule.when, cases)[:12]
+
+
+def house_rules(files: RuleFiles, rule_sets: Iterable[RuleSet], parse: Parse) -> frozenset[Place]:
+    """Return the places of the rules that neither this podlaw nor an earlier release has shipped."""
+    folder = shipped_folder()
+    shipped = {file.data: file for file in rule_files(folder).files} if folder else {}
+    unchanged = {file.name for file in files.files if file.data in shipped}
+    edited = [rule_set for rule_set in rule_sets if rule_set.place.file not in unchanged]
+    names = {rule_set.name.encode() for rule_set in edited}
+    known = set(json.loads(RELEASED.read_bytes()))
+    for data, file in shipped.items():
+        if isinstance(data, bytes) and (name := _RULE_SET.search(data)) and name[1] in names:
+            with suppress(PolicyError):  # someone is editing the shipped rules
+                original = parse(file).rule_set
+                known.update(map(fingerprint, original.rules if original else ()))
+    return frozenset(rule.place for rule_set in edited for rule in rule_set.rules if fingerprint(rule) not in known)

@@ -1,0 +1,369 @@
+"""Loads a rules folder as a tree, and collects the problems of all files."""
+
+import hashlib
+import json
+import re
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import dataclass, field, replace
+from functools import partial
+from pathlib import Path
+
+from podlaw.engine.errors import Place, PolicyError, Problem
+from podlaw.engine.loading.extension import OWN, extended
+from podlaw.engine.loading.first_edition import is_first_edition, on_all
+from podlaw.engine.loading.gained_fields import added_fields, with_added_fields
+from podlaw.engine.loading.house_rules import house_rules
+from podlaw.engine.loading.parsed_files import SCHEMAS, Parse, ParsedFile, parse_file, parse_rule_set
+from podlaw.engine.loading.replacing import SwitchedOff
+from podlaw.engine.loading.shared_definitions import shared_rule_sets
+from podlaw.engine.loading.subpolicy_extension import take_additions
+from podlaw.engine.syntax.fact_schema import read_fact_schema
+from podlaw.engine.syntax.facts import FactSchema
+from podlaw.engine.syntax.minors import overlap, range_problems
+from podlaw.engine.syntax.outline import Outline, PolicyFile, Question
+from podlaw.engine.syntax.policy_manifest import read_policy_file
+from podlaw.engine.syntax.reader import Reader, nearest
+from podlaw.engine.syntax.rule_files import MANIFEST, RuleFiles, rule_files
+from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet, Source
+from podlaw.engine.syntax.tables import Table
+from podlaw.engine.syntax.types import TEXT
+from podlaw.engine.syntax.yaml_nodes import Mapping
+from podlaw.engine.values.minors import covers
+from podlaw.engine.values.own_names import unqualified
+
+
+@dataclass(frozen=True, slots=True)
+class PolicyTree:
+    """Everything in a rules folder, read but not yet checked for any minor version.
+
+    ``digest`` covers its meaning, not its layout. If ``facts_are_sound`` is false, rules cannot be checked against the
+    facts. ``parts`` are the subpolicies, by folder. ``extends`` names the policy that this one adds to ("" for none);
+    ``switched_off`` are the rules of that policy which do not apply. ``kinds`` are the tables of kinds, as JSON.
+    """
+
+    policy: PolicyFile
+    fact_schema: FactSchema
+    rule_sets: dict[str, RuleSet]
+    digest: str
+    problems: list[Problem] = field(default_factory=list)
+    facts_are_sound: bool = True
+    parts: dict[str, "PolicyTree"] = field(default_factory=dict)
+    extends: str = ""
+    switched_off: tuple[SwitchedOff, ...] = ()
+    kinds: tuple[str, ...] = ()
+    shared: tuple[RuleSet, ...] = ()
+    """The definitions that a subpolicy takes from the main policy."""
+    unshipped: frozenset[Place] = frozenset()
+    """Without ``extends``, the places of the rules that are not copies of shipped ones."""
+
+    @property
+    def visible_rule_sets(self) -> tuple[RuleSet, ...]:
+        """The rule sets whose definitions rules can use."""
+        return *self.shared, *self.rule_sets.values()
+
+    def is_own(self, file: str) -> bool:
+        """Whether a file, as problems name it, belongs to this policy and not to the one that it extends."""
+        return not self.extends or not file.startswith(f"{self.extends}/")
+
+    def is_house(self, rule: Rule) -> bool:
+        """Whether a rule is its author's own, so that Kubernetes does not apply it."""
+        return self.is_own(rule.place.file) if self.extends else rule.place in self.unshipped
+
+    @property
+    def house_files(self) -> tuple[str, ...]:
+        """The files that add rule sets to the shipped ones."""
+        if self.extends:
+            return tuple(filter(self.is_own, (rule_set.place.file for rule_set in self.rule_sets.values())))
+        rule_sets = [rule_set for rule_set in self.rule_sets.values() if rule_set.rules]
+        files = tuple(rule_set.place.file for rule_set in rule_sets if all(map(self.is_house, rule_set.rules)))
+        return files if len(files) < len(rule_sets) else ()
+
+    @property
+    def own_rule_sets(self) -> list[RuleSet]:
+        """The rule sets that contain rules of this policy, not only of the extended one."""
+        return [
+            one
+            for one in self.rule_sets.values()
+            if self.is_own(one.place.file) or any(self.is_own(rule.place.file) for rule in one.rules)
+        ]
+
+    def own_rules(self, rule_set: RuleSet) -> list[Rule]:
+        """Return the rules of a rule set without those of the extended policy."""
+        return [rule for rule in rule_set.rules if self.is_own(rule.place.file)]
+
+    @property
+    def outline(self) -> Outline:
+        """The policy without its rules."""
+        named = {name: replace(part.policy, version=self.policy.version) for name, part in self.parts.items()}
+        parts = {name: replace(part, policy=named[name]).outline for name, part in self.parts.items()}
+        unapplied = () if self.policy.defaults_are_applied else self.house_files
+        return Outline(self.policy, replace(self.fact_schema, bases={}), self.digest, parts, self.kinds, unapplied)
+
+    def rules(self) -> Iterator[Rule]:
+        """Yield all rules, in the order of the files."""
+        return (rule for rule_set in self.rule_sets.values() for rule in rule_set.rules)
+
+    def sources(self, minor: str = "", question: Question | None = None, operation: str = "") -> list[Source]:
+        """Return the rules in policy order: all, or only those of a minor version, a question or an operation."""
+        return [
+            Source(stage.name, rule_set, rule)
+            for stage in self.policy.stages
+            if (stage.name in question.stages if question else not (operation and stage.for_questions))
+            for rule_set in (self.rule_sets[name] for name in stage.rule_sets if name in self.rule_sets)
+            for rule in rule_set.rules
+            if (not minor or covers(rule.since, rule.until, minor))
+            and (not operation or operation in (rule.on or self.policy.operations[:1]))
+        ]
+
+    def with_rules(self, rules: Iterable[Rule]) -> "PolicyTree":
+        """Return the policy with only the given rules."""
+        kept = set(map(id, rules))
+        rule_sets = {
+            name: replace(rule_set, rules=tuple(rule for rule in rule_set.rules if id(rule) in kept))
+            for name, rule_set in self.rule_sets.items()
+        }
+        return replace(self, rule_sets=rule_sets)
+
+    def tables(self) -> dict[str, Table]:
+        """Return the tables of all rule sets by name."""
+        return {table.name: table for rule_set in self.rule_sets.values() for table in rule_set.tables}
+
+    def definitions(self, minor: str) -> dict[str, Definition]:
+        """Return the definitions that are active for a minor version, by name."""
+        return {
+            definition.name: definition
+            for rule_set in self.visible_rule_sets
+            for definition in rule_set.definitions
+            if covers(definition.since, definition.until, minor)
+        }
+
+
+def load(folder: Path) -> PolicyTree:
+    """Read a rules folder.
+
+    :raises PolicyError: if its files cannot be read at all; errors within them are problems of the tree.
+    """
+    return tree_of(rule_files(folder))
+
+
+def tree_of(files: RuleFiles, parse: Parse = parse_file) -> PolicyTree:
+    """Return the tree of rule files; ``parse`` reads each of them.
+
+    :raises PolicyError: if they are not YAML; errors within them are problems of the tree.
+    """
+    parsed: dict[str, ParsedFile] = {}
+    problems: list[Problem] = []
+    added = OWN if files.extends else ""
+    for key, file in (*((one.path, one) for one in files.base), *((added + one.path, one) for one in files.files)):
+        try:
+            parsed[key] = parse(file)
+        except PolicyError as error:
+            problems += error.problems
+    of_tests = [problem for file in parsed.values() if not file.digest for problem in file.problems]
+    parsed = {name: file for name, file in parsed.items() if file.digest}
+    digests = json.dumps({name: file.digest for name, file in sorted(parsed.items())})
+    digest = hashlib.sha256(digests.encode()).hexdigest()
+    tables = [parsed.pop(name) for name, file in list(parsed.items()) if file.kinds]
+    problems += [problem for table in tables for problem in table.problems]
+    problems += _misplaced(parsed)
+    parts = {name: _taken_out(parsed, name) for name in _part_names(parsed)}
+    wanted = (*SCHEMAS, OWN + MANIFEST) if files.extends else SCHEMAS
+    missing = [name for name in wanted if name not in parsed] if not problems else ()
+    problems += [Problem(f"{files.folder}/{name}", 1, 1, f"the rules folder lacks {name}") for name in missing]
+    if problems:
+        raise PolicyError(problems)
+    additions = {name: take_additions(parsed, name, part) for name, part in parts.items() if files.extends}
+    merged, off = extended(parsed) if files.extends else (parsed, ())
+    tree = replace(_tree(merged, digest), kinds=tuple(table.kinds for table in tables), extends=files.extends)
+    trees = {name: _subpolicy(tree, part, additions.get(name, {})) for name, part in parts.items()}
+    off += tuple(rule for part in trees.values() for rule in part.switched_off)
+    problems = [*tree.problems, *of_tests]
+    if not files.extends:
+        rule_sets = (rule_set for part in (tree, *trees.values()) for rule_set in part.rule_sets.values())
+        tree = replace(tree, unshipped=house_rules(files, rule_sets, parse))
+        trees = {name: replace(part, unshipped=tree.unshipped) for name, part in trees.items()}
+    return _completed(replace(tree, problems=problems, parts=trees, switched_off=off), parsed)
+
+
+def _completed(tree: PolicyTree, files: dict[str, ParsedFile]) -> PolicyTree:
+    """Return a tree whose shipped rules construct facts with the fields that an extension adds to their kinds."""
+    shipped = files["facts.yaml"].node
+    if shipped is None or f"{OWN}facts.yaml" not in files or not tree.facts_are_sound:
+        return tree
+    added = added_fields(read_fact_schema(Reader(), shipped), tree.fact_schema)
+    complete = partial(with_added_fields, schema=tree.fact_schema, added=added, is_own=tree.is_own)
+    rule_sets = {name: complete(rule_set) for name, rule_set in tree.rule_sets.items()}
+    return replace(tree, rule_sets=rule_sets, shared=tuple(map(complete, tree.shared)))
+
+
+def _subpolicy(main: PolicyTree, files: dict[str, ParsedFile], additions: dict[str, ParsedFile]) -> PolicyTree:
+    """Return the tree of a subpolicy, with the additions of an extension and what it takes from the main policy."""
+    merged, off = extended(files | additions) if additions else (files, ())
+    tree, reader = _tree(merged, main.digest), Reader()
+    shared = shared_rule_sets(reader, tree.policy, tree.rule_sets.values(), main.rule_sets.values())
+    if (handover := tree.policy.handover) is not None and not main.problems and not tree.problems:
+        questions = [question.name for question in main.policy.questions]
+        if handover.question not in questions:
+            message = f"the main policy has no question `{handover.question}`"
+            reader.problem(handover.place, message, nearest(handover.question, questions))
+        inputs = sorted(tree.fact_schema.inputs.keys() & main.fact_schema.inputs.keys())
+        for name in sorted({handover.admitted, handover.joins}.difference(inputs)):
+            reader.problem(handover.place, f"`{name}` is not an input of both policies", nearest(name, inputs))
+    problems = [*tree.problems, *reader.problems]
+    tree = replace(tree, problems=problems, extends=main.extends, switched_off=off, shared=shared)
+    return _completed(tree, files | additions)
+
+
+def _misplaced(parsed: dict[str, ParsedFile]) -> Iterator[Problem]:
+    """Yield a problem for each ``extends`` that the reader of the files did not follow."""
+    for name, file in parsed.items():
+        node = file.node.get("extends") if isinstance(file.node, Mapping) else None
+        if node is not None and name != OWN + MANIFEST:
+            hint = "write it at the beginning of a line of policy.yaml, and only there"
+            yield node.place.problem("`extends` cannot be used like this", hint)
+
+
+def _part_names(nodes: Collection[str]) -> list[str]:
+    """Return the folders that contain a subpolicy."""
+    marks = "policy.yaml", "facts.yaml"
+    folders = {name.partition("/")[0] for name in nodes if "/" in name and not name.startswith(OWN)}
+    return [name for name in sorted(folders) if all(f"{name}/{mark}" in nodes for mark in marks)]
+
+
+def _taken_out(nodes: dict[str, ParsedFile], folder: str) -> dict[str, ParsedFile]:
+    """Remove the files of a folder, and return them by their paths within it."""
+    names = [name for name in nodes if name.startswith(f"{folder}/")]
+    return {name.removeprefix(f"{folder}/"): nodes.pop(name) for name in names}
+
+
+def _tree(files: dict[str, ParsedFile], digest: str) -> PolicyTree:
+    reader = Reader()
+    top = {name: node for name in SCHEMAS if (node := files[name].node) is not None}
+    reader.problems += [problem for name in top for problem in files[name].problems]
+    fact_schema = read_fact_schema(reader, top["facts.yaml"])
+    policy = read_policy_file(reader, top["policy.yaml"])
+    rule_sets: dict[str, RuleSet] = {}
+    unnamed = False
+    for name, file in files.items():
+        if name in top:
+            continue
+        found = parse_rule_set(file.node, file.digest) if file.node is not None else file
+        reader.problems += found.problems
+        rule_set = found.rule_set
+        if rule_set is None:
+            unnamed = True
+            continue
+        unnamed = unnamed or not re.fullmatch("[a-z][a-z0-9-]*", unqualified(rule_set.name))
+        if rule_set.name in rule_sets:
+            other = rule_sets[rule_set.name].place.file
+            message = f"rule set `{rule_set.name}` stands in two files, also in {other}"
+            reader.problem(rule_set.place, message, "give one of them another name")
+        rule_sets.setdefault(rule_set.name, rule_set)
+    if is_first_edition(top["facts.yaml"], rule_sets):
+        rule_sets = {name: on_all(rule_set, policy.operations) for name, rule_set in rule_sets.items()}
+    is_sound = not any(problem.file == top["policy.yaml"].place.file for problem in reader.problems)
+    if not unnamed:
+        _check_rule_set_names(reader, policy, rule_sets)
+    if is_sound:
+        _check_stages(reader, policy, rule_sets, fact_schema)
+    _check_definitions(reader, rule_sets)
+    _check_tables(reader, rule_sets, fact_schema)
+    reader.problems += range_problems(rule_sets, policy.minors)
+    facts = top["facts.yaml"].place.file
+    sound = not any(problem.file == facts for problem in reader.problems)
+    return PolicyTree(policy, fact_schema, rule_sets, digest, reader.problems, sound)
+
+
+def _check_questions(reader: Reader, policy: PolicyFile, fact_schema: FactSchema) -> None:
+    stages = [stage.name for stage in policy.stages]
+    for question in policy.questions:
+        for name in question.stages:
+            if name not in stages:
+                reader.problem(question.place, f"there is no stage `{name}`", nearest(name, stages))
+        for name in (*question.needs, *question.needs_one_of):
+            if name not in fact_schema.inputs:
+                reader.problem(question.place, f"there is no input `{name}`", nearest(name, fact_schema.inputs))
+        if question.each and not _is_asked_of_each(question, fact_schema):
+            hint = "`each: {INPUT: LIST}`: one of its `needs`, and an input that is a list of such, or a list of texts"
+            reader.problem(question.place, f"`{question.name}` cannot be asked of each `{question.each}`", hint)
+        known = {**fact_schema.conclusions, **fact_schema.memories}
+        for name in question.answers:
+            if name not in known:
+                reader.problem(question.place, f"there is no conclusion `{name}`", nearest(name, known))
+
+
+def _is_asked_of_each(question: Question, fact_schema: FactSchema) -> bool:
+    """Whether ``each`` of a question is an input that it needs, and ``of`` a list of such values."""
+    declared = fact_schema.inputs.get(question.each)
+    if declared is None or question.each not in question.needs or not question.of:
+        return False
+    if isinstance(question.of, tuple):
+        return (declared.type.of or declared.type) == TEXT
+    source = fact_schema.inputs.get(question.of)
+    return source is not None and source.type.of == declared.type
+
+
+def _check_operations(reader: Reader, policy: PolicyFile, rule_sets: dict[str, RuleSet]) -> None:
+    for rule_set in rule_sets.values():
+        for rule in rule_set.rules:
+            for one in rule.on:
+                if one not in policy.operations:
+                    hint = nearest(one, policy.operations) or f"it answers {', '.join(policy.operations)}"
+                    reader.problem(rule.place, f"the policy does not answer operation `{one}`", hint)
+
+
+def _check_rule_set_names(reader: Reader, policy: PolicyFile, rule_sets: dict[str, RuleSet]) -> None:
+    """Report unknown rule sets in ``policy.yaml``."""
+    for name, place in (pair for stage in policy.stages for pair in stage.named_at.items()):
+        if name and name not in rule_sets:
+            reader.problem(place, f"there is no rule set `{name}`", nearest(name, rule_sets))
+
+
+def _check_stages(reader: Reader, policy: PolicyFile, rule_sets: dict[str, RuleSet], fact_schema: FactSchema) -> None:
+    """Report what is wrong with the stages, questions and operations of ``policy.yaml``."""
+    used: set[str] = set()
+    _check_questions(reader, policy, fact_schema)
+    _check_operations(reader, policy, rule_sets)
+    for stage in policy.stages:
+        if not stage.code and any(_denies(rule_sets[name]) for name in stage.rule_sets if name in rule_sets):
+            message = f"rules of stage `{stage.name}` deny, but it lacks `code`"
+            reader.problem(stage.place, message, "put them into a stage with an HTTP code, such as `code: 403`")
+        if stage.of and stage.of not in fact_schema.inputs:
+            reader.problem(stage.place, f"there is no input `{stage.of}`", nearest(stage.of, fact_schema.inputs))
+        for name in stage.rule_sets:
+            if name in used:
+                reader.problem(stage.named_at[name], f"rule set `{name}` stands in two stages", "take it out of one")
+            used.add(name)
+    for name, rule_set in rule_sets.items():
+        if name and name not in used and rule_set.rules:
+            reader.problem(rule_set.place, f"no stage of policy.yaml runs rule set `{name}`", "add it to a stage")
+
+
+def _denies(rule_set: RuleSet) -> bool:
+    return any(case.effect.kind == "deny" for rule in rule_set.rules for case in rule.cases)
+
+
+def _check_definitions(reader: Reader, rule_sets: dict[str, RuleSet]) -> None:
+    seen: dict[str, list[Definition]] = {}
+    for rule_set in rule_sets.values():
+        for definition in rule_set.definitions:
+            others = seen.setdefault(definition.name, [])
+            other = next((other for other in others if overlap(other, definition)), None)
+            if other is not None:
+                message = f"`{definition.name}` is defined twice, also at {other.place.file}:{other.place.line}"
+                reader.problem(definition.place, message, "give one of them another name, or `since` and `until`")
+            others.append(definition)
+
+
+def _check_tables(reader: Reader, rule_sets: dict[str, RuleSet], fact_schema: FactSchema) -> None:
+    named: dict[str, str] = {
+        **dict.fromkeys(fact_schema.inputs, "an input"),
+        **dict.fromkeys(fact_schema.notes, "notes"),
+    }
+    for rule_set in rule_sets.values():
+        named.update({one.name: f"defined at {one.place.file}:{one.place.line}" for one in rule_set.definitions})
+    for table in (one for rule_set in rule_sets.values() for one in rule_set.tables):
+        if table.name in named:
+            message = f"the table `{table.name}` cannot be told from what is {named[table.name]}"
+            reader.problem(table.place, message, "give it another name")
+        named[table.name] = f"a table at {table.place.file}:{table.place.line}"

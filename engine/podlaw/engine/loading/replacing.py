@@ -1,0 +1,88 @@
+"""Replaces rules of the extended policy: an added rule set with the name of one of its rule sets does that."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+from typing import TypeVar
+
+from podlaw.engine.errors import Place
+from podlaw.engine.loading.parsed_files import ParsedFile
+from podlaw.engine.loading.plain_data import meaning
+from podlaw.engine.syntax.reader import Reader, nearest
+from podlaw.engine.syntax.rule_tree import Rule, RuleSet
+from podlaw.engine.values.finding_names import finding_name
+
+T = TypeVar("T")
+
+
+@dataclass(frozen=True, slots=True)
+class SwitchedOff:
+    """A rule of the extended policy that does not apply: the name of its finding, where it is, and the reason."""
+
+    name: str
+    place: Place
+    reason: str
+
+
+def add_rule_sets(reader: Reader, files: dict[str, ParsedFile], added: Mapping[str, ParsedFile]) -> list[SwitchedOff]:
+    """Add files of rules to those of the extended policy, and return the rules that they replace there."""
+    known = {file.rule_set.name: (name, file.rule_set) for name, file in files.items() if file.rule_set is not None}
+    off: list[SwitchedOff] = []
+    for name, file in added.items():
+        new = file.rule_set
+        if new is None or new.name not in known:
+            files[name] = file
+            continue
+        same, old = known[new.name]
+        both, replaced = _with_replaced(reader, old, new)
+        files[same] = replace(files[same], rule_set=both, problems=(*files[same].problems, *file.problems))
+        known[new.name] = same, both
+        off += replaced
+    return off
+
+
+def _with_replaced(reader: Reader, old: RuleSet, new: RuleSet) -> tuple[RuleSet, list[SwitchedOff]]:
+    """Return a rule set with the rules of a new one in the places of those with the same names, and the replaced rules.
+
+    The settings of the rule set stay; explanations at the top of the file belong to the rules below them.
+    """
+    ours: dict[str, list[Rule]] = {}
+    for rule in _explained(new):
+        ours.setdefault(finding_name(old.name, rule.name), []).append(rule)
+    rules: list[Rule] = []
+    off: dict[str, SwitchedOff] = {}
+    for rule in _explained(old):
+        name = finding_name(old.name, rule.name)
+        if name not in ours:
+            rules.append(rule)
+        elif name not in off:  # of several rules for different Kubernetes versions, all are replaced
+            rules += ours[name]
+            off[name] = SwitchedOff(name, rule.place, _reason(ours[name][0], old, new))
+    known = [rule.name for rule in old.rules]
+    for name in ours.keys() - off.keys():
+        rule = ours[name][0]
+        message = f"`{old.name}` is a rule set of the extended policy, and has no rule `{rule.name}` to replace"
+        hint = nearest(rule.name, known) or "to add a rule, put it into a rule set with a name of your own"
+        reader.problem(rule.place, message, hint)
+    definitions, tables = _joined(old.definitions, new.definitions), _joined(old.tables, new.tables)
+    both = replace(old, rules=tuple(rules), explain=(), definitions=definitions, tables=tables, mode=new.mode)
+    return both, list(off.values())
+
+
+def _joined(old: tuple[T, ...], new: tuple[T, ...]) -> tuple[T, ...]:
+    """Return declarations of both, without the copies of old ones."""
+    known = {meaning(one) for one in old}
+    return (*old, *(one for one in new if meaning(one) not in known))
+
+
+def _reason(rule: Rule, old: RuleSet, new: RuleSet) -> str:
+    reason = f"{rule.place.file}:{rule.place.line} replaces it"
+    if new.version == old.version:
+        return reason
+    return f"{reason}; that file was written for version {new.version}, but {old.name} is {old.version}: compare them"
+
+
+def _explained(rule_set: RuleSet) -> Iterator[Rule]:
+    """Yield the rules with the explanations that they share."""
+    for rule in rule_set.rules:
+        cases = (replace(case, explain=(*rule_set.explain, *case.explain)) for case in rule.cases)
+        yield replace(rule, cases=tuple(cases))

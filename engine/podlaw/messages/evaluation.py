@@ -1,0 +1,149 @@
+"""Evaluates an ``EvaluateRequest``, for the server and the command line."""
+
+from collections.abc import Callable
+from dataclasses import replace
+
+from podlaw.analysis.fixes import find_fix
+from podlaw.analysis.handover import Arrival, for_question, hand_over
+from podlaw.analysis.orders import order_finding, try_orders
+from podlaw.engine import Policy, Request, RequestError
+from podlaw.engine.verdict import Verdict
+from podlaw.messages.findings import add_changes, finding_message, name_objects
+from podlaw.messages.misspelt_limits import misspelt_limits
+from podlaw.messages.namespace_inputs import answering
+from podlaw.messages.request import admission_inputs, engine_request, to_proto_fields
+from podlaw.messages.request_builder import unchecked_inputs
+from podlaw.messages.response_cache import Memory
+from podlaw.messages.verdict import answer_message, orders_message, verdict_message
+from podlaw.v1 import policy_pb2 as pb
+
+IsCancelled = Callable[[], bool]
+
+
+def evaluate(
+    message: pb.EvaluateRequest,
+    policy: Policy,
+    is_cancelled: IsCancelled | None = None,
+    memory: Memory | None = None,
+) -> pb.EvaluateResponse:
+    """Return the response to a request, from the memory if it knows it.
+
+    :func:`podlaw.messages.status.status_of` converts the errors that this raises.
+    """
+    policy = answering(policy, message.question)
+    has_node = message.HasField("node")
+    request = engine_request(message, policy, (memory.of_nodes() if memory else {}) if has_node else None)
+
+    def evaluated(request: Request) -> pb.EvaluateResponse:
+        try:
+            return _response(message, request, policy, is_cancelled)
+        except RequestError as error:
+            raise to_proto_fields(error) from None
+
+    if memory is None or has_node or "objects" in request.inputs:
+        response = evaluated(request)
+    else:
+        response = memory.response(message, request, policy, evaluated)
+    name_objects(response, request.inputs)
+    if (reason := misspelt_limits(request.inputs)) and response.outcome == pb.ADMISSION_ADMITTED:
+        response.outcome, response.reason = pb.ADMISSION_NOT_CHECKED, reason
+    if has_node and response.verdict.HasField("on_node"):
+        response.verdict.findings.extend(response.verdict.on_node.findings)
+    return response
+
+
+def _response(
+    message: pb.EvaluateRequest, request: Request, policy: Policy, is_cancelled: IsCancelled | None
+) -> pb.EvaluateResponse:
+    """Return the response, still without the names of the objects that findings are about."""
+    if message.question and not message.node.stored:
+        request, arrival = for_question(policy, request, is_cancelled)
+        verdict = arrival.evaluate(policy, request, is_cancelled)
+        if message.limit_ranges and "limitRanges" not in request.inputs:
+            return _after_admission(message, verdict, arrival)
+    elif message.HasField("node") and not message.question:
+        return _with_node(message, request, policy, is_cancelled)
+    else:
+        verdict = policy.evaluate(request, is_cancelled)
+    return _with_verdict(message, request, verdict, policy, is_cancelled)
+
+
+def _with_verdict(
+    message: pb.EvaluateRequest,
+    request: Request,
+    verdict: Verdict | None,
+    policy: Policy,
+    is_cancelled: IsCancelled | None,
+) -> pb.EvaluateResponse:
+    """Return a response with a verdict, and with the advice and the orders that the request asks for."""
+    response = pb.EvaluateResponse()
+    orders = try_orders(policy, request, is_cancelled) if message.orders else None
+    if verdict is not None:
+        findings = verdict_message(verdict, message, response.verdict).findings
+        if message.objects:  # an object whose finding is left out would count as admitted
+            findings.extend(map(finding_message, verdict.findings[len(findings) :]))
+            response.verdict.findings_left_out = 0
+        if not request.question:
+            _set_outcome(response, verdict)
+        if message.advice and not verdict.allowed:
+            fix = find_fix(policy, request, verdict, is_cancelled)
+            add_changes(findings, fix)
+            if message.advice_verdicts and fix.after_changes is not None:
+                verdict_message(fix.after_changes, message, response.after_changes)
+            if message.advice_verdicts and fix.without_cuts is not None:
+                verdict_message(fix.without_cuts, message, response.without_cuts)
+        if message.advice and (found := order_finding(policy, request, verdict, orders, is_cancelled)):
+            findings.append(finding_message(found))
+    if orders is not None:
+        response.orders.CopyFrom(orders_message(orders))
+    return response
+
+
+def _after_admission(message: pb.EvaluateRequest, verdict: Verdict, arrival: Arrival) -> pb.EvaluateResponse:
+    """Return the answer of rules that do not see the LimitRanges; the rejections of admission become its warnings."""
+    asked = pb.EvaluateRequest()
+    asked.CopyFrom(message)
+    asked.ClearField("limit_ranges")
+    return pb.EvaluateResponse(
+        verdict=verdict_message(replace(verdict, findings=(*verdict.findings, *arrival.rejections)), asked)
+    )
+
+
+def _with_node(
+    message: pb.EvaluateRequest, request: Request, policy: Policy, is_cancelled: IsCancelled | None
+) -> pb.EvaluateResponse:
+    """Return the verdict of admission, and everything that the state of the node allows."""
+    from podlaw.analysis.node_report import survey
+    from podlaw.messages.node_report import node_messages
+
+    inputs = admission_inputs(request.inputs)
+    admission = replace(request, inputs={name: inputs[name] for name in inputs if name not in message.node.memories})
+    verdict = policy.evaluate(admission, is_cancelled) if admission.inputs else None
+    response = _with_verdict(message, admission, verdict, policy, is_cancelled)
+    arrival = (
+        Arrival(request.inputs, verdict) if message.node.stored else hand_over(policy, request, is_cancelled, verdict)
+    )
+    answers = survey(policy, request.inputs, request.kubernetes, is_cancelled, arrival, request.known)
+    known, facets = {} if request.known is None else request.known, tuple(message.facets)
+    for answer in answers.answers:
+        if not answer.about.endswith("]"):
+            response.answers.append(answer_message(answer, message))
+            continue
+        if (key := (id(answer), facets)) not in known:
+            known[key] = answer_message(answer, message).SerializeToString(), answer
+        response.answers.add().MergeFromString(known[key][0])
+    pod, report = node_messages(answers)
+    response.node_report.CopyFrom(report)
+    if pod is not None:
+        pod.findings.extend(report.findings)
+        response.verdict.on_node.CopyFrom(pod)
+    return response
+
+
+def _set_outcome(response: pb.EvaluateResponse, verdict: Verdict) -> None:
+    if verdict.allowed:
+        if verdict.findings:
+            response.reason = unchecked_inputs(response.verdict)
+        response.outcome = pb.ADMISSION_NOT_CHECKED if response.reason else pb.ADMISSION_ADMITTED
+    else:
+        response.outcome = pb.ADMISSION_REJECTED

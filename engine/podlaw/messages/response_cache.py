@@ -1,0 +1,137 @@
+"""Remembers responses, so that equal requests are evaluated once.
+
+Requests are equal if the rules cannot tell them apart: those about the replicas of a workload are, for example.
+"""
+
+import hashlib
+import threading
+from collections import OrderedDict
+from collections.abc import Callable
+from dataclasses import replace
+from typing import Any, Final
+
+from podlaw.analysis.fixes.preferences import SURROUNDINGS
+from podlaw.engine import Policy, Request
+from podlaw.engine.runtime.relevance import Relevant, encoded
+from podlaw.manifests.json_path import at, changed, text_at
+from podlaw.manifests.subjects import TOKEN
+from podlaw.messages.facets import wanted
+from podlaw.messages.request import INPUT_FIELDS, OBJECTS
+from podlaw.v1 import policy_pb2 as pb
+
+_OVERHEAD: Final = 256
+"""How many bytes a response takes besides its own, at most."""
+
+_ANY_VOLUME: Final = "JQXZ-JQXZ-JQXZ-JQXZ-Q"
+"""Stands for the name of the volume with the token in keys and responses; it is as long."""
+
+_MAX_KNOWN: Final = 4096
+_GROWTH: Final = 16
+"""About how many times larger than its text an object is, with its facts."""
+
+_VOLUMES: Final = ("pod", "spec", "volumes")
+
+
+class Memory:
+    """The responses that were used last, up to a number of bytes; any number of threads may share it."""
+
+    def __init__(self, max_bytes: int) -> None:
+        """Start empty."""
+        self.counts = 0, 0
+        """How many responses were remembered, and how many were evaluated."""
+        self.size = 0
+        self._max_bytes = max_bytes
+        self._known: OrderedDict[bytes, bytes] = OrderedDict()
+        self._lock = threading.Lock()
+        self._of_nodes = threading.local()
+
+    def of_nodes(self) -> dict[Any, Any]:
+        """Return what this thread knows of the objects on nodes: their JSON values, facts and answers."""
+        known: dict[Any, Any] = self._of_nodes.__dict__
+        if len(known) > _MAX_KNOWN or known.get("bytes", 0) * _GROWTH > self._max_bytes:
+            known.clear()
+        return known
+
+    def response(
+        self,
+        message: pb.EvaluateRequest,
+        request: Request,
+        policy: Policy,
+        evaluate: Callable[[Request], pb.EvaluateResponse],
+    ) -> pb.EvaluateResponse:
+        """Return the response to a message, without the names of objects; ``request`` is the engine's request for it.
+
+        ``evaluate`` is called if the response is not known, with a request that contains only what the key covers.
+        """
+        relevant, token, covered = _relevant(message, request, policy)
+        key = hashlib.sha256(covered).digest()
+        known = self._find(key)
+        if known is None:
+            known = evaluate(replace(request, inputs=relevant.inputs)).SerializeToString()
+            self._keep(key, known)
+        # Names are as long as their stand-ins, so all lengths in the response stay right.
+        stand_in, name = relevant.stand_in.encode(), relevant.name.encode()
+        if token:
+            known = token.join([piece.replace(stand_in, name) for piece in known.split(_ANY_VOLUME.encode())])
+        else:
+            known = known.replace(stand_in, name)
+        return pb.EvaluateResponse.FromString(known)
+
+    def _find(self, key: bytes) -> bytes | None:
+        with self._lock:
+            if key not in self._known:
+                return None
+            self._known.move_to_end(key)
+            self.counts = self.counts[0] + 1, self.counts[1]
+            return self._known[key]
+
+    def _keep(self, key: bytes, data: bytes) -> None:
+        with self._lock:
+            self.counts = self.counts[0], self.counts[1] + 1
+            if key not in self._known:
+                self._known[key] = data
+                self.size += len(data) + _OVERHEAD
+            while self.size > self._max_bytes:
+                _, dropped = self._known.popitem(last=False)
+                self.size -= len(dropped) + _OVERHEAD
+
+
+def _relevant(message: pb.EvaluateRequest, request: Request, policy: Policy) -> tuple[Relevant, bytes, bytes]:
+    """Return what a response depends on, the token volume that got a stand-in, and the key with all settings."""
+    settings = _settings(message, policy)
+    if not wanted(settings.get("facets", ()))("object"):
+        relevant, token = policy.relevant(request), b""
+        if "advice" in settings:
+            whole = {name: request.inputs[name] for name in SURROUNDINGS if name in request.inputs}
+            relevant = relevant._replace(inputs={**relevant.inputs, **whole}, key={**relevant.key, **whole})
+        covered = encoded((settings, relevant.key))
+        if TOKEN.search(covered) and _ANY_VOLUME[:4].encode() not in covered:
+            relevant, token = _without_token(relevant)
+            covered = encoded((settings, relevant.key))
+        stand_in = relevant.stand_in.encode()
+        if not stand_in or covered.count(stand_in[:4]) == stand_in.count(stand_in[:4]):  # nothing else looks like it
+            return relevant, token, covered
+    forms = [limit_range.WhichOneof("form") for limit_range in message.limit_ranges[:]]  # they may be returned
+    return Relevant(request.inputs, request.inputs), b"", encoded((settings, forms, request.inputs))
+
+
+def _without_token(relevant: Relevant) -> tuple[Relevant, bytes]:
+    """Give the volume with the token a stand-in if the compiler found that rules only show its name; return that."""
+    volumes = at(relevant.inputs, _VOLUMES)
+    if type(volumes) is list and relevant.is_only_shown((*_VOLUMES, "name")):
+        for number, volume in enumerate(volumes):
+            if TOKEN.fullmatch(name := text_at(volume, "name").encode(errors="replace")):
+                inputs = changed(relevant.inputs, (*_VOLUMES, number, "name"), _ANY_VOLUME)
+                return relevant._replace(inputs=inputs, key={**relevant.key, "pod": inputs["pod"]}), name
+    return relevant, b""
+
+
+def _settings(message: pb.EvaluateRequest, policy: Policy) -> dict[str, Any]:
+    """Return the digest of the rules, the fields of a message that do not become inputs, and the form of its object."""
+    settings: dict[str, Any] = {"rules digest": policy.digest}
+    for field, value in message.ListFields():
+        if (name := field.name) not in INPUT_FIELDS:
+            settings[name] = value[:] if field.is_repeated else value
+        elif name in OBJECTS:
+            settings[name] = value.WhichOneof("form")
+    return settings

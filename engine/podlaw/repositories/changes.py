@@ -1,0 +1,63 @@
+"""Selects what changed files affect, for ``--changed``."""
+
+from collections.abc import Iterable, Sequence
+from functools import cache
+from pathlib import Path
+
+from podlaw.answers.pipeline import AFTER_ERROR
+from podlaw.manifests.documents import Documents
+from podlaw.manifests.state import is_surrounding
+from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Subject
+from podlaw.repositories.files import real
+from podlaw.repositories.settings import Settings
+
+
+class Changes:
+    """The changed files. Without any, or after a change of what applies to all units, everything is affected."""
+
+    def __init__(self, settings: Settings, names: Sequence[str]) -> None:
+        """Take the settings, and the names of the input."""
+        self._real = cache(real)
+        self._paths = {above for path in map(real, settings.changed) for above in (path, *path.parents)}
+        common = (str(settings.file), *settings.limit_ranges, *(name for name in names if name != "."))
+        self._is_all = not self._paths or any(map(self._has, common))
+
+    def _has(self, name: str) -> bool:
+        return self._real(name) in self._paths
+
+    def _is_changed(self, subject: Subject) -> bool:
+        return subject.source is not None and self._has(subject.source.label)
+
+    def touch(self, paths: Iterable[Path]) -> bool:
+        """Whether one of these files or folders is affected."""
+        return self._is_all or not self._paths.isdisjoint(paths)
+
+    def narrow(self, unit: Documents) -> None:
+        """Keep the changed objects of plain files, those under changed limits, and those that share their quota."""
+        if self._is_all:
+            return
+        state = unit.state
+        changed = list(filter(self._is_changed, state.objects))
+        touched = {subject.namespace for subject in changed if subject.kind}
+        has_surroundings = any(map(is_surrounding, changed))
+        namespaces = {
+            namespace
+            for namespace in {subject.namespace for subject in state.objects}
+            if any(self._is_changed(limit) for kind in LIMITING for limit in state.limits_in(namespace, kind))
+            or ((has_surroundings or namespace in touched) and state.limits_in(namespace, QUOTA))
+        }
+        unit.shared.update(limit.place for limit in unit.subjects if not self._is_changed(limit))
+        for subjects in (unit.subjects, state.objects):
+            subjects[:] = [
+                subject for subject in subjects if subject.namespace in namespaces or self._is_changed(subject)
+            ]
+        for notices in (unit.unchecked, unit.warnings):
+            notices[:] = [notice for notice in notices if self._has(notice.file)]
+        if unit.errors:
+            state.add_gap(LIMIT_RANGE, AFTER_ERROR)
+        unit.errors = [error for error in unit.errors if self._is_new(error.partition(":")[0])]
+        unit.skipped.clear()
+
+    def _is_new(self, name: str) -> bool:
+        """Whether an error is about a changed file, or about one that was named and does not exist."""
+        return self._has(name) or not self._real(name).is_file()

@@ -1,0 +1,70 @@
+"""Traces a field of a rendered chart to the values file that sets it."""
+
+import re
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import Any, Final, NamedTuple
+
+from podlaw.manifests.json_path import Steps, at
+from podlaw.repositories.files import Files
+
+_REFERENCE: Final = re.compile(r"\.Values((?:\.\w+)+)")
+_SAME_KEYS: Final = 3
+"""How many of the last keys a value must share with a field if the template does not name it."""
+
+
+class ValuesFile(NamedTuple):
+    """A values file, and the keys under which it has the values of the chart in question."""
+
+    file: Path
+    prefix: Steps = ()
+
+
+class Setting(NamedTuple):
+    """A value, with its file and its path there."""
+
+    file: Path
+    path: Steps
+    value: Any
+
+
+class ChartValues:
+    """The values of a chart or subchart."""
+
+    def __init__(self, files: Files, layers: Sequence[ValuesFile]) -> None:
+        """Take its values files; the first one wins."""
+        self._layers = [(file, prefix, at(files.mapping(file), prefix)) for file, prefix in layers]
+
+    def setting(self, template: str | None, rendered: Any, path: Steps, depth: int) -> Setting | None:
+        """Return the only value that a field can come from.
+
+        ``template`` creates the value after ``depth`` steps of the path. It is "" for a literal, None if unknown.
+        """
+        if template == "":
+            return None
+        references = [tuple(text.split(".")[1:]) for text in _REFERENCE.findall(template or "")]
+        while len(path) > depth and at(rendered, path) is None:
+            path = path[:-1]
+        wanted = at(rendered, path)
+        named = {(*reference, *path[start:]) for reference in references for start in range(depth, len(path) + 1)}
+        settings = self._equal(named, wanted)
+        if not settings and len(path) >= _SAME_KEYS:
+            paths = (steps for _, _, values in self._layers for steps in _paths(values, ()))
+            settings = self._equal({steps for steps in paths if steps[-_SAME_KEYS:] == path[-_SAME_KEYS:]}, wanted)
+        return settings[0] if len(settings) == 1 else None
+
+    def _equal(self, paths: set[Steps], wanted: Any) -> list[Setting]:
+        settings = filter(None, map(self._effective, paths))
+        return [setting for setting in settings if wanted in (setting.value, str(setting.value))]
+
+    def _effective(self, path: Steps) -> Setting | None:
+        settings = (Setting(file, (*prefix, *path), at(values, path)) for file, prefix, values in self._layers)
+        return next((setting for setting in settings if setting.value is not None), None)
+
+
+def _paths(value: Any, path: Steps) -> Iterator[Steps]:
+    yield path
+    for step, inner in (
+        value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ()
+    ):
+        yield from _paths(inner, (*path, step))

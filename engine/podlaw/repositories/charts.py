@@ -1,0 +1,146 @@
+"""Renders charts with Helm."""
+
+import json
+import os
+import shutil
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import Any, Final
+
+from podlaw.repositories.files import Files, listed, real
+from podlaw.repositories.programs import RenderError, Runner, installed
+from podlaw.repositories.settings import UnitSettings
+
+CHART: Final = "Chart.yaml"
+_LOCAL: Final = "file://"
+_SKIP_SCHEMA: Final = "--skip-schema-validation"
+
+
+def dependencies(chart: Path, files: Files) -> list[dict[str, Any]]:
+    """Return the dependencies that a chart declares."""
+    declared = (listed(files.mapping(chart / name).get("dependencies")) for name in (CHART, "requirements.yaml"))
+    return [entry for entries in declared for entry in entries if isinstance(entry, dict)]
+
+
+def local_folder(chart: Path, dependency: dict[str, Any]) -> Path | None:
+    """Return the folder of a ``file://`` dependency; None for others."""
+    repository = str(dependency.get("repository"))
+    return real(chart / repository.removeprefix(_LOCAL)) if repository.startswith(_LOCAL) else None
+
+
+def with_local_dependencies(chart: Path, files: Files) -> list[Path]:
+    """Return a chart and the charts that it takes from other folders, each after those that it needs."""
+    ordered: list[Path] = []
+    visited: set[Path] = set()
+
+    def visit(folder: Path | None) -> None:
+        if folder is not None and folder not in visited and files.data(folder / CHART):
+            visited.add(folder)
+            for dependency in dependencies(folder, files):
+                visit(local_folder(folder, dependency))
+            ordered.append(folder)
+
+    visit(chart)
+    return ordered or [chart]
+
+
+def require_inside(paths: Sequence[Path], roots: Sequence[Path]) -> None:
+    """Raise :class:`RenderError` if paths, or links below them, leave the roots: a template can print any file."""
+    waiting, allowed = list(paths), set(roots)
+    for path in waiting:
+        if allowed.isdisjoint((path, *path.parents)):
+            raise RenderError(
+                "reads files outside of the repository, which without Git is the current folder: "
+                "run podlaw in a folder above them, or pipe its output to `-f -`"
+            )
+        targets = {real(entry) for entry in _entries(path) if entry.is_symlink()}
+        waiting.extend(targets.difference(waiting))
+
+
+def _entries(folder: Path) -> Iterator[Path]:
+    return (Path(parent, name) for parent, folders, names in os.walk(folder) for name in (*folders, *names))
+
+
+def template(chart: Path, unit: UnitSettings, kubernetes: str, files: Files, runner: Runner) -> bytes:
+    """Return what ``helm template`` prints; raise :class:`RenderError`."""
+    if (helm := installed("helm")) is None:
+        raise RenderError("install helm")
+    if _missing(chart, files):
+        chart = _completed(chart, helm, files, runner)
+    command = [helm, "template", f"--namespace={unit.namespace or 'default'}"]
+    command += [f"--kube-version={kubernetes}.0"] if kubernetes else []
+    for number, name in enumerate(unit.values):  # Helm splits a name at commas, and fetches what looks like a URL
+        (runner.folder / f"{number}.yaml").write_bytes(files.data(real(name)))
+        command.append(f"--values={number}.yaml")
+    if not runner.allow_remote and may_fetch_schema(chart):
+        command.append(_SKIP_SCHEMA)
+    try:
+        return runner.run(
+            [*command, "--", unit.release or "release-name", str(chart)],
+            "`helm template` fails: correct it, or name values in podlaw.yaml",
+        )
+    except RenderError as error:
+        if _SKIP_SCHEMA in error.detail:
+            raise RenderError("install helm 3.16 or newer, or use --allow-remote") from None
+        raise
+
+
+def may_fetch_schema(chart: Path) -> bool:
+    """Whether Helm may download something to validate the values of a chart."""
+    return any(map(_may_refer_to_schema, _entries(chart)))
+
+
+def _may_refer_to_schema(file: Path) -> bool:
+    """Whether a file is, or may contain, a schema of values that refers to another one: Helm would download it."""
+    if file.name != "values.schema.json":
+        return file.suffix == ".tgz" or (file.is_symlink() and file.is_dir())
+    pairs: list[tuple[str, Any]] = []
+    try:
+        json.loads(Files.data(file), object_pairs_hook=pairs.extend)
+    except (ValueError, RecursionError):
+        return True
+    built_in = ("#", "http://json-schema.org/", "https://json-schema.org/")
+    references = ("$ref", "$dynamicRef", "$recursiveRef", "$schema")
+    return any(key in references and not str(value).startswith(built_in) for key, value in pairs)
+
+
+def _missing(chart: Path, files: Files) -> list[dict[str, Any]]:
+    """Return the dependencies that are not in the folder ``charts``."""
+    present = [files.mapping(file).get("name") for file in chart.glob(f"charts/*/{CHART}")]
+    archives = [file.name for file in chart.glob("charts/*.tgz")]
+    return [
+        entry
+        for entry in dependencies(chart, files)
+        if entry.get("name") not in present and not any(name.startswith(f"{entry.get('name')}-") for name in archives)
+    ]
+
+
+def _completed(chart: Path, helm: str, files: Files, runner: Runner) -> Path:
+    """Return a copy of a chart with its dependencies; the repository stays as it is."""
+    copies = {
+        folder: runner.folder / "copy" / folder.relative_to("/") for folder in with_local_dependencies(chart, files)
+    }
+    for folder, copy in copies.items():
+        sources = [local_folder(folder, entry) for entry in _missing(folder, files)]
+        if None in sources and not runner.allow_remote:
+            raise RenderError("lacks dependencies: use --allow-remote, or run `helm dependency build`")
+        try:
+            shutil.copytree(folder, copy, dirs_exist_ok=True, ignore=shutil.ignore_patterns(".git"))
+            for number, source in enumerate(() if None in sources else dict.fromkeys(sources)):
+                if source in copies and not folder.is_relative_to(source):
+                    shutil.copytree(copies[source], copy / "charts" / f"local-{number}")
+        except OSError:
+            raise RenderError("its dependencies cannot be copied: run `helm dependency build`") from None
+        if None in sources:
+            _download(copy, helm, files, runner)
+    return copies[chart]
+
+
+def _download(chart: Path, helm: str, files: Files, runner: Runner) -> None:
+    """Fetch the locked versions of dependencies, without a change of the user's list of repositories."""
+    failure = "its dependencies cannot be fetched: run `helm dependency build`"
+    own = ["--repository-config=repositories.yaml", "--repository-cache=cache"]
+    for number, url in enumerate(sorted({str(entry.get("repository")) for entry in dependencies(chart, files)})):
+        if url.startswith(("http://", "https://")):
+            runner.run([helm, "repo", "add", "--force-update", *own, f"repository-{number}", url], failure)
+    runner.run([helm, "dependency", "build", *own, str(chart)], failure)

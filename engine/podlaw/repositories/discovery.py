@@ -1,0 +1,153 @@
+"""Sorts the named files and folders into charts, kustomizations and plain files."""
+
+import os
+import re
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Final
+
+from podlaw.manifests.documents import KUSTOMIZATIONS
+from podlaw.manifests.subjects import Source
+from podlaw.repositories.charts import CHART
+from podlaw.repositories.files import Files, real
+from podlaw.repositories.kustomizations import Kustomizations
+from podlaw.repositories.settings import Settings
+from podlaw.repositories.sources import MAX_FILES, SUFFIXES, Listing, file_source, sources, walk
+
+MARKERS: Final = (CHART, *KUSTOMIZATIONS)
+"""The files that make a folder a chart or a kustomization."""
+_CHART_FOLDERS: Final = ("templates", "charts", "crds", "ci", "tests", "unittests")
+_PATCH: Final = re.compile(r"(?<![a-z])patch")
+_MANIFEST: Final = re.compile(rb"(^|\A[ ]+|[{,\"] ?)apiVersion\"?:", re.MULTILINE)
+
+
+@dataclass(slots=True)
+class Layout:
+    """What the input consists of.
+
+    ``rendered`` are the folders of charts and kustomizations. ``plain`` are the files that are read as they are, each
+    with the name that it was found under. ``unlisted`` lie among the files of a kustomization that does not use them,
+    and ``values`` are further values files of charts. ``links`` lead to folders.
+    """
+
+    rendered: list[Path] = field(default_factory=list)
+    plain: list[tuple[str, Source]] = field(default_factory=list)
+    unlisted: list[Source] = field(default_factory=list)
+    values: list[Path] = field(default_factory=list)
+    links: list[Path] = field(default_factory=list)
+
+
+class Discovery:
+    """Finds the layout of files and folders."""
+
+    def __init__(self, settings: Settings, files: Files) -> None:
+        """Take the settings and the files."""
+        self.settings = settings
+        self.files = files
+        self.kustomizations = Kustomizations(files)
+        self._charts: dict[Path, Path | None] = {}
+
+    def layout(self, names: Sequence[str], taken: Iterable[Path] = ()) -> Layout:
+        """Return the layout; the files and folders in ``taken`` belong to other units."""
+        walked = {name: self._listing(name) for name in names}
+        listings = {name: listing.files if listing else None for name, listing in walked.items()}
+        paths = {file: real(file.parent) / file.name for listing in listings.values() for file in listing or ()}
+        taken = set(taken)
+        named = {real(name) for name in names}
+        written = set(map(Path, names))
+        layout = Layout()
+        folders = list(dict.fromkeys(path.parent for path in paths.values() if path.name in KUSTOMIZATIONS))
+        folders = [folder for folder in folders if self.settings.render and not self._is_template(folder / CHART)]
+        roots = self.kustomizations.roots([*folders, *taken.difference(folders)]) if self.settings.render else []
+        used = {path for part in self.kustomizations.closure(roots) for path in part.paths}
+        parts = self.kustomizations.closure(folders)
+        used.update(path for part in parts if part.is_component for path in part.other_files)
+        managed = {path.parent for part in parts for path in part.paths}
+        rendered = dict.fromkeys(roots)
+        for name, listing in listings.items():
+            if listing is None:
+                layout.plain += [(name, source) for source in sources([name])]
+            for file in listing or ():
+                path, is_named = paths.pop(file, None), file in written
+                if path is None or path in used or (file.is_symlink() and real(path) in used):
+                    continue
+                if taken and not taken.isdisjoint((path, *path.parents)):
+                    chart = self._chart_around(path.parent)
+                    if chart and chart in taken and path not in taken and _is_further_values(path.relative_to(chart)):
+                        layout.values.append(path)
+                    continue
+                source = file_source(file)._replace(is_discovered=not is_named)
+                if chart := self._owning_chart(path, source, named):
+                    if chart not in used and self.files.mapping(chart / CHART).get("type") != "library":
+                        rendered[chart] = None
+                        layout.values += [path] if _is_further_values(path.relative_to(chart)) else []
+                elif not is_named and self._is_unlisted(path, managed, named):
+                    layout.unlisted.append(source)
+                else:
+                    layout.plain.append((name, source))
+        layout.rendered = sorted(folder for folder in rendered if taken.isdisjoint((folder, *folder.parents)))
+        self._add_unread(layout, walked, {above for path in used for above in path.parents} | used, taken)
+        return layout
+
+    def _add_unread(self, layout: Layout, walked: dict[str, Listing | None], used: set[Path], taken: set[Path]) -> None:
+        """Add what listing has left out, unless Helm, Kustomize or another unit reads it."""
+        for name, listing in walked.items():
+            layout.links += listing.links if listing else ()
+            for source in listing.unread(walked) if listing else ():
+                target, folder = real(source.label), real(Path(source.label).parent)
+                is_rendered = target in used or (self.settings.render and self._chart_around(folder))
+                if not is_rendered and taken.isdisjoint((target, folder, *folder.parents)):
+                    layout.plain.append((name, source))
+
+    def _listing(self, name: str) -> Listing | None:
+        """Return the files that a name stands for; None for a stream, and for an error."""
+        if name == "-" or not os.path.isdir(name):  # noqa: PTH112 - it accepts any text
+            return Listing([Path(name)], [], {}, []) if name != "-" and os.path.isfile(name) else None  # noqa: PTH113
+        listing = walk(Path(name), {*SUFFIXES, *MARKERS}, self.settings.excludes)
+        return listing if (listing.files or self.settings.exclude) and len(listing.files) <= MAX_FILES else None
+
+    def _is_unlisted(self, path: Path, managed: set[Path], named: set[Path]) -> bool:
+        """Whether a file lies beside the files of a kustomization, or below it.
+
+        Below a kustomization in a named folder, which may be the whole repository, only patches count.
+        """
+        if path.parent in managed:
+            return True
+        folder = next((above for above in path.parents if above in managed and self.kustomizations.at(above)), None)
+        if folder is None or not named.isdisjoint(path.parents[: path.parents.index(folder)]):
+            return False
+        return folder not in named or bool(_PATCH.search(str(path.relative_to(folder))))
+
+    def _chart_around(self, folder: Path) -> Path | None:
+        """Return the nearest chart at or above a folder."""
+        if folder not in self._charts:
+            is_chart = os.path.isfile(folder / CHART)  # noqa: PTH113 - a folder above may not be accessible
+            is_top = folder == folder.parent
+            self._charts[folder] = folder if is_chart else None if is_top else self._chart_around(folder.parent)
+        return self._charts[folder]
+
+    def _is_template(self, path: Path) -> bool:
+        chart = self._chart_around(path.parent)
+        return chart is not None and path.relative_to(chart).parts[0] == "templates"
+
+    def _owning_chart(self, path: Path, source: Source, named: set[Path]) -> Path | None:
+        """Return the chart that a file is a part of. A manifest that only lies in its folder is not."""
+        chart = self._chart_around(path.parent) if self.settings.render else None
+        if chart is None:
+            return None
+        if path.name != CHART and not self._is_template(path):
+            is_manifest = _MANIFEST.search(source.data.replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xff\xfe"))
+            is_inside = source.is_discovered and path.relative_to(chart).parts[0] in _CHART_FOLDERS
+            is_part = is_inside or path.name.startswith("values")
+            if named.isdisjoint((chart, chart / CHART, *chart.parents)) or (is_manifest and not is_part):
+                return None
+        while chart not in named and chart.parent.name == "charts" and (chart.parent.parent / CHART).is_file():
+            chart = chart.parent.parent
+        return chart
+
+
+def _is_further_values(path: Path) -> bool:
+    """Whether a path in a chart looks like the values of an environment."""
+    is_default = str(path) == "values.yaml" or path.parts[0] in _CHART_FOLDERS
+    return "values" in str(path) and path.suffix != ".json" and not is_default

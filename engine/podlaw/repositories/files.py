@@ -1,0 +1,59 @@
+"""The files that describe a rendering, each decoded once."""
+
+import os
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from podlaw.manifests.decoder import Document, ManifestError, decode_all
+from podlaw.manifests.documents import FILE
+from podlaw.repositories.sources import file_source
+
+
+def real(path: Path | str) -> Path:
+    """Return the absolute path without links, as Helm and Kustomize see it."""
+    try:
+        return Path(os.path.realpath(path))
+    except ValueError:  # no file can have this name
+        return Path(ascii(str(path))).absolute()
+
+
+def listed(value: Any) -> list[Any]:
+    """Return a list as it is, and an empty one for any other value."""
+    return value if isinstance(value, list) else []
+
+
+def documents_in(data: bytes) -> list[Document]:
+    """Return the documents of a text; none if it is broken."""
+    try:
+        return list(decode_all(data, FILE))
+    except ManifestError:
+        return []
+
+
+@dataclass(slots=True)
+class Files:
+    """Reads files by their real paths; ``is_relative`` says whether the user named relative paths."""
+
+    is_relative: bool = True
+    _documents: dict[Path, list[Document]] = field(default_factory=dict)
+
+    def label(self, path: Path) -> str:
+        """Return a path as the user would write it."""
+        return os.path.relpath(path) if self.is_relative else str(path)
+
+    @staticmethod
+    def data(file: Path) -> bytes:
+        """Return the content of a regular file; nothing for any other path."""
+        return file_source(file).data if os.path.isfile(file) else b""  # noqa: PTH113 - it accepts any text
+
+    def documents(self, file: Path) -> list[Document]:
+        """Return the documents of a file; none if it cannot be read."""
+        if file not in self._documents:
+            self._documents[file] = documents_in(self.data(file))
+        return self._documents[file]
+
+    def mapping(self, file: Path) -> dict[str, Any]:
+        """Return the first document of a file, if it is a mapping."""
+        documents = self.documents(file)
+        return documents[0].value if documents and isinstance(documents[0].value, dict) else {}

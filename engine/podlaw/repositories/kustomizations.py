@@ -1,0 +1,213 @@
+"""Finds what kustomizations include, and builds them with Kustomize."""
+
+import json
+import os
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any, Final
+
+from podlaw.manifests.documents import KUSTOMIZATIONS
+from podlaw.repositories.charts import may_fetch_schema
+from podlaw.repositories.files import Files, documents_in, listed, real
+from podlaw.repositories.programs import RenderError, Runner, installed
+
+_REMOTE: Final = re.compile(r"https?:|(ssh|file)://|git::|[a-z][a-z0-9-]*@|github\.com[/:]", re.IGNORECASE)
+"""What Kustomize takes for a URL, even if a file has this name (``NewRepoSpecFromURL`` and ``IsRemoteFile``)."""
+_RESOURCES: Final = ("resources", "bases", "components")
+_PLUGINS: Final = ("generators", "transformers", "validators")
+_PATHS: Final = frozenset(
+    {"path", "paths", "files", "envs", "env", "crds", "configurations", "patchesstrategicmerge", "targetfilepath"}
+    | {"valuesfile", "additionalvaluesfiles", "values"}
+)
+"""The other fields that name files, in kustomizations and in the settings of built-in plugins."""
+_HOLDERS: Final = frozenset(
+    {"patches", "patchesjson6902", "replacements", "openapi", "configmapgenerator", "secretgenerator", "helmcharts"}
+    | {"items"}
+)
+_INERT: Final = frozenset({"apiversion", "kind", "metadata", "nameprefix", "namesuffix", "namespace", *_RESOURCES})
+"""The fields of a kustomization that cannot put a URL into the objects that it includes."""
+_PIPE: Final = "pipe its output to `-f -`"
+
+
+@dataclass(slots=True)
+class Kustomization:
+    """One kustomization file, with the kustomizations (``includes``) and the files that it names."""
+
+    file: Path
+    fields: dict[str, Any]
+    includes: list[Path] = field(default_factory=list)
+    resources: list[Path] = field(default_factory=list)
+    other_files: list[Path] = field(default_factory=list)
+    charts: list[Path] = field(default_factory=list)
+    is_remote: bool = False
+    has_plugin: bool = False
+    has_hidden_settings: bool = False
+    """Whether the settings of a built-in plugin are only known during rendering; they could name a URL."""
+
+    @property
+    def is_component(self) -> bool:
+        """Whether it only works as a part of another kustomization."""
+        return self.fields.get("kind") == "Component"
+
+    @property
+    def paths(self) -> list[Path]:
+        """All files and charts that it reads itself."""
+        return [self.file, *self.resources, *self.other_files, *self.charts]
+
+
+class Kustomizations:
+    """The kustomizations of a repository, by their folders."""
+
+    def __init__(self, files: Files) -> None:
+        """Take the files."""
+        self._files = files
+        self._known: dict[Path, Kustomization | None] = {}
+
+    def at(self, folder: Path) -> Kustomization | None:
+        """Return the kustomization of a folder, if it has one. Flux has an object of the same name."""
+        if folder not in self._known:
+            self._known[folder] = None
+            if (file := _file_in(folder)) is not None:
+                fields = _folded(self._files.mapping(file))
+                if "fluxcd.io/" not in str(fields.get("apiversion")):
+                    self._known[folder] = kustomization = Kustomization(file, fields)
+                    self._scan(kustomization)
+        return self._known[folder]
+
+    def closure(self, folders: Iterable[Path]) -> list[Kustomization]:
+        """Return the kustomizations of folders and all that they include; those that apply last come first."""
+        waiting = list(folders)
+        reached: dict[Path, Kustomization] = {}
+        while waiting:
+            folder = waiting.pop()
+            if folder not in reached and (kustomization := self.at(folder)) is not None:
+                reached[folder] = kustomization
+                waiting += kustomization.includes
+        return list(reached.values())
+
+    def roots(self, folders: Sequence[Path]) -> list[Path]:
+        """Return the kustomizations that no other includes, and those in cycles, which Kustomize will report."""
+        included = {folder for kustomization in self.closure(folders) for folder in kustomization.includes}
+        inner = included & {part.file.parent for part in self.closure(set(folders) - included)}
+        return [folder for folder in folders if folder not in inner and (k := self.at(folder)) and not k.is_component]
+
+    def _scan(self, kustomization: Kustomization) -> None:
+        fields, folder = kustomization.fields, kustomization.file.parent
+        for path in _local(kustomization, (name for key in _RESOURCES for name in listed(fields.get(key)))):
+            (kustomization.includes if _file_in(path) else kustomization.resources).append(path)
+        kustomization.other_files += _local(kustomization, _named_files(fields))
+        for plugin in self._plugins(kustomization):
+            kustomization.has_plugin |= _folded(plugin).get("apiversion") != "builtin"
+            kustomization.other_files += _local(kustomization, _named_files(plugin))
+        home = folder / str(_folded(fields.get("helmglobals")).get("charthome") or "charts")
+        for chart in map(_folded, listed(fields.get("helmcharts"))):
+            name = str(chart.get("name"))
+            versioned = f"{name}-{chart['version']}" if chart.get("version") and chart.get("repo") else ""
+            kustomization.charts.append(real(home / versioned / name))
+
+    def _plugins(self, kustomization: Kustomization) -> Iterator[Any]:
+        """Yield the settings of generators and transformers: inline, in files, or in other kustomizations."""
+        for name in (str(name) for key in _PLUGINS for name in listed(kustomization.fields.get(key))):
+            inline = documents_in(name.encode(errors="replace"))
+            kustomization.has_hidden_settings |= ":" in name and not inline
+            yield from (document.value for document in inline if isinstance(document.value, dict | list))
+            for path in _local(kustomization, [name]):
+                parts = self.closure([path])
+                (kustomization.includes if parts else kustomization.other_files).append(path)
+                kustomization.has_hidden_settings |= any(part.fields.keys() - _INERT for part in parts)
+                for file in (path, *(file for part in parts for file in part.resources)):
+                    kustomization.has_hidden_settings |= b":" in self._files.data(file) and not self._files.documents(
+                        file
+                    )
+                    yield from (document.value for document in self._files.documents(file))
+
+
+def _file_in(folder: Path) -> Path | None:
+    return next(filter(os.path.isfile, (folder / name for name in KUSTOMIZATIONS)), None)
+
+
+def _folded(value: Any) -> dict[str, Any]:
+    """Return a mapping as Kustomize reads it: the case of keys does not matter, and the last in sorted order wins."""
+    return {key.casefold(): value[key] for key in sorted(value)} if isinstance(value, dict) else {}
+
+
+def _named_files(value: Any) -> Iterator[Any]:
+    for key, content in value.items() if isinstance(value, dict) else ():
+        for item in listed(content) or [content]:
+            if key.casefold() in _HOLDERS and isinstance(item, dict):
+                yield from _named_files(item)
+            elif key.casefold() in _PATHS or key == "patches":
+                yield str(item).split("=", 1)[-1] if key.casefold() == "files" else item
+
+
+def _local(kustomization: Kustomization, names: Iterable[Any]) -> list[Path]:
+    """Return the paths among names; a URL makes the kustomization remote."""
+    texts = [name for name in names if isinstance(name, str) and name]
+    kustomization.is_remote |= any(map(_REMOTE.match, texts))
+    return [real(kustomization.file.parent / name) for name in texts if "\n" not in name and not _REMOTE.match(name)]
+
+
+def build(parts: Sequence[Kustomization], runner: Runner) -> bytes:
+    """Return the objects of the first kustomization, each with its file, relative to the folder of the runner.
+
+    :raises RenderError: if it cannot be built, or must not.
+    """
+    if not all(part.fields for part in parts):
+        raise RenderError("a kustomization is empty or unreadable: correct it")
+    if any(part.has_plugin for part in parts):
+        raise RenderError(f"needs a Kustomize plugin: {_PIPE}")
+    if any(part.is_remote for part in parts) and not runner.allow_remote:
+        raise RenderError("has remote resources: use --allow-remote")
+    if any(part.has_hidden_settings for part in parts) and not runner.allow_remote:
+        raise RenderError("its transformers or generators could name remote files: use --allow-remote")
+    command = [*_program(), str(runner.folder), *_helm_options(parts, runner)]
+    wrapper = {
+        "resources": [os.path.relpath(parts[0].file.parent, runner.folder)],
+        "buildMetadata": ["originAnnotations"],
+        **{key: value for key, value in parts[0].fields.items() if key == "sortoptions"},
+    }
+    text = json.dumps(wrapper, default=str, ensure_ascii=False)
+    (runner.folder / KUSTOMIZATIONS[0]).write_bytes(os.fsencode(text))
+    try:
+        return runner.run(command, "`kustomize build` fails: correct or exclude it")
+    except RenderError as error:
+        if "is not in or below" in error.detail:
+            raise RenderError(f"needs --load-restrictor: {_PIPE}") from None
+        raise
+
+
+def _program() -> list[str]:
+    for name, command in (("kustomize", "build"), ("kubectl", "kustomize")):
+        if program := installed(name):
+            return [program, command]
+    raise RenderError("install kustomize or kubectl, or use --no-render")
+
+
+def _helm_options(parts: Sequence[Kustomization], runner: Runner) -> list[str]:
+    """Return the options for ``helmCharts``.
+
+    Kustomize passes their fields to Helm unchecked, and an option such as ``--post-renderer`` starts any program.
+    So Helm is enabled only if all fields are in sight, and none of them is an option.
+    """
+    charts = [chart for part in parts for chart in part.charts]
+    if not charts:
+        return []
+    if not runner.allow_remote and not all(map(os.path.isdir, charts)):
+        raise RenderError("has remote charts: use --allow-remote")
+    if not runner.allow_remote and any(map(may_fetch_schema, charts)):
+        raise RenderError("its charts could name remote schemas: use --allow-remote")
+    for part in parts:
+        entries = [entry for entry in listed(part.fields.get("helmcharts")) if isinstance(entry, dict)]
+        if (
+            part.is_remote
+            or any(part.fields.get(key) for key in (*_PLUGINS, "helmchartinflationgenerator"))
+            or any(str(value).startswith("-") for entry in entries for value in entry.values())
+            or "confighome" in _folded(part.fields.get("helmglobals"))
+            or not all(os.path.isdir(chart) or chart.is_relative_to(part.file.parent) for chart in part.charts)  # noqa: PTH112
+        ):
+            raise RenderError(f"could pass any option to Helm: {_PIPE}")
+    if (helm := installed("helm")) is None:
+        raise RenderError("install helm")
+    return ["--enable-helm", f"--helm-command={helm}"]

@@ -1,0 +1,42 @@
+"""Reads manifests from files, folders or a cluster, with the settings of a project."""
+
+from collections.abc import Iterable
+from functools import partial
+from pathlib import Path
+
+from podlaw.manifests.documents import Documents, Reader
+from podlaw.manifests.subjects import Source
+from podlaw.repositories.assembly import Assembly
+from podlaw.repositories.patches import full_path, patch_files
+from podlaw.repositories.settings import Settings
+from podlaw.repositories.sources import sources
+
+
+def read(names: Iterable[str], namespace: str = "", settings: Settings | None = None) -> Documents:
+    """Read files and folders in order; objects without a namespace belong to ``namespace``.
+
+    Charts and kustomizations are rendered, and the LimitRanges of the settings are added.
+    """
+    settings = settings or Settings()
+    documents = Assembly(list(names), namespace, settings, partial(Reader, kinds=settings.kinds)).documents()
+    documents.warnings += settings.warnings
+    return documents
+
+
+def read_sources(given: Iterable[Source], namespace: str = "", settings: Settings | None = None) -> Documents:
+    """Read the content of files, or of a cluster, as one unit and without rendering."""
+    reader = Reader(namespace, kinds=settings.kinds if settings else None)
+    found = list(given)
+    patches = set(patch_files(found))
+    for source in found:
+        if patches and full_path(Path(source.label)) in patches:
+            reader.documents.skipped["Kustomize patch"] += 1
+        else:
+            reader.source(source)
+    if settings is not None:
+        reader.documents.ignored = settings.ignored
+        known = {Path(source.label).resolve() for source in found}
+        for source in sources(settings.limit_ranges):
+            if Path(source.label).resolve() not in known:
+                reader.source(source)
+    return reader.documents

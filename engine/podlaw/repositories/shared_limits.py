@@ -1,0 +1,82 @@
+"""Lets limits, Namespaces and classes apply outside of the unit that defines them."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from itertools import chain, product
+
+from podlaw.answers.pipeline import AFTER_ERROR
+from podlaw.manifests.documents import Documents
+from podlaw.manifests.gaps import Gap
+from podlaw.manifests.state import EVERYWHERE, NAMESPACE, ClusterState, is_surrounding
+from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, Subject
+
+
+class Shared:
+    """What one unit gives to others; an object of their own with the same name replaces it."""
+
+    def __init__(
+        self, owner: Documents, objects: Iterable[Subject], errors: Sequence[str], gaps: Iterable[Gap]
+    ) -> None:
+        """Take the unit, the objects to share, and the errors and gaps of their files."""
+        self._owner = owner
+        self._has_errors = bool(errors)
+        self._state = state = _with_gaps(gaps)
+        self._by_namespace: dict[str, list[Subject]] = defaultdict(list)
+        for subject in objects:
+            state.add(subject)
+            if is_surrounding(subject):
+                self._by_namespace[subject.name if subject.kind == NAMESPACE else EVERYWHERE].append(subject)
+        for namespace, limits in (*state.limit_ranges.items(), *state.quotas.items()):
+            self._by_namespace[namespace] += limits
+
+    def give(self, unit: Documents) -> None:
+        """Add what applies to the namespaces of a unit."""
+        state, used = unit.state, unit.used_namespaces | {EVERYWHERE}
+        for namespace in used.union(subject.namespace for subject in state.objects):
+            for subject in self._by_namespace.get(namespace, ()):
+                state.add_stored(subject)
+                if namespace in used:
+                    self._owner.shared.add(subject.place)
+        _pass_gaps(self._state, unit)
+        if self._has_errors:
+            state.add_gap(LIMIT_RANGE, AFTER_ERROR)
+
+
+def mark_outside_limits(units: Sequence[Documents], unlisted: Sequence[Documents]) -> None:
+    """Give units a gap for the limits that are probably meant for them; the first unit is that of the plain files.
+
+    These are the limits in plain, unlisted and unrendered files, and those that apply to nothing in their own unit.
+    """
+    loose, others = (units[0], *unlisted), units[1:]
+    gaps = [gap for part in loose for gap in part.gaps]
+    for unit in others:
+        gaps += [gap for gap in unit.gaps if not _is_for_own_objects(gap, unit)]
+    outside = _with_gaps(gaps)
+    for limit in chain(*(part.subjects for part in loose), *(unit.unused_limits for unit in others)):
+        if limit.kind in LIMITING:
+            outside.add_stored(limit)
+    for unit in units:
+        _pass_gaps(outside, unit)
+        for namespace, kind in product(unit.used_namespaces, LIMITING):
+            own = {limit.name for limit in unit.state.limits_in(namespace, kind)}
+            if any(limit.name not in own for limit in outside.limits_in(namespace, kind)):
+                remedy = "say under `units` in podlaw.yaml what is deployed together"
+                unit.state.add_gap(kind, f"another unit has a {kind} for its namespace: {remedy}", namespace)
+
+
+def _is_for_own_objects(gap: Gap, unit: Documents) -> bool:
+    return any(gap.namespace in (EVERYWHERE, s.namespace) for s in unit.subjects if s.kind not in LIMITING)
+
+
+def _with_gaps(gaps: Iterable[Gap]) -> ClusterState:
+    state = ClusterState()
+    for gap in gaps:
+        state.add_gap(LIMIT_RANGE, gap.reason, gap.namespace)
+    return state
+
+
+def _pass_gaps(outside: ClusterState, unit: Documents) -> None:
+    reasons = {name: outside.gap_in(name) for name in unit.used_namespaces if not unit.state.gap_in(name)}
+    for namespace, reason in reasons.items():
+        if reason:
+            unit.state.add_gap(LIMIT_RANGE, reason, namespace)

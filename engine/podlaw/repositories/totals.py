@@ -1,0 +1,71 @@
+"""What can only be said about all units together."""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Final
+
+from podlaw.manifests.documents import Documents
+from podlaw.manifests.names import counted
+from podlaw.manifests.subjects import LIMITING, Source
+from podlaw.repositories.sources import STANDARD_INPUT
+
+_CONTENT: Final = re.compile(rb"^[^#\n]*:", re.MULTILINE)
+
+
+def total(parts: list[Documents]) -> Documents:
+    """Return the sum of units."""
+    documents = Documents(units=parts, ignored=parts[0].ignored)
+    for part in parts:
+        documents.subjects += part.subjects
+        documents.skipped.update(part.skipped)
+        documents.remarks += part.remarks
+        documents.unchecked += [replace(notice, unit=part.unit) for notice in part.unchecked]
+        documents.warnings += [replace(notice, unit=part.unit) for notice in part.warnings]
+        documents.emptiness = documents.emptiness or part.emptiness
+    documents.errors = list(dict.fromkeys(error for part in parts for error in part.errors))
+    documents.remarks += _limits_elsewhere(parts)
+    return documents
+
+
+def _limits_elsewhere(parts: Sequence[Documents]) -> Iterator[str]:
+    """Yield a remark if objects lack limits that another unit has for their namespace: they may share a cluster."""
+    groups = (group for part in parts for group in (*part.limit_ranges.values(), *part.quotas.values()))
+    limits = {(limit.kind, limit.namespace): limit for group in groups for limit in group}
+    missed = [
+        limits[kinds[0], subject.namespace]
+        for part in parts
+        for subject in part.subjects
+        if subject.kind not in LIMITING
+        if (kinds := [k for k in LIMITING if (k, subject.namespace) in limits and not part.state.limits_of(subject, k)])
+    ]
+    if missed:
+        yield (
+            f"Limits of other units, such as {missed[0].title} in {missed[0].place}, were not applied to "
+            f"{counted(len(missed), 'object')}. If they share a cluster, make them one unit in podlaw.yaml."
+        )
+
+
+def emptiness(documents: Documents, plain: Sequence[Source]) -> str:
+    """Return why input without Pods and claims is not a check of limits alone; "" if it is one, or has some."""
+    if documents.used_namespaces or not documents.subjects:
+        return ""
+    if documents.emptiness or documents.unchecked:
+        return documents.emptiness or "nothing that creates Pods was checked"
+    objects = (subject for part in documents.parts for subject in part.state.objects)
+    filled = {subject.source.label for subject in objects if subject.source and subject.kind}
+    for source in plain:
+        if source.label not in filled and not source.error and not (source.is_discovered and _has_keys(source)):
+            return f"{source.label} has no objects"
+    labels = {source.label for source in plain}
+    has_limits = any(s.source and (s.source.origin or s.source.label in labels) for s in documents.subjects)
+    has_quotas = any(part.quotas for part in documents.parts)
+    if STANDARD_INPUT in labels and not has_quotas:
+        has_limits = any(subject.source and subject.source.label == STANDARD_INPUT for subject in documents.subjects)
+    is_declared = any(part.subjects for part in documents.parts[1:])
+    return "" if has_limits or is_declared else "the input has no Pods or claims"
+
+
+def _has_keys(source: Source) -> bool:
+    """Whether a file holds data of any sort; that of a failed rendering has at most comments."""
+    return source.data.lstrip().startswith((b"[", b"{")) or bool(_CONTENT.search(source.data))

@@ -1,0 +1,271 @@
+"""The server's side of its worker processes; :mod:`podlaw.server.worker` is theirs."""
+
+import asyncio
+import os
+import pickle
+import signal
+import socket
+import struct
+import subprocess
+import threading
+import time
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import dataclass
+from multiprocessing.connection import Connection
+from typing import Any, Final, cast
+
+from podlaw.engine import PolicyError, Problem
+from podlaw.messages.status import WorkerLostError
+from podlaw.processes import without_interrupts
+from podlaw.server.jobs import FAILED, NEEDS_FILES, PREPARED, Answer, Job
+
+_LOAD_SECONDS: Final = 300.0
+"""How long rules may take to load."""
+
+_LENGTH: Final = struct.Struct("!i")
+
+
+class RulesLostError(Exception):
+    """The process that loads the rules has ended, or takes too long."""
+
+    def __init__(self) -> None:
+        """Say so."""
+        super().__init__("the process that loads the rules has ended or hangs")
+
+
+class Rules:
+    """A process that has loaded rules, and forks the workers that use them."""
+
+    def __init__(self, process: subprocess.Popen[bytes], control: socket.socket) -> None:
+        """Take the process and the connection to it; use :meth:`load`."""
+        self._process = process
+        self._control = control
+        self._reports = Connection(os.dup(control.fileno()))
+        self.version = self.digest = ""
+        self.minors: list[str] = []
+        self.alive = True
+        self.is_prepared = False
+        """Whether everything is compiled."""
+        self.files = b""
+        """The files of each policy as they were loaded, pickled."""
+        self.problems: list[Problem] = []
+        """The errors of the folders that keep their earlier files."""
+
+    @classmethod
+    async def load(cls, command: tuple[str, ...], served_files: bytes = b"") -> "Rules":
+        """Start the process with a command, and wait until it has loaded its rules.
+
+        One of several folders that has errors keeps its part of ``served_files``.
+
+        :raises PolicyError: if the rules have errors.
+        :raises RulesLostError: if the process ends before.
+        """
+        mine, its = socket.socketpair()
+        with without_interrupts():
+            rules = cls(subprocess.Popen(command, stdin=its.fileno()), mine)  # noqa: S603 - our own module
+        its.close()
+        try:
+            kind, content = await _received(rules._reports)
+            if kind == NEEDS_FILES:
+                await asyncio.to_thread(rules._reports.send_bytes, served_files)
+                kind, content = await _received(rules._reports)
+        except BaseException:
+            rules.kill()
+            raise
+        if kind == FAILED:
+            rules.kill()
+            raise PolicyError(list(content))
+        rules.files, rules.problems, rules.version, rules.digest, *rules.minors = content
+        return rules
+
+    async def prepare(self) -> None:
+        """Wait until everything is compiled; call this before :meth:`watch`.
+
+        :raises RulesLostError: if the process ends before.
+        """
+        try:
+            await _received(self._reports)
+        except BaseException:
+            self.kill()
+            raise
+        self.is_prepared = True
+
+    def watch(self, on_prepared: Callable[[], None], load_again: Callable[[], None]) -> None:
+        """Call a function when everything is compiled, and another when the files have changed or the process ended."""
+        loop = asyncio.get_running_loop()
+
+        def receive() -> None:
+            kind = ""
+            try:
+                kind, _ = self._reports.recv()
+            except (EOFError, OSError):
+                loop.remove_reader(self._reports.fileno())
+                self.alive = False
+            if kind == PREPARED:
+                self.is_prepared = True
+                on_prepared()
+            else:
+                load_again()
+
+        _on_message(self._reports, receive)
+
+    def fork(self, slow: bool, on_free: "Callable[[Worker], None]") -> "Worker":
+        """Return a new worker; ``on_free`` is called whenever it is ready for a job, and when it has ended."""
+        mine, its = socket.socketpair()
+        with suppress(OSError):  # if the process has ended, so has the worker, which notices by itself
+            socket.send_fds(self._control, [b"s" if slow else b"q"], [its.fileno()])
+        its.close()
+        worker, loop = Worker(on_free), asyncio.get_running_loop()
+        worker.connecting = loop.create_task(loop.create_unix_connection(lambda: worker, sock=mine))
+        return worker
+
+    def close(self) -> None:
+        """Fork no more workers: the process ends as soon as the last one has."""
+        asyncio.get_running_loop().remove_reader(self._reports.fileno())
+        self._reports.close()
+        self._control.close()
+        threading.Thread(target=self._process.wait, daemon=True).start()
+
+    def kill(self) -> None:
+        """End the process at once, whatever it does."""
+        self._process.kill()
+        self.close()
+
+
+def _on_message(connection: Connection, callback: Callable[[], None]) -> None:
+    """Call a function whenever a message begins to arrive."""
+    asyncio.get_running_loop().add_reader(connection.fileno(), callback)
+    os.set_blocking(connection.fileno(), True)  # uvloop changes this, but a message is read as a whole
+
+
+async def _received(connection: Connection) -> Any:
+    """Return the next message of a connection; raise :class:`RulesLostError` if there is none in time."""
+    loop, readable = asyncio.get_running_loop(), asyncio.Event()
+    _on_message(connection, readable.set)
+    try:
+        async with asyncio.timeout(_LOAD_SECONDS):
+            await readable.wait()
+        return connection.recv()
+    except (TimeoutError, EOFError):
+        raise RulesLostError from None
+    finally:
+        loop.remove_reader(connection.fileno())
+
+
+@dataclass(slots=True, eq=False)
+class PendingJob:
+    """A job whose caller waits for the answer."""
+
+    job: Job
+    answered: "asyncio.Future[Answer]"
+    caller: str
+    is_suspect: bool = False
+    """Whether it was in a group whose worker crashed or hung; it then runs alone."""
+
+    def fail(self, error: Exception) -> None:
+        """Let the job fail, unless nobody waits for it any more."""
+        if not self.answered.done():
+            self.answered.set_exception(error)
+
+
+class Worker(asyncio.Protocol):
+    """A worker process; it answers one group of jobs at a time.
+
+    Messages are pickled, and begin with their length, as :class:`~multiprocessing.connection.Connection` sends them to
+    the process. The server never waits for a process that does not read or write.
+    """
+
+    def __init__(self, on_free: "Callable[[Worker], None]") -> None:
+        """Take what to call when it is free."""
+        self.current = True
+        """Whether it has the latest rules."""
+        self.caller = ""
+        """The caller of its first job."""
+        self.group: list[PendingJob] = []
+        """Its jobs; those without an answer when it is free again need another turn."""
+        self.busy_since = 0.0
+        self.deadline = 0.0
+        self.pid = 0
+        self.ready = False
+        """Whether it has started, and has not ended."""
+        self.connecting: asyncio.Task[Any] | None = None  # kept here, because the event loop does not keep it
+        self._on_free = on_free
+        self._transport: asyncio.Transport | None = None
+        self._received = bytearray()
+        self._closed = False
+
+    def connection_made(self, transport: asyncio.BaseTransport) -> None:
+        """Begin to listen to the process."""
+        self._transport = cast("asyncio.Transport", transport)
+        if self._closed:
+            self._transport.abort()
+
+    def data_received(self, data: bytes) -> None:
+        """Take messages: first the process id, then the answers to each group."""
+        self._received += data
+        while len(self._received) >= _LENGTH.size:
+            end = _LENGTH.size + _LENGTH.unpack_from(self._received)[0]
+            if len(self._received) < end:
+                return
+            message = pickle.loads(self._received[_LENGTH.size : end])  # noqa: S301 - from our own process
+            del self._received[:end]
+            self._take(message)
+
+    def connection_lost(self, _: Exception | None) -> None:
+        """Let the job fail if the process has ended by itself."""
+        if not self._closed:
+            self._closed, self.ready = True, False
+            self._lose(WorkerLostError())
+
+    def ask(self, job: Job, answered: "asyncio.Future[Answer]", caller: str) -> None:
+        """Begin with a job; its answer, or :class:`WorkerLostError`, becomes the result of ``answered``."""
+        self.begin([PendingJob(job, answered, caller)])
+        answered.add_done_callback(lambda _: self.stop_if_abandoned())
+
+    def begin(self, group: list[PendingJob]) -> None:
+        """Send jobs to the process in one message."""
+        self.group, self.busy_since = group, time.monotonic()
+        self.caller, self.deadline = group[0].caller, group[0].job.deadline
+        self._send([tuple(pending.job) for pending in group])
+
+    def stop_if_abandoned(self) -> None:
+        """Tell the process to stop evaluating if nobody waits for any of its jobs."""
+        if self.group and all(pending.answered.cancelled() for pending in self.group):
+            self._send(None)
+
+    def close(self, error: Exception | None = None) -> None:
+        """End the process at once, whatever it does; a job that it has alone fails with ``error``."""
+        if self.ready:
+            with suppress(ProcessLookupError):
+                os.kill(self.pid, signal.SIGKILL)
+        self._closed, self.ready = True, False
+        if self._transport is not None:
+            self._transport.abort()
+        self._lose(error or WorkerLostError())
+
+    def _take(self, message: Any) -> None:
+        if self.pid:
+            answers, self.ready = message
+            if not self.ready and self._transport is not None:  # the process became too large, and ends now
+                self._closed = True
+                self._transport.close()
+            for pending, answer in zip(self.group, answers, strict=False):
+                if not pending.answered.done():
+                    pending.answered.set_result(Answer._make(answer))
+        else:
+            self.pid, self.ready = message, True
+        self._on_free(self)
+
+    def _lose(self, error: Exception) -> None:
+        """Let a single job fail; in a group, it is not known which job is to blame."""
+        if len(self.group) == 1:
+            self.group[0].fail(error)
+        for pending in self.group:
+            pending.is_suspect = True
+        self._on_free(self)
+
+    def _send(self, jobs: list[tuple[Any, ...]] | None) -> None:
+        message = pickle.dumps(jobs)
+        if self._transport is not None:
+            self._transport.write(_LENGTH.pack(len(message)) + message)
