@@ -1,5 +1,5 @@
 # Expected: admitted, Burstable. The memory limit is exactly the maximum of 768Mi, and only more than the maximum is
-# rejected. Change `>` to `>=` in the rule `maximum` of rules/admission/limit-range.yaml and ask again: it is
+# rejected. Change `>` to `>=` in the rule `maximum` of rules/limit-range/limit-range.yaml and ask again: it is
 # rejected.
 apiVersion: v1
 kind: Pod

@@ -79,7 +79,7 @@ def test_a_changed_rule_changes_the_answer(podlaw, tmp_path):
     rules = shutil.copytree(RULES, tmp_path / "rules")
     question = ("evaluate", "-f", "examples/limit-range.yaml", "examples/at-the-maximum.yaml", "--rules", rules)
     assert podlaw(*question).status == 0
-    file = rules / "admission" / "limit-range.yaml"
+    file = rules / "limit-range" / "limit-range.yaml"
     text = file.read_text()
     assert "limitAmount > maxAmount" in text
     file.write_text(text.replace("limitAmount > maxAmount", "limitAmount >= maxAmount"))

@@ -77,7 +77,7 @@ def test_hints_about_values_that_a_cluster_would_not_store(tmp_path, place, defa
 @pytest.mark.long
 def test_a_denial_in_a_copy_of_the_shipped_rules(tmp_path):
     copy = shutil.copytree(ROOT / "rules", tmp_path / "rules")
-    edit(copy / "admission/pod-structure.yaml", "\nrules:\n", f"\n{DENIAL}")
+    edit(copy / "validation/pod-structure.yaml", "\nrules:\n", f"\n{DENIAL}")
     policy = Policy.load(copy)
     verdict = policy.evaluate(Request({"pod": POD | {"spec": {"containers": [{"name": "a"}]}}}))
     assert [finding.rule.house for finding in verdict.refusals] == [True, False]

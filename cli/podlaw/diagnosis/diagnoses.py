@@ -222,4 +222,4 @@ def _is_of_admission(finding: pb.Finding) -> bool:
 @cache
 def _shipped_rule_sets() -> set[str]:
     folder = shipped_folder()
-    return {file.stem for file in folder.glob("admission/*.yaml")} if folder else set()
+    return {file.stem for file in folder.rglob("*.yaml")} if folder else set()

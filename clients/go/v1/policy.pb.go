@@ -4092,7 +4092,7 @@ type RuleReference struct {
 	Rule string `protobuf:"bytes,3,opt,name=rule,proto3" json:"rule,omitempty"`
 	// The number of the case within the rule, counted from 1.
 	Case int32 `protobuf:"varint,4,opt,name=case,proto3" json:"case,omitempty"`
-	// The rule file, starting with the name of the rules folder, such as rules/admission/limit-range.yaml.
+	// The rule file, starting with the name of the rules folder, such as rules/limit-range/limit-range.yaml.
 	File string `protobuf:"bytes,5,opt,name=file,proto3" json:"file,omitempty"`
 	// The line in the file, counted from 1.
 	Line int32 `protobuf:"varint,6,opt,name=line,proto3" json:"line,omitempty"`

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+# yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: every-signal
 version: 0.1.0
 about: Without a signal in the request, Pods are ranked for all. Signals that measure the same share one ranking.

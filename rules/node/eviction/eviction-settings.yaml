@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+# yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: eviction-settings
 version: 0.1.0
 about: >-

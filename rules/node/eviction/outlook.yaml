@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+# yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: outlook
 version: 0.2.0
 about: For each Pod, whether the kubelet evicts it, and its place in each eviction order with the reason.

@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+# yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: node-pressure
 version: 0.2.0
 about: >-

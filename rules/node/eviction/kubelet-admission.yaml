@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+# yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: kubelet-admission
 version: 0.2.0
 about: Which Pods the kubelet admits while the node reports conditions.
