@@ -8,13 +8,11 @@ import time
 
 import pytest
 
-from tests.cli import conftest
 from tests.cluster.control_plane import KEEP_STATUS, control_plane
 from tests.places import ROOT
 from tests.serving import wait_until
 
 pytestmark = pytest.mark.cluster
-podlaw = conftest.podlaw
 
 PRIVATE = "do-not-record-this"
 CONTAINER = {"type": "Container", "default": {"cpu": "300m"}, "min": {"cpu": "50m"}, "max": {"memory": "1Gi"}}

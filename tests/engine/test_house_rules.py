@@ -6,7 +6,7 @@ import pytest
 
 from podlaw.authoring.default_hints import default_hints
 from podlaw.engine import Policy, Request
-from tests.cli.test_authoring import edit
+from tests.authoring.test_hints import edit
 from tests.engine.test_folder_layout import write
 from tests.places import ROOT
 from tests.webhook.asking import changed

@@ -1,3 +1,3 @@
-from tests.cli.conftest import podlaw
+from tests.command_line import podlaw
 
 __all__ = ["podlaw"]

@@ -5,8 +5,6 @@ import shutil
 
 import pytest
 
-from tests.cli.conftest import podlaw  # noqa: F401 - a fixture
-
 
 @pytest.fixture(autouse=True)
 def renderers(request, monkeypatch):
@@ -17,7 +15,7 @@ def renderers(request, monkeypatch):
 
 
 @pytest.fixture
-def repository(podlaw, tmp_path, monkeypatch):  # noqa: F811
+def repository(podlaw, tmp_path, monkeypatch):
     """Write files, and run `podlaw evaluate -f .` or other arguments on them."""
     root = tmp_path / "repository"
     root.mkdir()

@@ -9,7 +9,7 @@ import pytest
 
 from podlaw.cli.main import main
 from podlaw.engine import Policy, Request
-from tests.cli.test_authoring import OVERWRITE, edit
+from tests.authoring.test_hints import OVERWRITE, edit
 from tests.cluster.namespaces.generator import CLUSTER_OBJECTS, Generator, manifest
 from tests.cluster.namespaces.lifecycle import Lifecycle, Phase, collection
 from tests.config_map import mount

@@ -8,7 +8,7 @@ import pytest
 from podlaw.messages.response_cache import Memory
 from podlaw.v1 import policy_pb2 as pb
 from tests.language.small import load
-from tests.server.test_memory import LARGE, answer, evaluated
+from tests.messages.test_response_cache import LARGE, answer, evaluated
 
 FACTS = """
 inputs:

@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from tests.cli.test_false_ticks import ONE_CPU, WEB, knative, template
-from tests.cli.test_namespaces import deployment, named, quota, run  # noqa: F401 - a fixture
+from tests.answers.test_namespaces import deployment, named, quota, run  # noqa: F401 - a fixture
+from tests.answers.test_unchecked_namespaces import ONE_CPU, WEB, knative, template
 
 DATABASE = named("Cluster", "other", {"instances": 3}, "postgresql.cnpg.io/v1")
 UNKNOWN = [

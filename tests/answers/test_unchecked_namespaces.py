@@ -8,7 +8,7 @@ import json
 import pytest
 import yaml
 
-from tests.cli.test_namespaces import defaults, deployment, named, quota, run  # noqa: F401 - a fixture
+from tests.answers.test_namespaces import defaults, deployment, named, quota, run  # noqa: F401 - a fixture
 from tests.invalid_workloads import SETTINGS, workload
 
 ONE_CPU = {"requests": {"cpu": 1}}
