@@ -1,3 +1,0 @@
-from tests.command_line import podlaw
-
-__all__ = ["podlaw"]
