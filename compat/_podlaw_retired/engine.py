@@ -41,6 +41,6 @@ def test(policy: Policy, folder: Path) -> list[TestResult]:
 
 def report(
     policy: Policy, inputs: Mapping[str, Any], minor: str = "", interrupted: Callable[[], bool] | None = None
-) -> Iterator[node_report.Answer]:
+) -> Iterator[node_report.QuestionResult]:
     """Yield the answers to all questions for which the inputs suffice."""
     return node_report.report(policy, inputs, minor, interrupted)

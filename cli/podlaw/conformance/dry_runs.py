@@ -14,7 +14,7 @@ from podlaw.conformance.api_responses import admitted_facets, is_about_other_fie
 from podlaw.conformance.facets import Ask
 from podlaw.conformance.format import Case
 from podlaw.conformance.masking import without_masks
-from podlaw.conformance.replaying import Outcome, TargetError, compared
+from podlaw.conformance.replaying import CaseResult, TargetError, compared
 from podlaw.conformance.scratch_namespace import ScratchNamespace, relocated
 from podlaw.manifests.json_path import at, changed, text_at
 
@@ -37,12 +37,12 @@ class DryRuns:
         self._ask = ask
         self._namespace = ScratchNamespace(cluster)
 
-    def outcome(self, case: Case, facets: list[str]) -> Outcome:
+    def outcome(self, case: Case, facets: list[str]) -> CaseResult:
         """Return the result of a case; raise :class:`TargetError` if the cluster cannot be used."""
         try:
             return self._outcome(case, facets)
         except NotComparableError as error:
-            return Outcome(case, [], skipped=str(error))
+            return CaseResult(case, [], skipped=str(error))
         except ClusterError as error:
             raise TargetError(str(error)) from None
 
@@ -53,7 +53,7 @@ class DryRuns:
         except ClusterError as error:
             raise TargetError(str(error)) from None
 
-    def _outcome(self, case: Case, facets: list[str]) -> Outcome:
+    def _outcome(self, case: Case, facets: list[str]) -> CaseResult:
         if case.operation != "CREATE" or case.input.get("stored"):
             raise NotComparableError("it needs a stored Pod or claim")
         inputs = without_masks(case.input)

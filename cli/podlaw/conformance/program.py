@@ -11,7 +11,7 @@ from typing import Any, Final
 
 from podlaw.conformance.format import LINE, Case
 from podlaw.conformance.masking import without_masks
-from podlaw.conformance.replaying import Outcome, TargetError, compared
+from podlaw.conformance.replaying import CaseResult, TargetError, compared
 from podlaw.manifests.decoder import ManifestError, decode, encode
 
 MAX_FAILURES: Final = 20
@@ -35,7 +35,7 @@ class Program:
         self._output = bytearray()
         self._failures = 0
 
-    def outcome(self, case: Case, facets: list[str]) -> Outcome:
+    def outcome(self, case: Case, facets: list[str]) -> CaseResult:
         """Return the result of a case; raise :class:`TargetError` if the program does not work at all."""
         if self._failures >= MAX_FAILURES:
             raise TargetError(f"{self._command[0]} failed on {MAX_FAILURES} cases in a row")

@@ -23,7 +23,7 @@ class Statement(NamedTuple):
     rule: RuleReference | None = None
 
 
-class Change(NamedTuple):
+class ChangedStatement(NamedTuple):
     """A statement that differs, with its text in each verdict; "" if that verdict lacks it."""
 
     kind: Kind
@@ -35,7 +35,7 @@ class Change(NamedTuple):
 class VerdictComparison(NamedTuple):
     """All changes, and the rule that causes them; None if nothing differs or no rule acts differently."""
 
-    changes: tuple[Change, ...]
+    changes: tuple[ChangedStatement, ...]
     cause: RuleReference | None
 
 
@@ -43,7 +43,7 @@ def compare(before: Verdict, after: Verdict) -> VerdictComparison:
     """Return how two verdicts differ; only verdicts with a trace reveal the cause."""
     sides = differing(statements(before), statements(after))
     old, new = ({(kind, name): text for kind, name, text, _ in side} for side in sides)
-    changes = [Change(*key, old.get(key, ""), new.get(key, "")) for key in old | new]
+    changes = [ChangedStatement(*key, old.get(key, ""), new.get(key, "")) for key in old | new]
     changes = [change for change in changes if change.kind != "patch"] or changes  # patches repeat the values
     return VerdictComparison(tuple(changes), _cause(before, after) if changes else None)
 

@@ -14,7 +14,7 @@ NOT_ANSWERED = "not answered"
 
 
 @dataclass(frozen=True, slots=True)
-class Answer:
+class PolicyResult:
     """What one policy says about a request: the outcome, and texts with the reasons and results.
 
     Each text comes with the name of the rule that it is from, "" if that is not known. ``findings`` names all findings.
@@ -34,28 +34,28 @@ class Difference:
     ``rules`` are the rules that act differently, by the names of their findings, in the order in which they act.
     """
 
-    old: Answer
-    new: Answer
+    old: PolicyResult
+    new: PolicyResult
     rules: tuple[str, ...]
 
 
-def answer(policy: Policy, request: Request) -> Answer:
+def answer(policy: Policy, request: Request) -> PolicyResult:
     """Return what a policy says about a request; without a verdict, the error."""
     try:
         verdict = policy.evaluate(request)
     except (EvaluationFault, RequestError, UnsupportedRequest) as error:
-        return Answer(NOT_ANSWERED, (("", str(error)),))
+        return PolicyResult(NOT_ANSWERED, (("", str(error)),))
     findings = frozenset(one.name for one in (*verdict.refusals, *verdict.warnings))
     shown = _shown(verdict)
-    return Answer(ADMITTED if verdict.allowed else REJECTED, tuple(_texts(shown)), findings, shown)
+    return PolicyResult(ADMITTED if verdict.allowed else REJECTED, tuple(_texts(shown)), findings, shown)
 
 
-def are_alike(before: Answer, after: Answer) -> bool:
+def are_alike(before: PolicyResult, after: PolicyResult) -> bool:
     """Whether nothing that users can notice differs."""
     return before == after and not any(differing(before.statements, after.statements, by_rule=True))
 
 
-def difference(old: Policy, new: Policy, request: Request, answers: tuple[Answer, Answer]) -> Difference:
+def difference(old: Policy, new: Policy, request: Request, answers: tuple[PolicyResult, PolicyResult]) -> Difference:
     """Return how two answers to a request differ, and why; it is evaluated again to see which rules act."""
     before, after = answers
     if not (before.statements and after.statements):

@@ -7,7 +7,7 @@ from typing import Any, Final
 from google.protobuf.message import Message
 
 from podlaw.analysis.handover import PRESENCE
-from podlaw.analysis.node_report import Answer, NodeSurvey
+from podlaw.analysis.node_report import NodeSurvey, QuestionResult
 from podlaw.engine import FieldViolation, RequestError
 from podlaw.engine.verdict import Finding
 from podlaw.manifests.json_path import at, text_at
@@ -42,7 +42,7 @@ def node_messages(survey: NodeSurvey) -> tuple[pb.PodOnNode | None, pb.NodeRepor
     arrival = survey.arrival
     report = pb.NodeReport(name=text_at(arrival.inputs.get("node"), "metadata", "name"))
     pods = {about: _named(about, value, report.name) for about, value in _pods(survey)}
-    answers: dict[str, dict[str, Answer]] = defaultdict(dict)
+    answers: dict[str, dict[str, QuestionResult]] = defaultdict(dict)
     for answer in (*survey.answers, *survey.details):
         answers[answer.about][answer.question] = answer
     for about, pod in pods.items():
@@ -79,11 +79,11 @@ def _named(about: str, value: Any, node_name: str) -> pb.PodOnNode:
     return pb.PodOnNode(object=reference, about=about, node_name=node_name, eviction={"evicted": pb.DECISION_UNKNOWN})
 
 
-def _conclusions(answer: Answer | None) -> Mapping[str, Any]:
+def _conclusions(answer: QuestionResult | None) -> Mapping[str, Any]:
     return answer.verdict.conclusions if answer is not None and answer.verdict is not None else {}
 
 
-def _add_answers(pod: pb.PodOnNode, answers: Mapping[str, Answer], survey: NodeSurvey) -> None:
+def _add_answers(pod: pb.PodOnNode, answers: Mapping[str, QuestionResult], survey: NodeSurvey) -> None:
     """Add what is known about a Pod without its usage, and why the other parts are unknown."""
     known: dict[str, Any] = {}
     for question, parts in PARTS.items():
@@ -116,7 +116,7 @@ def _add_answers(pod: pb.PodOnNode, answers: Mapping[str, Answer], survey: NodeS
         _add_fit(pod, known)
 
 
-def _gap(question: str, answer: Answer | None, about: str, survey: NodeSurvey) -> FieldViolation | None:
+def _gap(question: str, answer: QuestionResult | None, about: str, survey: NodeSurvey) -> FieldViolation | None:
     """Return why a question has no answer about a Pod; None if it has one."""
     admission = survey.admission
     if not survey.has_handover and question != "fit":
@@ -213,7 +213,7 @@ def _findings(survey: NodeSurvey) -> Iterator[tuple[str, pb.Finding]]:
         yield about, message
 
 
-def _located(violation: FieldViolation, answer: Answer) -> FieldViolation:
+def _located(violation: FieldViolation, answer: QuestionResult) -> FieldViolation:
     """Return an error in the Pod of an answer with the path of that Pod in the request."""
     if answer.about.endswith("]") and violation.field.partition(".")[0] == _SUBJECT:
         return FieldViolation(answer.about + violation.field.removeprefix(_SUBJECT), violation.description)

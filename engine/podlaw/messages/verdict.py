@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
-from podlaw.analysis.orders import Orders, Outcome
+from podlaw.analysis.orders import OrderResult, Orders
 from podlaw.engine import RequestError
 from podlaw.engine.runtime.json_patch import Objects
 from podlaw.engine.verdict import Check, Firing, Origin, Value, Verdict
@@ -16,7 +16,7 @@ from podlaw.messages.verdict_digest import MAX_FINDINGS, digest, shown
 from podlaw.v1 import policy_pb2 as pb
 
 if TYPE_CHECKING:
-    from podlaw.analysis.node_report import Answer
+    from podlaw.analysis.node_report import QuestionResult
 
 MAX_COUNT = 2**63 - 1
 
@@ -39,7 +39,7 @@ def verdict_message(verdict: Verdict, asked_message: pb.EvaluateRequest, into: p
     return message
 
 
-def answer_message(answer: "Answer", asked_message: pb.EvaluateRequest) -> pb.Answer:
+def answer_message(answer: "QuestionResult", asked_message: pb.EvaluateRequest) -> pb.Answer:
     """Return the message with the answer to one question about a node."""
     refused = str(to_proto_fields(RequestError(list(answer.refused)))) if answer.refused else ""
     verdict = None if answer.verdict is None else _decision(answer.verdict, wanted(asked_message.facets))
@@ -87,7 +87,7 @@ def orders_message(orders: Orders) -> pb.Orders:
     )
 
 
-def _outcome(outcome: Outcome) -> pb.Outcome:
+def _outcome(outcome: OrderResult) -> pb.Outcome:
     return pb.Outcome(
         order=outcome.order,
         allowed=outcome.verdict.allowed,

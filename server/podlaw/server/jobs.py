@@ -32,7 +32,7 @@ class Job(NamedTuple):
     """After how many seconds of CPU time a batch begins no further item."""
 
 
-class Answer(NamedTuple):
+class JobResult(NamedTuple):
     """The answer to a call, or a part of it."""
 
     data: bytes
@@ -50,11 +50,11 @@ class Answer(NamedTuple):
     """If the answer is not finished: the item to continue with."""
 
 
-def failure(error: Exception, request_id: str) -> Answer:
+def failure(error: Exception, request_id: str) -> JobResult:
     """Return the status for an error."""
     status = status_of(error, request_id)
     logged = {"code": code_pb2.Code.Name(status.code), "reason": reason_of(status), **fault_fields(error, status)}
-    return Answer(b"", status.SerializeToString(), logged)
+    return JobResult(b"", status.SerializeToString(), logged)
 
 
 def fault_fields(error: Exception, status: status_pb2.Status) -> dict[str, str]:

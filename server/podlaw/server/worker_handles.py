@@ -18,7 +18,7 @@ from typing import Any, Final, cast
 from podlaw.engine import PolicyError, Problem
 from podlaw.messages.status import WorkerLostError
 from podlaw.processes import without_interrupts
-from podlaw.server.jobs import FAILED, NEEDS_FILES, PREPARED, Answer, Job
+from podlaw.server.jobs import FAILED, NEEDS_FILES, PREPARED, Job, JobResult
 
 _LOAD_SECONDS: Final = 300.0
 """How long rules may take to load."""
@@ -158,7 +158,7 @@ class PendingJob:
     """A job whose caller waits for the answer."""
 
     job: Job
-    answered: "asyncio.Future[Answer]"
+    answered: "asyncio.Future[JobResult]"
     caller: str
     is_suspect: bool = False
     """Whether it was in a group whose worker crashed or hung; it then runs alone."""
@@ -218,7 +218,7 @@ class Worker(asyncio.Protocol):
             self._closed, self.ready = True, False
             self._lose(WorkerLostError())
 
-    def ask(self, job: Job, answered: "asyncio.Future[Answer]", caller: str) -> None:
+    def ask(self, job: Job, answered: "asyncio.Future[JobResult]", caller: str) -> None:
         """Begin with a job; its answer, or :class:`WorkerLostError`, becomes the result of ``answered``."""
         self.begin([PendingJob(job, answered, caller)])
         answered.add_done_callback(lambda _: self.stop_if_abandoned())
@@ -252,7 +252,7 @@ class Worker(asyncio.Protocol):
                 self._transport.close()
             for pending, answer in zip(self.group, answers, strict=False):
                 if not pending.answered.done():
-                    pending.answered.set_result(Answer._make(answer))
+                    pending.answered.set_result(JobResult._make(answer))
         else:
             self.pid, self.ready = message, True
         self._on_free(self)

@@ -6,7 +6,7 @@ from typing import Any
 
 from google.protobuf.json_format import MessageToDict
 
-from podlaw.analysis.node_report import Answer, NodeSurvey, survey
+from podlaw.analysis.node_report import NodeSurvey, QuestionResult, survey
 from podlaw.answers.node_room import SharedRoom, new_pod_count
 from podlaw.engine import Policy
 from podlaw.manifests.documents import Documents
@@ -26,7 +26,7 @@ class NewPod:
     status: int
     remarks: Sequence[str]
     on_node: pb.PodOnNode
-    answers: Sequence[Answer]
+    answers: Sequence[QuestionResult]
     inputs: Mapping[str, Any]
 
     def as_json(self) -> dict[str, Any]:

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Final
 
-from podlaw.analysis.node_report import Answer
+from podlaw.analysis.node_report import QuestionResult
 
 OF_PODS: Final = ("totals", "oomScore", "cgroup")
 """Questions that are evaluated for each Pod."""
@@ -21,7 +21,7 @@ _OF_NODE: Final = (
 _PLACE: Final = "nodePods["
 
 
-def overview(inputs: Mapping[str, Any], answers: Iterable[Answer], kubernetes: str) -> dict[str, Any]:
+def overview(inputs: Mapping[str, Any], answers: Iterable[QuestionResult], kubernetes: str) -> dict[str, Any]:
     """Return the combined answers as JSON values."""
     known = list(answers)
     pods: list[dict[str, Any]] = [{"name": name_of(pod)} for pod in inputs.get("nodePods", ())]
