@@ -186,6 +186,8 @@ NAMES = {
     "manifests.workloads:STATEFUL_SET": "_podlaw_retired.workloads:STATEFUL_SET",
     "manifests.workloads:WORKLOADS": "_podlaw_retired.workloads:WORKLOADS",
     "manifests.workloads:Workload": "_podlaw_retired.workloads:Workload",
+    "messages.answers:Outcome": "podlaw.answers.answer:Outcome",
+    "messages.answers:with_changes": "podlaw.answers.answer:with_changes",
     "messages.subjects:request_about": "_podlaw_retired.surroundings:request_about",
     "messages.subjects:rooms": "_podlaw_retired.rooms:rooms",
     "messages.subjects:shortages": "_podlaw_retired.rooms:shortages",

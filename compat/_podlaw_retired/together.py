@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from fractions import Fraction
 from typing import Final
 
-from podlaw.answers.pipeline import Answer
+from podlaw.answers.answer import Answer
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.names import listed
 from podlaw.manifests.subjects import Subject

@@ -6,7 +6,15 @@ import re
 import pytest
 import yaml
 
-from podlaw.api import PolicyError, RequestError, evaluate, load_rules
+from podlaw.api import (
+    ADMISSION_NOT_CHECKED,
+    ADMISSION_REJECTED,
+    PolicyError,
+    RequestError,
+    evaluate,
+    evaluate_manifests,
+    load_rules,
+)
 from tests.places import ROOT
 
 PAGE = (ROOT / "docs" / "library.md").read_text("utf-8")
@@ -74,3 +82,26 @@ def test_bad_input_is_an_error_with_its_place(arguments, error):
 def test_a_folder_without_rules_is_an_error(tmp_path):
     with pytest.raises(PolicyError, match="no rule files"):
         load_rules(str(tmp_path))
+
+
+def test_manifests_as_texts_share_their_limits():
+    pod = "apiVersion: v1\nkind: Pod\n" + POD
+    (answer,) = [
+        answer
+        for answer in evaluate_manifests(
+            [pod, "{apiVersion: v1, kind: LimitRange, " + NARROW[1:].replace("other", "shop")]
+        ).objects
+        if answer.kind == "Pod"
+    ]
+    assert (answer.outcome, answer.verdict.findings[0].message) == (ADMISSION_REJECTED, MESSAGE)
+
+
+@pytest.mark.parametrize("manifests", ["kind: [", ROOT / "missing.yaml", "examples/workloads", ""])
+def test_manifests_without_an_object_are_not_admitted(manifests):
+    assert evaluate_manifests(manifests).outcome == ADMISSION_NOT_CHECKED
+
+
+@pytest.mark.parametrize("manifests", [[], [POD, ROOT], [{"kind": "Pod"}]])
+def test_manifests_are_texts_or_paths(manifests):
+    with pytest.raises(RequestError, match="manifests"):
+        evaluate_manifests(manifests)

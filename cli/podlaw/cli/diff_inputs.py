@@ -37,20 +37,17 @@ def supplied(options: argparse.Namespace, policy: Policy) -> list[Supplied]:
     if options.decisions:
         return [one for case in read_cases(options.decisions) for one in _of_case(case, policy)]
     if options.filename:
-        settings = settings_for(options)
-        options.kubernetes = settings.kubernetes
-        return list(_of_documents(read(options.filename, options.namespace, settings), policy, options.kubernetes))
+        return list(_of_documents(read(options.filename, options.namespace, settings_for(options)), policy))
     if options.context:
-        from podlaw.cli.live import live_documents
+        from podlaw.cli.live import Selection, live_documents
 
-        live = {"names": [], "all_namespaces": not options.namespace, "dry_run": False, "server": ""}
-        options = argparse.Namespace(**vars(options), **live)
-        return list(_of_documents(live_documents(options), policy, options.kubernetes))
+        everything = Selection((options.old, options.new), is_everywhere=not options.namespace)
+        return list(_of_documents(live_documents(options, selection=everything), policy))
     return []
 
 
-def _of_documents(documents: Documents, policy: Policy, kubernetes: str) -> Iterator[Supplied]:
-    wanted = pb.EvaluateRequest(kubernetes=kubernetes)
+def _of_documents(documents: Documents, policy: Policy) -> Iterator[Supplied]:
+    wanted = pb.EvaluateRequest(kubernetes=documents.kubernetes)
     yield from (Supplied("", None, error) for error in documents.errors)
     if (documents.emptiness or not documents.subjects) and not documents.errors:
         yield Supplied("", None, "there is nothing to evaluate")

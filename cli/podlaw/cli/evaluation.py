@@ -5,11 +5,12 @@ import sys
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING
 
+from podlaw.answers.answer import Answer
 from podlaw.answers.local_client import LocalClient
-from podlaw.answers.pipeline import Answer, Ask, single_answers, with_namespaces
-from podlaw.answers.placement import with_nodes
+from podlaw.answers.pipeline import answers
 from podlaw.cli.output.results import is_clean
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import write_errors
@@ -56,16 +57,14 @@ def _answers_for_report(
     for unit in documents.parts:
         if all(subject.kind != "Node" for subject in unit.state.objects):
             unit.ignored = {**unit.ignored, "node-fit/does-not-fit": "the node is only assumed"}
-    answers = list(answers_for(documents, options, wanted, node=ASSUMED_NODE))
-    lacking = {gap.input for answer in answers if answer.verdict for gap in answer.verdict.on_node.unknown}
-    yield from answers_for(documents, options, wanted, LATER) if "policy" in lacking else answers
+    found = list(answers_for(documents, options, wanted, node=ASSUMED_NODE))
+    lacking = {gap.input for answer in found if answer.verdict for gap in answer.verdict.on_node.unknown}
+    yield from answers_for(documents, options, wanted, LATER) if "policy" in lacking else found
 
 
 def readable(options: argparse.Namespace) -> Documents | None:
     """Read the manifests that the options name and report errors; return None if there is nothing to evaluate."""
-    settings = settings_for(options)
-    options.kubernetes = settings.kubernetes
-    return checked(read(options.filename, options.namespace, settings), options)
+    return checked(read(options.filename, options.namespace, settings_for(options)), options)
 
 
 def checked(documents: Documents, options: argparse.Namespace) -> Documents | None:
@@ -97,21 +96,14 @@ def answers_for(
     node: pb.NodeState | None = None,
 ) -> Iterator[Answer]:
     """Evaluate all objects, here or on a server, as :func:`podlaw.answers.pipeline.answers` does."""
-    wanted.kubernetes = options.kubernetes
-    with client_for(options) as door:
-        yield from answers_from(door.ask, documents, wanted, later, node)
+    wanted.kubernetes = options.kubernetes or documents.kubernetes
+    with client_for(options) as client:
+        yield from answers(documents, wanted, client.ask, later, node=node, observe=progress_of(documents))
 
 
-def answers_from(
-    ask: Ask,
-    documents: Documents,
-    wanted: pb.EvaluateRequest,
-    later: Sequence[pb.EvaluateRequest] = (),
-    node: pb.NodeState | None = None,
-) -> Iterator[Answer]:
-    """Evaluate all objects with a client that is open already."""
-    singles = logged(single_answers(documents, wanted, ask, later), len(documents.subjects), "evaluated")
-    return with_namespaces(with_nodes(singles, documents, ask, node), documents, ask)
+def progress_of(documents: Documents) -> Callable[[Iterable[Answer]], Iterable[Answer]]:
+    """Return what shows how many objects are evaluated."""
+    return partial(logged, total=len(documents.subjects), what="evaluated")
 
 
 def client_for(options: argparse.Namespace) -> "AbstractContextManager[LocalClient | RemoteClient]":

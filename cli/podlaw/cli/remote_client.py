@@ -10,7 +10,7 @@ import grpc
 from google.rpc import code_pb2, status_pb2
 from grpc_status import rpc_status
 
-from podlaw.answers.pipeline import RefusedQuestion
+from podlaw.answers.answer import RefusedQuestion
 from podlaw.server.access import is_local
 from podlaw.server.answering import MAX_ANSWER_BYTES
 from podlaw.server.service import SERVICE_NAME

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any, Final
 
-from podlaw.answers.pipeline import Ask, RefusedQuestion
+from podlaw.answers.answer import Ask, RefusedQuestion
 from podlaw.diagnosis.inventory import Inventory, items_at
 from podlaw.diagnosis.questions import meaning_of
 from podlaw.diagnosis.room import NodeRoom

@@ -7,8 +7,8 @@ from dataclasses import dataclass, field, replace
 from functools import cache
 from typing import Final
 
+from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.answers.namespaces import APPLY, CONTROLLERS
-from podlaw.answers.pipeline import Answer, Ask, RefusedQuestion
 from podlaw.diagnosis.causes import Causes
 from podlaw.diagnosis.inventory import Inventory, created_at, items_at
 from podlaw.diagnosis.observation import Observation, update_progress

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from fractions import Fraction
 from typing import Any, NamedTuple
 
-from podlaw.answers.pipeline import Ask
+from podlaw.answers.answer import Ask
 from podlaw.cluster.resources import NODES, PODS
 from podlaw.diagnosis.inventory import Inventory, items_at, name_of, uid_of
 from podlaw.diagnosis.questions import is_eligible

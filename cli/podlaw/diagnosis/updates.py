@@ -3,8 +3,8 @@
 from dataclasses import replace
 from typing import Any
 
+from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.answers.namespaces import APPLY, CONTROLLERS
-from podlaw.answers.pipeline import Answer, Ask, RefusedQuestion
 from podlaw.cluster.errors import UnreadableError
 from podlaw.cluster.resources import CLASS_RESOURCES, LIMIT_RANGES, QUOTAS
 from podlaw.diagnosis.inventory import Inventory, name_of

@@ -11,7 +11,8 @@ from typing import Any, Final, NamedTuple
 
 import re2
 
-from podlaw.answers.pipeline import RefusedQuestion, namespaces_of, single_answers
+from podlaw.answers.local_client import LocalClient
+from podlaw.answers.pipeline import namespaces_of, single_answers
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
 from podlaw.fleet.counting import PLANNED, Fact, Tally
 from podlaw.fleet.files import Part, records
@@ -24,8 +25,6 @@ from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.kinds import Kinds, kinds_of
 from podlaw.manifests.state import EVERYWHERE, SURROUNDINGS, ClusterState
 from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, POD, Source, Subject
-from podlaw.messages.evaluation import evaluate
-from podlaw.messages.status import status_of
 from podlaw.processes import ProcessPool
 from podlaw.v1 import policy_pb2 as pb
 
@@ -138,15 +137,8 @@ def _documents(objects: _Objects, cluster: ClusterState, namespace: str, side: S
     return documents
 
 
-def _ask(policy: Policy, request: pb.EvaluateRequest) -> pb.EvaluateResponse:
-    try:
-        return evaluate(request, policy)
-    except (EvaluationFault, RequestError, UnsupportedRequest) as error:
-        raise RefusedQuestion(status_of(error, "")) from error
-
-
 def _facts(documents: Documents, wanted: pb.EvaluateRequest, policy: Policy, cluster: str) -> Iterator[Fact]:
-    ask = partial(_ask, policy)
+    ask = LocalClient(policy, errors=(EvaluationFault, RequestError, UnsupportedRequest)).ask
     claims = (subject for subject in documents.subjects if subject.kind == CLAIM and not subject.owner)
     if not documents.quotas and all(text_at(claim.value, "metadata", "uid") for claim in claims):
         documents.subjects = [subject for subject in documents.subjects if subject.owner or subject.kind in LIMITING]

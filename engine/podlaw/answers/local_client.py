@@ -1,23 +1,29 @@
 """Evaluates in this process; a server gives the same answers (:mod:`podlaw.cli.remote_client`)."""
 
-from podlaw.answers.pipeline import RefusedQuestion
+from collections.abc import Callable
+
+from podlaw.answers.answer import RefusedQuestion
 from podlaw.engine import Policy
 from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
 
 
 class LocalClient:
-    """Evaluates in this process."""
+    """Evaluates in this process. ``errors`` are the exceptions that concern one object; others end the whole task."""
 
-    def __init__(self, policy: Policy) -> None:
-        """Take the policy."""
-        self._policy = policy
+    def __init__(
+        self,
+        policy: Policy,
+        is_cancelled: Callable[[], bool] | None = None,
+        errors: tuple[type[Exception], ...] = (Exception,),
+    ) -> None:
+        self._policy, self._is_cancelled, self._errors = policy, is_cancelled, errors
 
     def ask(self, request: pb.EvaluateRequest) -> pb.EvaluateResponse:
         """Return the answer, or raise :class:`RefusedQuestion`."""
         try:
-            return evaluate(request, self._policy)
-        except Exception as error:
+            return evaluate(request, self._policy, self._is_cancelled)
+        except self._errors as error:
             from podlaw.messages.status import status_of
 
             raise RefusedQuestion(status_of(error, "(none: evaluated here)")) from error

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from podlaw.answers.pipeline import Answer, Outcome
+from podlaw.answers.answer import Answer, Outcome
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.notices import Notice
 

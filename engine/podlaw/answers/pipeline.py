@@ -1,137 +1,26 @@
-"""The answers about the objects of manifests."""
+"""Evaluates a set of manifests: each object alone, then on nodes, then with its namespace."""
 
 from collections import Counter
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
-from enum import StrEnum
+from dataclasses import replace
 from itertools import islice
 from typing import TYPE_CHECKING, Final
 
+from podlaw.answers.answer import AFTER_ERROR, Answer, Ask, RefusedQuestion
 from podlaw.answers.fix_quota import drop_repeated_need, note_quota_needs
-from podlaw.answers.namespaces import Member, Namespaces, shortages_among
+from podlaw.answers.namespaces import Member, Namespaces
+from podlaw.answers.placement import with_nodes
 from podlaw.manifests.documents import Documents
-from podlaw.manifests.json_path import changed, steps_of
-from podlaw.manifests.notices import in_unit
-from podlaw.manifests.subjects import LIMIT_RANGE, POD, Subject
+from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.fix_notes import ALTERNATIVE_QUOTA_NEEDED, QUOTA_NEEDED
-from podlaw.messages.request_builder import is_own, request_with, unchecked_inputs
+from podlaw.messages.request_builder import request_with, unchecked_inputs
 from podlaw.v1 import policy_pb2 as pb
 
 if TYPE_CHECKING:
     from google.rpc import status_pb2
 
 
-Ask = Callable[[pb.EvaluateRequest], pb.EvaluateResponse]
-
-
-class RefusedQuestion(Exception):
-    """A request that got an error status instead of a verdict."""
-
-    def __init__(self, status: "status_pb2.Status") -> None:
-        """Take the status."""
-        super().__init__(status.message)
-        self.status = status
-
-
 _ABOUT_QUOTAS: Final = {"quotaRoom", "quotaAmounts"}
-
-AFTER_ERROR: Final = "part of the input cannot be read, and may contain limits"
-"""Why nothing counts as admitted after an error of reading."""
-
-
-class Outcome(StrEnum):
-    """What podlaw says about an object."""
-
-    ADMITTED = "admitted"
-    REJECTED = "rejected"
-    NOT_CHECKED = "not checked"
-
-
-@dataclass(frozen=True, slots=True)
-class Answer:
-    """The answer for one subject: a verdict, or the errors of the request as pairs of a field and a text.
-
-    ``orders`` contains the answers for other orders of its LimitRanges, and ``later`` those to questions about the
-    admitted Pod, if requested. For a rejected Pod, it is the one that the changes of the findings lead to.
-    ``gap`` says why the object does not count as admitted although its verdict allows it.
-    ``after_changes`` and ``without_cuts`` are the verdicts that the advice leads to, where they are needed.
-    """
-
-    subject: Subject
-    limit_ranges: list[Subject]
-    verdict: pb.Verdict | None
-    errors: list[tuple[str, str]] = field(default_factory=list)
-    orders: pb.Orders | None = None
-    quotas: list[Subject] = field(default_factory=list)
-    later: list[pb.Answer] = field(default_factory=list)
-    gap: str = ""
-    unit: str = ""
-    after_changes: pb.Verdict | None = None
-    without_cuts: pb.Verdict | None = None
-
-    @property
-    def outcome(self) -> Outcome:
-        """Whether the object is admitted, rejected or not checked."""
-        if self.refused or self.subject.cluster_message:
-            return Outcome.REJECTED
-        return Outcome.NOT_CHECKED if self.verdict is None or self.gap else Outcome.ADMITTED
-
-    @property
-    def reason(self) -> str:
-        """Why the object is not checked; "" if it is."""
-        return "" if self.outcome is Outcome.REJECTED else "; ".join(self.error_texts) or self.gap
-
-    def with_findings(self, findings: Iterable[pb.Finding]) -> "Answer":
-        """Return the answer with more findings; a rejection among them rejects the object. An error stays one."""
-        if self.verdict is None:
-            return self
-        added = list(findings)
-        verdict = pb.Verdict()
-        verdict.CopyFrom(self.verdict)
-        verdict.findings.extend(added)
-        verdict.allowed &= all(finding.severity != pb.SEVERITY_REFUSED for finding in added)
-        return replace(self, verdict=verdict)
-
-    @property
-    def title(self) -> str:
-        """The name that people use for the subject."""
-        return self.subject.title
-
-    @property
-    def label(self) -> str:
-        """The title with the unit."""
-        return in_unit(self.title, self.unit)
-
-    @property
-    def error_texts(self) -> list[str]:
-        """Why there is no verdict: each error with its field."""
-        return [f"{path}: {text}" if path else text for path, text in self.errors]
-
-    @property
-    def refused(self) -> bool:
-        """Whether Kubernetes would reject the object."""
-        return self.verdict is not None and not self.verdict.allowed
-
-    @property
-    def findings(self) -> list[pb.Finding]:
-        """Return the findings about the subject."""
-        return list(self.verdict.findings) if self.verdict is not None else []
-
-    @property
-    def refusals(self) -> list[pb.Finding]:
-        """Return the findings for which Kubernetes rejects the object; those that it reports come first."""
-        return [one for one in self.findings if one.severity == pb.SEVERITY_REFUSED]
-
-    @property
-    def warnings(self) -> list[pb.Finding]:
-        """Return the warnings about the subject itself; those about what limits it belong to other answers."""
-        warnings = [finding for finding in self.findings if finding.severity == pb.SEVERITY_WARNING]
-        return warnings if self.subject.kind == LIMIT_RANGE else list(filter(is_own, warnings))
-
-    @property
-    def shortages(self) -> list[str]:
-        """Return the ResourceQuotas that have no room for all missing replicas of an admitted workload."""
-        return shortages_among(self.findings)
 
 
 def answer_about(subject: Subject, findings: Iterable[pb.Finding], documents: Documents) -> Answer:
@@ -144,16 +33,26 @@ def _gap(subject: Subject, documents: Documents) -> str:
     return documents.state.gap_for(subject) or (AFTER_ERROR if documents.errors else "")
 
 
-def answers(
-    documents: Documents, wanted: pb.EvaluateRequest, ask: Ask, later: Sequence[pb.EvaluateRequest] = ()
+def answers(  # noqa: PLR0913 - the first four were released
+    documents: Documents,
+    wanted: pb.EvaluateRequest,
+    ask: Ask,
+    later: Sequence[pb.EvaluateRequest] = (),
+    *,
+    node: pb.NodeState | None = None,
+    report: pb.NodeReport | None = None,
+    observe: Callable[[Iterable[Answer]], Iterable[Answer]] = iter,
 ) -> Iterator[Answer]:
     """Yield the answers for all subjects, in order; in each unit, those for other objects with findings follow.
 
     ``wanted`` is a request without objects; ``ask`` returns the response to one, or raises :class:`RefusedQuestion`.
     ``later`` are questions about each Pod after its admission, which replaces the Pods of their nodes. A rejected Pod
     is first changed as its findings propose; without changes, there are no answers.
+    Pods are placed on ``node``, whose ``report`` is filled in, or on the Nodes among the objects.
+    The answers for single objects pass through ``observe`` first.
     """
-    return with_namespaces(single_answers(documents, wanted, ask, later), documents, ask)
+    singles = observe(single_answers(documents, wanted, ask, later))
+    return with_namespaces(with_nodes(singles, documents, ask, node, report), documents, ask)
 
 
 def single_answers(
@@ -290,14 +189,6 @@ def _answered(subject: Subject, wanted: pb.EvaluateRequest, documents: Documents
     for name in _ABOUT_QUOTAS & set(left):  # they say how many more there could be
         alone.verdict.conclusions.more[name].CopyFrom(left[name])
     return alone
-
-
-def with_changes(subject: Subject, findings: Iterable[pb.Finding]) -> Subject:
-    """Return a subject with the changes that findings propose, or the same subject if there are none."""
-    value = subject.value
-    for change in (change for finding in findings for change in finding.changes):
-        value = changed(value, steps_of(change.path), change.after or None)
-    return subject if value is subject.value else replace(subject, value=value)
 
 
 def _later(verdict: pb.Verdict, question: pb.EvaluateRequest, ask: Ask) -> pb.Answer:

@@ -8,8 +8,8 @@ from itertools import islice
 from typing import Any, Final
 
 from podlaw.analysis.handover import PRESENCE
+from podlaw.answers.answer import Answer, Ask, RefusedQuestion, with_changes
 from podlaw.answers.node_room import TOGETHER, SharedRoom, new_pod_count
-from podlaw.answers.pipeline import Answer, Ask, RefusedQuestion, with_changes
 from podlaw.manifests.decoder import decode, encode
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import at, changed, text_at

@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import Final
 
-from podlaw.answers.pipeline import Answer
+from podlaw.answers.answer import Answer
 from podlaw.manifests.documents import FILE
 from podlaw.manifests.json_path import steps_of
 from podlaw.manifests.positions import FieldPath, locate

@@ -1,13 +1,14 @@
-"""Evaluates manifests as a whole: the same as ``podlaw evaluate`` does with files."""
+"""The call ``EvaluateManifests``: reads its files, and writes the answers as a response."""
 
 from collections.abc import Callable, Sequence
 from typing import Final
 
+from podlaw.answers.answer import Answer
+from podlaw.answers.local_client import LocalClient
 from podlaw.answers.outcomes import input_warnings, overall_outcome
-from podlaw.answers.pipeline import Answer, RefusedQuestion, single_answers, with_namespaces
-from podlaw.answers.placement import with_nodes
+from podlaw.answers.pipeline import answers
 from podlaw.answers.places import fill_places, finding_fields, origin_fields
-from podlaw.answers.versions import compared_answers
+from podlaw.answers.versions import OtherVersion
 from podlaw.engine import FieldViolation, Policy, RequestError, UnsupportedRequest
 from podlaw.engine.questions import minor_of
 from podlaw.manifests.decoder import REQUEST
@@ -18,9 +19,7 @@ from podlaw.manifests.kinds import kinds_of
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.reasons import TOO_MANY
 from podlaw.manifests.subjects import Source
-from podlaw.messages.evaluation import evaluate
 from podlaw.messages.request import OBJECTS
-from podlaw.messages.status import status_of
 from podlaw.v1 import policy_pb2 as pb
 
 MAX_OBJECTS: Final = 1000
@@ -31,13 +30,7 @@ def evaluate_manifests(
     request: pb.EvaluateManifestsRequest, policy: Policy, is_cancelled: Callable[[], bool] | None = None
 ) -> pb.EvaluateManifestsResponse:
     """Return the response to a request; :func:`status_of` converts the errors that this raises."""
-
-    def ask(one: pb.EvaluateRequest) -> pb.EvaluateResponse:
-        try:
-            return evaluate(one, policy, is_cancelled)
-        except (RequestError, UnsupportedRequest) as error:
-            raise RefusedQuestion(status_of(error, "")) from error
-
+    ask = LocalClient(policy, is_cancelled, (RequestError, UnsupportedRequest)).ask
     minor_of(policy.outline, request.kubernetes)  # an unknown version is one error, not one for each object
     _check_other_version(request.compare_with, policy)
     documents = _read(request, policy)
@@ -46,17 +39,13 @@ def evaluate_manifests(
     )
     later = [pb.EvaluateRequest(question=question, node=request.node) for question in request.questions]
     state, report = request.node if request.HasField("node") else None, pb.NodeReport()
-    if request.compare_with:
-        alone, comparisons = compared_answers(documents, wanted, ask, later, request.compare_with)
-    else:
-        alone, comparisons = list(single_answers(documents, wanted, ask, later)), []
-    singles = with_nodes(alone, documents, ask, state, report)
-    found = list(with_namespaces(singles, documents, ask))
+    other = OtherVersion(documents, wanted, ask, request.compare_with)
+    found = list(answers(documents, other.request, ask, later, node=state, report=report, observe=other.compare))
     response = manifests_message(found, documents)
     if request.node.summary:
         response.node_report.CopyFrom(report)
     _add_edits(found, response.objects)
-    for message, comparison in zip(response.objects, comparisons, strict=False):  # other objects follow the subjects
+    for message, comparison in zip(response.objects, other.comparisons, strict=False):  # the subjects come first
         message.comparison.CopyFrom(comparison)
     return response
 
@@ -81,7 +70,7 @@ def _read(request: pb.EvaluateManifestsRequest, policy: Policy) -> Documents:
 def _check(field: str, count: int, most: int, what: str) -> None:
     """Raise :class:`~podlaw.engine.RequestError` if a field holds too many of something."""
     if count > most:
-        raise RequestError([FieldViolation(field, f"holds {count} {what}; at most {most} are taken", TOO_MANY)])
+        raise RequestError([FieldViolation(field, f"holds {count} {what}; the maximum is {most}", TOO_MANY)])
 
 
 def manifests_message(found: Sequence[Answer], documents: Documents) -> pb.EvaluateManifestsResponse:

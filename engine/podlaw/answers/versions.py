@@ -1,12 +1,13 @@
 """Compares verdicts that are messages, such as those of a server."""
 
 import json
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 from podlaw.analysis.comparison import VerdictComparison, compare
 from podlaw.analysis.orders import RANDOM_ORDER
-from podlaw.answers.pipeline import Answer, Ask, single_answers
+from podlaw.answers.answer import Answer, Ask
+from podlaw.answers.pipeline import single_answers
 from podlaw.engine.verdict import DECLARED, REFUSED, WARNING, Finding, Firing, RuleReference, Value, Verdict
 from podlaw.manifests.documents import Documents
 from podlaw.messages.findings import rule_message
@@ -18,22 +19,31 @@ def comparable_request(kubernetes: str) -> pb.EvaluateRequest:
     return pb.EvaluateRequest(kubernetes=kubernetes, trace=pb.TRACE_LEVEL_FIRINGS)
 
 
-def compared_answers(
-    documents: Documents, wanted: pb.EvaluateRequest, ask: Ask, later: Sequence[pb.EvaluateRequest], kubernetes: str
-) -> tuple[list[Answer], list[pb.VersionComparison]]:
-    """Return the result of ``single_answers``, and how each answer differs in another Kubernetes version."""
-    traced = pb.EvaluateRequest()
-    traced.CopyFrom(wanted)
-    traced.trace = max(wanted.trace, pb.TRACE_LEVEL_FIRINGS)
-    answers = list(single_answers(documents, traced, ask, later))
-    others = single_answers(documents, comparable_request(kubernetes), ask)
-    comparisons = [comparison_message(old, new, kubernetes) for old, new in zip(answers, others, strict=True)]
-    for verdict in (answer.verdict for answer in answers if answer.verdict is not None):
-        if wanted.trace < pb.TRACE_LEVEL_FIRINGS:
-            verdict.ClearField("trace")
-        if wanted.trace < pb.TRACE_LEVEL_CHECKS:
-            verdict.ClearField("checks")
-    return answers, comparisons
+class OtherVersion:
+    """Notes how the answers differ in another Kubernetes version; for the version "", it does nothing.
+
+    ``request`` is the wanted one with the trace that a comparison needs.
+    """
+
+    def __init__(self, documents: Documents, wanted: pb.EvaluateRequest, ask: Ask, kubernetes: str) -> None:
+        self._others = single_answers(documents, comparable_request(kubernetes), ask)
+        self._kubernetes, self._trace = kubernetes, wanted.trace
+        self.request = pb.EvaluateRequest()
+        self.request.CopyFrom(wanted)
+        if kubernetes:
+            self.request.trace = max(wanted.trace, pb.TRACE_LEVEL_FIRINGS)
+        self.comparisons: list[pb.VersionComparison] = []
+
+    def compare(self, singles: Iterable[Answer]) -> Iterator[Answer]:
+        """Yield the answers for single objects, with the trace that was wanted."""
+        for answer in singles:
+            if self._kubernetes:
+                self.comparisons.append(comparison_message(answer, next(self._others), self._kubernetes))
+                if answer.verdict is not None and self._trace < pb.TRACE_LEVEL_FIRINGS:
+                    answer.verdict.ClearField("trace")
+                if answer.verdict is not None and self._trace < pb.TRACE_LEVEL_CHECKS:
+                    answer.verdict.ClearField("checks")
+            yield answer
 
 
 def compare_messages(before: pb.Verdict, after: pb.Verdict) -> VerdictComparison:

@@ -2,6 +2,7 @@
 
 from podlaw.api.evaluation import Outcome, evaluate, load_rules, outcome_of
 from podlaw.api.inputs import Manifest
+from podlaw.api.manifests import evaluate_manifests
 from podlaw.api.nodes import node_state
 from podlaw.engine import EvaluationFault, Policy, PolicyError, RequestError
 from podlaw.v1.policy_pb2 import (
@@ -39,6 +40,7 @@ __all__ = [
     "RequestError",
     "Verdict",
     "evaluate",
+    "evaluate_manifests",
     "load_rules",
     "node_state",
     "outcome_of",

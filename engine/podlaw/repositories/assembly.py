@@ -11,6 +11,7 @@ from typing import Final, NamedTuple
 from podlaw.manifests.documents import Documents, Reader
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.notices import NOT_RENDERED, Notice
+from podlaw.manifests.read_error import ReadError
 from podlaw.manifests.state import EVERYWHERE
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, Source, Subject
 from podlaw.progress import logged
@@ -164,7 +165,7 @@ class Assembly:
         mixed |= {name for name in self._names if real(name) in around_units}
         labels = {source.label for name, source in layout.plain if not source.is_discovered or name not in mixed}
         objects = [subject for subject in rest.state.objects if subject.source and subject.source.label in labels]
-        errors = [error for error in rest.errors if error.partition(":")[0] in labels]
+        errors = [error for error in rest.errors if ReadError.of(error).file in labels]
         settings = self._read(configured)
         objects += [subject for subject in settings.state.objects if subject.kind != LIMIT_RANGE]
         everywhere = self._read(configured, "", EVERYWHERE)

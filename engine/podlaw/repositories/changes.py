@@ -4,8 +4,9 @@ from collections.abc import Iterable, Sequence
 from functools import cache
 from pathlib import Path
 
-from podlaw.answers.pipeline import AFTER_ERROR
+from podlaw.answers.answer import AFTER_ERROR
 from podlaw.manifests.documents import Documents
+from podlaw.manifests.read_error import ReadError
 from podlaw.manifests.state import is_surrounding
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Subject
 from podlaw.repositories.files import real
@@ -55,7 +56,7 @@ class Changes:
             notices[:] = [notice for notice in notices if self._has(notice.file)]
         if unit.errors:
             state.add_gap(LIMIT_RANGE, AFTER_ERROR)
-        unit.errors = [error for error in unit.errors if self._is_new(error.partition(":")[0])]
+        unit.errors = [error for error in unit.errors if self._is_new(ReadError.of(error).file)]
         unit.skipped.clear()
 
     def _is_new(self, name: str) -> bool:

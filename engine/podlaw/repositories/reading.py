@@ -20,6 +20,7 @@ def read(names: Iterable[str], namespace: str = "", settings: Settings | None = 
     settings = settings or Settings()
     documents = Assembly(list(names), namespace, settings, partial(Reader, kinds=settings.kinds)).documents()
     documents.warnings += settings.warnings
+    documents.kubernetes = settings.kubernetes
     return documents
 
 
@@ -34,7 +35,7 @@ def read_sources(given: Iterable[Source], namespace: str = "", settings: Setting
         else:
             reader.source(source)
     if settings is not None:
-        reader.documents.ignored = settings.ignored
+        reader.documents.ignored, reader.documents.kubernetes = settings.ignored, settings.kubernetes
         known = {Path(source.label).resolve() for source in found}
         for source in sources(settings.limit_ranges):
             if Path(source.label).resolve() not in known:

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from itertools import chain, product
 
-from podlaw.answers.pipeline import AFTER_ERROR
+from podlaw.answers.answer import AFTER_ERROR
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.gaps import Gap
 from podlaw.manifests.state import EVERYWHERE, NAMESPACE, ClusterState, is_surrounding

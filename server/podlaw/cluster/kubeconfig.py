@@ -31,6 +31,7 @@ class Target:
     namespace: str
     cluster: dict[str, Any] = field(repr=False)
     user: dict[str, Any] = field(repr=False)
+    context: str = ""
 
 
 def no_connection(reason: str) -> ClusterError:
@@ -62,7 +63,7 @@ def find_target(kubeconfig: str, context: str) -> Target:
     cluster, user = (entries.get((section, chosen.get(section, "")), {}) for section in ("cluster", "user"))
     if "server" not in cluster:
         raise no_connection(f"context {context} names no cluster with a server")
-    return Target(f"context {context}", chosen.get("namespace", "default"), cluster, user)
+    return Target(f"context {context}", chosen.get("namespace", "default"), cluster, user, context)
 
 
 def content_of(entry: dict[str, Any], key: str) -> bytes:

@@ -12,6 +12,7 @@ from podlaw.manifests.decoder import encode
 from podlaw.manifests.documents import FILE, OTHER_FILE, Documents, Reader
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.misspellings import DUPLICATE_KEY, UNKNOWN_KIND
+from podlaw.manifests.read_error import ReadError
 from podlaw.manifests.state import is_surrounding
 from podlaw.manifests.subjects import LIMITING, Source
 from podlaw.repositories.discovery import MARKERS
@@ -53,9 +54,7 @@ def exported(documents: Documents, folder: Path) -> Iterator[tuple[str, str]]:
 
 def unanswered(documents: Documents) -> Iterator[tuple[str, ...]]:
     """Yield the facts of a tally about what was not read or not checked."""
-    for error in documents.errors:
-        place, _, reason = error.partition(": ")
-        yield "failed", place, "", reason
+    yield from (("failed", error.place, "", error.reason) for error in map(ReadError.of, documents.errors))
     yield from (("unchecked", notice.label, notice.text) for notice in documents.unchecked)
     for notice in documents.warnings:
         if notice.name in (DUPLICATE_KEY, UNKNOWN_KIND) and notice.name not in documents.ignored:  # not exported

@@ -6,7 +6,7 @@ from typing import Any, Final
 from google.protobuf import json_format
 from google.rpc import code_pb2
 
-from podlaw.answers.pipeline import RefusedQuestion
+from podlaw.answers.answer import RefusedQuestion
 from podlaw.cli.remote_client import RemoteClient
 from podlaw.conformance.facets import Ask
 from podlaw.conformance.messages import Message, read_verdict

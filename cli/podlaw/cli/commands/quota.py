@@ -31,7 +31,7 @@ def run(options: argparse.Namespace) -> int:
     if documents is None or documents.errors:
         return 2
     with client_for(options) as client:
-        units = [quota_needs(unit, options.kubernetes, client.ask, options.nodes or 0) for unit in documents.parts]
+        units = [quota_needs(unit, documents.kubernetes, client.ask, options.nodes or 0) for unit in documents.parts]
     namespaces = [namespace for needs, _ in units for namespace in needs]
     answers = [answer for _, unit_answers in units for answer in unit_answers]
     notices = [replace(notice, text=f"not counted: {notice.text}") for notice in documents.unchecked]

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Final
 
-from podlaw.answers.pipeline import Answer
+from podlaw.answers.answer import Answer
 from podlaw.cli.output.style import Style
 from podlaw.engine.values.quantity import parse
 from podlaw.v1 import policy_pb2 as pb

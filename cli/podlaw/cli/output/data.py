@@ -8,8 +8,8 @@ from typing import Any, Final
 import yaml
 from google.protobuf.json_format import MessageToDict
 
+from podlaw.answers.answer import Answer
 from podlaw.answers.outcomes import input_warnings, overall_outcome
-from podlaw.answers.pipeline import Answer
 from podlaw.answers.places import add_places
 from podlaw.cli.output.dry_run import changes
 from podlaw.cli.output.text import printable, printable_json, printable_lines

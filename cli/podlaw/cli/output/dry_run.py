@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from itertools import chain
 from typing import Any, Final
 
-from podlaw.answers.pipeline import Answer
+from podlaw.answers.answer import Answer
 from podlaw.engine.values.quantity import QuantityError, parse
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.subjects import POD, Subject, containers

@@ -5,9 +5,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
+from podlaw.answers.answer import Answer, Outcome
 from podlaw.answers.namespaces import APPLY
 from podlaw.answers.outcomes import input_warnings
-from podlaw.answers.pipeline import Answer, Outcome
 from podlaw.cli.output.budget import budget_lines
 from podlaw.cli.output.conclusions import speaker
 from podlaw.cli.output.on_node import on_node_lines

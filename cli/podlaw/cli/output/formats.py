@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import Final
 
-from podlaw.answers.pipeline import Answer
+from podlaw.answers.answer import Answer
 from podlaw.cli.output import data, junit
 from podlaw.cli.output.results import Level, Result, answer_results, finding_text, input_results, results, split_place
 from podlaw.cli.output.sarif import sarif_log

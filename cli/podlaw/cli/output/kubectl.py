@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from itertools import dropwhile
 from typing import Any, Final
 
-from podlaw.answers.pipeline import Answer
+from podlaw.answers.answer import Answer
 from podlaw.cli.output.text import quoted
 from podlaw.manifests.json_path import Steps, at, path_text, steps_of, text_at
 from podlaw.manifests.kinds import group_of, shipped_kinds

@@ -3,8 +3,8 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator
 
+from podlaw.answers.answer import Answer
 from podlaw.answers.node_room import TOGETHER, new_pod_count
-from podlaw.answers.pipeline import Answer
 from podlaw.cli.output.style import Style
 from podlaw.manifests.names import counted
 from podlaw.v1 import policy_pb2 as pb

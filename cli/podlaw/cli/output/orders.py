@@ -7,7 +7,7 @@ from podlaw.cli.output.style import Style
 from podlaw.v1 import policy_pb2 as pb
 
 if TYPE_CHECKING:
-    from podlaw.answers.pipeline import Answer
+    from podlaw.answers.answer import Answer
 
 
 def order_lines(answer: "Answer", style: Style) -> Iterator[str]:

@@ -1,18 +1,18 @@
 """Everything that a run has to say, as one list. The formats for CI and `--strict` are made from it."""
 
-import os
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from enum import Enum, auto
 from typing import Final, NamedTuple
 
+from podlaw.answers.answer import AFTER_ERROR, Answer
 from podlaw.answers.outcomes import input_warnings
-from podlaw.answers.pipeline import AFTER_ERROR, Answer
 from podlaw.answers.places import add_places
 from podlaw.cli.output.evaluate_text import fix_text
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.notices import Notice
+from podlaw.manifests.read_error import ReadError
 from podlaw.messages.fix_notes import fix_lines, own_changes
 from podlaw.v1 import policy_pb2 as pb
 
@@ -21,8 +21,6 @@ _PLACE: Final = re.compile(
 )
 _NOT_CHECKED: Final = "input/not-checked"
 _UNREADABLE: Final = "input/unreadable"
-_MAX_COLONS: Final = 8
-"""How many colons of an error are tried as the end of its file name."""
 
 
 class Level(Enum):
@@ -74,7 +72,7 @@ def answer_results(answer: Answer) -> Iterator[Result]:
 
 def input_results(documents: Documents) -> Iterator[Result]:
     """Yield the results of reading."""
-    yield from (Result(Level.ERROR, _error_notice(error)) for error in documents.errors)
+    yield from (Result(Level.ERROR, _error_notice(ReadError.of(error))) for error in documents.errors)
     yield from (Result(Level.WARNING, notice) for notice in input_warnings(documents))
     yield from (Result(Level.NOT_CHECKED, replace(notice, name=_NOT_CHECKED)) for notice in documents.unchecked)
 
@@ -91,12 +89,8 @@ def split_place(place: str) -> tuple[str, int, int]:
     return (match["file"], int(match["line"] or 0), int(match["column"] or 0)) if match else (place, 0, 0)
 
 
-def _error_notice(error: str) -> Notice:
-    """Find the place that an error begins with; a file name can contain a colon, too."""
-    parts = error.split(": ", _MAX_COLONS)
-    places = [split_place(": ".join(parts[:end])) for end in range(1, len(parts))] or [("", 0, 0)]
-    place = next((place for place in places if os.path.lexists(place[0])), places[0])
-    return Notice("", error, *place, name=_UNREADABLE)
+def _error_notice(error: ReadError) -> Notice:
+    return Notice("", error, error.file, error.line, error.column, name=_UNREADABLE)
 
 
 def is_clean(answers: Sequence[Answer], documents: Documents) -> bool:

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from typing import Final
 
-from podlaw.answers.pipeline import Answer
+from podlaw.answers.answer import Answer
 from podlaw.cli.output.style import Style
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.names import counted

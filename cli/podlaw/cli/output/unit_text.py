@@ -4,8 +4,8 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
+from podlaw.answers.answer import Answer, Outcome
 from podlaw.answers.outcomes import input_warnings
-from podlaw.answers.pipeline import Answer, Outcome
 from podlaw.answers.places import add_places
 from podlaw.cli.output.style import Style
 from podlaw.manifests.documents import Documents

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Any, Final
 
-from podlaw.answers.pipeline import Outcome
+from podlaw.answers.answer import Outcome
 from podlaw.cli.output.data import answers_data
 from podlaw.cli.output.kubectl import fix_commands
 from podlaw.diagnosis.diagnoses import Diagnosis

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from copy import deepcopy
 from dataclasses import replace
 
-from podlaw.answers.pipeline import Outcome
+from podlaw.answers.answer import Outcome
 from podlaw.cli.commands.explain import section, steps
 from podlaw.cli.output.dry_run import dry_run_lines, noun
 from podlaw.cli.output.evaluate_text import finding_lines, screen

@@ -1,0 +1,135 @@
+"""The answer about one object, and how it is asked for."""
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, field, replace
+from enum import StrEnum
+from typing import TYPE_CHECKING, Final
+
+from podlaw.answers.namespaces import shortages_among
+from podlaw.manifests.json_path import changed, steps_of
+from podlaw.manifests.notices import in_unit
+from podlaw.manifests.subjects import LIMIT_RANGE, Subject
+from podlaw.messages.request_builder import is_own
+from podlaw.v1 import policy_pb2 as pb
+
+if TYPE_CHECKING:
+    from google.rpc import status_pb2
+
+
+Ask = Callable[[pb.EvaluateRequest], pb.EvaluateResponse]
+
+
+class RefusedQuestion(Exception):
+    """A request that got an error status instead of a verdict."""
+
+    def __init__(self, status: "status_pb2.Status") -> None:
+        """Take the status."""
+        super().__init__(status.message)
+        self.status = status
+
+
+AFTER_ERROR: Final = "part of the input cannot be read, and may contain limits"
+"""Why nothing counts as admitted after an error of reading."""
+
+
+class Outcome(StrEnum):
+    """What podlaw says about an object."""
+
+    ADMITTED = "admitted"
+    REJECTED = "rejected"
+    NOT_CHECKED = "not checked"
+
+
+@dataclass(frozen=True, slots=True)
+class Answer:
+    """The answer for one subject: a verdict, or the errors of the request as pairs of a field and a text.
+
+    ``orders`` contains the answers for other orders of its LimitRanges, and ``later`` those to questions about the
+    admitted Pod, if requested. For a rejected Pod, it is the one that the changes of the findings lead to.
+    ``gap`` says why the object does not count as admitted although its verdict allows it.
+    ``after_changes`` and ``without_cuts`` are the verdicts that the advice leads to, where they are needed.
+    """
+
+    subject: Subject
+    limit_ranges: list[Subject]
+    verdict: pb.Verdict | None
+    errors: list[tuple[str, str]] = field(default_factory=list)
+    orders: pb.Orders | None = None
+    quotas: list[Subject] = field(default_factory=list)
+    later: list[pb.Answer] = field(default_factory=list)
+    gap: str = ""
+    unit: str = ""
+    after_changes: pb.Verdict | None = None
+    without_cuts: pb.Verdict | None = None
+
+    @property
+    def outcome(self) -> Outcome:
+        """Whether the object is admitted, rejected or not checked."""
+        if self.refused or self.subject.cluster_message:
+            return Outcome.REJECTED
+        return Outcome.NOT_CHECKED if self.verdict is None or self.gap else Outcome.ADMITTED
+
+    @property
+    def reason(self) -> str:
+        """Why the object is not checked; "" if it is."""
+        return "" if self.outcome is Outcome.REJECTED else "; ".join(self.error_texts) or self.gap
+
+    def with_findings(self, findings: Iterable[pb.Finding]) -> "Answer":
+        """Return the answer with more findings; a rejection among them rejects the object. An error stays one."""
+        if self.verdict is None:
+            return self
+        added = list(findings)
+        verdict = pb.Verdict()
+        verdict.CopyFrom(self.verdict)
+        verdict.findings.extend(added)
+        verdict.allowed &= all(finding.severity != pb.SEVERITY_REFUSED for finding in added)
+        return replace(self, verdict=verdict)
+
+    @property
+    def title(self) -> str:
+        """The name that people use for the subject."""
+        return self.subject.title
+
+    @property
+    def label(self) -> str:
+        """The title with the unit."""
+        return in_unit(self.title, self.unit)
+
+    @property
+    def error_texts(self) -> list[str]:
+        """Why there is no verdict: each error with its field."""
+        return [f"{path}: {text}" if path else text for path, text in self.errors]
+
+    @property
+    def refused(self) -> bool:
+        """Whether Kubernetes would reject the object."""
+        return self.verdict is not None and not self.verdict.allowed
+
+    @property
+    def findings(self) -> list[pb.Finding]:
+        """Return the findings about the subject."""
+        return list(self.verdict.findings) if self.verdict is not None else []
+
+    @property
+    def refusals(self) -> list[pb.Finding]:
+        """Return the findings for which Kubernetes rejects the object; those that it reports come first."""
+        return [one for one in self.findings if one.severity == pb.SEVERITY_REFUSED]
+
+    @property
+    def warnings(self) -> list[pb.Finding]:
+        """Return the warnings about the subject itself; those about what limits it belong to other answers."""
+        warnings = [finding for finding in self.findings if finding.severity == pb.SEVERITY_WARNING]
+        return warnings if self.subject.kind == LIMIT_RANGE else list(filter(is_own, warnings))
+
+    @property
+    def shortages(self) -> list[str]:
+        """Return the ResourceQuotas that have no room for all missing replicas of an admitted workload."""
+        return shortages_among(self.findings)
+
+
+def with_changes(subject: Subject, findings: Iterable[pb.Finding]) -> Subject:
+    """Return a subject with the changes that findings propose, or the same subject if there are none."""
+    value = subject.value
+    for change in (change for finding in findings for change in finding.changes):
+        value = changed(value, steps_of(change.path), change.after or None)
+    return subject if value is subject.value else replace(subject, value=value)

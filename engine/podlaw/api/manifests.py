@@ -1,0 +1,57 @@
+"""Evaluates a set of manifests."""
+
+from collections.abc import Iterable
+from os import PathLike, fspath
+
+from podlaw.api.evaluation import load_rules
+from podlaw.api.inputs import invalid
+from podlaw.engine import Policy, RequestError, UnsupportedRequest
+from podlaw.engine.questions import minor_of
+from podlaw.manifests.kinds import kinds_of
+from podlaw.manifests.subjects import Source
+from podlaw.v1 import policy_pb2 as pb
+
+_Given = str | bytes | PathLike[str]
+
+
+def evaluate_manifests(  # noqa: PLR0913 - one argument and its options
+    manifests: _Given | Iterable[_Given],
+    *,
+    namespace: str = "",
+    node: pb.NodeState | None = None,
+    rules: Policy | str | PathLike[str] | None = None,
+    kubernetes: str = "",
+    advice: bool = True,
+) -> pb.EvaluateManifestsResponse:
+    """Return what Kubernetes does with the workloads, Pods and claims of some manifests, as ``podlaw evaluate`` does.
+
+    ``manifests`` are either paths of files and folders, or YAML or JSON texts.
+
+    :raises RequestError: if an argument is invalid. What cannot be read is in ``errors`` of the response.
+    """
+    from podlaw.answers.local_client import LocalClient
+    from podlaw.answers.pipeline import answers
+    from podlaw.answers.response import manifests_message
+    from podlaw.repositories.reading import read, read_sources
+    from podlaw.repositories.settings import Settings
+
+    policy = rules if isinstance(rules, Policy) else load_rules(rules)
+    minor_of(policy.outline, kubernetes)
+    settings = Settings(kubernetes=kubernetes, kinds=kinds_of(policy))
+    given = [manifests] if isinstance(manifests, str | bytes | PathLike) else list(manifests)
+    if not given:
+        raise invalid("manifests", "is empty")
+    if len(paths := [fspath(path) for path in given if isinstance(path, PathLike)]) == len(given):
+        documents = read(paths, namespace, settings)
+    else:
+        documents = read_sources((_source(text, index) for index, text in enumerate(given)), namespace, settings)
+    client = LocalClient(policy, errors=(RequestError, UnsupportedRequest))
+    wanted = pb.EvaluateRequest(kubernetes=kubernetes, advice=advice)
+    return manifests_message(list(answers(documents, wanted, client.ask, node=node)), documents)
+
+
+def _source(text: object, index: int) -> Source:
+    name = f"manifests[{index}]"
+    if not isinstance(text, str | bytes):
+        raise invalid(name, "must be YAML or JSON text, unless all manifests are paths")
+    return Source(name, text.encode(errors="surrogatepass") if isinstance(text, str) else text)
