@@ -90,7 +90,7 @@ types: install
 	$(BIN)/mypy
 
 check: install
-	$(BIN)/podlaw check
+	$(BIN)/podlaw rules check
 
 # Compares the service with opa and cerbos, if they are on the PATH. It needs Go: see bench/README.md.
 bench: install
@@ -100,7 +100,7 @@ SHARD ?= 1/1
 LEAST ?= 100
 
 mutate: install
-	$(BIN)/podlaw mutate --cases tests/cases --shard $(SHARD) --least $(LEAST)
+	$(BIN)/podlaw rules mutants --cases tests/cases --shard $(SHARD) --least $(LEAST)
 
 # An interpreter in plain Python answers from the same rules: see docs/proof.md.
 second-opinion: install

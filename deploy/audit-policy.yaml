@@ -1,4 +1,4 @@
-# What `podlaw record --audit-log` needs in the --audit-policy-file of an API server: see docs/conformance.md.
+# What `podlaw cases record --audit-log` needs in the --audit-policy-file of an API server: see docs/conformance.md.
 # The first matching rule counts, so put these before your own. The log then contains the environment variables of Pods.
 apiVersion: audit.k8s.io/v1
 kind: Policy

@@ -55,7 +55,9 @@ def _parser() -> argparse.ArgumentParser:
     parser.add_argument("--minors", default=",".join(MINORS), help="Kubernetes versions, such as 1.34,1.35")
     parser.add_argument("--seconds", type=float, default=0, help="stop after this time (default: no limit)")
     parser.add_argument("--processes", type=int, default=2, help="how many processes compare (default: 2)")
-    parser.add_argument("--differences", type=Path, metavar="FILE", help="write reduced cases for `podlaw replay`")
+    parser.add_argument(
+        "--differences", type=Path, metavar="FILE", help="write reduced cases for `podlaw cases replay`"
+    )
     parser.add_argument(
         "--recorder", type=_recorder, action="append", default=[], metavar="MINOR=PATH", help="a recorder that is built"
     )

@@ -1,4 +1,4 @@
-"""``podlaw init``: rules to start with, and what they say about real objects."""
+"""``podlaw rules init``: rules to start with, and what they say about real objects."""
 
 import json
 import re

@@ -1,4 +1,4 @@
-"""``podlaw mutate`` and ``podlaw test --coverage``: what no test notices, with places and exit status."""
+"""``podlaw rules mutants`` and ``podlaw rules test --coverage``: what no test notices, with places and exit status."""
 
 import json
 

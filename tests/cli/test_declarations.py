@@ -3,13 +3,53 @@
 import subprocess
 import sys
 
+import pytest
+
+from podlaw.cli.abbreviations import FORMER_NAMES
 from podlaw.cli.arguments import COMMANDS
+from podlaw.cli.command import Group, declared
 from tests.places import ROOT
+
+TOP = [command for section in COMMANDS.values() for command in section]
+MEMBERS = {
+    module: f"{group.name} {declared(module).name}"
+    for group in TOP
+    if isinstance(group, Group)
+    for module in group.members
+}
 
 
 def test_every_declared_command_is_listed():
-    declared = {file.stem for file in (ROOT / "cli/podlaw/cli/commands").glob("*_arguments.py")}
-    assert {f"{command.name}_arguments" for group in COMMANDS.values() for command in group} == declared
+    files = {file.stem for file in (ROOT / "cli/podlaw/cli/commands").glob("*_arguments.py")}
+    assert {f"{module}_arguments" for module in (*(command.name for command in TOP), *MEMBERS)} == files
+
+
+@pytest.mark.parametrize("command", ["", *(command.name for command in TOP), *MEMBERS.values()])
+def test_the_help_fits_80_columns(podlaw, monkeypatch, command):
+    monkeypatch.setenv("COLUMNS", "80")
+    ran = podlaw(*command.split(), "--help")
+    assert (ran.status, [line for line in ran.out.splitlines() if len(line) > 80]) == (0, [])
+
+
+@pytest.mark.parametrize(("module", "former"), FORMER_NAMES.items())
+def test_a_former_command_is_an_alias(podlaw, module, former):
+    alias, today = (podlaw(*words, "--help").out.partition("\n\n")[2] for words in ([former], MEMBERS[module].split()))
+    assert alias == today != ""
+    assert f"\n  {former} " not in podlaw("--help").out
+
+
+@pytest.mark.parametrize(
+    ("typed", "meant"), [("chek", "rules check"), ("rules chek", "rules check"), ("diff", "rules diff")]
+)
+def test_the_command_that_was_meant(podlaw, typed, meant):
+    assert f"did you mean `podlaw {meant}`?" in podlaw(*typed.split()).err
+
+
+@pytest.mark.parametrize("command", ["check", "rules check", "test"])
+@pytest.mark.parametrize("path", ["examples/ratio-nine.yaml", "examples/workloads"])
+def test_manifests_in_place_of_rules_point_to_evaluate(podlaw, command, path):
+    ran = podlaw(*command.split(), path)
+    assert (ran.status != 0, f"podlaw evaluate -f {path}" in ran.out + ran.err) == (True, True)
 
 
 def test_the_parser_loads_no_command_and_no_extra():

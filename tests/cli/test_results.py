@@ -108,8 +108,11 @@ def test_text_is_no_command(podlaw, tmp_path, command):
     file.write_text(yaml.safe_dump_all([*CPU, hostile, in_shop(HOSTILE, HOSTILE, {})]))
     broken.write_text("kind: Pod\nspec: ]\n")
     ran = podlaw(*command.split(), "-f", file, broken)
-    assert ran.out
-    for line in (ran.out + ran.err).split("\n"):
+    out = (
+        podlaw(command, "-f", file).out if command == "record" else ran.out
+    )  # beside a broken file, it records nothing
+    assert out
+    for line in (out + ran.err).split("\n"):
         assert line.isprintable()
         assert not re.search(r"##\w*\[|^\s*::(notice|error)::", line)
     if command.endswith(("json", "yaml")):

@@ -1,4 +1,4 @@
-"""``podlaw record --audit-log`` with gaps and races; ``tests/cluster/test_replay.py`` has the log of a real server."""
+"""``podlaw cases record --audit-log`` with gaps and races; ``tests/cluster/test_replay.py`` has a real log."""
 
 import gzip
 import json
@@ -133,5 +133,5 @@ def test_a_damaged_line_is_an_error_and_the_rest_is_kept(podlaw, record, tmp_pat
     ran = record([*LOG, {"kind": "Pod"}])
     assert "audit.log:4: not an audit event" in ran.err
     assert (ran.status, ran.out) == (2, record(LOG).out)
-    assert "podlaw record --audit-log" in podlaw("replay", tmp_path / "audit.log").err
+    assert "podlaw cases record --audit-log" in podlaw("replay", tmp_path / "audit.log").err
     assert "--kubernetes" in podlaw("record", "--audit-log", tmp_path / "audit.log").err

@@ -1,4 +1,4 @@
-"""``podlaw replay`` and ``podlaw record``: what agrees, what differs, what cannot be read."""
+"""``podlaw cases replay`` and ``podlaw cases record``: what agrees, what differs, what cannot be read."""
 
 import hashlib
 import itertools

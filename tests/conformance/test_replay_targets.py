@@ -1,4 +1,4 @@
-"""``podlaw replay`` with another program, and the consent that a cluster needs."""
+"""``podlaw cases replay`` with another program, and the consent that a cluster needs."""
 
 import json
 import shlex

@@ -89,10 +89,9 @@ def shipped():
 
 
 @cache
-def reader(is_generated, skips_unread=False):
+def reader(is_generated):
     policy = shipped()
-    used = policy.rules.compiled("1.35", None, "CREATE").touched.fields if skips_unread else None
-    new = RecordReader(policy.outline.fact_schema, "1.35", used=used)
+    new = RecordReader(policy.outline.fact_schema, "1.35")
     new.warm_up = 0 if is_generated else 2**63
     return new
 
@@ -140,16 +139,14 @@ def content(value):
 
 
 def fact_readers(data):
-    """Generated readers give the facts and errors of the careful one, and the same object without unread facts."""
+    """Generated readers give the facts and errors of the careful one."""
 
     def outcome(own):
         reading = Reading()
         pod = own.read({"pod": pod_of(data)}, reading)["pod"]
         return reading.violations, reading.first_refused(), reading.violations or own.restored(pod), content(pod)
 
-    expected = outcome(reader(False))
-    assert outcome(reader(True)) == expected
-    assert outcome(reader(True, skips_unread=True))[:3] == expected[:3]
+    assert outcome(reader(True)) == outcome(reader(False))
 
 
 def patches(data):

@@ -14,7 +14,14 @@ from tests.places import ROOT
 from tests.released.surface import RELEASE, accepts
 from tests.serving import environment
 
-FLAGS = json.loads((RELEASE / "surface.json").read_bytes())["flags"]
+each_command = pytest.mark.parametrize(
+    ("command", "flags"),
+    [
+        pytest.param(command, flags, id=f"{surface.parent.name} {command}")
+        for surface in sorted(RELEASE.parent.glob("*/surface.json"))
+        for command, flags in json.loads(surface.read_bytes())["flags"].items()
+    ],
+)
 PROGRAM_OF_44580E0 = """
 from pathlib import Path
 from engine import *
@@ -72,10 +79,10 @@ def test_a_moved_module_keeps_its_name_under_podlaw(package):
     assert python("-c", program).split() == list(moved.values())
 
 
-@pytest.mark.parametrize("command", FLAGS)
-def test_commands_keep_their_flags(podlaw, command):
+@each_command
+def test_commands_keep_their_flags(podlaw, command, flags):
     shown = podlaw(*command.split(), "--help").out
-    assert set(FLAGS[command]) <= set(re.findall(r"--?[\w-]+", shown))
+    assert set(flags) <= set(re.findall(r"--?[\w-]+", shown))
 
 
 @pytest.mark.parametrize(
@@ -99,8 +106,8 @@ def command_parser(command):
     return chosen
 
 
-@pytest.mark.parametrize("command", FLAGS)
-def test_abbreviations_keep_their_meaning(command, monkeypatch):
+@each_command
+def test_abbreviations_keep_their_meaning(command, flags, monkeypatch):
     """argparse takes every prefix that only one option has."""
 
     def reached(_parser, action, _values):
@@ -110,9 +117,9 @@ def test_abbreviations_keep_their_meaning(command, monkeypatch):
 
     monkeypatch.setattr(argparse.ArgumentParser, "_get_values", reached)
     own = command_parser(command)
-    for flag in FLAGS[command]:
+    for flag in flags:
         for prefix in (flag[:end] for end in range(3, len(flag))):
-            if sum(other.startswith(prefix) for other in FLAGS[command]) == 1:
+            if sum(other.startswith(prefix) for other in flags) == 1:
                 assert prefix not in own._option_string_actions, "a new option has this name"  # noqa: SLF001
                 with pytest.raises(LookupError) as raised:
                     own.parse_args([prefix, "1"])

@@ -1,7 +1,20 @@
-"""Keeps the abbreviations of released options working when a later option begins with the same letters."""
+"""Keeps released spellings working: former commands, and abbreviations that a later option would make ambiguous."""
 
 from collections.abc import Iterable, Iterator
 from typing import Final
+
+FORMER_NAMES: Final = {
+    "init": "init",
+    "check": "check",
+    "test": "test",
+    "mutants": "mutate",
+    "exceptions": "exceptions",
+    "vocabulary": "vocabulary",
+    "replay": "replay",
+    "record": "record",
+    "answer": "conform",
+}
+"""The commands that were directly under ``podlaw``, by module."""
 
 _RELEASED: Final = {
     "evaluate": (
@@ -43,15 +56,37 @@ _RELEASED: Final = {
 }
 """The long options of each command in 0.1.0."""
 
+_ADDED: Final = {
+    "evaluate": ("no-render allow-remote strict changed"),
+    "explain": ("no-render allow-remote strict"),
+    "why": ("as as-group as-uid no-render allow-remote strict"),
+    "quota": (
+        "rules server ca cert key token filename namespace kubernetes config no-render allow-remote strict output nodes"
+    ),
+    "upgrade": ("no-render allow-remote strict"),
+    "audit": ("as as-group as-uid config no-render allow-remote strict"),
+    "node": ("as as-group as-uid"),
+    "serve": ("also-rules evaluations most-seconds"),
+    "webhook": ("as as-group as-uid evaluations"),
+    "init": ("with-defaults schemas"),
+    "check": ("lock locked"),
+    "rules diff": ("as as-group as-uid no-render allow-remote strict"),
+    "exceptions": ("no-render allow-remote"),
+    "replay": ("program timeout context kubeconfig as as-group as-uid create-namespaces"),
+    "record": ("audit-log limits no-render allow-remote"),
+}
+"""Those that 0.2.0 added."""
+
 
 def expanded(command: str, arguments: Iterable[str]) -> Iterator[str]:
     """Yield the arguments of a command, with each prefix of exactly one released option written in full."""
-    released = [f"--{name}" for name in _RELEASED.get(command, "").split()]
+    releases = [[f"--{name}" for name in table.get(command, "").split()] for table in (_RELEASED, _ADDED)]
     remaining = iter(arguments)
     for argument in remaining:
         if argument == "--":
             yield from (argument, *remaining)
             return
         prefix, equals, value = argument.partition("=")
-        matches = [option for option in released if option.startswith(prefix)] if len(prefix) > len("--") else []
-        yield matches[0] + equals + value if len(matches) == 1 and not "--help".startswith(prefix) else argument
+        first, added = ([option for option in release if option.startswith(prefix)] for release in releases)
+        matches = [] if "--help".startswith(prefix) or prefix in added else first or added
+        yield matches[0] + equals + value if len(matches) == 1 else argument

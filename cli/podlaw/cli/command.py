@@ -28,3 +28,18 @@ class Command:
     help: str
     arguments: Callable[[argparse.ArgumentParser], None]
     examples: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Group:
+    """A command that only holds others; ``members`` are the names of their modules."""
+
+    name: str
+    help: str
+    members: tuple[str, ...]
+
+
+def declared(module: str) -> Command | Group:
+    """Return what ``commands/MODULE_arguments.py`` declares."""
+    command: Command | Group = import_module(f"podlaw.cli.commands.{module}_arguments").COMMAND
+    return command

@@ -119,7 +119,7 @@ def _case(line: bytes, file: str, number: int, errors: list[str]) -> Iterator[Ca
         errors.append(f"{file}:{number}: {error.message}")
         return
     if "auditID" in value:
-        raise CasesError([f"{file}: this is an audit log: make cases of it with `podlaw record --audit-log`"])
+        raise CasesError([f"{file}: this is an audit log: make cases of it with `podlaw cases record --audit-log`"])
     wrong = next(_VALIDATOR.iter_errors(value), None)
     if wrong is not None:
         place = ".".join(map(str, wrong.absolute_path)) or "the case"

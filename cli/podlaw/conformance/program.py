@@ -1,4 +1,4 @@
-"""Asks another implementation through the protocol of ``podlaw conform``: one line in, one line out."""
+"""Asks another implementation through the protocol of ``podlaw cases answer``: one line in, one line out."""
 
 import os
 import select

@@ -98,7 +98,7 @@ def read_lock(file: Path) -> Versions:
             return versions
     except (AttributeError, KeyError, RecursionError, TypeError, ValueError):
         pass
-    hint = "restore it, or delete it and run `podlaw check --lock`"
+    hint = "restore it, or delete it and run `podlaw rules check --lock`"
     raise PolicyError([Problem(str(file), 1, 1, "the lock file is damaged", hint)])
 
 

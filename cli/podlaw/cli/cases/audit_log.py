@@ -1,4 +1,4 @@
-"""``podlaw record --audit-log``: writes the cases, and says what it left out."""
+"""``podlaw cases record --audit-log``: writes the cases, and says what it left out."""
 
 import argparse
 import sys

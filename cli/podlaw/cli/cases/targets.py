@@ -1,4 +1,4 @@
-"""What ``podlaw replay`` asks: rules in this process, a server, another program, or a cluster."""
+"""What ``podlaw cases replay`` asks: rules in this process, a server, another program, or a cluster."""
 
 import argparse
 import shlex

@@ -1,4 +1,4 @@
-"""The arguments and the help of ``podlaw check``."""
+"""The arguments and the help of ``podlaw rules check``."""
 
 import argparse
 from typing import Final
@@ -18,5 +18,5 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 COMMAND: Final = Command(
-    "check", "check rules and their examples", add_arguments, ("podlaw check", "podlaw check my-rules/")
+    "check", "check rules and their examples", add_arguments, ("podlaw rules check", "podlaw rules check my-rules/")
 )

@@ -1,4 +1,4 @@
-"""The arguments and the help of ``podlaw exceptions``."""
+"""The arguments and the help of ``podlaw rules exceptions``."""
 
 import argparse
 from typing import Final
@@ -26,5 +26,8 @@ COMMAND: Final = Command(
     "exceptions",
     "list exceptions from rules, and when they end",
     add_arguments,
-    ("podlaw exceptions --rules my-rules/ --within 30", "podlaw exceptions --rules my-rules/ -f manifests/"),
+    (
+        "podlaw rules exceptions --rules my-rules/ --within 30",
+        "podlaw rules exceptions --rules my-rules/ -f manifests/",
+    ),
 )

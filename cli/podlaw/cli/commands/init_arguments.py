@@ -1,4 +1,4 @@
-"""The arguments and the help of ``podlaw init``."""
+"""The arguments and the help of ``podlaw rules init``."""
 
 import argparse
 from pathlib import Path
@@ -39,5 +39,5 @@ COMMAND: Final = Command(
     "init",
     "start a folder of your own rules",
     add_arguments,
-    ("podlaw init my-rules/", "podlaw init my-rules/ --only memory-limit image-tag"),
+    ("podlaw rules init my-rules/", "podlaw rules init my-rules/ --only memory-limit image-tag"),
 )

@@ -1,4 +1,4 @@
-"""The arguments and the help of ``podlaw record``."""
+"""The arguments and the help of ``podlaw cases record``."""
 
 import argparse
 from typing import Final
@@ -9,6 +9,7 @@ from podlaw.cli.command import Command
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
+    parser.usage = "%(prog)s (-f | --requests | --audit-log) FILE [options]"
     options.rules(parser)
     what = parser.add_mutually_exclusive_group(required=True)
     options.filename(what, required=False)
@@ -38,5 +39,9 @@ COMMAND: Final = Command(
     "record",
     "write cases from manifests or an audit log",
     add_arguments,
-    ("podlaw record -f manifests/", "podlaw record --requests requests.jsonl", "podlaw record --audit-log audit.log"),
+    (
+        "podlaw cases record -f manifests/",
+        "podlaw cases record --requests requests.jsonl",
+        "podlaw cases record --audit-log audit.log",
+    ),
 )

@@ -1,4 +1,4 @@
-"""The arguments and the help of ``podlaw replay``."""
+"""The arguments and the help of ``podlaw cases replay``."""
 
 import argparse
 import shlex
@@ -34,7 +34,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     )
     options.junit(parser)
     program = parser.add_argument_group("another implementation")
-    program.add_argument("--program", metavar="COMMAND", type=_command, help="ask a program like `podlaw conform`")
+    program.add_argument("--program", metavar="COMMAND", type=_command, help="ask a program like `podlaw cases answer`")
     program.add_argument(
         "--timeout",
         metavar="SECONDS",
@@ -62,5 +62,5 @@ COMMAND: Final = Command(
     "replay",
     "compare answers with recorded cases",
     add_arguments,
-    ("podlaw replay tests/cases", "podlaw replay cases.jsonl --server 127.0.0.1:50051"),
+    ("podlaw cases replay tests/cases", "podlaw cases replay cases.jsonl --server 127.0.0.1:50051"),
 )

@@ -87,7 +87,7 @@ def _decision_log(parser: options.Options) -> None:
         "--decision-log",
         metavar="FILE",
         type=options.path,
-        help="write each request with its answer to this file, for `podlaw replay`; what no rule can read is masked",
+        help="write requests and answers to this file, for `podlaw cases replay`; what no rule can read is masked",
     )
     parser.add_argument(
         "--decision-log-size",

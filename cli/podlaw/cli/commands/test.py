@@ -1,4 +1,4 @@
-"""``podlaw test``: runs the tests and examples of a rules folder, and measures their coverage."""
+"""``podlaw rules test``: runs the tests and examples of a rules folder, and measures their coverage."""
 
 import argparse
 import sys

@@ -1,4 +1,4 @@
-"""The arguments and the help of ``podlaw test``."""
+"""The arguments and the help of ``podlaw rules test``."""
 
 import argparse
 from typing import Final
@@ -37,5 +37,5 @@ COMMAND: Final = Command(
     "test",
     "run the tests in a rules folder",
     add_arguments,
-    ("podlaw test", "podlaw test my-rules/ --coverage --least 90"),
+    ("podlaw rules test", "podlaw rules test my-rules/ --coverage --least 90"),
 )

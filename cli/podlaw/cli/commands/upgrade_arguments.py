@@ -21,7 +21,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 COMMAND: Final = Command(
     "upgrade",
-    "show what changes in another Kubernetes version",
+    "show what another Kubernetes version does with them",
     add_arguments,
     ("podlaw upgrade --from 1.35 --to 1.37 -f manifests/", "podlaw upgrade --to 1.36 -f pod.yaml -o json"),
 )

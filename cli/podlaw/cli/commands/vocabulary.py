@@ -1,4 +1,4 @@
-"""``podlaw vocabulary``: lists the words that rules can use."""
+"""``podlaw rules vocabulary``: lists the words that rules can use."""
 
 import argparse
 import sys

@@ -1,4 +1,4 @@
-"""The arguments and the help of ``podlaw vocabulary``."""
+"""The arguments and the help of ``podlaw rules vocabulary``."""
 
 import argparse
 from typing import Final
@@ -16,5 +16,5 @@ COMMAND: Final = Command(
     "vocabulary",
     "list the words that rules can use",
     add_arguments,
-    ("podlaw vocabulary", "podlaw vocabulary --rules my-rules/"),
+    ("podlaw rules vocabulary", "podlaw rules vocabulary --rules my-rules/"),
 )

@@ -20,7 +20,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 COMMAND: Final = Command(
     "webhook",
-    "warn in a cluster about Pods that it will reject",
+    "warn or deny in a cluster, and apply house defaults",
     add_arguments,
     ("podlaw webhook --listen 0.0.0.0:8443 --tls-cert tls.crt --tls-key tls.key",),
 )

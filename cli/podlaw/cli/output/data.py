@@ -68,7 +68,7 @@ def answers_data(found: Sequence[Answer], documents: Documents, more: Sequence[d
         "skipped": dict(documents.skipped),
         "passedOver": dict(documents.skipped),
         "notes": list(documents.notes),
-        "errors": documents.errors,
+        "errors": list(map(str, documents.errors)),
         "outcome": overall_outcome(found, documents).value,
         "notChecked": list(map(asdict, documents.unchecked)),
         "warnings": list(map(asdict, input_warnings(documents))),

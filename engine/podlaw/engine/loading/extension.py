@@ -113,7 +113,9 @@ def _check_range(reader: Reader, top: Mapping, old: Mapping) -> None:
     elif bounds and not any(is_in_range(served, bounds) for served in (version, *reader.texts(old.get("also serves")))):
         message = f"this podlaw has {known} {version}, outside the range of `extends`"
         reader.problem(
-            node.place, message, "change the range, then run `podlaw check` and `podlaw test` on this folder"
+            node.place,
+            message,
+            "change the range, then run `podlaw rules check` and `podlaw rules test` on this folder",
         )
 
 

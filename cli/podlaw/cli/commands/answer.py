@@ -1,4 +1,4 @@
-"""``podlaw conform``: answers cases from standard input, one JSON object per line."""
+"""``podlaw cases answer``: answers cases from standard input, one JSON object per line."""
 
 import argparse
 import sys

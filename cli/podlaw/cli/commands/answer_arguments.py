@@ -1,4 +1,4 @@
-"""The arguments and the help of ``podlaw conform``."""
+"""The arguments and the help of ``podlaw cases answer``."""
 
 import argparse
 from typing import Final
@@ -13,8 +13,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 COMMAND: Final = Command(
-    "conform",
-    "answer cases from standard input",
+    "answer",
+    "answer cases from standard input, as a program for `replay`",
     add_arguments,
-    ("podlaw conform < requests.jsonl", "podlaw conform --rules my-rules/ < requests.jsonl"),
+    ("podlaw cases answer < requests.jsonl", "podlaw cases answer --rules my-rules/ < requests.jsonl"),
 )

@@ -1,4 +1,4 @@
-"""The arguments and the help of ``podlaw mutate``."""
+"""The arguments and the help of ``podlaw rules mutants``."""
 
 import argparse
 import os
@@ -38,13 +38,13 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         default=100.0,
         help="the least score that passes (default: %(default)g)",
     )
-    parser.add_argument("--all", action="store_true", help="show every mutant and what told it apart")
+    parser.add_argument("--all", action="store_true", help="show every mutant and the test that killed it")
     options.output(parser, "text", "json")
 
 
 COMMAND: Final = Command(
-    "mutate",
-    "find rules that no test covers",
+    "mutants",
+    "find changes of rules that no test would notice",
     add_arguments,
-    ("podlaw mutate my-rules/ --cases cases/", "podlaw mutate --only limit-range"),
+    ("podlaw rules mutants my-rules/ --cases cases/", "podlaw rules mutants --only limit-range"),
 )

@@ -1,4 +1,4 @@
-"""``podlaw mutate``: finds changes of the rules that no test notices."""
+"""``podlaw rules mutants``: finds changes of the rules that no test notices."""
 
 import argparse
 import json

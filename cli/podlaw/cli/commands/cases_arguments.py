@@ -1,0 +1,9 @@
+"""The commands under ``podlaw cases``."""
+
+from typing import Final
+
+from podlaw.cli.command import Group
+
+COMMAND: Final = Group(
+    "cases", "record cases, and replay them against any implementation", ("replay", "record", "answer")
+)

@@ -1,0 +1,38 @@
+"""The arguments and the help of ``podlaw rules diff``."""
+
+import argparse
+from typing import Final
+
+from podlaw.cli import options
+from podlaw.cli.command import Command
+
+_EXIT: Final = "exit status:\n  0  no difference found\n  1  something differs\n  2  the command could not do its work"
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    """Add the arguments to the parser."""
+    parser.epilog = f"{parser.epilog}\n\n{_EXIT}"
+    for name in ("old", "new"):
+        parser.add_argument(
+            name, metavar=name.upper(), type=options.policy, help="a rules folder, or `shipped` for podlaw's own rules"
+        )
+    supplied = parser.add_mutually_exclusive_group()
+    options.filename(supplied, required=False)
+    supplied.add_argument(
+        "--decisions", metavar="LOG", nargs="+", type=options.path, help="decision logs of a server, or folders of them"
+    )
+    options.context(supplied, "no cluster")
+    options.kubeconfig(parser)
+    options.namespace(parser, "default; of a cluster, all of them")
+    options.kubernetes(parser)
+    options.config(parser)
+    options.strict(parser, "also fail if something is not checked")
+    options.output(parser, "text", "json")
+
+
+COMMAND: Final = Command(
+    "diff",
+    "show which rules differ, and for which objects the answer does",
+    add_arguments,
+    ("podlaw rules diff shipped my-rules/", "podlaw rules diff old/ new/ -f manifests/"),
+)
