@@ -174,7 +174,7 @@ image:
 
 lock:
 	$(COMPILE) -o requirements.txt pyproject.toml
-	$(COMPILE) --extra cluster,completion,dev,web -c requirements.txt -o requirements-dev.txt pyproject.toml
+	$(COMPILE) --extra cluster,completion,dev,lsp,web -c requirements.txt -o requirements-dev.txt pyproject.toml
 	$(COMPILE) -c requirements-dev.txt -o tests/fleet/requirements.txt tests/fleet/requirements.in
 	$(COMPILE) -c requirements-dev.txt -o tests/fuzz/requirements.txt tests/fuzz/requirements.in
 	$(COMPILE) -c requirements-dev.txt -o tests/page/requirements.txt tests/page/requirements.in
