@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: limit-range-claims
-version: 0.3.0
+version: 0.3.1
 about: >-
   LimitRanger checks the requests of a claim against min and max of every PersistentVolumeClaim item. Only the first
   LimitRange with a violation is reported.
@@ -26,9 +26,7 @@ rules:
   source: limitranger.PersistentVolumeClaimValidateLimitFunc, minConstraint
   let:
     min: stored(item.min[resource])
-    inMilli: inThousandths(request, request, min)
-    minAmount: if inMilli then milliValue(min) else value(min)
-    requestAmount: if inMilli then milliValue(request) else value(request)
+    scale: scaleFor(request, request, min)
   explain: {bound: min, atLeast: asCompared(min)}
   when: min is present
   first:
@@ -36,7 +34,7 @@ rules:
     deny: minimum {resource} usage per {item.type} is {min}.  No request is specified
     explain:
       summary: 'message "the claim has no {resource} request, but LimitRange {range.name} requires at least {min}"'
-  - when: requestAmount < minAmount
+  - when: scaled(request, scale) < scaled(min, scale)
     deny: minimum {resource} usage per {item.type} is {min}, but request is {request}
     explain:
       summary: 'message "the claim requests {request} {resource}, but LimitRange {range.name} requires at least {min}"'
@@ -56,9 +54,7 @@ rules:
   source: limitranger.PersistentVolumeClaimValidateLimitFunc, maxRequestConstraint
   let:
     max: stored(item.max[resource])
-    inMilli: inThousandths(request, request, max)
-    maxAmount: if inMilli then milliValue(max) else value(max)
-    requestAmount: if inMilli then milliValue(request) else value(request)
+    scale: scaleFor(request, request, max)
   explain: {bound: max, atMost: asCompared(max)}
   when: max is present
   first:
@@ -66,7 +62,7 @@ rules:
     deny: maximum {resource} usage per {item.type} is {max}.  No request is specified
     explain:
       summary: 'message "the claim has no {resource} request, but LimitRange {range.name} allows at most {max}"'
-  - when: requestAmount > maxAmount
+  - when: scaled(request, scale) > scaled(max, scale)
     deny: maximum {resource} usage per {item.type} is {max}, but request is {request}
     explain:
       summary: 'message "the claim requests {request} {resource}, but LimitRange {range.name} allows at most {max}"'
@@ -81,4 +77,3 @@ rules:
       claim: {requests: {storage: 2Gi}}
       limitRange: {type: PersistentVolumeClaim, max: {storage: 1Gi}}
     denies: ["maximum storage usage per PersistentVolumeClaim is 1Gi, but request is 2Gi"]
-

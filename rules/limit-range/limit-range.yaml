@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: limit-range
-version: 0.3.2
+version: 0.3.3
 about: >-
   LimitRanger checks every container against min, max and maxLimitRequestRatio of each Container item, and the whole
   Pod against those of each Pod item. Only the first LimitRange with a violation is reported.
@@ -21,16 +21,13 @@ explain:
   resource: resource
 stop after: range
 
-# Kubernetes compares thousandths if request, limit and bound are small enough, otherwise whole units.
+# `scaled` is the amount as Kubernetes compares it, nearly always in thousandths: see limit-range-arithmetic.yaml.
 rules:
 - name: minimum
   source: limitranger.minConstraint
   let:
     min: stored(item.min[resource])
-    inMilli: inThousandths(request, limit, min)
-    minAmount: if inMilli then milliValue(min) else value(min)
-    requestAmount: if inMilli then milliValue(request) else value(request)
-    limitAmount: if inMilli then milliValue(limit) else value(limit)
+    scale: scaleFor(request, limit, min)
   explain: {bound: min, atLeast: asCompared(min)}
   when: min is present
   first:
@@ -39,13 +36,13 @@ rules:
     explain:
       summary: 'message "{usage.title} has no {resource} request, but LimitRange {range.name} requires at least {min}"'
       at: entry(usage.requestsField, resource)
-  - when: requestAmount < minAmount
+  - when: scaled(request, scale) < scaled(min, scale)
     deny: minimum {resource} usage per {item.type} is {min}, but request is {request}
     explain:
       summary: 'message "{usage.title} requests {request} {resource}, but LimitRange {range.name} requires at least {min}"'
       observed: request
       at: entry(usage.requestsField, resource)
-  - when: limit is present and limitAmount < minAmount
+  - when: limit is present and scaled(limit, scale) < scaled(min, scale)
     deny: minimum {resource} usage per {item.type} is {min}, but limit is {limit}
     explain:
       summary: 'message "the {resource} limit of {usage.title} is {limit}, but LimitRange {range.name} requires at least {min}"'
@@ -73,10 +70,7 @@ rules:
   source: limitranger.maxConstraint
   let:
     max: stored(item.max[resource])
-    inMilli: inThousandths(request, limit, max)
-    maxAmount: if inMilli then milliValue(max) else value(max)
-    requestAmount: if inMilli then milliValue(request) else value(request)
-    limitAmount: if inMilli then milliValue(limit) else value(limit)
+    scale: scaleFor(request, limit, max)
   explain: {bound: max, atMost: asCompared(max)}
   when: max is present
   first:
@@ -85,13 +79,13 @@ rules:
     explain:
       summary: 'message "{usage.title} has no {resource} limit, but LimitRange {range.name} allows at most {max}"'
       at: entry(usage.limitsField, resource)
-  - when: limitAmount > maxAmount
+  - when: scaled(limit, scale) > scaled(max, scale)
     deny: maximum {resource} usage per {item.type} is {max}, but limit is {limit}
     explain:
       summary: 'message "the {resource} limit of {usage.title} is {limit}, but LimitRange {range.name} allows at most {max}"'
       observed: limit
       at: entry(usage.limitsField, resource)
-  - when: request is present and requestAmount > maxAmount
+  - when: request is present and scaled(request, scale) > scaled(max, scale)
     deny: maximum {resource} usage per {item.type} is {max}, but request is {request}
     explain:
       summary: 'message "{usage.title} requests {request} {resource}, but LimitRange {range.name} allows at most {max}"'
@@ -119,37 +113,26 @@ rules:
     denies: ["maximum cpu usage per Container is 1, but request is 2"]
 
 - name: limit to request ratio
-  about: Kubernetes divides in float64. It compares thousandths unless the ratio is huge.
   source: limitranger.limitRequestRatioConstraint
   let:
     ratio: stored(item.maxLimitRequestRatio[resource])
-    inMilli: inThousandths(request, limit, ratio)
-    requestAmount: if inMilli then milliValue(request) else value(request)
-    limitAmount: if inMilli then milliValue(limit) else value(limit)
-    limitPerRequest: float64(limitAmount) / float64(requestAmount)
-    isSmall: value(ratio otherwise 0) <= maxMilliValue
-    provided: if isSmall then limitPerRequest * 1000 else limitPerRequest
-    allowed: if isSmall then float64(milliValue(ratio)) else float64(value(ratio))
-    # The largest limit that passes with this request. Because of rounding in float64, it can be less than the product.
-    product: if isSmall then requestAmount * milliValue(ratio) div 1000 else requestAmount * value(ratio)
-    productPerRequest: float64(product) / float64(requestAmount)
-    productPasses: (if isSmall then productPerRequest * 1000 else productPerRequest) otherwise 0.0
-    mostAmount: if productPasses <= (allowed otherwise 0.0) then product else product - 1
+    scale: scaleFor(request, limit, ratio)
+    limitPerRequest: ratioOf(scaled(limit, scale), scaled(request, scale))
   explain: {bound: ratio}
   when: ratio is present
   first:
-  - when: request is absent or requestAmount = 0
+  - when: request is absent or scaled(request, scale) = 0
     deny: "{resource} max limit to request ratio per {item.type} is {ratio}, but no request is specified or request is 0"
     explain:
       summary: 'message "{usage.title} has no {resource} request, but LimitRange {range.name} limits the ratio of limit to request"'
       at: entry(usage.requestsField, resource)
-  - when: limit is absent or limitAmount = 0
+  - when: limit is absent or scaled(limit, scale) = 0
     deny: "{resource} max limit to request ratio per {item.type} is {ratio}, but no limit is specified or limit is 0"
     explain:
       summary: 'message "{usage.title} has no {resource} limit, but LimitRange {range.name} limits the ratio of limit to request"'
       at: entry(usage.limitsField, resource)
-      atMost: if inMilli then quantity(text(mostAmount) + "m") else quantity(text(mostAmount))
-  - when: provided > allowed
+      atMost: largestLimit(request, ratio, scale)
+  - when: providedRatio(limitPerRequest, ratio) > allowedRatio(ratio)
     deny: "{resource} max limit to request ratio per {item.type} is {ratio}, but provided ratio is {limitPerRequest as %f}"
     explain:
       summary: >-
@@ -157,7 +140,7 @@ rules:
         but LimitRange {range.name} allows a ratio of at most {ratio}"
       observed: limitPerRequest
       at: entry(usage.limitsField, resource)
-      atMost: if inMilli then quantity(text(mostAmount) + "m") else quantity(text(mostAmount))
+      atMost: largestLimit(request, ratio, scale)
   examples:
   - given: {container: {requests: {cpu: 100m}, limits: {cpu: 900m}}, limitRange: {maxLimitRequestRatio: {cpu: 4}}}
     denies: ["cpu max limit to request ratio per Container is 4, but provided ratio is 9.000000"]
@@ -186,20 +169,3 @@ define:
       for container in pod.allContainers)
       + [Usage(scope: "Pod", name: pod.name, title: "the pod", requests: pod.limitRangerRequests, limits: pod.limitRangerLimits,
       requestsField: "the sum of requests", limitsField: "the sum of limits")]
-  maxMilliValue:
-    about: The largest amount whose thousandths fit into int64.
-    is: 9223372036854775
-  asCompared:
-    about: An amount as the number that Kubernetes compares. It can overflow int64.
-    given: {bound: optional quantity}
-    is: >-
-      if bound is absent then absent
-      else if value(bound) <= maxMilliValue and amount(bound) * 1000 != exact(milliValue(bound)) then milliQuantity(milliValue(bound))
-      else if value(bound) > maxMilliValue and amount(bound) != exact(value(bound)) then decimalQuantity(value(bound))
-      else bound
-  inThousandths:
-    about: Whether request, limit and bound are small enough to be compared in thousandths. An absent one counts as 0.
-    given: {request: optional quantity, limit: optional quantity, bound: optional quantity}
-    is: >-
-      value(request otherwise 0) <= maxMilliValue and value(limit otherwise 0) <= maxMilliValue
-      and value(bound otherwise 0) <= maxMilliValue

@@ -81,8 +81,8 @@ def test_a_changed_rule_changes_the_answer(podlaw, tmp_path):
     assert podlaw(*question).status == 0
     file = rules / "limit-range" / "limit-range.yaml"
     text = file.read_text()
-    assert "limitAmount > maxAmount" in text
-    file.write_text(text.replace("limitAmount > maxAmount", "limitAmount >= maxAmount"))
+    assert "scaled(limit, scale) > scaled(max, scale)" in text
+    file.write_text(text.replace("scaled(limit, scale) > scaled(max, scale)", "scaled(limit, scale) >= scaled(max, scale)"))
     ran = podlaw(*question)
     assert ran.status == 1
     assert "The memory limit of container app is 768Mi, but LimitRange" in ran.out
