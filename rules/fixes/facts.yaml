@@ -21,6 +21,7 @@ conclusions:
   isDrastic: {type: boolean, about: Whether the fix cuts too deep to be offered in place of a larger quota.}
   isUnavoidable: {type: boolean, about: Whether a rejection remains after the alternatives.}
   alternatives: {type: list of text, about: The changes that together make the cuts unnecessary.}
+  limitChanges: {type: list of LimitChange, about: The fields of LimitRanges that the alternatives change.}
   quotaNeeds: {type: list of text, about: The changes of ResourceQuotas that all replicas need.}
 
 kinds:
@@ -44,6 +45,7 @@ kinds:
     fields:
       name: {type: text, path: name, about: "Its name, such as limit-range/maximum."}
       limitRange: {type: text, path: limitRange, about: The LimitRange.}
+      item: {type: text, path: item, about: The position of its item.}
       resource: {type: text, path: resource, about: The resource.}
       at: {type: text, path: at, about: The path of the amount that it is about.}
       observed: {type: text, path: observed, about: What the rule observed.}
@@ -51,6 +53,13 @@ kinds:
       amount: {type: optional quantity, path: amount, about: "The amount at `at`. Absent for a total."}
       podRequests: {type: quantities, path: conclusions.limitRangerPodRequests, about: The requests of the whole Pod.}
       podLimits: {type: quantities, path: conclusions.limitRangerPodLimits, about: The limits of the whole Pod.}
+  LimitChange:
+    about: The field of a LimitRange that one of the alternatives changes.
+    fields:
+      advice: {type: text, about: The text of the alternative.}
+      limitRange: {type: text, about: The name of the LimitRange.}
+      field: {type: text, about: "The path, such as spec.limits[0].max[cpu]."}
+      amount: {type: text, about: The new amount. Empty to remove it.}
   Target:
     about: The least value of an amount, or of a total.
     fields:

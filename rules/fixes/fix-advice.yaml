@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: fix-advice
-version: 0.2.1
+version: 0.3.0
 about: A cut comes with its risk and with a way to avoid it. A fix holds for all replicas, or names the quota that they need.
 
 tables:
@@ -70,14 +70,13 @@ rules:
     largest: >-
       max of quantity(other.observed) otherwise 0 for other in fix.rejections
       where other.name + other.resource + other.scope = finding.name + finding.resource + finding.scope
-    range: message "{finding.scope}in LimitRange {finding.limitRange}"
+    field: if finding.isRatio then "maxLimitRequestRatio" else "max"
+    amount: (if finding.isRatio then text(value(largest)) else text(largest)) otherwise ""
+    advice: message "raise {field}.{finding.resource} {finding.scope}in LimitRange {finding.limitRange} to {amount}"
   when: finding.observed is not empty and largest is present and any cut in fix.cuts where cut.resource = finding.resource
   first:
-  - when: finding.isRatio
-    conclude: {alternatives: 'message "raise maxLimitRequestRatio.{finding.resource} {range} to {value(largest)}"'}
-    keep: each
-  - when: matches(finding.name, "limit-range.*maximum")
-    conclude: {alternatives: 'message "raise max.{finding.resource} {range} to {largest}"'}
+  - when: finding.isRatio or matches(finding.name, "limit-range.*maximum")
+    conclude: {alternatives: advice, limitChanges: "limitChange(advice, finding, field, amount)"}
     keep: each
   - when: finding.name = "resource-requirements/request-within-limit"
     conclude: {alternatives: 'message "set limits.{finding.resource} to {finding.observed}"'}
@@ -102,6 +101,12 @@ rules:
       - raise max.cpu in LimitRange b to 800m
       - raise max.cpu for Pods in LimitRange a to 7
       - raise maxLimitRequestRatio.cpu in LimitRange a to 9
+  - given:
+      fix:
+        changes: [{side: limits, resource: cpu, direction: lower, old: 3}]
+        rejections: [{name: limit-range/maximum, limitRange: a, item: "1", resource: cpu, observed: "3"}]
+    concludes:
+      limitChanges: [{advice: raise max.cpu in LimitRange a to 3, limitRange: a, field: "spec.limits[1].max[cpu]", amount: "3"}]
 
 - name: same default
   about: Without a default, a higher maximum becomes the limit and the request of every container that sets none.
@@ -112,14 +117,15 @@ rules:
   when: >-
     any bounds in range.items
     where bounds.type = "Container" and finding.resource in bounds.maximums and finding.resource not in bounds.defaults
-  conclude:
-    alternatives: message "set default.{finding.resource} in LimitRange {range.name} to {finding.bound} so that it does not follow max"
+  let:
+    advice: message "set default.{finding.resource} in LimitRange {range.name} to {finding.bound} so that it does not follow max"
+  conclude: {alternatives: advice, limitChanges: 'limitChange(advice, finding, "default", finding.bound)'}
   keep: each
   examples:
   - given:
       fix:
         rejections:
-        - {name: limit-range/maximum, limitRange: a, resource: cpu, bound: "2"}
+        - {name: limit-range/maximum, limitRange: a, item: "0", resource: cpu, bound: "2"}
         - {name: limit-range/maximum, limitRange: a, resource: cpu, bound: "9", at: "the sum of limits[cpu]"}
         - {name: limit-range/maximum, limitRange: a, resource: memory, bound: 1Gi}
         - {name: limit-range/maximum, limitRange: a, resource: ephemeral-storage, bound: 1Gi}
@@ -129,7 +135,13 @@ rules:
           limitRanges:
           - metadata: {name: a}
             spec: {limits: [{type: Container, max: {cpu: 2, memory: 1Gi}, default: {memory: 1Gi}}, {type: Pod, max: {memory: 2Gi}}]}
-    concludes: {alternatives: [set default.cpu in LimitRange a to 2 so that it does not follow max]}
+    concludes:
+      alternatives: [set default.cpu in LimitRange a to 2 so that it does not follow max]
+      limitChanges:
+      - advice: set default.cpu in LimitRange a to 2 so that it does not follow max
+        limitRange: a
+        field: spec.limits[0].default[cpu]
+        amount: "2"
   - given: {fix: {rejections: [{name: limit-range/maximum, limitRange: a, resource: cpu}]}}
     silent: true
 
@@ -148,13 +160,15 @@ rules:
 - name: no need for a limit
   source: limitranger.maxConstraint, limitRequestRatioConstraint, core.podEvaluator.Constraints
   for each: {cut: fix.cuts where cut.old is absent, finding: fix.rejections where finding.observed is empty}
-  let: {field: if finding.isRatio then "maxLimitRequestRatio" else "max"}
+  let:
+    field: if finding.isRatio then "maxLimitRequestRatio" else "max"
+    advice: message "remove {field}.{cut.resource} {finding.scope}from LimitRange {finding.limitRange}"
   first:
   - when: finding.name = "quota-requirements/required-amounts"
     conclude: {alternatives: 'message "set limits.{cut.resource} above the peak usage (or remove it from the ResourceQuotas)"'}
     keep: each
   - when: finding.resource = cut.resource and matches(finding.name, "limit-range/(maximum|.*ratio)")
-    conclude: {alternatives: 'message "remove {field}.{cut.resource} {finding.scope}from LimitRange {finding.limitRange}"'}
+    conclude: {alternatives: advice, limitChanges: 'limitChange(advice, finding, field, "")'}
     keep: each
   examples:
   - given:
@@ -224,6 +238,12 @@ rules:
     concludes: {quotaNeeds: [raise memory of ResourceQuota a to 2Gi]}
 
 define:
+  limitChange:
+    about: An alternative as a change of one field, in the item that a rejection is about.
+    given: {advice: text, finding: Rejection, field: text, amount: text}
+    is: >-
+      LimitChange(advice: advice, limitRange: finding.limitRange, amount: amount,
+      field: message "spec.limits[{finding.item}].{field}[{finding.resource}]")
   cuts:
     about: The changes after which a container may get less.
     given: {result: Fix}

@@ -4455,9 +4455,11 @@ type Finding struct {
 	// Why there is no fix, if the request asks for one: the requirements that contradict each other.
 	NoFix string `protobuf:"bytes,15,opt,name=no_fix,json=noFix,proto3" json:"no_fix,omitempty"`
 	// The place of the field in its file. Only in answers about manifests.
-	Place         *Place `protobuf:"bytes,16,opt,name=place,proto3" json:"place,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Place *Place `protobuf:"bytes,16,opt,name=place,proto3" json:"place,omitempty"`
+	// The changes that together make the risky ones unnecessary: the note "alternative" in explanation.more, as data.
+	AlternativeSteps []*AlternativeStep `protobuf:"bytes,17,rep,name=alternative_steps,json=alternativeSteps,proto3" json:"alternative_steps,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *Finding) Reset() {
@@ -4602,6 +4604,95 @@ func (x *Finding) GetPlace() *Place {
 	return nil
 }
 
+func (x *Finding) GetAlternativeSteps() []*AlternativeStep {
+	if x != nil {
+		return x.AlternativeSteps
+	}
+	return nil
+}
+
+// One change of a LimitRange, or of the object itself, that helps to avoid a cut.
+type AlternativeStep struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// What to do, in plain English.
+	Text string `protobuf:"bytes,1,opt,name=text,proto3" json:"text,omitempty"`
+	// The input to change, such as "limitRanges[0]"; "" for the object itself.
+	Root string `protobuf:"bytes,2,opt,name=root,proto3" json:"root,omitempty"`
+	// The field, such as spec.limits[0].max[cpu]; "" if the step is not about one field.
+	Path string `protobuf:"bytes,3,opt,name=path,proto3" json:"path,omitempty"`
+	// The new value; "" to remove it.
+	After string `protobuf:"bytes,4,opt,name=after,proto3" json:"after,omitempty"`
+	// The place of the field in its file. Only in answers about manifests.
+	Place         *Place `protobuf:"bytes,5,opt,name=place,proto3" json:"place,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AlternativeStep) Reset() {
+	*x = AlternativeStep{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AlternativeStep) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AlternativeStep) ProtoMessage() {}
+
+func (x *AlternativeStep) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AlternativeStep.ProtoReflect.Descriptor instead.
+func (*AlternativeStep) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{41}
+}
+
+func (x *AlternativeStep) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
+func (x *AlternativeStep) GetRoot() string {
+	if x != nil {
+		return x.Root
+	}
+	return ""
+}
+
+func (x *AlternativeStep) GetPath() string {
+	if x != nil {
+		return x.Path
+	}
+	return ""
+}
+
+func (x *AlternativeStep) GetAfter() string {
+	if x != nil {
+		return x.After
+	}
+	return ""
+}
+
+func (x *AlternativeStep) GetPlace() *Place {
+	if x != nil {
+		return x.Place
+	}
+	return nil
+}
+
 // The name of an object.
 type ObjectReference struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -4617,7 +4708,7 @@ type ObjectReference struct {
 
 func (x *ObjectReference) Reset() {
 	*x = ObjectReference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4629,7 +4720,7 @@ func (x *ObjectReference) String() string {
 func (*ObjectReference) ProtoMessage() {}
 
 func (x *ObjectReference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4642,7 +4733,7 @@ func (x *ObjectReference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReference.ProtoReflect.Descriptor instead.
 func (*ObjectReference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{41}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *ObjectReference) GetKind() string {
@@ -4681,7 +4772,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4693,7 +4784,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4706,7 +4797,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{42}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Change) GetPath() string {
@@ -4745,7 +4836,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4757,7 +4848,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4770,7 +4861,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{43}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Place) GetFile() string {
@@ -4816,7 +4907,7 @@ type Origin struct {
 
 func (x *Origin) Reset() {
 	*x = Origin{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4828,7 +4919,7 @@ func (x *Origin) String() string {
 func (*Origin) ProtoMessage() {}
 
 func (x *Origin) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4841,7 +4932,7 @@ func (x *Origin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Origin.ProtoReflect.Descriptor instead.
 func (*Origin) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{44}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Origin) GetKind() OriginKind {
@@ -4907,7 +4998,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4919,7 +5010,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4932,7 +5023,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{45}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Value) GetPath() string {
@@ -5000,7 +5091,7 @@ type Conclusions struct {
 
 func (x *Conclusions) Reset() {
 	*x = Conclusions{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5012,7 +5103,7 @@ func (x *Conclusions) String() string {
 func (*Conclusions) ProtoMessage() {}
 
 func (x *Conclusions) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5025,7 +5116,7 @@ func (x *Conclusions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Conclusions.ProtoReflect.Descriptor instead.
 func (*Conclusions) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{46}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Conclusions) GetQosClass() string {
@@ -5094,7 +5185,7 @@ type OtherConclusion struct {
 
 func (x *OtherConclusion) Reset() {
 	*x = OtherConclusion{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5106,7 +5197,7 @@ func (x *OtherConclusion) String() string {
 func (*OtherConclusion) ProtoMessage() {}
 
 func (x *OtherConclusion) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5119,7 +5210,7 @@ func (x *OtherConclusion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OtherConclusion.ProtoReflect.Descriptor instead.
 func (*OtherConclusion) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{47}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *OtherConclusion) GetText() string {
@@ -5173,7 +5264,7 @@ type Firing struct {
 
 func (x *Firing) Reset() {
 	*x = Firing{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5185,7 +5276,7 @@ func (x *Firing) String() string {
 func (*Firing) ProtoMessage() {}
 
 func (x *Firing) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5198,7 +5289,7 @@ func (x *Firing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Firing.ProtoReflect.Descriptor instead.
 func (*Firing) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{48}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Firing) GetStage() string {
@@ -5267,7 +5358,7 @@ type Check struct {
 
 func (x *Check) Reset() {
 	*x = Check{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5279,7 +5370,7 @@ func (x *Check) String() string {
 func (*Check) ProtoMessage() {}
 
 func (x *Check) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5292,7 +5383,7 @@ func (x *Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check.ProtoReflect.Descriptor instead.
 func (*Check) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{49}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Check) GetStage() string {
@@ -5334,7 +5425,7 @@ type DescribePolicyRequest struct {
 
 func (x *DescribePolicyRequest) Reset() {
 	*x = DescribePolicyRequest{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5346,7 +5437,7 @@ func (x *DescribePolicyRequest) String() string {
 func (*DescribePolicyRequest) ProtoMessage() {}
 
 func (x *DescribePolicyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5359,7 +5450,7 @@ func (x *DescribePolicyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribePolicyRequest.ProtoReflect.Descriptor instead.
 func (*DescribePolicyRequest) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{50}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *DescribePolicyRequest) GetPolicy() string {
@@ -5382,7 +5473,7 @@ type DescribePolicyResponse struct {
 
 func (x *DescribePolicyResponse) Reset() {
 	*x = DescribePolicyResponse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5394,7 +5485,7 @@ func (x *DescribePolicyResponse) String() string {
 func (*DescribePolicyResponse) ProtoMessage() {}
 
 func (x *DescribePolicyResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5407,7 +5498,7 @@ func (x *DescribePolicyResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribePolicyResponse.ProtoReflect.Descriptor instead.
 func (*DescribePolicyResponse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{51}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *DescribePolicyResponse) GetPolicy() *PolicyDescription {
@@ -5449,7 +5540,7 @@ type PolicyDescription struct {
 
 func (x *PolicyDescription) Reset() {
 	*x = PolicyDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5461,7 +5552,7 @@ func (x *PolicyDescription) String() string {
 func (*PolicyDescription) ProtoMessage() {}
 
 func (x *PolicyDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5474,7 +5565,7 @@ func (x *PolicyDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PolicyDescription.ProtoReflect.Descriptor instead.
 func (*PolicyDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{52}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *PolicyDescription) GetVersion() string {
@@ -5547,7 +5638,7 @@ type MinorDescription struct {
 
 func (x *MinorDescription) Reset() {
 	*x = MinorDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5559,7 +5650,7 @@ func (x *MinorDescription) String() string {
 func (*MinorDescription) ProtoMessage() {}
 
 func (x *MinorDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5572,7 +5663,7 @@ func (x *MinorDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinorDescription.ProtoReflect.Descriptor instead.
 func (*MinorDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{53}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *MinorDescription) GetKubernetes() string {
@@ -5604,7 +5695,7 @@ type QuestionDescription struct {
 
 func (x *QuestionDescription) Reset() {
 	*x = QuestionDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5616,7 +5707,7 @@ func (x *QuestionDescription) String() string {
 func (*QuestionDescription) ProtoMessage() {}
 
 func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5629,7 +5720,7 @@ func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QuestionDescription.ProtoReflect.Descriptor instead.
 func (*QuestionDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{54}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *QuestionDescription) GetName() string {
@@ -5670,7 +5761,7 @@ type RuleSetDescription struct {
 
 func (x *RuleSetDescription) Reset() {
 	*x = RuleSetDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5682,7 +5773,7 @@ func (x *RuleSetDescription) String() string {
 func (*RuleSetDescription) ProtoMessage() {}
 
 func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5695,7 +5786,7 @@ func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleSetDescription.ProtoReflect.Descriptor instead.
 func (*RuleSetDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{55}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *RuleSetDescription) GetName() string {
@@ -6130,7 +6221,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x06budget\x18\v \x01(\tR\x06budget\x1a7\n" +
 	"\tMoreEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xb3\x04\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xfc\x04\n" +
 	"\aFinding\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12/\n" +
 	"\bseverity\x18\x02 \x01(\x0e2\x13.podlaw.v1.SeverityR\bseverity\x12\x18\n" +
@@ -6148,7 +6239,14 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x06object\x18\r \x01(\v2\x1a.podlaw.v1.ObjectReferenceR\x06object\x12+\n" +
 	"\achanges\x18\x0e \x03(\v2\x11.podlaw.v1.ChangeR\achanges\x12\x15\n" +
 	"\x06no_fix\x18\x0f \x01(\tR\x05noFix\x12&\n" +
-	"\x05place\x18\x10 \x01(\v2\x10.podlaw.v1.PlaceR\x05place\"W\n" +
+	"\x05place\x18\x10 \x01(\v2\x10.podlaw.v1.PlaceR\x05place\x12G\n" +
+	"\x11alternative_steps\x18\x11 \x03(\v2\x1a.podlaw.v1.AlternativeStepR\x10alternativeSteps\"\x8b\x01\n" +
+	"\x0fAlternativeStep\x12\x12\n" +
+	"\x04text\x18\x01 \x01(\tR\x04text\x12\x12\n" +
+	"\x04root\x18\x02 \x01(\tR\x04root\x12\x12\n" +
+	"\x04path\x18\x03 \x01(\tR\x04path\x12\x14\n" +
+	"\x05after\x18\x04 \x01(\tR\x05after\x12&\n" +
+	"\x05place\x18\x05 \x01(\v2\x10.podlaw.v1.PlaceR\x05place\"W\n" +
 	"\x0fObjectReference\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x1c\n" +
 	"\tnamespace\x18\x02 \x01(\tR\tnamespace\x12\x12\n" +
@@ -6305,7 +6403,7 @@ func file_podlaw_v1_policy_proto_rawDescGZIP() []byte {
 }
 
 var file_podlaw_v1_policy_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 74)
+var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 75)
 var file_podlaw_v1_policy_proto_goTypes = []any{
 	(Operation)(0),                    // 0: podlaw.v1.Operation
 	(TraceLevel)(0),                   // 1: podlaw.v1.TraceLevel
@@ -6354,44 +6452,45 @@ var file_podlaw_v1_policy_proto_goTypes = []any{
 	(*Comparison)(nil),                // 44: podlaw.v1.Comparison
 	(*Explanation)(nil),               // 45: podlaw.v1.Explanation
 	(*Finding)(nil),                   // 46: podlaw.v1.Finding
-	(*ObjectReference)(nil),           // 47: podlaw.v1.ObjectReference
-	(*Change)(nil),                    // 48: podlaw.v1.Change
-	(*Place)(nil),                     // 49: podlaw.v1.Place
-	(*Origin)(nil),                    // 50: podlaw.v1.Origin
-	(*Value)(nil),                     // 51: podlaw.v1.Value
-	(*Conclusions)(nil),               // 52: podlaw.v1.Conclusions
-	(*OtherConclusion)(nil),           // 53: podlaw.v1.OtherConclusion
-	(*Firing)(nil),                    // 54: podlaw.v1.Firing
-	(*Check)(nil),                     // 55: podlaw.v1.Check
-	(*DescribePolicyRequest)(nil),     // 56: podlaw.v1.DescribePolicyRequest
-	(*DescribePolicyResponse)(nil),    // 57: podlaw.v1.DescribePolicyResponse
-	(*PolicyDescription)(nil),         // 58: podlaw.v1.PolicyDescription
-	(*MinorDescription)(nil),          // 59: podlaw.v1.MinorDescription
-	(*QuestionDescription)(nil),       // 60: podlaw.v1.QuestionDescription
-	(*RuleSetDescription)(nil),        // 61: podlaw.v1.RuleSetDescription
-	nil,                               // 62: podlaw.v1.EvaluatedTemplate.PodRequestsEntry
-	nil,                               // 63: podlaw.v1.EvaluatedTemplate.PodLimitsEntry
-	nil,                               // 64: podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
-	nil,                               // 65: podlaw.v1.NodeState.MemoriesEntry
-	nil,                               // 66: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
-	nil,                               // 67: podlaw.v1.PodOnNode.RequestsEntry
-	nil,                               // 68: podlaw.v1.PodOnNode.LimitsEntry
-	nil,                               // 69: podlaw.v1.PodOnNode.MemoryVolumesEntry
-	nil,                               // 70: podlaw.v1.ContainerOnNode.RequestsEntry
-	nil,                               // 71: podlaw.v1.ContainerOnNode.LimitsEntry
-	nil,                               // 72: podlaw.v1.Explanation.MoreEntry
-	nil,                               // 73: podlaw.v1.Conclusions.PodRequestsEntry
-	nil,                               // 74: podlaw.v1.Conclusions.PodLimitsEntry
-	nil,                               // 75: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	nil,                               // 76: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	nil,                               // 77: podlaw.v1.Conclusions.MoreEntry
-	nil,                               // 78: podlaw.v1.OtherConclusion.EntriesEntry
-	nil,                               // 79: podlaw.v1.Firing.BindingsEntry
-	(*v1.Pod)(nil),                    // 80: podlaw.core.v1.Pod
-	(*v1.PersistentVolumeClaim)(nil),  // 81: podlaw.core.v1.PersistentVolumeClaim
-	(*v1.LimitRange)(nil),             // 82: podlaw.core.v1.LimitRange
-	(*v1.Node)(nil),                   // 83: podlaw.core.v1.Node
-	(*status.Status)(nil),             // 84: google.rpc.Status
+	(*AlternativeStep)(nil),           // 47: podlaw.v1.AlternativeStep
+	(*ObjectReference)(nil),           // 48: podlaw.v1.ObjectReference
+	(*Change)(nil),                    // 49: podlaw.v1.Change
+	(*Place)(nil),                     // 50: podlaw.v1.Place
+	(*Origin)(nil),                    // 51: podlaw.v1.Origin
+	(*Value)(nil),                     // 52: podlaw.v1.Value
+	(*Conclusions)(nil),               // 53: podlaw.v1.Conclusions
+	(*OtherConclusion)(nil),           // 54: podlaw.v1.OtherConclusion
+	(*Firing)(nil),                    // 55: podlaw.v1.Firing
+	(*Check)(nil),                     // 56: podlaw.v1.Check
+	(*DescribePolicyRequest)(nil),     // 57: podlaw.v1.DescribePolicyRequest
+	(*DescribePolicyResponse)(nil),    // 58: podlaw.v1.DescribePolicyResponse
+	(*PolicyDescription)(nil),         // 59: podlaw.v1.PolicyDescription
+	(*MinorDescription)(nil),          // 60: podlaw.v1.MinorDescription
+	(*QuestionDescription)(nil),       // 61: podlaw.v1.QuestionDescription
+	(*RuleSetDescription)(nil),        // 62: podlaw.v1.RuleSetDescription
+	nil,                               // 63: podlaw.v1.EvaluatedTemplate.PodRequestsEntry
+	nil,                               // 64: podlaw.v1.EvaluatedTemplate.PodLimitsEntry
+	nil,                               // 65: podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
+	nil,                               // 66: podlaw.v1.NodeState.MemoriesEntry
+	nil,                               // 67: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	nil,                               // 68: podlaw.v1.PodOnNode.RequestsEntry
+	nil,                               // 69: podlaw.v1.PodOnNode.LimitsEntry
+	nil,                               // 70: podlaw.v1.PodOnNode.MemoryVolumesEntry
+	nil,                               // 71: podlaw.v1.ContainerOnNode.RequestsEntry
+	nil,                               // 72: podlaw.v1.ContainerOnNode.LimitsEntry
+	nil,                               // 73: podlaw.v1.Explanation.MoreEntry
+	nil,                               // 74: podlaw.v1.Conclusions.PodRequestsEntry
+	nil,                               // 75: podlaw.v1.Conclusions.PodLimitsEntry
+	nil,                               // 76: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	nil,                               // 77: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	nil,                               // 78: podlaw.v1.Conclusions.MoreEntry
+	nil,                               // 79: podlaw.v1.OtherConclusion.EntriesEntry
+	nil,                               // 80: podlaw.v1.Firing.BindingsEntry
+	(*v1.Pod)(nil),                    // 81: podlaw.core.v1.Pod
+	(*v1.PersistentVolumeClaim)(nil),  // 82: podlaw.core.v1.PersistentVolumeClaim
+	(*v1.LimitRange)(nil),             // 83: podlaw.core.v1.LimitRange
+	(*v1.Node)(nil),                   // 84: podlaw.core.v1.Node
+	(*status.Status)(nil),             // 85: google.rpc.Status
 }
 var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	10,  // 0: podlaw.v1.EvaluateRequest.pod:type_name -> podlaw.v1.KubernetesObject
@@ -6412,18 +6511,18 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	8,   // 15: podlaw.v1.NamespaceObject.templates:type_name -> podlaw.v1.EvaluatedTemplate
 	7,   // 16: podlaw.v1.NamespaceObject.stored:type_name -> podlaw.v1.NamespaceObject
 	10,  // 17: podlaw.v1.EvaluatedTemplate.object:type_name -> podlaw.v1.KubernetesObject
-	62,  // 18: podlaw.v1.EvaluatedTemplate.pod_requests:type_name -> podlaw.v1.EvaluatedTemplate.PodRequestsEntry
-	63,  // 19: podlaw.v1.EvaluatedTemplate.pod_limits:type_name -> podlaw.v1.EvaluatedTemplate.PodLimitsEntry
-	64,  // 20: podlaw.v1.EvaluatedTemplate.quota_usage:type_name -> podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
+	63,  // 18: podlaw.v1.EvaluatedTemplate.pod_requests:type_name -> podlaw.v1.EvaluatedTemplate.PodRequestsEntry
+	64,  // 19: podlaw.v1.EvaluatedTemplate.pod_limits:type_name -> podlaw.v1.EvaluatedTemplate.PodLimitsEntry
+	65,  // 20: podlaw.v1.EvaluatedTemplate.quota_usage:type_name -> podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
 	46,  // 21: podlaw.v1.EvaluatedTemplate.errors:type_name -> podlaw.v1.Finding
-	80,  // 22: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
-	81,  // 23: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
-	82,  // 24: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
-	83,  // 25: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
+	81,  // 22: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
+	82,  // 23: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
+	83,  // 24: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
+	84,  // 25: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
 	10,  // 26: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
 	10,  // 27: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
 	12,  // 28: podlaw.v1.NodeState.disk_info:type_name -> podlaw.v1.DiskInfo
-	65,  // 29: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
+	66,  // 29: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
 	42,  // 30: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
 	40,  // 31: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
 	25,  // 32: podlaw.v1.EvaluateResponse.answers:type_name -> podlaw.v1.Answer
@@ -6435,18 +6534,18 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	10,  // 38: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
 	16,  // 39: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
 	13,  // 40: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
-	84,  // 41: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
+	85,  // 41: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
 	18,  // 42: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
 	1,   // 43: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
 	11,  // 44: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
 	21,  // 45: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
-	66,  // 46: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	67,  // 46: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
 	26,  // 47: podlaw.v1.EvaluateManifestsResponse.node_report:type_name -> podlaw.v1.NodeReport
 	2,   // 48: podlaw.v1.EvaluateManifestsResponse.outcome:type_name -> podlaw.v1.Admission
 	20,  // 49: podlaw.v1.EvaluateManifestsResponse.not_checked:type_name -> podlaw.v1.Notice
 	20,  // 50: podlaw.v1.EvaluateManifestsResponse.warnings:type_name -> podlaw.v1.Notice
-	49,  // 51: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
-	49,  // 52: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
+	50,  // 51: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
+	50,  // 52: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
 	42,  // 53: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
 	40,  // 54: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
 	24,  // 55: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
@@ -6455,18 +6554,18 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	2,   // 58: podlaw.v1.ObjectAnswer.outcome:type_name -> podlaw.v1.Admission
 	23,  // 59: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
 	43,  // 60: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
-	49,  // 61: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
+	50,  // 61: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
 	42,  // 62: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
 	27,  // 63: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
 	46,  // 64: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
-	47,  // 65: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
+	48,  // 65: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
 	29,  // 66: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
-	67,  // 67: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
-	68,  // 68: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
+	68,  // 67: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
+	69,  // 68: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
 	30,  // 69: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
 	33,  // 70: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
 	32,  // 71: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
-	69,  // 72: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
+	70,  // 72: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
 	34,  // 73: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
 	38,  // 74: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
 	39,  // 75: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
@@ -6476,8 +6575,8 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	3,   // 79: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
 	31,  // 80: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
 	33,  // 81: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	70,  // 82: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
-	71,  // 83: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
+	71,  // 82: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
+	72,  // 83: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
 	35,  // 84: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
 	36,  // 85: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
 	35,  // 86: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
@@ -6485,60 +6584,62 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	3,   // 88: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
 	41,  // 89: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
 	46,  // 90: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
-	51,  // 91: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
-	52,  // 92: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
+	52,  // 91: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
+	53,  // 92: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
 	46,  // 93: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
-	51,  // 94: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
-	52,  // 95: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
+	52,  // 94: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
+	53,  // 95: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
 	10,  // 96: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
-	54,  // 97: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
+	55,  // 97: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
 	10,  // 98: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
 	10,  // 99: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	55,  // 100: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
+	56,  // 100: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
 	27,  // 101: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
-	72,  // 102: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
+	73,  // 102: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
 	4,   // 103: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
 	43,  // 104: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
 	45,  // 105: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
 	44,  // 106: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
-	47,  // 107: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
-	48,  // 108: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
-	49,  // 109: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
-	5,   // 110: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
-	43,  // 111: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
-	50,  // 112: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
-	49,  // 113: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
-	50,  // 114: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
-	73,  // 115: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
-	74,  // 116: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
-	75,  // 117: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	76,  // 118: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	77,  // 119: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
-	78,  // 120: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
-	43,  // 121: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
-	79,  // 122: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
-	44,  // 123: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
-	43,  // 124: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
-	45,  // 125: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
-	44,  // 126: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
-	58,  // 127: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
-	59,  // 128: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
-	60,  // 129: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
-	61,  // 130: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
-	53,  // 131: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
-	6,   // 132: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
-	14,  // 133: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
-	17,  // 134: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
-	56,  // 135: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
-	13,  // 136: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
-	15,  // 137: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
-	19,  // 138: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
-	57,  // 139: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
-	136, // [136:140] is the sub-list for method output_type
-	132, // [132:136] is the sub-list for method input_type
-	132, // [132:132] is the sub-list for extension type_name
-	132, // [132:132] is the sub-list for extension extendee
-	0,   // [0:132] is the sub-list for field type_name
+	48,  // 107: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
+	49,  // 108: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
+	50,  // 109: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
+	47,  // 110: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
+	50,  // 111: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
+	5,   // 112: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
+	43,  // 113: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
+	51,  // 114: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
+	50,  // 115: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
+	51,  // 116: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
+	74,  // 117: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
+	75,  // 118: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
+	76,  // 119: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	77,  // 120: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	78,  // 121: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
+	79,  // 122: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
+	43,  // 123: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
+	80,  // 124: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
+	44,  // 125: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
+	43,  // 126: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
+	45,  // 127: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
+	44,  // 128: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
+	59,  // 129: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
+	60,  // 130: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
+	61,  // 131: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
+	62,  // 132: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
+	54,  // 133: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
+	6,   // 134: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
+	14,  // 135: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
+	17,  // 136: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
+	57,  // 137: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
+	13,  // 138: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
+	15,  // 139: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
+	19,  // 140: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
+	58,  // 141: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
+	138, // [138:142] is the sub-list for method output_type
+	134, // [134:138] is the sub-list for method input_type
+	134, // [134:134] is the sub-list for extension type_name
+	134, // [134:134] is the sub-list for extension extendee
+	0,   // [0:134] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_v1_policy_proto_init() }
@@ -6567,7 +6668,7 @@ func file_podlaw_v1_policy_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_podlaw_v1_policy_proto_rawDesc), len(file_podlaw_v1_policy_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   74,
+			NumMessages:   75,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

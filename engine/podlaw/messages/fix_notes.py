@@ -22,6 +22,13 @@ def add_notes(finding: pb.Finding, fix: Fix) -> None:
         QUOTA_NEEDED: ", and ".join(fix.quota_needs),
     }
     finding.explanation.more.update({key: text for key, text in notes.items() if text})
+    for step in fix.steps:
+        finding.alternative_steps.add(text=step.text, root=step.root, path=step.path, after=step.after)
+
+
+def set_alternative(finding: pb.Finding, texts: Iterable[str]) -> None:
+    """Replace the note about the alternative with these steps."""
+    finding.explanation.more[_ALTERNATIVE] = ", and ".join(texts)
 
 
 def is_risky(findings: Iterable[pb.Finding]) -> bool:

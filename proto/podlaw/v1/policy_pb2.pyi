@@ -842,7 +842,7 @@ class Explanation(_message.Message):
     def __init__(self, limit_range: _Optional[str] = ..., item: _Optional[str] = ..., subject: _Optional[str] = ..., resource: _Optional[str] = ..., observed: _Optional[str] = ..., bound: _Optional[str] = ..., more: _Optional[_Mapping[str, str]] = ..., at: _Optional[str] = ..., at_least: _Optional[str] = ..., at_most: _Optional[str] = ..., budget: _Optional[str] = ...) -> None: ...
 
 class Finding(_message.Message):
-    __slots__ = ("name", "severity", "summary", "message", "field", "type", "stage", "rule", "explanation", "comparisons", "reported", "root", "object", "changes", "no_fix", "place")
+    __slots__ = ("name", "severity", "summary", "message", "field", "type", "stage", "rule", "explanation", "comparisons", "reported", "root", "object", "changes", "no_fix", "place", "alternative_steps")
     NAME_FIELD_NUMBER: _ClassVar[int]
     SEVERITY_FIELD_NUMBER: _ClassVar[int]
     SUMMARY_FIELD_NUMBER: _ClassVar[int]
@@ -859,6 +859,7 @@ class Finding(_message.Message):
     CHANGES_FIELD_NUMBER: _ClassVar[int]
     NO_FIX_FIELD_NUMBER: _ClassVar[int]
     PLACE_FIELD_NUMBER: _ClassVar[int]
+    ALTERNATIVE_STEPS_FIELD_NUMBER: _ClassVar[int]
     name: str
     severity: Severity
     summary: str
@@ -875,7 +876,22 @@ class Finding(_message.Message):
     changes: _containers.RepeatedCompositeFieldContainer[Change]
     no_fix: str
     place: Place
-    def __init__(self, name: _Optional[str] = ..., severity: _Optional[_Union[Severity, str]] = ..., summary: _Optional[str] = ..., message: _Optional[str] = ..., field: _Optional[str] = ..., type: _Optional[str] = ..., stage: _Optional[str] = ..., rule: _Optional[_Union[RuleReference, _Mapping]] = ..., explanation: _Optional[_Union[Explanation, _Mapping]] = ..., comparisons: _Optional[_Iterable[_Union[Comparison, _Mapping]]] = ..., reported: bool = ..., root: _Optional[str] = ..., object: _Optional[_Union[ObjectReference, _Mapping]] = ..., changes: _Optional[_Iterable[_Union[Change, _Mapping]]] = ..., no_fix: _Optional[str] = ..., place: _Optional[_Union[Place, _Mapping]] = ...) -> None: ...
+    alternative_steps: _containers.RepeatedCompositeFieldContainer[AlternativeStep]
+    def __init__(self, name: _Optional[str] = ..., severity: _Optional[_Union[Severity, str]] = ..., summary: _Optional[str] = ..., message: _Optional[str] = ..., field: _Optional[str] = ..., type: _Optional[str] = ..., stage: _Optional[str] = ..., rule: _Optional[_Union[RuleReference, _Mapping]] = ..., explanation: _Optional[_Union[Explanation, _Mapping]] = ..., comparisons: _Optional[_Iterable[_Union[Comparison, _Mapping]]] = ..., reported: bool = ..., root: _Optional[str] = ..., object: _Optional[_Union[ObjectReference, _Mapping]] = ..., changes: _Optional[_Iterable[_Union[Change, _Mapping]]] = ..., no_fix: _Optional[str] = ..., place: _Optional[_Union[Place, _Mapping]] = ..., alternative_steps: _Optional[_Iterable[_Union[AlternativeStep, _Mapping]]] = ...) -> None: ...
+
+class AlternativeStep(_message.Message):
+    __slots__ = ("text", "root", "path", "after", "place")
+    TEXT_FIELD_NUMBER: _ClassVar[int]
+    ROOT_FIELD_NUMBER: _ClassVar[int]
+    PATH_FIELD_NUMBER: _ClassVar[int]
+    AFTER_FIELD_NUMBER: _ClassVar[int]
+    PLACE_FIELD_NUMBER: _ClassVar[int]
+    text: str
+    root: str
+    path: str
+    after: str
+    place: Place
+    def __init__(self, text: _Optional[str] = ..., root: _Optional[str] = ..., path: _Optional[str] = ..., after: _Optional[str] = ..., place: _Optional[_Union[Place, _Mapping]] = ...) -> None: ...
 
 class ObjectReference(_message.Message):
     __slots__ = ("kind", "namespace", "name")

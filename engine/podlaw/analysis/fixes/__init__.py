@@ -25,6 +25,16 @@ class Change:
 
 
 @dataclass(frozen=True, slots=True)
+class Step:
+    """One of the alternatives. If it is about one field: the input ("" for the object), the path and the new text."""
+
+    text: str
+    root: str = ""
+    path: str = ""
+    after: str = ""
+
+
+@dataclass(frozen=True, slots=True)
 class Fix:
     """The changes that solve the rejections of an object; without any, ``conflict`` contains what prevents it.
 
@@ -41,6 +51,8 @@ class Fix:
     alternative_quota_needs: tuple[str, ...] = ()
     after_changes: Verdict | None = field(default=None, repr=False, compare=False)
     without_cuts: Verdict | None = field(default=None, repr=False, compare=False)
+    steps: tuple[Step, ...] = field(default=(), repr=False, compare=False)
+    """The alternatives as data."""
 
 
 def find_fix(policy: Policy, request: Request, verdict: Verdict, is_cancelled: Callable[[], bool] | None = None) -> Fix:
@@ -134,13 +146,25 @@ def _advice(trials: Trials, changes: Amounts) -> Mapping[str, Any]:
 
 def _fix(trials: Trials, changes: Amounts, advice: Mapping[str, Any]) -> Fix:
     """Return the fix with these changes, and the way around its cuts if the rules know one."""
-    fix, widenings = _changing(trials, changes, advice), _texts(advice, "alternatives")
+    fix, widenings = _changing(trials, changes, advice), _widenings(trials, advice)
     if not widenings or advice.get("isUnavoidable"):
         return fix
     harmless = _without_cuts(trials, changes)
     has_quotas = trials.request.inputs.get("resourceQuotas")
     needs = _texts(_advice(trials, harmless), "quotaNeeds") if has_quotas else ()
     return _with_alternative(fix, trials, harmless, widenings, needs)
+
+
+def _widenings(trials: Trials, advice: Mapping[str, Any]) -> tuple[Step, ...]:
+    """Return the alternatives that the rules name, with the fields of LimitRanges that they change."""
+    ranges = enumerate(trials.request.inputs.get("limitRanges") or ())
+    roots = {str(at(value, ("metadata", "name"))): f"limitRanges[{number}]" for number, value in ranges}
+    steps = {
+        change["advice"]: Step(change["advice"], roots[change["limitRange"]], change["field"], change["amount"])
+        for change in advice.get("limitChanges", ())
+        if change["limitRange"] in roots
+    }
+    return tuple(steps.get(text) or Step(text) for text in _texts(advice, "alternatives"))
 
 
 def _changing(trials: Trials, changes: Amounts, advice: Mapping[str, Any]) -> Fix:
@@ -154,18 +178,23 @@ def _changing(trials: Trials, changes: Amounts, advice: Mapping[str, Any]) -> Fi
 
 
 def _with_alternative(
-    fix: Fix, trials: Trials, harmless: Amounts, widenings: tuple[str, ...], needs: tuple[str, ...]
+    fix: Fix, trials: Trials, harmless: Amounts, widenings: tuple[Step, ...], needs: tuple[str, ...]
 ) -> Fix:
     """Return a fix with its alternative: wider limits, and harmless changes of the object."""
     holders = {steps[:-2] for steps in trials.lists}
     names = {holder: name for holder in holders if (name := at(trials.object, (*holder, "name")))}
-    settings = []
+    together = list(widenings)
     for (steps, resource), text in trials.edits(harmless).items():
         name = names.get(steps[:-2])
         amount = ".".join(map(str, (*(steps[-1:] if name else steps), resource)))
-        settings.append(f"set {amount}{f' of {name}' if name and len(names) > 1 else ''} to {text}")
+        setting = f"set {amount}{f' of {name}' if name and len(names) > 1 else ''} to {text}"
+        together.append(Step(setting, "", path_of((steps, resource)), text))
     return replace(
-        fix, alternatives=(*widenings, *settings), alternative_quota_needs=needs, without_cuts=trials.verdict(harmless)
+        fix,
+        alternatives=tuple(step.text for step in together),
+        steps=tuple(together),
+        alternative_quota_needs=needs,
+        without_cuts=trials.verdict(harmless),
     )
 
 
