@@ -2389,7 +2389,10 @@ type NodeReport struct {
 	// What is wrong with the state of the node, such as statistics that match no pod. Each names its field.
 	Findings []*Finding `protobuf:"bytes,3,rep,name=findings,proto3" json:"findings,omitempty"`
 	// The conditions that the node reports, such as "MemoryPressure".
-	Conditions    []string `protobuf:"bytes,4,rep,name=conditions,proto3" json:"conditions,omitempty"`
+	Conditions []string `protobuf:"bytes,4,rep,name=conditions,proto3" json:"conditions,omitempty"`
+	// How close the node is to its thresholds: one entry for signals that share an eviction order. Empty with
+	// NodeState.only_pod.
+	Pressures     []*Pressure `protobuf:"bytes,5,rep,name=pressures,proto3" json:"pressures,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2452,6 +2455,259 @@ func (x *NodeReport) GetConditions() []string {
 	return nil
 }
 
+func (x *NodeReport) GetPressures() []*Pressure {
+	if x != nil {
+		return x.Pressures
+	}
+	return nil
+}
+
+// What is left of a resource on a node, and who uses it. Amounts are bytes, inodes or processes.
+type Pressure struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The signal whose threshold is crossed, or else closest, such as "nodefs.available".
+	Signal string `protobuf:"bytes,1,opt,name=signal,proto3" json:"signal,omitempty"`
+	// All signals with the same eviction order.
+	Signals []string `protobuf:"bytes,2,rep,name=signals,proto3" json:"signals,omitempty"`
+	// The resource: "memory", "ephemeral-storage", "inodes" or "pids".
+	Resource string `protobuf:"bytes,3,opt,name=resource,proto3" json:"resource,omitempty"`
+	// "evicting"; "reclaiming" if the kubelet first deletes containers and images; "waiting" during a grace period;
+	// "reported" if only the conditions of the Node show the pressure; or "none".
+	State string `protobuf:"bytes,4,opt,name=state,proto3" json:"state,omitempty"`
+	// The available amount.
+	Available int64 `protobuf:"varint,5,opt,name=available,proto3" json:"available,omitempty"`
+	// The capacity.
+	Capacity int64 `protobuf:"varint,6,opt,name=capacity,proto3" json:"capacity,omitempty"`
+	// The amount that must stay free. Absent if the signal has no threshold.
+	Threshold *int64 `protobuf:"varint,7,opt,name=threshold,proto3,oneof" json:"threshold,omitempty"`
+	// Whether the threshold is a default, because the request does not contain this setting of the kubelet.
+	IsAssumed bool `protobuf:"varint,8,opt,name=is_assumed,json=isAssumed,proto3" json:"is_assumed,omitempty"`
+	// What is short, in plain English, such as "disk space".
+	Title string `protobuf:"bytes,9,opt,name=title,proto3" json:"title,omitempty"`
+	// The amounts and what the kubelet does, in plain English.
+	Summary string `protobuf:"bytes,10,opt,name=summary,proto3" json:"summary,omitempty"`
+	// The pods with a measured usage, in the order of eviction. Only under pressure, or for the signal of the request.
+	Pods []*Consumer `protobuf:"bytes,11,rep,name=pods,proto3" json:"pods,omitempty"`
+	// What is used outside pods. Only beside `pods`.
+	OutsidePods *Consumer `protobuf:"bytes,12,opt,name=outside_pods,json=outsidePods,proto3" json:"outside_pods,omitempty"`
+	// What decides the order of eviction, in plain English.
+	Order string `protobuf:"bytes,13,opt,name=order,proto3" json:"order,omitempty"`
+	// What to do, in plain English. Only under pressure.
+	Advice        []string `protobuf:"bytes,14,rep,name=advice,proto3" json:"advice,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Pressure) Reset() {
+	*x = Pressure{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Pressure) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Pressure) ProtoMessage() {}
+
+func (x *Pressure) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Pressure.ProtoReflect.Descriptor instead.
+func (*Pressure) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{21}
+}
+
+func (x *Pressure) GetSignal() string {
+	if x != nil {
+		return x.Signal
+	}
+	return ""
+}
+
+func (x *Pressure) GetSignals() []string {
+	if x != nil {
+		return x.Signals
+	}
+	return nil
+}
+
+func (x *Pressure) GetResource() string {
+	if x != nil {
+		return x.Resource
+	}
+	return ""
+}
+
+func (x *Pressure) GetState() string {
+	if x != nil {
+		return x.State
+	}
+	return ""
+}
+
+func (x *Pressure) GetAvailable() int64 {
+	if x != nil {
+		return x.Available
+	}
+	return 0
+}
+
+func (x *Pressure) GetCapacity() int64 {
+	if x != nil {
+		return x.Capacity
+	}
+	return 0
+}
+
+func (x *Pressure) GetThreshold() int64 {
+	if x != nil && x.Threshold != nil {
+		return *x.Threshold
+	}
+	return 0
+}
+
+func (x *Pressure) GetIsAssumed() bool {
+	if x != nil {
+		return x.IsAssumed
+	}
+	return false
+}
+
+func (x *Pressure) GetTitle() string {
+	if x != nil {
+		return x.Title
+	}
+	return ""
+}
+
+func (x *Pressure) GetSummary() string {
+	if x != nil {
+		return x.Summary
+	}
+	return ""
+}
+
+func (x *Pressure) GetPods() []*Consumer {
+	if x != nil {
+		return x.Pods
+	}
+	return nil
+}
+
+func (x *Pressure) GetOutsidePods() *Consumer {
+	if x != nil {
+		return x.OutsidePods
+	}
+	return nil
+}
+
+func (x *Pressure) GetOrder() string {
+	if x != nil {
+		return x.Order
+	}
+	return ""
+}
+
+func (x *Pressure) GetAdvice() []string {
+	if x != nil {
+		return x.Advice
+	}
+	return nil
+}
+
+// Something that uses a resource of a node.
+type Consumer struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Its name, such as "web" or "volume scratch".
+	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	// The amount.
+	Usage int64 `protobuf:"varint,2,opt,name=usage,proto3" json:"usage,omitempty"`
+	// Its parts, as far as they are measured.
+	Parts []*Consumer `protobuf:"bytes,3,rep,name=parts,proto3" json:"parts,omitempty"`
+	// For a pod: its name with the namespace, as "namespace/name".
+	Pod string `protobuf:"bytes,4,opt,name=pod,proto3" json:"pod,omitempty"`
+	// For a pod: whether the kubelet has to evict it to end the pressure, if usage stays as it is.
+	IsNeeded      bool `protobuf:"varint,5,opt,name=is_needed,json=isNeeded,proto3" json:"is_needed,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Consumer) Reset() {
+	*x = Consumer{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Consumer) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Consumer) ProtoMessage() {}
+
+func (x *Consumer) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Consumer.ProtoReflect.Descriptor instead.
+func (*Consumer) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{22}
+}
+
+func (x *Consumer) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *Consumer) GetUsage() int64 {
+	if x != nil {
+		return x.Usage
+	}
+	return 0
+}
+
+func (x *Consumer) GetParts() []*Consumer {
+	if x != nil {
+		return x.Parts
+	}
+	return nil
+}
+
+func (x *Consumer) GetPod() string {
+	if x != nil {
+		return x.Pod
+	}
+	return ""
+}
+
+func (x *Consumer) GetIsNeeded() bool {
+	if x != nil {
+		return x.IsNeeded
+	}
+	return false
+}
+
 // What happens to a pod on a node. A part that the input cannot decide is absent or UNKNOWN, and `unknown` lists it.
 type PodOnNode struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -2487,14 +2743,16 @@ type PodOnNode struct {
 	// What the input cannot decide.
 	Unknown []*Unknown `protobuf:"bytes,15,rep,name=unknown,proto3" json:"unknown,omitempty"`
 	// The same for a rejected pod after the changes of its findings. Only in answers about manifests.
-	AfterFix      *PodOnNode `protobuf:"bytes,16,opt,name=after_fix,json=afterFix,proto3" json:"after_fix,omitempty"`
+	AfterFix *PodOnNode `protobuf:"bytes,16,opt,name=after_fix,json=afterFix,proto3" json:"after_fix,omitempty"`
+	// Where the node differs from the spec of the pod, or from the values above.
+	Remarks       []*Remark `protobuf:"bytes,17,rep,name=remarks,proto3" json:"remarks,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *PodOnNode) Reset() {
 	*x = PodOnNode{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2506,7 +2764,7 @@ func (x *PodOnNode) String() string {
 func (*PodOnNode) ProtoMessage() {}
 
 func (x *PodOnNode) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2519,7 +2777,7 @@ func (x *PodOnNode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PodOnNode.ProtoReflect.Descriptor instead.
 func (*PodOnNode) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{21}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *PodOnNode) GetObject() *ObjectReference {
@@ -2634,6 +2892,87 @@ func (x *PodOnNode) GetAfterFix() *PodOnNode {
 	return nil
 }
 
+func (x *PodOnNode) GetRemarks() []*Remark {
+	if x != nil {
+		return x.Remarks
+	}
+	return nil
+}
+
+// A difference between a node and what the spec of a pod suggests.
+type Remark struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// "pendingResize": the values are those before a resize. "keptAfterResize": if the pod was resized, the node still
+	// has an older value. "pageRounding": the kernel rounds the value to pages.
+	Kind string `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	// What it is about: "the Pod", or such as "container app" and "volume cache".
+	Part string `protobuf:"bytes,2,opt,name=part,proto3" json:"part,omitempty"`
+	// The remark in plain English.
+	Text string `protobuf:"bytes,3,opt,name=text,proto3" json:"text,omitempty"`
+	// For "pageRounding": the value of the kernel, with pages of 4Ki.
+	Bytes         *int64 `protobuf:"varint,4,opt,name=bytes,proto3,oneof" json:"bytes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Remark) Reset() {
+	*x = Remark{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Remark) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Remark) ProtoMessage() {}
+
+func (x *Remark) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Remark.ProtoReflect.Descriptor instead.
+func (*Remark) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{24}
+}
+
+func (x *Remark) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *Remark) GetPart() string {
+	if x != nil {
+		return x.Part
+	}
+	return ""
+}
+
+func (x *Remark) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
+func (x *Remark) GetBytes() int64 {
+	if x != nil && x.Bytes != nil {
+		return *x.Bytes
+	}
+	return 0
+}
+
 // Something that the input cannot decide.
 type Unknown struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -2649,7 +2988,7 @@ type Unknown struct {
 
 func (x *Unknown) Reset() {
 	*x = Unknown{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2661,7 +3000,7 @@ func (x *Unknown) String() string {
 func (*Unknown) ProtoMessage() {}
 
 func (x *Unknown) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2674,7 +3013,7 @@ func (x *Unknown) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unknown.ProtoReflect.Descriptor instead.
 func (*Unknown) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{22}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Unknown) GetPart() string {
@@ -2713,7 +3052,7 @@ type QualityOfService struct {
 
 func (x *QualityOfService) Reset() {
 	*x = QualityOfService{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2725,7 +3064,7 @@ func (x *QualityOfService) String() string {
 func (*QualityOfService) ProtoMessage() {}
 
 func (x *QualityOfService) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2738,7 +3077,7 @@ func (x *QualityOfService) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QualityOfService.ProtoReflect.Descriptor instead.
 func (*QualityOfService) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{23}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *QualityOfService) GetQosClass() string {
@@ -2777,7 +3116,7 @@ type Fit struct {
 
 func (x *Fit) Reset() {
 	*x = Fit{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2789,7 +3128,7 @@ func (x *Fit) String() string {
 func (*Fit) ProtoMessage() {}
 
 func (x *Fit) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2802,7 +3141,7 @@ func (x *Fit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Fit.ProtoReflect.Descriptor instead.
 func (*Fit) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{24}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Fit) GetFits() Decision {
@@ -2845,7 +3184,7 @@ type ResourceFit struct {
 
 func (x *ResourceFit) Reset() {
 	*x = ResourceFit{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2857,7 +3196,7 @@ func (x *ResourceFit) String() string {
 func (*ResourceFit) ProtoMessage() {}
 
 func (x *ResourceFit) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2870,7 +3209,7 @@ func (x *ResourceFit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResourceFit.ProtoReflect.Descriptor instead.
 func (*ResourceFit) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{25}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *ResourceFit) GetResource() string {
@@ -2927,7 +3266,7 @@ type ContainerOnNode struct {
 
 func (x *ContainerOnNode) Reset() {
 	*x = ContainerOnNode{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2939,7 +3278,7 @@ func (x *ContainerOnNode) String() string {
 func (*ContainerOnNode) ProtoMessage() {}
 
 func (x *ContainerOnNode) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2952,7 +3291,7 @@ func (x *ContainerOnNode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContainerOnNode.ProtoReflect.Descriptor instead.
 func (*ContainerOnNode) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{26}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *ContainerOnNode) GetName() string {
@@ -3019,7 +3358,7 @@ type Cgroup struct {
 
 func (x *Cgroup) Reset() {
 	*x = Cgroup{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3031,7 +3370,7 @@ func (x *Cgroup) String() string {
 func (*Cgroup) ProtoMessage() {}
 
 func (x *Cgroup) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3044,7 +3383,7 @@ func (x *Cgroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cgroup.ProtoReflect.Descriptor instead.
 func (*Cgroup) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{27}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Cgroup) GetCpuMax() string {
@@ -3138,7 +3477,7 @@ type LocalStorage struct {
 
 func (x *LocalStorage) Reset() {
 	*x = LocalStorage{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3150,7 +3489,7 @@ func (x *LocalStorage) String() string {
 func (*LocalStorage) ProtoMessage() {}
 
 func (x *LocalStorage) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3163,7 +3502,7 @@ func (x *LocalStorage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LocalStorage.ProtoReflect.Descriptor instead.
 func (*LocalStorage) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{28}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *LocalStorage) GetBudget() string {
@@ -3225,7 +3564,7 @@ type StorageTerm struct {
 
 func (x *StorageTerm) Reset() {
 	*x = StorageTerm{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3237,7 +3576,7 @@ func (x *StorageTerm) String() string {
 func (*StorageTerm) ProtoMessage() {}
 
 func (x *StorageTerm) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3250,7 +3589,7 @@ func (x *StorageTerm) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StorageTerm.ProtoReflect.Descriptor instead.
 func (*StorageTerm) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{29}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *StorageTerm) GetPart() string {
@@ -3300,7 +3639,7 @@ type StorageUse struct {
 
 func (x *StorageUse) Reset() {
 	*x = StorageUse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3312,7 +3651,7 @@ func (x *StorageUse) String() string {
 func (*StorageUse) ProtoMessage() {}
 
 func (x *StorageUse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3325,7 +3664,7 @@ func (x *StorageUse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StorageUse.ProtoReflect.Descriptor instead.
 func (*StorageUse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{30}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *StorageUse) GetPart() string {
@@ -3386,7 +3725,7 @@ type StorageCheck struct {
 
 func (x *StorageCheck) Reset() {
 	*x = StorageCheck{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3398,7 +3737,7 @@ func (x *StorageCheck) String() string {
 func (*StorageCheck) ProtoMessage() {}
 
 func (x *StorageCheck) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3411,7 +3750,7 @@ func (x *StorageCheck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StorageCheck.ProtoReflect.Descriptor instead.
 func (*StorageCheck) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{31}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *StorageCheck) GetCheck() string {
@@ -3482,7 +3821,7 @@ type Eviction struct {
 
 func (x *Eviction) Reset() {
 	*x = Eviction{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3494,7 +3833,7 @@ func (x *Eviction) String() string {
 func (*Eviction) ProtoMessage() {}
 
 func (x *Eviction) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3507,7 +3846,7 @@ func (x *Eviction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Eviction.ProtoReflect.Descriptor instead.
 func (*Eviction) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{32}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *Eviction) GetEvicted() Decision {
@@ -3575,7 +3914,7 @@ type EvictionRank struct {
 
 func (x *EvictionRank) Reset() {
 	*x = EvictionRank{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3587,7 +3926,7 @@ func (x *EvictionRank) String() string {
 func (*EvictionRank) ProtoMessage() {}
 
 func (x *EvictionRank) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3600,7 +3939,7 @@ func (x *EvictionRank) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EvictionRank.ProtoReflect.Descriptor instead.
 func (*EvictionRank) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{33}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *EvictionRank) GetSignal() string {
@@ -3690,7 +4029,7 @@ type Orders struct {
 
 func (x *Orders) Reset() {
 	*x = Orders{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3702,7 +4041,7 @@ func (x *Orders) String() string {
 func (*Orders) ProtoMessage() {}
 
 func (x *Orders) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3715,7 +4054,7 @@ func (x *Orders) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Orders.ProtoReflect.Descriptor instead.
 func (*Orders) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{34}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Orders) GetTried() int32 {
@@ -3773,7 +4112,7 @@ type Outcome struct {
 
 func (x *Outcome) Reset() {
 	*x = Outcome{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3785,7 +4124,7 @@ func (x *Outcome) String() string {
 func (*Outcome) ProtoMessage() {}
 
 func (x *Outcome) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3798,7 +4137,7 @@ func (x *Outcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
 func (*Outcome) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{35}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Outcome) GetOrder() []string {
@@ -3920,7 +4259,7 @@ type Verdict struct {
 
 func (x *Verdict) Reset() {
 	*x = Verdict{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3932,7 +4271,7 @@ func (x *Verdict) String() string {
 func (*Verdict) ProtoMessage() {}
 
 func (x *Verdict) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3945,7 +4284,7 @@ func (x *Verdict) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verdict.ProtoReflect.Descriptor instead.
 func (*Verdict) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{36}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Verdict) GetAllowed() bool {
@@ -4109,7 +4448,7 @@ type RuleReference struct {
 
 func (x *RuleReference) Reset() {
 	*x = RuleReference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4121,7 +4460,7 @@ func (x *RuleReference) String() string {
 func (*RuleReference) ProtoMessage() {}
 
 func (x *RuleReference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4134,7 +4473,7 @@ func (x *RuleReference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleReference.ProtoReflect.Descriptor instead.
 func (*RuleReference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{37}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *RuleReference) GetRuleset() string {
@@ -4219,7 +4558,7 @@ type Comparison struct {
 
 func (x *Comparison) Reset() {
 	*x = Comparison{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4231,7 +4570,7 @@ func (x *Comparison) String() string {
 func (*Comparison) ProtoMessage() {}
 
 func (x *Comparison) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4244,7 +4583,7 @@ func (x *Comparison) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Comparison.ProtoReflect.Descriptor instead.
 func (*Comparison) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{38}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Comparison) GetLeft() string {
@@ -4314,7 +4653,7 @@ type Explanation struct {
 
 func (x *Explanation) Reset() {
 	*x = Explanation{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4326,7 +4665,7 @@ func (x *Explanation) String() string {
 func (*Explanation) ProtoMessage() {}
 
 func (x *Explanation) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4339,7 +4678,7 @@ func (x *Explanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Explanation.ProtoReflect.Descriptor instead.
 func (*Explanation) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{39}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Explanation) GetLimitRange() string {
@@ -4464,7 +4803,7 @@ type Finding struct {
 
 func (x *Finding) Reset() {
 	*x = Finding{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4476,7 +4815,7 @@ func (x *Finding) String() string {
 func (*Finding) ProtoMessage() {}
 
 func (x *Finding) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4489,7 +4828,7 @@ func (x *Finding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Finding.ProtoReflect.Descriptor instead.
 func (*Finding) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{40}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Finding) GetName() string {
@@ -4630,7 +4969,7 @@ type AlternativeStep struct {
 
 func (x *AlternativeStep) Reset() {
 	*x = AlternativeStep{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4642,7 +4981,7 @@ func (x *AlternativeStep) String() string {
 func (*AlternativeStep) ProtoMessage() {}
 
 func (x *AlternativeStep) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4655,7 +4994,7 @@ func (x *AlternativeStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlternativeStep.ProtoReflect.Descriptor instead.
 func (*AlternativeStep) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{41}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *AlternativeStep) GetText() string {
@@ -4708,7 +5047,7 @@ type ObjectReference struct {
 
 func (x *ObjectReference) Reset() {
 	*x = ObjectReference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4720,7 +5059,7 @@ func (x *ObjectReference) String() string {
 func (*ObjectReference) ProtoMessage() {}
 
 func (x *ObjectReference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4733,7 +5072,7 @@ func (x *ObjectReference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReference.ProtoReflect.Descriptor instead.
 func (*ObjectReference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{42}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *ObjectReference) GetKind() string {
@@ -4772,7 +5111,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4784,7 +5123,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4797,7 +5136,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{43}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Change) GetPath() string {
@@ -4836,7 +5175,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4848,7 +5187,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4861,7 +5200,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{44}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Place) GetFile() string {
@@ -4907,7 +5246,7 @@ type Origin struct {
 
 func (x *Origin) Reset() {
 	*x = Origin{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4919,7 +5258,7 @@ func (x *Origin) String() string {
 func (*Origin) ProtoMessage() {}
 
 func (x *Origin) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4932,7 +5271,7 @@ func (x *Origin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Origin.ProtoReflect.Descriptor instead.
 func (*Origin) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{45}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Origin) GetKind() OriginKind {
@@ -4998,7 +5337,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5010,7 +5349,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5023,7 +5362,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{46}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Value) GetPath() string {
@@ -5091,7 +5430,7 @@ type Conclusions struct {
 
 func (x *Conclusions) Reset() {
 	*x = Conclusions{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5103,7 +5442,7 @@ func (x *Conclusions) String() string {
 func (*Conclusions) ProtoMessage() {}
 
 func (x *Conclusions) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5116,7 +5455,7 @@ func (x *Conclusions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Conclusions.ProtoReflect.Descriptor instead.
 func (*Conclusions) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{47}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Conclusions) GetQosClass() string {
@@ -5185,7 +5524,7 @@ type OtherConclusion struct {
 
 func (x *OtherConclusion) Reset() {
 	*x = OtherConclusion{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5197,7 +5536,7 @@ func (x *OtherConclusion) String() string {
 func (*OtherConclusion) ProtoMessage() {}
 
 func (x *OtherConclusion) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5210,7 +5549,7 @@ func (x *OtherConclusion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OtherConclusion.ProtoReflect.Descriptor instead.
 func (*OtherConclusion) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{48}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *OtherConclusion) GetText() string {
@@ -5264,7 +5603,7 @@ type Firing struct {
 
 func (x *Firing) Reset() {
 	*x = Firing{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5276,7 +5615,7 @@ func (x *Firing) String() string {
 func (*Firing) ProtoMessage() {}
 
 func (x *Firing) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5289,7 +5628,7 @@ func (x *Firing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Firing.ProtoReflect.Descriptor instead.
 func (*Firing) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{49}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Firing) GetStage() string {
@@ -5358,7 +5697,7 @@ type Check struct {
 
 func (x *Check) Reset() {
 	*x = Check{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5370,7 +5709,7 @@ func (x *Check) String() string {
 func (*Check) ProtoMessage() {}
 
 func (x *Check) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5383,7 +5722,7 @@ func (x *Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check.ProtoReflect.Descriptor instead.
 func (*Check) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{50}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Check) GetStage() string {
@@ -5425,7 +5764,7 @@ type DescribePolicyRequest struct {
 
 func (x *DescribePolicyRequest) Reset() {
 	*x = DescribePolicyRequest{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5437,7 +5776,7 @@ func (x *DescribePolicyRequest) String() string {
 func (*DescribePolicyRequest) ProtoMessage() {}
 
 func (x *DescribePolicyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5450,7 +5789,7 @@ func (x *DescribePolicyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribePolicyRequest.ProtoReflect.Descriptor instead.
 func (*DescribePolicyRequest) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{51}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *DescribePolicyRequest) GetPolicy() string {
@@ -5473,7 +5812,7 @@ type DescribePolicyResponse struct {
 
 func (x *DescribePolicyResponse) Reset() {
 	*x = DescribePolicyResponse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5485,7 +5824,7 @@ func (x *DescribePolicyResponse) String() string {
 func (*DescribePolicyResponse) ProtoMessage() {}
 
 func (x *DescribePolicyResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5498,7 +5837,7 @@ func (x *DescribePolicyResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribePolicyResponse.ProtoReflect.Descriptor instead.
 func (*DescribePolicyResponse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{52}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *DescribePolicyResponse) GetPolicy() *PolicyDescription {
@@ -5540,7 +5879,7 @@ type PolicyDescription struct {
 
 func (x *PolicyDescription) Reset() {
 	*x = PolicyDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5552,7 +5891,7 @@ func (x *PolicyDescription) String() string {
 func (*PolicyDescription) ProtoMessage() {}
 
 func (x *PolicyDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5565,7 +5904,7 @@ func (x *PolicyDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PolicyDescription.ProtoReflect.Descriptor instead.
 func (*PolicyDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{53}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *PolicyDescription) GetVersion() string {
@@ -5638,7 +5977,7 @@ type MinorDescription struct {
 
 func (x *MinorDescription) Reset() {
 	*x = MinorDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5650,7 +5989,7 @@ func (x *MinorDescription) String() string {
 func (*MinorDescription) ProtoMessage() {}
 
 func (x *MinorDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5663,7 +6002,7 @@ func (x *MinorDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinorDescription.ProtoReflect.Descriptor instead.
 func (*MinorDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{54}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *MinorDescription) GetKubernetes() string {
@@ -5695,7 +6034,7 @@ type QuestionDescription struct {
 
 func (x *QuestionDescription) Reset() {
 	*x = QuestionDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5707,7 +6046,7 @@ func (x *QuestionDescription) String() string {
 func (*QuestionDescription) ProtoMessage() {}
 
 func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5720,7 +6059,7 @@ func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QuestionDescription.ProtoReflect.Descriptor instead.
 func (*QuestionDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{55}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *QuestionDescription) GetName() string {
@@ -5761,7 +6100,7 @@ type RuleSetDescription struct {
 
 func (x *RuleSetDescription) Reset() {
 	*x = RuleSetDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[56]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5773,7 +6112,7 @@ func (x *RuleSetDescription) String() string {
 func (*RuleSetDescription) ProtoMessage() {}
 
 func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[56]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5786,7 +6125,7 @@ func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleSetDescription.ProtoReflect.Descriptor instead.
 func (*RuleSetDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{56}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *RuleSetDescription) GetName() string {
@@ -6003,7 +6342,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\bquestion\x18\x01 \x01(\tR\bquestion\x12\x14\n" +
 	"\x05about\x18\x02 \x01(\tR\x05about\x12,\n" +
 	"\averdict\x18\x03 \x01(\v2\x12.podlaw.v1.VerdictR\averdict\x12\x18\n" +
-	"\arefused\x18\x04 \x01(\tR\arefused\"\x9a\x01\n" +
+	"\arefused\x18\x04 \x01(\tR\arefused\"\xcd\x01\n" +
 	"\n" +
 	"NodeReport\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12(\n" +
@@ -6011,7 +6350,33 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\bfindings\x18\x03 \x03(\v2\x12.podlaw.v1.FindingR\bfindings\x12\x1e\n" +
 	"\n" +
 	"conditions\x18\x04 \x03(\tR\n" +
-	"conditions\"\xd2\a\n" +
+	"conditions\x121\n" +
+	"\tpressures\x18\x05 \x03(\v2\x13.podlaw.v1.PressureR\tpressures\"\xb7\x03\n" +
+	"\bPressure\x12\x16\n" +
+	"\x06signal\x18\x01 \x01(\tR\x06signal\x12\x18\n" +
+	"\asignals\x18\x02 \x03(\tR\asignals\x12\x1a\n" +
+	"\bresource\x18\x03 \x01(\tR\bresource\x12\x14\n" +
+	"\x05state\x18\x04 \x01(\tR\x05state\x12\x1c\n" +
+	"\tavailable\x18\x05 \x01(\x03R\tavailable\x12\x1a\n" +
+	"\bcapacity\x18\x06 \x01(\x03R\bcapacity\x12!\n" +
+	"\tthreshold\x18\a \x01(\x03H\x00R\tthreshold\x88\x01\x01\x12\x1d\n" +
+	"\n" +
+	"is_assumed\x18\b \x01(\bR\tisAssumed\x12\x14\n" +
+	"\x05title\x18\t \x01(\tR\x05title\x12\x18\n" +
+	"\asummary\x18\n" +
+	" \x01(\tR\asummary\x12'\n" +
+	"\x04pods\x18\v \x03(\v2\x13.podlaw.v1.ConsumerR\x04pods\x126\n" +
+	"\foutside_pods\x18\f \x01(\v2\x13.podlaw.v1.ConsumerR\voutsidePods\x12\x14\n" +
+	"\x05order\x18\r \x01(\tR\x05order\x12\x16\n" +
+	"\x06advice\x18\x0e \x03(\tR\x06adviceB\f\n" +
+	"\n" +
+	"_threshold\"\x8e\x01\n" +
+	"\bConsumer\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
+	"\x05usage\x18\x02 \x01(\x03R\x05usage\x12)\n" +
+	"\x05parts\x18\x03 \x03(\v2\x13.podlaw.v1.ConsumerR\x05parts\x12\x10\n" +
+	"\x03pod\x18\x04 \x01(\tR\x03pod\x12\x1b\n" +
+	"\tis_needed\x18\x05 \x01(\bR\bisNeeded\"\xff\a\n" +
 	"\tPodOnNode\x122\n" +
 	"\x06object\x18\x01 \x01(\v2\x1a.podlaw.v1.ObjectReferenceR\x06object\x12\x14\n" +
 	"\x05about\x18\x02 \x01(\tR\x05about\x12\x1b\n" +
@@ -6031,7 +6396,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x05ranks\x18\r \x03(\v2\x17.podlaw.v1.EvictionRankR\x05ranks\x12.\n" +
 	"\bfindings\x18\x0e \x03(\v2\x12.podlaw.v1.FindingR\bfindings\x12,\n" +
 	"\aunknown\x18\x0f \x03(\v2\x12.podlaw.v1.UnknownR\aunknown\x121\n" +
-	"\tafter_fix\x18\x10 \x01(\v2\x14.podlaw.v1.PodOnNodeR\bafterFix\x1a;\n" +
+	"\tafter_fix\x18\x10 \x01(\v2\x14.podlaw.v1.PodOnNodeR\bafterFix\x12+\n" +
+	"\aremarks\x18\x11 \x03(\v2\x11.podlaw.v1.RemarkR\aremarks\x1a;\n" +
 	"\rRequestsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a9\n" +
@@ -6040,7 +6406,13 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a@\n" +
 	"\x12MemoryVolumesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"K\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"i\n" +
+	"\x06Remark\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
+	"\x04part\x18\x02 \x01(\tR\x04part\x12\x12\n" +
+	"\x04text\x18\x03 \x01(\tR\x04text\x12\x19\n" +
+	"\x05bytes\x18\x04 \x01(\x03H\x00R\x05bytes\x88\x01\x01B\b\n" +
+	"\x06_bytes\"K\n" +
 	"\aUnknown\x12\x12\n" +
 	"\x04part\x18\x01 \x01(\tR\x04part\x12\x14\n" +
 	"\x05input\x18\x02 \x01(\tR\x05input\x12\x16\n" +
@@ -6403,7 +6775,7 @@ func file_podlaw_v1_policy_proto_rawDescGZIP() []byte {
 }
 
 var file_podlaw_v1_policy_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 75)
+var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 78)
 var file_podlaw_v1_policy_proto_goTypes = []any{
 	(Operation)(0),                    // 0: podlaw.v1.Operation
 	(TraceLevel)(0),                   // 1: podlaw.v1.TraceLevel
@@ -6432,65 +6804,68 @@ var file_podlaw_v1_policy_proto_goTypes = []any{
 	(*TextEdit)(nil),                  // 24: podlaw.v1.TextEdit
 	(*Answer)(nil),                    // 25: podlaw.v1.Answer
 	(*NodeReport)(nil),                // 26: podlaw.v1.NodeReport
-	(*PodOnNode)(nil),                 // 27: podlaw.v1.PodOnNode
-	(*Unknown)(nil),                   // 28: podlaw.v1.Unknown
-	(*QualityOfService)(nil),          // 29: podlaw.v1.QualityOfService
-	(*Fit)(nil),                       // 30: podlaw.v1.Fit
-	(*ResourceFit)(nil),               // 31: podlaw.v1.ResourceFit
-	(*ContainerOnNode)(nil),           // 32: podlaw.v1.ContainerOnNode
-	(*Cgroup)(nil),                    // 33: podlaw.v1.Cgroup
-	(*LocalStorage)(nil),              // 34: podlaw.v1.LocalStorage
-	(*StorageTerm)(nil),               // 35: podlaw.v1.StorageTerm
-	(*StorageUse)(nil),                // 36: podlaw.v1.StorageUse
-	(*StorageCheck)(nil),              // 37: podlaw.v1.StorageCheck
-	(*Eviction)(nil),                  // 38: podlaw.v1.Eviction
-	(*EvictionRank)(nil),              // 39: podlaw.v1.EvictionRank
-	(*Orders)(nil),                    // 40: podlaw.v1.Orders
-	(*Outcome)(nil),                   // 41: podlaw.v1.Outcome
-	(*Verdict)(nil),                   // 42: podlaw.v1.Verdict
-	(*RuleReference)(nil),             // 43: podlaw.v1.RuleReference
-	(*Comparison)(nil),                // 44: podlaw.v1.Comparison
-	(*Explanation)(nil),               // 45: podlaw.v1.Explanation
-	(*Finding)(nil),                   // 46: podlaw.v1.Finding
-	(*AlternativeStep)(nil),           // 47: podlaw.v1.AlternativeStep
-	(*ObjectReference)(nil),           // 48: podlaw.v1.ObjectReference
-	(*Change)(nil),                    // 49: podlaw.v1.Change
-	(*Place)(nil),                     // 50: podlaw.v1.Place
-	(*Origin)(nil),                    // 51: podlaw.v1.Origin
-	(*Value)(nil),                     // 52: podlaw.v1.Value
-	(*Conclusions)(nil),               // 53: podlaw.v1.Conclusions
-	(*OtherConclusion)(nil),           // 54: podlaw.v1.OtherConclusion
-	(*Firing)(nil),                    // 55: podlaw.v1.Firing
-	(*Check)(nil),                     // 56: podlaw.v1.Check
-	(*DescribePolicyRequest)(nil),     // 57: podlaw.v1.DescribePolicyRequest
-	(*DescribePolicyResponse)(nil),    // 58: podlaw.v1.DescribePolicyResponse
-	(*PolicyDescription)(nil),         // 59: podlaw.v1.PolicyDescription
-	(*MinorDescription)(nil),          // 60: podlaw.v1.MinorDescription
-	(*QuestionDescription)(nil),       // 61: podlaw.v1.QuestionDescription
-	(*RuleSetDescription)(nil),        // 62: podlaw.v1.RuleSetDescription
-	nil,                               // 63: podlaw.v1.EvaluatedTemplate.PodRequestsEntry
-	nil,                               // 64: podlaw.v1.EvaluatedTemplate.PodLimitsEntry
-	nil,                               // 65: podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
-	nil,                               // 66: podlaw.v1.NodeState.MemoriesEntry
-	nil,                               // 67: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
-	nil,                               // 68: podlaw.v1.PodOnNode.RequestsEntry
-	nil,                               // 69: podlaw.v1.PodOnNode.LimitsEntry
-	nil,                               // 70: podlaw.v1.PodOnNode.MemoryVolumesEntry
-	nil,                               // 71: podlaw.v1.ContainerOnNode.RequestsEntry
-	nil,                               // 72: podlaw.v1.ContainerOnNode.LimitsEntry
-	nil,                               // 73: podlaw.v1.Explanation.MoreEntry
-	nil,                               // 74: podlaw.v1.Conclusions.PodRequestsEntry
-	nil,                               // 75: podlaw.v1.Conclusions.PodLimitsEntry
-	nil,                               // 76: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	nil,                               // 77: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	nil,                               // 78: podlaw.v1.Conclusions.MoreEntry
-	nil,                               // 79: podlaw.v1.OtherConclusion.EntriesEntry
-	nil,                               // 80: podlaw.v1.Firing.BindingsEntry
-	(*v1.Pod)(nil),                    // 81: podlaw.core.v1.Pod
-	(*v1.PersistentVolumeClaim)(nil),  // 82: podlaw.core.v1.PersistentVolumeClaim
-	(*v1.LimitRange)(nil),             // 83: podlaw.core.v1.LimitRange
-	(*v1.Node)(nil),                   // 84: podlaw.core.v1.Node
-	(*status.Status)(nil),             // 85: google.rpc.Status
+	(*Pressure)(nil),                  // 27: podlaw.v1.Pressure
+	(*Consumer)(nil),                  // 28: podlaw.v1.Consumer
+	(*PodOnNode)(nil),                 // 29: podlaw.v1.PodOnNode
+	(*Remark)(nil),                    // 30: podlaw.v1.Remark
+	(*Unknown)(nil),                   // 31: podlaw.v1.Unknown
+	(*QualityOfService)(nil),          // 32: podlaw.v1.QualityOfService
+	(*Fit)(nil),                       // 33: podlaw.v1.Fit
+	(*ResourceFit)(nil),               // 34: podlaw.v1.ResourceFit
+	(*ContainerOnNode)(nil),           // 35: podlaw.v1.ContainerOnNode
+	(*Cgroup)(nil),                    // 36: podlaw.v1.Cgroup
+	(*LocalStorage)(nil),              // 37: podlaw.v1.LocalStorage
+	(*StorageTerm)(nil),               // 38: podlaw.v1.StorageTerm
+	(*StorageUse)(nil),                // 39: podlaw.v1.StorageUse
+	(*StorageCheck)(nil),              // 40: podlaw.v1.StorageCheck
+	(*Eviction)(nil),                  // 41: podlaw.v1.Eviction
+	(*EvictionRank)(nil),              // 42: podlaw.v1.EvictionRank
+	(*Orders)(nil),                    // 43: podlaw.v1.Orders
+	(*Outcome)(nil),                   // 44: podlaw.v1.Outcome
+	(*Verdict)(nil),                   // 45: podlaw.v1.Verdict
+	(*RuleReference)(nil),             // 46: podlaw.v1.RuleReference
+	(*Comparison)(nil),                // 47: podlaw.v1.Comparison
+	(*Explanation)(nil),               // 48: podlaw.v1.Explanation
+	(*Finding)(nil),                   // 49: podlaw.v1.Finding
+	(*AlternativeStep)(nil),           // 50: podlaw.v1.AlternativeStep
+	(*ObjectReference)(nil),           // 51: podlaw.v1.ObjectReference
+	(*Change)(nil),                    // 52: podlaw.v1.Change
+	(*Place)(nil),                     // 53: podlaw.v1.Place
+	(*Origin)(nil),                    // 54: podlaw.v1.Origin
+	(*Value)(nil),                     // 55: podlaw.v1.Value
+	(*Conclusions)(nil),               // 56: podlaw.v1.Conclusions
+	(*OtherConclusion)(nil),           // 57: podlaw.v1.OtherConclusion
+	(*Firing)(nil),                    // 58: podlaw.v1.Firing
+	(*Check)(nil),                     // 59: podlaw.v1.Check
+	(*DescribePolicyRequest)(nil),     // 60: podlaw.v1.DescribePolicyRequest
+	(*DescribePolicyResponse)(nil),    // 61: podlaw.v1.DescribePolicyResponse
+	(*PolicyDescription)(nil),         // 62: podlaw.v1.PolicyDescription
+	(*MinorDescription)(nil),          // 63: podlaw.v1.MinorDescription
+	(*QuestionDescription)(nil),       // 64: podlaw.v1.QuestionDescription
+	(*RuleSetDescription)(nil),        // 65: podlaw.v1.RuleSetDescription
+	nil,                               // 66: podlaw.v1.EvaluatedTemplate.PodRequestsEntry
+	nil,                               // 67: podlaw.v1.EvaluatedTemplate.PodLimitsEntry
+	nil,                               // 68: podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
+	nil,                               // 69: podlaw.v1.NodeState.MemoriesEntry
+	nil,                               // 70: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	nil,                               // 71: podlaw.v1.PodOnNode.RequestsEntry
+	nil,                               // 72: podlaw.v1.PodOnNode.LimitsEntry
+	nil,                               // 73: podlaw.v1.PodOnNode.MemoryVolumesEntry
+	nil,                               // 74: podlaw.v1.ContainerOnNode.RequestsEntry
+	nil,                               // 75: podlaw.v1.ContainerOnNode.LimitsEntry
+	nil,                               // 76: podlaw.v1.Explanation.MoreEntry
+	nil,                               // 77: podlaw.v1.Conclusions.PodRequestsEntry
+	nil,                               // 78: podlaw.v1.Conclusions.PodLimitsEntry
+	nil,                               // 79: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	nil,                               // 80: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	nil,                               // 81: podlaw.v1.Conclusions.MoreEntry
+	nil,                               // 82: podlaw.v1.OtherConclusion.EntriesEntry
+	nil,                               // 83: podlaw.v1.Firing.BindingsEntry
+	(*v1.Pod)(nil),                    // 84: podlaw.core.v1.Pod
+	(*v1.PersistentVolumeClaim)(nil),  // 85: podlaw.core.v1.PersistentVolumeClaim
+	(*v1.LimitRange)(nil),             // 86: podlaw.core.v1.LimitRange
+	(*v1.Node)(nil),                   // 87: podlaw.core.v1.Node
+	(*status.Status)(nil),             // 88: google.rpc.Status
 }
 var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	10,  // 0: podlaw.v1.EvaluateRequest.pod:type_name -> podlaw.v1.KubernetesObject
@@ -6511,135 +6886,140 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	8,   // 15: podlaw.v1.NamespaceObject.templates:type_name -> podlaw.v1.EvaluatedTemplate
 	7,   // 16: podlaw.v1.NamespaceObject.stored:type_name -> podlaw.v1.NamespaceObject
 	10,  // 17: podlaw.v1.EvaluatedTemplate.object:type_name -> podlaw.v1.KubernetesObject
-	63,  // 18: podlaw.v1.EvaluatedTemplate.pod_requests:type_name -> podlaw.v1.EvaluatedTemplate.PodRequestsEntry
-	64,  // 19: podlaw.v1.EvaluatedTemplate.pod_limits:type_name -> podlaw.v1.EvaluatedTemplate.PodLimitsEntry
-	65,  // 20: podlaw.v1.EvaluatedTemplate.quota_usage:type_name -> podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
-	46,  // 21: podlaw.v1.EvaluatedTemplate.errors:type_name -> podlaw.v1.Finding
-	81,  // 22: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
-	82,  // 23: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
-	83,  // 24: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
-	84,  // 25: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
+	66,  // 18: podlaw.v1.EvaluatedTemplate.pod_requests:type_name -> podlaw.v1.EvaluatedTemplate.PodRequestsEntry
+	67,  // 19: podlaw.v1.EvaluatedTemplate.pod_limits:type_name -> podlaw.v1.EvaluatedTemplate.PodLimitsEntry
+	68,  // 20: podlaw.v1.EvaluatedTemplate.quota_usage:type_name -> podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
+	49,  // 21: podlaw.v1.EvaluatedTemplate.errors:type_name -> podlaw.v1.Finding
+	84,  // 22: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
+	85,  // 23: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
+	86,  // 24: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
+	87,  // 25: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
 	10,  // 26: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
 	10,  // 27: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
 	12,  // 28: podlaw.v1.NodeState.disk_info:type_name -> podlaw.v1.DiskInfo
-	66,  // 29: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
-	42,  // 30: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
-	40,  // 31: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
+	69,  // 29: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
+	45,  // 30: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
+	43,  // 31: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
 	25,  // 32: podlaw.v1.EvaluateResponse.answers:type_name -> podlaw.v1.Answer
 	26,  // 33: podlaw.v1.EvaluateResponse.node_report:type_name -> podlaw.v1.NodeReport
 	2,   // 34: podlaw.v1.EvaluateResponse.outcome:type_name -> podlaw.v1.Admission
-	42,  // 35: podlaw.v1.EvaluateResponse.after_changes:type_name -> podlaw.v1.Verdict
-	42,  // 36: podlaw.v1.EvaluateResponse.without_cuts:type_name -> podlaw.v1.Verdict
+	45,  // 35: podlaw.v1.EvaluateResponse.after_changes:type_name -> podlaw.v1.Verdict
+	45,  // 36: podlaw.v1.EvaluateResponse.without_cuts:type_name -> podlaw.v1.Verdict
 	6,   // 37: podlaw.v1.BatchEvaluateRequest.requests:type_name -> podlaw.v1.EvaluateRequest
 	10,  // 38: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
 	16,  // 39: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
 	13,  // 40: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
-	85,  // 41: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
+	88,  // 41: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
 	18,  // 42: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
 	1,   // 43: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
 	11,  // 44: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
 	21,  // 45: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
-	67,  // 46: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	70,  // 46: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
 	26,  // 47: podlaw.v1.EvaluateManifestsResponse.node_report:type_name -> podlaw.v1.NodeReport
 	2,   // 48: podlaw.v1.EvaluateManifestsResponse.outcome:type_name -> podlaw.v1.Admission
 	20,  // 49: podlaw.v1.EvaluateManifestsResponse.not_checked:type_name -> podlaw.v1.Notice
 	20,  // 50: podlaw.v1.EvaluateManifestsResponse.warnings:type_name -> podlaw.v1.Notice
-	50,  // 51: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
-	50,  // 52: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
-	42,  // 53: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
-	40,  // 54: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
+	53,  // 51: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
+	53,  // 52: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
+	45,  // 53: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
+	43,  // 54: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
 	24,  // 55: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
 	25,  // 56: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
 	22,  // 57: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
 	2,   // 58: podlaw.v1.ObjectAnswer.outcome:type_name -> podlaw.v1.Admission
 	23,  // 59: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
-	43,  // 60: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
-	50,  // 61: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
-	42,  // 62: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
-	27,  // 63: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
-	46,  // 64: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
-	48,  // 65: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
-	29,  // 66: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
-	68,  // 67: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
-	69,  // 68: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
-	30,  // 69: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
-	33,  // 70: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	32,  // 71: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
-	70,  // 72: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
-	34,  // 73: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
-	38,  // 74: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
-	39,  // 75: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
-	46,  // 76: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
-	28,  // 77: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
-	27,  // 78: podlaw.v1.PodOnNode.after_fix:type_name -> podlaw.v1.PodOnNode
-	3,   // 79: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
-	31,  // 80: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
-	33,  // 81: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	71,  // 82: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
-	72,  // 83: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
-	35,  // 84: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
-	36,  // 85: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
-	35,  // 86: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
-	37,  // 87: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
-	3,   // 88: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
-	41,  // 89: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
-	46,  // 90: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
-	52,  // 91: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
-	53,  // 92: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
-	46,  // 93: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
-	52,  // 94: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
-	53,  // 95: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
-	10,  // 96: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
-	55,  // 97: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
-	10,  // 98: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
-	10,  // 99: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	56,  // 100: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
-	27,  // 101: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
-	73,  // 102: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
-	4,   // 103: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
-	43,  // 104: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
-	45,  // 105: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
-	44,  // 106: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
-	48,  // 107: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
-	49,  // 108: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
-	50,  // 109: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
-	47,  // 110: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
-	50,  // 111: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
-	5,   // 112: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
-	43,  // 113: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
-	51,  // 114: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
-	50,  // 115: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
-	51,  // 116: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
-	74,  // 117: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
-	75,  // 118: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
-	76,  // 119: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	77,  // 120: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	78,  // 121: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
-	79,  // 122: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
-	43,  // 123: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
-	80,  // 124: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
-	44,  // 125: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
-	43,  // 126: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
-	45,  // 127: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
-	44,  // 128: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
-	59,  // 129: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
-	60,  // 130: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
-	61,  // 131: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
-	62,  // 132: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
-	54,  // 133: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
-	6,   // 134: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
-	14,  // 135: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
-	17,  // 136: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
-	57,  // 137: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
-	13,  // 138: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
-	15,  // 139: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
-	19,  // 140: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
-	58,  // 141: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
-	138, // [138:142] is the sub-list for method output_type
-	134, // [134:138] is the sub-list for method input_type
-	134, // [134:134] is the sub-list for extension type_name
-	134, // [134:134] is the sub-list for extension extendee
-	0,   // [0:134] is the sub-list for field type_name
+	46,  // 60: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
+	53,  // 61: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
+	45,  // 62: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
+	29,  // 63: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
+	49,  // 64: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
+	27,  // 65: podlaw.v1.NodeReport.pressures:type_name -> podlaw.v1.Pressure
+	28,  // 66: podlaw.v1.Pressure.pods:type_name -> podlaw.v1.Consumer
+	28,  // 67: podlaw.v1.Pressure.outside_pods:type_name -> podlaw.v1.Consumer
+	28,  // 68: podlaw.v1.Consumer.parts:type_name -> podlaw.v1.Consumer
+	51,  // 69: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
+	32,  // 70: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
+	71,  // 71: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
+	72,  // 72: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
+	33,  // 73: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
+	36,  // 74: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	35,  // 75: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
+	73,  // 76: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
+	37,  // 77: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
+	41,  // 78: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
+	42,  // 79: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
+	49,  // 80: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
+	31,  // 81: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
+	29,  // 82: podlaw.v1.PodOnNode.after_fix:type_name -> podlaw.v1.PodOnNode
+	30,  // 83: podlaw.v1.PodOnNode.remarks:type_name -> podlaw.v1.Remark
+	3,   // 84: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
+	34,  // 85: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
+	36,  // 86: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	74,  // 87: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
+	75,  // 88: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
+	38,  // 89: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
+	39,  // 90: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
+	38,  // 91: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
+	40,  // 92: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
+	3,   // 93: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
+	44,  // 94: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
+	49,  // 95: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
+	55,  // 96: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
+	56,  // 97: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
+	49,  // 98: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
+	55,  // 99: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
+	56,  // 100: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
+	10,  // 101: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
+	58,  // 102: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
+	10,  // 103: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
+	10,  // 104: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	59,  // 105: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
+	29,  // 106: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
+	76,  // 107: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
+	4,   // 108: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
+	46,  // 109: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
+	48,  // 110: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
+	47,  // 111: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
+	51,  // 112: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
+	52,  // 113: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
+	53,  // 114: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
+	50,  // 115: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
+	53,  // 116: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
+	5,   // 117: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
+	46,  // 118: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
+	54,  // 119: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
+	53,  // 120: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
+	54,  // 121: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
+	77,  // 122: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
+	78,  // 123: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
+	79,  // 124: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	80,  // 125: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	81,  // 126: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
+	82,  // 127: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
+	46,  // 128: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
+	83,  // 129: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
+	47,  // 130: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
+	46,  // 131: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
+	48,  // 132: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
+	47,  // 133: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
+	62,  // 134: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
+	63,  // 135: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
+	64,  // 136: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
+	65,  // 137: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
+	57,  // 138: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
+	6,   // 139: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
+	14,  // 140: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
+	17,  // 141: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
+	60,  // 142: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
+	13,  // 143: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
+	15,  // 144: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
+	19,  // 145: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
+	61,  // 146: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
+	143, // [143:147] is the sub-list for method output_type
+	139, // [139:143] is the sub-list for method input_type
+	139, // [139:139] is the sub-list for extension type_name
+	139, // [139:139] is the sub-list for extension extendee
+	0,   // [0:139] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_v1_policy_proto_init() }
@@ -6659,16 +7039,18 @@ func file_podlaw_v1_policy_proto_init() {
 		(*BatchResult_Response)(nil),
 		(*BatchResult_Error)(nil),
 	}
-	file_podlaw_v1_policy_proto_msgTypes[26].OneofWrappers = []any{}
-	file_podlaw_v1_policy_proto_msgTypes[27].OneofWrappers = []any{}
-	file_podlaw_v1_policy_proto_msgTypes[33].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[21].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[24].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[29].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[30].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[36].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_podlaw_v1_policy_proto_rawDesc), len(file_podlaw_v1_policy_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   75,
+			NumMessages:   78,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

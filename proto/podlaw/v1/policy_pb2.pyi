@@ -434,19 +434,67 @@ class Answer(_message.Message):
     def __init__(self, question: _Optional[str] = ..., about: _Optional[str] = ..., verdict: _Optional[_Union[Verdict, _Mapping]] = ..., refused: _Optional[str] = ...) -> None: ...
 
 class NodeReport(_message.Message):
-    __slots__ = ("name", "pods", "findings", "conditions")
+    __slots__ = ("name", "pods", "findings", "conditions", "pressures")
     NAME_FIELD_NUMBER: _ClassVar[int]
     PODS_FIELD_NUMBER: _ClassVar[int]
     FINDINGS_FIELD_NUMBER: _ClassVar[int]
     CONDITIONS_FIELD_NUMBER: _ClassVar[int]
+    PRESSURES_FIELD_NUMBER: _ClassVar[int]
     name: str
     pods: _containers.RepeatedCompositeFieldContainer[PodOnNode]
     findings: _containers.RepeatedCompositeFieldContainer[Finding]
     conditions: _containers.RepeatedScalarFieldContainer[str]
-    def __init__(self, name: _Optional[str] = ..., pods: _Optional[_Iterable[_Union[PodOnNode, _Mapping]]] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., conditions: _Optional[_Iterable[str]] = ...) -> None: ...
+    pressures: _containers.RepeatedCompositeFieldContainer[Pressure]
+    def __init__(self, name: _Optional[str] = ..., pods: _Optional[_Iterable[_Union[PodOnNode, _Mapping]]] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., conditions: _Optional[_Iterable[str]] = ..., pressures: _Optional[_Iterable[_Union[Pressure, _Mapping]]] = ...) -> None: ...
+
+class Pressure(_message.Message):
+    __slots__ = ("signal", "signals", "resource", "state", "available", "capacity", "threshold", "is_assumed", "title", "summary", "pods", "outside_pods", "order", "advice")
+    SIGNAL_FIELD_NUMBER: _ClassVar[int]
+    SIGNALS_FIELD_NUMBER: _ClassVar[int]
+    RESOURCE_FIELD_NUMBER: _ClassVar[int]
+    STATE_FIELD_NUMBER: _ClassVar[int]
+    AVAILABLE_FIELD_NUMBER: _ClassVar[int]
+    CAPACITY_FIELD_NUMBER: _ClassVar[int]
+    THRESHOLD_FIELD_NUMBER: _ClassVar[int]
+    IS_ASSUMED_FIELD_NUMBER: _ClassVar[int]
+    TITLE_FIELD_NUMBER: _ClassVar[int]
+    SUMMARY_FIELD_NUMBER: _ClassVar[int]
+    PODS_FIELD_NUMBER: _ClassVar[int]
+    OUTSIDE_PODS_FIELD_NUMBER: _ClassVar[int]
+    ORDER_FIELD_NUMBER: _ClassVar[int]
+    ADVICE_FIELD_NUMBER: _ClassVar[int]
+    signal: str
+    signals: _containers.RepeatedScalarFieldContainer[str]
+    resource: str
+    state: str
+    available: int
+    capacity: int
+    threshold: int
+    is_assumed: bool
+    title: str
+    summary: str
+    pods: _containers.RepeatedCompositeFieldContainer[Consumer]
+    outside_pods: Consumer
+    order: str
+    advice: _containers.RepeatedScalarFieldContainer[str]
+    def __init__(self, signal: _Optional[str] = ..., signals: _Optional[_Iterable[str]] = ..., resource: _Optional[str] = ..., state: _Optional[str] = ..., available: _Optional[int] = ..., capacity: _Optional[int] = ..., threshold: _Optional[int] = ..., is_assumed: bool = ..., title: _Optional[str] = ..., summary: _Optional[str] = ..., pods: _Optional[_Iterable[_Union[Consumer, _Mapping]]] = ..., outside_pods: _Optional[_Union[Consumer, _Mapping]] = ..., order: _Optional[str] = ..., advice: _Optional[_Iterable[str]] = ...) -> None: ...
+
+class Consumer(_message.Message):
+    __slots__ = ("name", "usage", "parts", "pod", "is_needed")
+    NAME_FIELD_NUMBER: _ClassVar[int]
+    USAGE_FIELD_NUMBER: _ClassVar[int]
+    PARTS_FIELD_NUMBER: _ClassVar[int]
+    POD_FIELD_NUMBER: _ClassVar[int]
+    IS_NEEDED_FIELD_NUMBER: _ClassVar[int]
+    name: str
+    usage: int
+    parts: _containers.RepeatedCompositeFieldContainer[Consumer]
+    pod: str
+    is_needed: bool
+    def __init__(self, name: _Optional[str] = ..., usage: _Optional[int] = ..., parts: _Optional[_Iterable[_Union[Consumer, _Mapping]]] = ..., pod: _Optional[str] = ..., is_needed: bool = ...) -> None: ...
 
 class PodOnNode(_message.Message):
-    __slots__ = ("object", "about", "node_name", "qos", "requests", "limits", "fit", "cgroup", "containers", "memory_volumes", "storage", "eviction", "ranks", "findings", "unknown", "after_fix")
+    __slots__ = ("object", "about", "node_name", "qos", "requests", "limits", "fit", "cgroup", "containers", "memory_volumes", "storage", "eviction", "ranks", "findings", "unknown", "after_fix", "remarks")
     class RequestsEntry(_message.Message):
         __slots__ = ("key", "value")
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -484,6 +532,7 @@ class PodOnNode(_message.Message):
     FINDINGS_FIELD_NUMBER: _ClassVar[int]
     UNKNOWN_FIELD_NUMBER: _ClassVar[int]
     AFTER_FIX_FIELD_NUMBER: _ClassVar[int]
+    REMARKS_FIELD_NUMBER: _ClassVar[int]
     object: ObjectReference
     about: str
     node_name: str
@@ -500,7 +549,20 @@ class PodOnNode(_message.Message):
     findings: _containers.RepeatedCompositeFieldContainer[Finding]
     unknown: _containers.RepeatedCompositeFieldContainer[Unknown]
     after_fix: PodOnNode
-    def __init__(self, object: _Optional[_Union[ObjectReference, _Mapping]] = ..., about: _Optional[str] = ..., node_name: _Optional[str] = ..., qos: _Optional[_Union[QualityOfService, _Mapping]] = ..., requests: _Optional[_Mapping[str, str]] = ..., limits: _Optional[_Mapping[str, str]] = ..., fit: _Optional[_Union[Fit, _Mapping]] = ..., cgroup: _Optional[_Union[Cgroup, _Mapping]] = ..., containers: _Optional[_Iterable[_Union[ContainerOnNode, _Mapping]]] = ..., memory_volumes: _Optional[_Mapping[str, str]] = ..., storage: _Optional[_Union[LocalStorage, _Mapping]] = ..., eviction: _Optional[_Union[Eviction, _Mapping]] = ..., ranks: _Optional[_Iterable[_Union[EvictionRank, _Mapping]]] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., unknown: _Optional[_Iterable[_Union[Unknown, _Mapping]]] = ..., after_fix: _Optional[_Union[PodOnNode, _Mapping]] = ...) -> None: ...
+    remarks: _containers.RepeatedCompositeFieldContainer[Remark]
+    def __init__(self, object: _Optional[_Union[ObjectReference, _Mapping]] = ..., about: _Optional[str] = ..., node_name: _Optional[str] = ..., qos: _Optional[_Union[QualityOfService, _Mapping]] = ..., requests: _Optional[_Mapping[str, str]] = ..., limits: _Optional[_Mapping[str, str]] = ..., fit: _Optional[_Union[Fit, _Mapping]] = ..., cgroup: _Optional[_Union[Cgroup, _Mapping]] = ..., containers: _Optional[_Iterable[_Union[ContainerOnNode, _Mapping]]] = ..., memory_volumes: _Optional[_Mapping[str, str]] = ..., storage: _Optional[_Union[LocalStorage, _Mapping]] = ..., eviction: _Optional[_Union[Eviction, _Mapping]] = ..., ranks: _Optional[_Iterable[_Union[EvictionRank, _Mapping]]] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., unknown: _Optional[_Iterable[_Union[Unknown, _Mapping]]] = ..., after_fix: _Optional[_Union[PodOnNode, _Mapping]] = ..., remarks: _Optional[_Iterable[_Union[Remark, _Mapping]]] = ...) -> None: ...
+
+class Remark(_message.Message):
+    __slots__ = ("kind", "part", "text", "bytes")
+    KIND_FIELD_NUMBER: _ClassVar[int]
+    PART_FIELD_NUMBER: _ClassVar[int]
+    TEXT_FIELD_NUMBER: _ClassVar[int]
+    BYTES_FIELD_NUMBER: _ClassVar[int]
+    kind: str
+    part: str
+    text: str
+    bytes: int
+    def __init__(self, kind: _Optional[str] = ..., part: _Optional[str] = ..., text: _Optional[str] = ..., bytes: _Optional[int] = ...) -> None: ...
 
 class Unknown(_message.Message):
     __slots__ = ("part", "input", "reason")

@@ -144,6 +144,8 @@ type ObjectMeta struct {
 	Uid string `protobuf:"bytes,5,opt,name=uid,proto3" json:"uid,omitempty"`
 	// The resource version.
 	ResourceVersion string `protobuf:"bytes,6,opt,name=resource_version,json=resourceVersion,proto3" json:"resource_version,omitempty"`
+	// The number of its spec: 1 at first, and one more for each change.
+	Generation int64 `protobuf:"varint,7,opt,name=generation,proto3" json:"generation,omitempty"`
 	// The time of deletion. Absent if the object is not being deleted.
 	DeletionTimestamp *Time `protobuf:"bytes,9,opt,name=deletion_timestamp,json=deletionTimestamp,proto3" json:"deletion_timestamp,omitempty"`
 	// The labels.
@@ -217,6 +219,13 @@ func (x *ObjectMeta) GetResourceVersion() string {
 		return x.ResourceVersion
 	}
 	return ""
+}
+
+func (x *ObjectMeta) GetGeneration() int64 {
+	if x != nil {
+		return x.Generation
+	}
+	return 0
 }
 
 func (x *ObjectMeta) GetDeletionTimestamp() *Time {
@@ -841,8 +850,10 @@ type Container struct {
 	RestartPolicy *string `protobuf:"bytes,24,opt,name=restart_policy,json=restartPolicy,proto3,oneof" json:"restart_policy,omitempty"`
 	// The image pull policy.
 	ImagePullPolicy string `protobuf:"bytes,14,opt,name=image_pull_policy,json=imagePullPolicy,proto3" json:"image_pull_policy,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// The volumes that it mounts.
+	VolumeMounts  []*VolumeMount `protobuf:"bytes,9,rep,name=volume_mounts,json=volumeMounts,proto3" json:"volume_mounts,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Container) Reset() {
@@ -924,6 +935,77 @@ func (x *Container) GetImagePullPolicy() string {
 	return ""
 }
 
+func (x *Container) GetVolumeMounts() []*VolumeMount {
+	if x != nil {
+		return x.VolumeMounts
+	}
+	return nil
+}
+
+// v1.VolumeMount.
+type VolumeMount struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The name of the volume.
+	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	// Whether the container cannot write to it.
+	ReadOnly bool `protobuf:"varint,2,opt,name=read_only,json=readOnly,proto3" json:"read_only,omitempty"`
+	// Its place in the container.
+	MountPath     string `protobuf:"bytes,3,opt,name=mount_path,json=mountPath,proto3" json:"mount_path,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *VolumeMount) Reset() {
+	*x = VolumeMount{}
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *VolumeMount) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*VolumeMount) ProtoMessage() {}
+
+func (x *VolumeMount) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use VolumeMount.ProtoReflect.Descriptor instead.
+func (*VolumeMount) Descriptor() ([]byte, []int) {
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *VolumeMount) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *VolumeMount) GetReadOnly() bool {
+	if x != nil {
+		return x.ReadOnly
+	}
+	return false
+}
+
+func (x *VolumeMount) GetMountPath() string {
+	if x != nil {
+		return x.MountPath
+	}
+	return ""
+}
+
 // v1.EphemeralContainer. In JSON, the fields of its first member are its own.
 type EphemeralContainer struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -937,7 +1019,7 @@ type EphemeralContainer struct {
 
 func (x *EphemeralContainer) Reset() {
 	*x = EphemeralContainer{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[12]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -949,7 +1031,7 @@ func (x *EphemeralContainer) String() string {
 func (*EphemeralContainer) ProtoMessage() {}
 
 func (x *EphemeralContainer) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[12]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -962,7 +1044,7 @@ func (x *EphemeralContainer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EphemeralContainer.ProtoReflect.Descriptor instead.
 func (*EphemeralContainer) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{12}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *EphemeralContainer) GetEphemeralContainerCommon() *EphemeralContainerCommon {
@@ -1002,7 +1084,7 @@ type EphemeralContainerCommon struct {
 
 func (x *EphemeralContainerCommon) Reset() {
 	*x = EphemeralContainerCommon{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[13]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1014,7 +1096,7 @@ func (x *EphemeralContainerCommon) String() string {
 func (*EphemeralContainerCommon) ProtoMessage() {}
 
 func (x *EphemeralContainerCommon) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[13]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1027,7 +1109,7 @@ func (x *EphemeralContainerCommon) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EphemeralContainerCommon.ProtoReflect.Descriptor instead.
 func (*EphemeralContainerCommon) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{13}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *EphemeralContainerCommon) GetName() string {
@@ -1094,7 +1176,7 @@ type EnvVar struct {
 
 func (x *EnvVar) Reset() {
 	*x = EnvVar{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[14]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1106,7 +1188,7 @@ func (x *EnvVar) String() string {
 func (*EnvVar) ProtoMessage() {}
 
 func (x *EnvVar) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[14]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1119,7 +1201,7 @@ func (x *EnvVar) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EnvVar.ProtoReflect.Descriptor instead.
 func (*EnvVar) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{14}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *EnvVar) GetName() string {
@@ -1154,7 +1236,7 @@ type EnvVarSource struct {
 
 func (x *EnvVarSource) Reset() {
 	*x = EnvVarSource{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[15]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1166,7 +1248,7 @@ func (x *EnvVarSource) String() string {
 func (*EnvVarSource) ProtoMessage() {}
 
 func (x *EnvVarSource) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[15]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1179,7 +1261,7 @@ func (x *EnvVarSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EnvVarSource.ProtoReflect.Descriptor instead.
 func (*EnvVarSource) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{15}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *EnvVarSource) GetResourceFieldRef() *ResourceFieldSelector {
@@ -1204,7 +1286,7 @@ type ResourceFieldSelector struct {
 
 func (x *ResourceFieldSelector) Reset() {
 	*x = ResourceFieldSelector{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[16]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1216,7 +1298,7 @@ func (x *ResourceFieldSelector) String() string {
 func (*ResourceFieldSelector) ProtoMessage() {}
 
 func (x *ResourceFieldSelector) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[16]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1229,7 +1311,7 @@ func (x *ResourceFieldSelector) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResourceFieldSelector.ProtoReflect.Descriptor instead.
 func (*ResourceFieldSelector) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{16}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *ResourceFieldSelector) GetContainerName() string {
@@ -1268,7 +1350,7 @@ type ResourceRequirements struct {
 
 func (x *ResourceRequirements) Reset() {
 	*x = ResourceRequirements{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[17]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1280,7 +1362,7 @@ func (x *ResourceRequirements) String() string {
 func (*ResourceRequirements) ProtoMessage() {}
 
 func (x *ResourceRequirements) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[17]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1293,7 +1375,7 @@ func (x *ResourceRequirements) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResourceRequirements.ProtoReflect.Descriptor instead.
 func (*ResourceRequirements) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{17}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ResourceRequirements) GetLimits() map[string]*Quantity {
@@ -1330,7 +1412,7 @@ type ResourceClaim struct {
 
 func (x *ResourceClaim) Reset() {
 	*x = ResourceClaim{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[18]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1342,7 +1424,7 @@ func (x *ResourceClaim) String() string {
 func (*ResourceClaim) ProtoMessage() {}
 
 func (x *ResourceClaim) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[18]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1355,7 +1437,7 @@ func (x *ResourceClaim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResourceClaim.ProtoReflect.Descriptor instead.
 func (*ResourceClaim) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{18}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ResourceClaim) GetName() string {
@@ -1385,7 +1467,7 @@ type ContainerResizePolicy struct {
 
 func (x *ContainerResizePolicy) Reset() {
 	*x = ContainerResizePolicy{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[19]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1397,7 +1479,7 @@ func (x *ContainerResizePolicy) String() string {
 func (*ContainerResizePolicy) ProtoMessage() {}
 
 func (x *ContainerResizePolicy) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[19]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1410,7 +1492,7 @@ func (x *ContainerResizePolicy) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContainerResizePolicy.ProtoReflect.Descriptor instead.
 func (*ContainerResizePolicy) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{19}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *ContainerResizePolicy) GetResourceName() string {
@@ -1440,7 +1522,7 @@ type Volume struct {
 
 func (x *Volume) Reset() {
 	*x = Volume{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[20]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1452,7 +1534,7 @@ func (x *Volume) String() string {
 func (*Volume) ProtoMessage() {}
 
 func (x *Volume) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[20]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1465,7 +1547,7 @@ func (x *Volume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Volume.ProtoReflect.Descriptor instead.
 func (*Volume) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{20}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *Volume) GetName() string {
@@ -1501,7 +1583,7 @@ type VolumeSource struct {
 
 func (x *VolumeSource) Reset() {
 	*x = VolumeSource{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[21]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1513,7 +1595,7 @@ func (x *VolumeSource) String() string {
 func (*VolumeSource) ProtoMessage() {}
 
 func (x *VolumeSource) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[21]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1526,7 +1608,7 @@ func (x *VolumeSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeSource.ProtoReflect.Descriptor instead.
 func (*VolumeSource) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{21}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *VolumeSource) GetEmptyDir() *EmptyDirVolumeSource {
@@ -1577,7 +1659,7 @@ type EmptyDirVolumeSource struct {
 
 func (x *EmptyDirVolumeSource) Reset() {
 	*x = EmptyDirVolumeSource{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[22]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1589,7 +1671,7 @@ func (x *EmptyDirVolumeSource) String() string {
 func (*EmptyDirVolumeSource) ProtoMessage() {}
 
 func (x *EmptyDirVolumeSource) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[22]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1602,7 +1684,7 @@ func (x *EmptyDirVolumeSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EmptyDirVolumeSource.ProtoReflect.Descriptor instead.
 func (*EmptyDirVolumeSource) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{22}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *EmptyDirVolumeSource) GetMedium() string {
@@ -1632,7 +1714,7 @@ type PersistentVolumeClaimVolumeSource struct {
 
 func (x *PersistentVolumeClaimVolumeSource) Reset() {
 	*x = PersistentVolumeClaimVolumeSource{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[23]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1644,7 +1726,7 @@ func (x *PersistentVolumeClaimVolumeSource) String() string {
 func (*PersistentVolumeClaimVolumeSource) ProtoMessage() {}
 
 func (x *PersistentVolumeClaimVolumeSource) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[23]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1657,7 +1739,7 @@ func (x *PersistentVolumeClaimVolumeSource) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use PersistentVolumeClaimVolumeSource.ProtoReflect.Descriptor instead.
 func (*PersistentVolumeClaimVolumeSource) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{23}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *PersistentVolumeClaimVolumeSource) GetClaimName() string {
@@ -1685,7 +1767,7 @@ type DownwardAPIVolumeSource struct {
 
 func (x *DownwardAPIVolumeSource) Reset() {
 	*x = DownwardAPIVolumeSource{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[24]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1697,7 +1779,7 @@ func (x *DownwardAPIVolumeSource) String() string {
 func (*DownwardAPIVolumeSource) ProtoMessage() {}
 
 func (x *DownwardAPIVolumeSource) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[24]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1710,7 +1792,7 @@ func (x *DownwardAPIVolumeSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DownwardAPIVolumeSource.ProtoReflect.Descriptor instead.
 func (*DownwardAPIVolumeSource) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{24}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *DownwardAPIVolumeSource) GetItems() []*DownwardAPIVolumeFile {
@@ -1733,7 +1815,7 @@ type DownwardAPIVolumeFile struct {
 
 func (x *DownwardAPIVolumeFile) Reset() {
 	*x = DownwardAPIVolumeFile{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[25]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1745,7 +1827,7 @@ func (x *DownwardAPIVolumeFile) String() string {
 func (*DownwardAPIVolumeFile) ProtoMessage() {}
 
 func (x *DownwardAPIVolumeFile) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[25]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1758,7 +1840,7 @@ func (x *DownwardAPIVolumeFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DownwardAPIVolumeFile.ProtoReflect.Descriptor instead.
 func (*DownwardAPIVolumeFile) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{25}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *DownwardAPIVolumeFile) GetPath() string {
@@ -1786,7 +1868,7 @@ type ProjectedVolumeSource struct {
 
 func (x *ProjectedVolumeSource) Reset() {
 	*x = ProjectedVolumeSource{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[26]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1798,7 +1880,7 @@ func (x *ProjectedVolumeSource) String() string {
 func (*ProjectedVolumeSource) ProtoMessage() {}
 
 func (x *ProjectedVolumeSource) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[26]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1811,7 +1893,7 @@ func (x *ProjectedVolumeSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProjectedVolumeSource.ProtoReflect.Descriptor instead.
 func (*ProjectedVolumeSource) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{26}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *ProjectedVolumeSource) GetSources() []*VolumeProjection {
@@ -1832,7 +1914,7 @@ type VolumeProjection struct {
 
 func (x *VolumeProjection) Reset() {
 	*x = VolumeProjection{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[27]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1844,7 +1926,7 @@ func (x *VolumeProjection) String() string {
 func (*VolumeProjection) ProtoMessage() {}
 
 func (x *VolumeProjection) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[27]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1857,7 +1939,7 @@ func (x *VolumeProjection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeProjection.ProtoReflect.Descriptor instead.
 func (*VolumeProjection) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{27}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *VolumeProjection) GetDownwardApi() *DownwardAPIProjection {
@@ -1878,7 +1960,7 @@ type DownwardAPIProjection struct {
 
 func (x *DownwardAPIProjection) Reset() {
 	*x = DownwardAPIProjection{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[28]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1890,7 +1972,7 @@ func (x *DownwardAPIProjection) String() string {
 func (*DownwardAPIProjection) ProtoMessage() {}
 
 func (x *DownwardAPIProjection) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[28]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1903,7 +1985,7 @@ func (x *DownwardAPIProjection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DownwardAPIProjection.ProtoReflect.Descriptor instead.
 func (*DownwardAPIProjection) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{28}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *DownwardAPIProjection) GetItems() []*DownwardAPIVolumeFile {
@@ -1924,7 +2006,7 @@ type EphemeralVolumeSource struct {
 
 func (x *EphemeralVolumeSource) Reset() {
 	*x = EphemeralVolumeSource{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[29]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1936,7 +2018,7 @@ func (x *EphemeralVolumeSource) String() string {
 func (*EphemeralVolumeSource) ProtoMessage() {}
 
 func (x *EphemeralVolumeSource) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[29]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1949,7 +2031,7 @@ func (x *EphemeralVolumeSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EphemeralVolumeSource.ProtoReflect.Descriptor instead.
 func (*EphemeralVolumeSource) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{29}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *EphemeralVolumeSource) GetVolumeClaimTemplate() *PersistentVolumeClaimTemplate {
@@ -1972,7 +2054,7 @@ type PersistentVolumeClaimTemplate struct {
 
 func (x *PersistentVolumeClaimTemplate) Reset() {
 	*x = PersistentVolumeClaimTemplate{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[30]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1984,7 +2066,7 @@ func (x *PersistentVolumeClaimTemplate) String() string {
 func (*PersistentVolumeClaimTemplate) ProtoMessage() {}
 
 func (x *PersistentVolumeClaimTemplate) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[30]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1997,7 +2079,7 @@ func (x *PersistentVolumeClaimTemplate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PersistentVolumeClaimTemplate.ProtoReflect.Descriptor instead.
 func (*PersistentVolumeClaimTemplate) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{30}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *PersistentVolumeClaimTemplate) GetMetadata() *ObjectMeta {
@@ -2025,7 +2107,7 @@ type PodOS struct {
 
 func (x *PodOS) Reset() {
 	*x = PodOS{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[31]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2037,7 +2119,7 @@ func (x *PodOS) String() string {
 func (*PodOS) ProtoMessage() {}
 
 func (x *PodOS) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[31]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2050,7 +2132,7 @@ func (x *PodOS) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PodOS.ProtoReflect.Descriptor instead.
 func (*PodOS) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{31}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *PodOS) GetName() string {
@@ -2079,7 +2161,7 @@ type Toleration struct {
 
 func (x *Toleration) Reset() {
 	*x = Toleration{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[32]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2091,7 +2173,7 @@ func (x *Toleration) String() string {
 func (*Toleration) ProtoMessage() {}
 
 func (x *Toleration) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[32]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2104,7 +2186,7 @@ func (x *Toleration) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Toleration.ProtoReflect.Descriptor instead.
 func (*Toleration) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{32}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *Toleration) GetKey() string {
@@ -2153,7 +2235,7 @@ type PodSchedulingGate struct {
 
 func (x *PodSchedulingGate) Reset() {
 	*x = PodSchedulingGate{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[33]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2165,7 +2247,7 @@ func (x *PodSchedulingGate) String() string {
 func (*PodSchedulingGate) ProtoMessage() {}
 
 func (x *PodSchedulingGate) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[33]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2178,7 +2260,7 @@ func (x *PodSchedulingGate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PodSchedulingGate.ProtoReflect.Descriptor instead.
 func (*PodSchedulingGate) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{33}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *PodSchedulingGate) GetName() string {
@@ -2203,7 +2285,7 @@ type PodResourceClaim struct {
 
 func (x *PodResourceClaim) Reset() {
 	*x = PodResourceClaim{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[34]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2215,7 +2297,7 @@ func (x *PodResourceClaim) String() string {
 func (*PodResourceClaim) ProtoMessage() {}
 
 func (x *PodResourceClaim) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[34]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2228,7 +2310,7 @@ func (x *PodResourceClaim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PodResourceClaim.ProtoReflect.Descriptor instead.
 func (*PodResourceClaim) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{34}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *PodResourceClaim) GetName() string {
@@ -2279,7 +2361,7 @@ type PodStatus struct {
 
 func (x *PodStatus) Reset() {
 	*x = PodStatus{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[35]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2291,7 +2373,7 @@ func (x *PodStatus) String() string {
 func (*PodStatus) ProtoMessage() {}
 
 func (x *PodStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[35]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2304,7 +2386,7 @@ func (x *PodStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PodStatus.ProtoReflect.Descriptor instead.
 func (*PodStatus) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{35}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *PodStatus) GetPhase() string {
@@ -2387,7 +2469,7 @@ type PodCondition struct {
 
 func (x *PodCondition) Reset() {
 	*x = PodCondition{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[36]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2399,7 +2481,7 @@ func (x *PodCondition) String() string {
 func (*PodCondition) ProtoMessage() {}
 
 func (x *PodCondition) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[36]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2412,7 +2494,7 @@ func (x *PodCondition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PodCondition.ProtoReflect.Descriptor instead.
 func (*PodCondition) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{36}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *PodCondition) GetType() string {
@@ -2460,7 +2542,7 @@ type ContainerStatus struct {
 
 func (x *ContainerStatus) Reset() {
 	*x = ContainerStatus{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[37]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2472,7 +2554,7 @@ func (x *ContainerStatus) String() string {
 func (*ContainerStatus) ProtoMessage() {}
 
 func (x *ContainerStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[37]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2485,7 +2567,7 @@ func (x *ContainerStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContainerStatus.ProtoReflect.Descriptor instead.
 func (*ContainerStatus) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{37}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *ContainerStatus) GetName() string {
@@ -2531,7 +2613,7 @@ type ContainerState struct {
 
 func (x *ContainerState) Reset() {
 	*x = ContainerState{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[38]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2543,7 +2625,7 @@ func (x *ContainerState) String() string {
 func (*ContainerState) ProtoMessage() {}
 
 func (x *ContainerState) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[38]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2556,7 +2638,7 @@ func (x *ContainerState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContainerState.ProtoReflect.Descriptor instead.
 func (*ContainerState) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{38}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *ContainerState) GetWaiting() *ContainerStateWaiting {
@@ -2591,7 +2673,7 @@ type ContainerStateWaiting struct {
 
 func (x *ContainerStateWaiting) Reset() {
 	*x = ContainerStateWaiting{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[39]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2603,7 +2685,7 @@ func (x *ContainerStateWaiting) String() string {
 func (*ContainerStateWaiting) ProtoMessage() {}
 
 func (x *ContainerStateWaiting) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[39]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2616,7 +2698,7 @@ func (x *ContainerStateWaiting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContainerStateWaiting.ProtoReflect.Descriptor instead.
 func (*ContainerStateWaiting) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{39}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *ContainerStateWaiting) GetReason() string {
@@ -2637,7 +2719,7 @@ type ContainerStateRunning struct {
 
 func (x *ContainerStateRunning) Reset() {
 	*x = ContainerStateRunning{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[40]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2649,7 +2731,7 @@ func (x *ContainerStateRunning) String() string {
 func (*ContainerStateRunning) ProtoMessage() {}
 
 func (x *ContainerStateRunning) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[40]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2662,7 +2744,7 @@ func (x *ContainerStateRunning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContainerStateRunning.ProtoReflect.Descriptor instead.
 func (*ContainerStateRunning) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{40}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *ContainerStateRunning) GetStartedAt() *Time {
@@ -2683,7 +2765,7 @@ type ContainerStateTerminated struct {
 
 func (x *ContainerStateTerminated) Reset() {
 	*x = ContainerStateTerminated{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[41]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2695,7 +2777,7 @@ func (x *ContainerStateTerminated) String() string {
 func (*ContainerStateTerminated) ProtoMessage() {}
 
 func (x *ContainerStateTerminated) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[41]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2708,7 +2790,7 @@ func (x *ContainerStateTerminated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContainerStateTerminated.ProtoReflect.Descriptor instead.
 func (*ContainerStateTerminated) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{41}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *ContainerStateTerminated) GetExitCode() int32 {
@@ -2733,7 +2815,7 @@ type PersistentVolumeClaim struct {
 
 func (x *PersistentVolumeClaim) Reset() {
 	*x = PersistentVolumeClaim{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[42]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2745,7 +2827,7 @@ func (x *PersistentVolumeClaim) String() string {
 func (*PersistentVolumeClaim) ProtoMessage() {}
 
 func (x *PersistentVolumeClaim) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[42]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2758,7 +2840,7 @@ func (x *PersistentVolumeClaim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PersistentVolumeClaim.ProtoReflect.Descriptor instead.
 func (*PersistentVolumeClaim) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{42}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *PersistentVolumeClaim) GetMetadata() *ObjectMeta {
@@ -2807,7 +2889,7 @@ type PersistentVolumeClaimSpec struct {
 
 func (x *PersistentVolumeClaimSpec) Reset() {
 	*x = PersistentVolumeClaimSpec{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[43]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2819,7 +2901,7 @@ func (x *PersistentVolumeClaimSpec) String() string {
 func (*PersistentVolumeClaimSpec) ProtoMessage() {}
 
 func (x *PersistentVolumeClaimSpec) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[43]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2832,7 +2914,7 @@ func (x *PersistentVolumeClaimSpec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PersistentVolumeClaimSpec.ProtoReflect.Descriptor instead.
 func (*PersistentVolumeClaimSpec) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{43}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *PersistentVolumeClaimSpec) GetAccessModes() []string {
@@ -2908,7 +2990,7 @@ type TypedObjectReference struct {
 
 func (x *TypedObjectReference) Reset() {
 	*x = TypedObjectReference{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[44]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2920,7 +3002,7 @@ func (x *TypedObjectReference) String() string {
 func (*TypedObjectReference) ProtoMessage() {}
 
 func (x *TypedObjectReference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[44]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2933,7 +3015,7 @@ func (x *TypedObjectReference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TypedObjectReference.ProtoReflect.Descriptor instead.
 func (*TypedObjectReference) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{44}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *TypedObjectReference) GetApiGroup() string {
@@ -2977,7 +3059,7 @@ type VolumeResourceRequirements struct {
 
 func (x *VolumeResourceRequirements) Reset() {
 	*x = VolumeResourceRequirements{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[45]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2989,7 +3071,7 @@ func (x *VolumeResourceRequirements) String() string {
 func (*VolumeResourceRequirements) ProtoMessage() {}
 
 func (x *VolumeResourceRequirements) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[45]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3002,7 +3084,7 @@ func (x *VolumeResourceRequirements) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeResourceRequirements.ProtoReflect.Descriptor instead.
 func (*VolumeResourceRequirements) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{45}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *VolumeResourceRequirements) GetLimits() map[string]*Quantity {
@@ -3042,7 +3124,7 @@ type PersistentVolumeClaimStatus struct {
 
 func (x *PersistentVolumeClaimStatus) Reset() {
 	*x = PersistentVolumeClaimStatus{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[46]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3054,7 +3136,7 @@ func (x *PersistentVolumeClaimStatus) String() string {
 func (*PersistentVolumeClaimStatus) ProtoMessage() {}
 
 func (x *PersistentVolumeClaimStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[46]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3067,7 +3149,7 @@ func (x *PersistentVolumeClaimStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PersistentVolumeClaimStatus.ProtoReflect.Descriptor instead.
 func (*PersistentVolumeClaimStatus) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{46}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *PersistentVolumeClaimStatus) GetPhase() string {
@@ -3130,7 +3212,7 @@ type ModifyVolumeStatus struct {
 
 func (x *ModifyVolumeStatus) Reset() {
 	*x = ModifyVolumeStatus{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[47]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3142,7 +3224,7 @@ func (x *ModifyVolumeStatus) String() string {
 func (*ModifyVolumeStatus) ProtoMessage() {}
 
 func (x *ModifyVolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[47]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3155,7 +3237,7 @@ func (x *ModifyVolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ModifyVolumeStatus.ProtoReflect.Descriptor instead.
 func (*ModifyVolumeStatus) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{47}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *ModifyVolumeStatus) GetTargetVolumeAttributesClassName() string {
@@ -3178,7 +3260,7 @@ type PersistentVolumeClaimCondition struct {
 
 func (x *PersistentVolumeClaimCondition) Reset() {
 	*x = PersistentVolumeClaimCondition{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[48]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3190,7 +3272,7 @@ func (x *PersistentVolumeClaimCondition) String() string {
 func (*PersistentVolumeClaimCondition) ProtoMessage() {}
 
 func (x *PersistentVolumeClaimCondition) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[48]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3203,7 +3285,7 @@ func (x *PersistentVolumeClaimCondition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PersistentVolumeClaimCondition.ProtoReflect.Descriptor instead.
 func (*PersistentVolumeClaimCondition) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{48}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *PersistentVolumeClaimCondition) GetType() string {
@@ -3233,7 +3315,7 @@ type LimitRange struct {
 
 func (x *LimitRange) Reset() {
 	*x = LimitRange{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[49]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3245,7 +3327,7 @@ func (x *LimitRange) String() string {
 func (*LimitRange) ProtoMessage() {}
 
 func (x *LimitRange) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[49]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3258,7 +3340,7 @@ func (x *LimitRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LimitRange.ProtoReflect.Descriptor instead.
 func (*LimitRange) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{49}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *LimitRange) GetMetadata() *ObjectMeta {
@@ -3286,7 +3368,7 @@ type LimitRangeSpec struct {
 
 func (x *LimitRangeSpec) Reset() {
 	*x = LimitRangeSpec{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[50]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3298,7 +3380,7 @@ func (x *LimitRangeSpec) String() string {
 func (*LimitRangeSpec) ProtoMessage() {}
 
 func (x *LimitRangeSpec) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[50]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3311,7 +3393,7 @@ func (x *LimitRangeSpec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LimitRangeSpec.ProtoReflect.Descriptor instead.
 func (*LimitRangeSpec) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{50}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *LimitRangeSpec) GetLimits() []*LimitRangeItem {
@@ -3342,7 +3424,7 @@ type LimitRangeItem struct {
 
 func (x *LimitRangeItem) Reset() {
 	*x = LimitRangeItem{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[51]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3354,7 +3436,7 @@ func (x *LimitRangeItem) String() string {
 func (*LimitRangeItem) ProtoMessage() {}
 
 func (x *LimitRangeItem) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[51]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3367,7 +3449,7 @@ func (x *LimitRangeItem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LimitRangeItem.ProtoReflect.Descriptor instead.
 func (*LimitRangeItem) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{51}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *LimitRangeItem) GetType() string {
@@ -3417,6 +3499,8 @@ type Node struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Its metadata.
 	Metadata *ObjectMeta `protobuf:"bytes,1,opt,name=metadata,proto3" json:"metadata,omitempty"`
+	// The spec.
+	Spec *NodeSpec `protobuf:"bytes,2,opt,name=spec,proto3" json:"spec,omitempty"`
 	// The status.
 	Status        *NodeStatus `protobuf:"bytes,3,opt,name=status,proto3" json:"status,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -3425,7 +3509,7 @@ type Node struct {
 
 func (x *Node) Reset() {
 	*x = Node{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[52]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3437,7 +3521,7 @@ func (x *Node) String() string {
 func (*Node) ProtoMessage() {}
 
 func (x *Node) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[52]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3450,7 +3534,7 @@ func (x *Node) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Node.ProtoReflect.Descriptor instead.
 func (*Node) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{52}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Node) GetMetadata() *ObjectMeta {
@@ -3460,11 +3544,128 @@ func (x *Node) GetMetadata() *ObjectMeta {
 	return nil
 }
 
+func (x *Node) GetSpec() *NodeSpec {
+	if x != nil {
+		return x.Spec
+	}
+	return nil
+}
+
 func (x *Node) GetStatus() *NodeStatus {
 	if x != nil {
 		return x.Status
 	}
 	return nil
+}
+
+// v1.NodeSpec.
+type NodeSpec struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Its taints.
+	Taints        []*Taint `protobuf:"bytes,5,rep,name=taints,proto3" json:"taints,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *NodeSpec) Reset() {
+	*x = NodeSpec{}
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[54]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *NodeSpec) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*NodeSpec) ProtoMessage() {}
+
+func (x *NodeSpec) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[54]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use NodeSpec.ProtoReflect.Descriptor instead.
+func (*NodeSpec) Descriptor() ([]byte, []int) {
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{54}
+}
+
+func (x *NodeSpec) GetTaints() []*Taint {
+	if x != nil {
+		return x.Taints
+	}
+	return nil
+}
+
+// v1.Taint.
+type Taint struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Its key.
+	Key string `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
+	// Its value.
+	Value string `protobuf:"bytes,2,opt,name=value,proto3" json:"value,omitempty"`
+	// Its effect, such as `NoSchedule`.
+	Effect        string `protobuf:"bytes,3,opt,name=effect,proto3" json:"effect,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Taint) Reset() {
+	*x = Taint{}
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[55]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Taint) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Taint) ProtoMessage() {}
+
+func (x *Taint) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[55]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Taint.ProtoReflect.Descriptor instead.
+func (*Taint) Descriptor() ([]byte, []int) {
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{55}
+}
+
+func (x *Taint) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *Taint) GetValue() string {
+	if x != nil {
+		return x.Value
+	}
+	return ""
+}
+
+func (x *Taint) GetEffect() string {
+	if x != nil {
+		return x.Effect
+	}
+	return ""
 }
 
 // v1.NodeStatus.
@@ -3484,7 +3685,7 @@ type NodeStatus struct {
 
 func (x *NodeStatus) Reset() {
 	*x = NodeStatus{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[53]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3496,7 +3697,7 @@ func (x *NodeStatus) String() string {
 func (*NodeStatus) ProtoMessage() {}
 
 func (x *NodeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[53]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3509,7 +3710,7 @@ func (x *NodeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus.ProtoReflect.Descriptor instead.
 func (*NodeStatus) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{53}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *NodeStatus) GetCapacity() map[string]*Quantity {
@@ -3553,7 +3754,7 @@ type NodeCondition struct {
 
 func (x *NodeCondition) Reset() {
 	*x = NodeCondition{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[54]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3565,7 +3766,7 @@ func (x *NodeCondition) String() string {
 func (*NodeCondition) ProtoMessage() {}
 
 func (x *NodeCondition) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[54]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3578,7 +3779,7 @@ func (x *NodeCondition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeCondition.ProtoReflect.Descriptor instead.
 func (*NodeCondition) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{54}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *NodeCondition) GetType() string {
@@ -3608,7 +3809,7 @@ type NodeSystemInfo struct {
 
 func (x *NodeSystemInfo) Reset() {
 	*x = NodeSystemInfo{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[55]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3620,7 +3821,7 @@ func (x *NodeSystemInfo) String() string {
 func (*NodeSystemInfo) ProtoMessage() {}
 
 func (x *NodeSystemInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[55]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3633,7 +3834,7 @@ func (x *NodeSystemInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeSystemInfo.ProtoReflect.Descriptor instead.
 func (*NodeSystemInfo) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{55}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *NodeSystemInfo) GetKubeletVersion() string {
@@ -3662,14 +3863,17 @@ const file_podlaw_core_v1_core_proto_rawDesc = "" +
 	"\x05nanos\x18\x02 \x01(\x05H\x01R\x05nanos\x88\x01\x01B\n" +
 	"\n" +
 	"\b_secondsB\b\n" +
-	"\x06_nanos\"\xef\x03\n" +
+	"\x06_nanos\"\x8f\x04\n" +
 	"\n" +
 	"ObjectMeta\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12#\n" +
 	"\rgenerate_name\x18\x02 \x01(\tR\fgenerateName\x12\x1c\n" +
 	"\tnamespace\x18\x03 \x01(\tR\tnamespace\x12\x10\n" +
 	"\x03uid\x18\x05 \x01(\tR\x03uid\x12)\n" +
-	"\x10resource_version\x18\x06 \x01(\tR\x0fresourceVersion\x12C\n" +
+	"\x10resource_version\x18\x06 \x01(\tR\x0fresourceVersion\x12\x1e\n" +
+	"\n" +
+	"generation\x18\a \x01(\x03R\n" +
+	"generation\x12C\n" +
 	"\x12deletion_timestamp\x18\t \x01(\v2\x14.podlaw.core.v1.TimeR\x11deletionTimestamp\x12>\n" +
 	"\x06labels\x18\v \x03(\v2&.podlaw.core.v1.ObjectMeta.LabelsEntryR\x06labels\x12M\n" +
 	"\vannotations\x18\f \x03(\v2+.podlaw.core.v1.ObjectMeta.AnnotationsEntryR\vannotations\x1a9\n" +
@@ -3737,7 +3941,7 @@ const file_podlaw_core_v1_core_proto_rawDesc = "" +
 	"\fmatch_labels\x18\x01 \x03(\v2..podlaw.core.v1.LabelSelector.MatchLabelsEntryR\vmatchLabels\x1a>\n" +
 	"\x10MatchLabelsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xda\x02\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x9c\x03\n" +
 	"\tContainer\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
 	"\x05image\x18\x02 \x01(\tR\x05image\x12(\n" +
@@ -3745,8 +3949,14 @@ const file_podlaw_core_v1_core_proto_rawDesc = "" +
 	"\tresources\x18\b \x01(\v2$.podlaw.core.v1.ResourceRequirementsR\tresources\x12J\n" +
 	"\rresize_policy\x18\x17 \x03(\v2%.podlaw.core.v1.ContainerResizePolicyR\fresizePolicy\x12*\n" +
 	"\x0erestart_policy\x18\x18 \x01(\tH\x00R\rrestartPolicy\x88\x01\x01\x12*\n" +
-	"\x11image_pull_policy\x18\x0e \x01(\tR\x0fimagePullPolicyB\x11\n" +
-	"\x0f_restart_policy\"\xb0\x01\n" +
+	"\x11image_pull_policy\x18\x0e \x01(\tR\x0fimagePullPolicy\x12@\n" +
+	"\rvolume_mounts\x18\t \x03(\v2\x1b.podlaw.core.v1.VolumeMountR\fvolumeMountsB\x11\n" +
+	"\x0f_restart_policy\"]\n" +
+	"\vVolumeMount\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1b\n" +
+	"\tread_only\x18\x02 \x01(\bR\breadOnly\x12\x1d\n" +
+	"\n" +
+	"mount_path\x18\x03 \x01(\tR\tmountPath\"\xb0\x01\n" +
 	"\x12EphemeralContainer\x12f\n" +
 	"\x1aephemeral_container_common\x18\x01 \x01(\v2(.podlaw.core.v1.EphemeralContainerCommonR\x18ephemeralContainerCommon\x122\n" +
 	"\x15target_container_name\x18\x02 \x01(\tR\x13targetContainerName\"\xe9\x02\n" +
@@ -3967,10 +4177,17 @@ const file_podlaw_core_v1_core_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\v2\x18.podlaw.core.v1.QuantityR\x05value:\x028\x01\x1aa\n" +
 	"\x19MaxLimitRequestRatioEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12.\n" +
-	"\x05value\x18\x02 \x01(\v2\x18.podlaw.core.v1.QuantityR\x05value:\x028\x01\"r\n" +
+	"\x05value\x18\x02 \x01(\v2\x18.podlaw.core.v1.QuantityR\x05value:\x028\x01\"\xa0\x01\n" +
 	"\x04Node\x126\n" +
-	"\bmetadata\x18\x01 \x01(\v2\x1a.podlaw.core.v1.ObjectMetaR\bmetadata\x122\n" +
-	"\x06status\x18\x03 \x01(\v2\x1a.podlaw.core.v1.NodeStatusR\x06status\"\xce\x03\n" +
+	"\bmetadata\x18\x01 \x01(\v2\x1a.podlaw.core.v1.ObjectMetaR\bmetadata\x12,\n" +
+	"\x04spec\x18\x02 \x01(\v2\x18.podlaw.core.v1.NodeSpecR\x04spec\x122\n" +
+	"\x06status\x18\x03 \x01(\v2\x1a.podlaw.core.v1.NodeStatusR\x06status\"9\n" +
+	"\bNodeSpec\x12-\n" +
+	"\x06taints\x18\x05 \x03(\v2\x15.podlaw.core.v1.TaintR\x06taints\"G\n" +
+	"\x05Taint\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value\x12\x16\n" +
+	"\x06effect\x18\x03 \x01(\tR\x06effect\"\xce\x03\n" +
 	"\n" +
 	"NodeStatus\x12D\n" +
 	"\bcapacity\x18\x01 \x03(\v2(.podlaw.core.v1.NodeStatus.CapacityEntryR\bcapacity\x12M\n" +
@@ -4005,7 +4222,7 @@ func file_podlaw_core_v1_core_proto_rawDescGZIP() []byte {
 	return file_podlaw_core_v1_core_proto_rawDescData
 }
 
-var file_podlaw_core_v1_core_proto_msgTypes = make([]protoimpl.MessageInfo, 76)
+var file_podlaw_core_v1_core_proto_msgTypes = make([]protoimpl.MessageInfo, 79)
 var file_podlaw_core_v1_core_proto_goTypes = []any{
 	(*Quantity)(nil),                          // 0: podlaw.core.v1.Quantity
 	(*Time)(nil),                              // 1: podlaw.core.v1.Time
@@ -4019,90 +4236,93 @@ var file_podlaw_core_v1_core_proto_goTypes = []any{
 	(*PodAffinityTerm)(nil),                   // 9: podlaw.core.v1.PodAffinityTerm
 	(*LabelSelector)(nil),                     // 10: podlaw.core.v1.LabelSelector
 	(*Container)(nil),                         // 11: podlaw.core.v1.Container
-	(*EphemeralContainer)(nil),                // 12: podlaw.core.v1.EphemeralContainer
-	(*EphemeralContainerCommon)(nil),          // 13: podlaw.core.v1.EphemeralContainerCommon
-	(*EnvVar)(nil),                            // 14: podlaw.core.v1.EnvVar
-	(*EnvVarSource)(nil),                      // 15: podlaw.core.v1.EnvVarSource
-	(*ResourceFieldSelector)(nil),             // 16: podlaw.core.v1.ResourceFieldSelector
-	(*ResourceRequirements)(nil),              // 17: podlaw.core.v1.ResourceRequirements
-	(*ResourceClaim)(nil),                     // 18: podlaw.core.v1.ResourceClaim
-	(*ContainerResizePolicy)(nil),             // 19: podlaw.core.v1.ContainerResizePolicy
-	(*Volume)(nil),                            // 20: podlaw.core.v1.Volume
-	(*VolumeSource)(nil),                      // 21: podlaw.core.v1.VolumeSource
-	(*EmptyDirVolumeSource)(nil),              // 22: podlaw.core.v1.EmptyDirVolumeSource
-	(*PersistentVolumeClaimVolumeSource)(nil), // 23: podlaw.core.v1.PersistentVolumeClaimVolumeSource
-	(*DownwardAPIVolumeSource)(nil),           // 24: podlaw.core.v1.DownwardAPIVolumeSource
-	(*DownwardAPIVolumeFile)(nil),             // 25: podlaw.core.v1.DownwardAPIVolumeFile
-	(*ProjectedVolumeSource)(nil),             // 26: podlaw.core.v1.ProjectedVolumeSource
-	(*VolumeProjection)(nil),                  // 27: podlaw.core.v1.VolumeProjection
-	(*DownwardAPIProjection)(nil),             // 28: podlaw.core.v1.DownwardAPIProjection
-	(*EphemeralVolumeSource)(nil),             // 29: podlaw.core.v1.EphemeralVolumeSource
-	(*PersistentVolumeClaimTemplate)(nil),     // 30: podlaw.core.v1.PersistentVolumeClaimTemplate
-	(*PodOS)(nil),                             // 31: podlaw.core.v1.PodOS
-	(*Toleration)(nil),                        // 32: podlaw.core.v1.Toleration
-	(*PodSchedulingGate)(nil),                 // 33: podlaw.core.v1.PodSchedulingGate
-	(*PodResourceClaim)(nil),                  // 34: podlaw.core.v1.PodResourceClaim
-	(*PodStatus)(nil),                         // 35: podlaw.core.v1.PodStatus
-	(*PodCondition)(nil),                      // 36: podlaw.core.v1.PodCondition
-	(*ContainerStatus)(nil),                   // 37: podlaw.core.v1.ContainerStatus
-	(*ContainerState)(nil),                    // 38: podlaw.core.v1.ContainerState
-	(*ContainerStateWaiting)(nil),             // 39: podlaw.core.v1.ContainerStateWaiting
-	(*ContainerStateRunning)(nil),             // 40: podlaw.core.v1.ContainerStateRunning
-	(*ContainerStateTerminated)(nil),          // 41: podlaw.core.v1.ContainerStateTerminated
-	(*PersistentVolumeClaim)(nil),             // 42: podlaw.core.v1.PersistentVolumeClaim
-	(*PersistentVolumeClaimSpec)(nil),         // 43: podlaw.core.v1.PersistentVolumeClaimSpec
-	(*TypedObjectReference)(nil),              // 44: podlaw.core.v1.TypedObjectReference
-	(*VolumeResourceRequirements)(nil),        // 45: podlaw.core.v1.VolumeResourceRequirements
-	(*PersistentVolumeClaimStatus)(nil),       // 46: podlaw.core.v1.PersistentVolumeClaimStatus
-	(*ModifyVolumeStatus)(nil),                // 47: podlaw.core.v1.ModifyVolumeStatus
-	(*PersistentVolumeClaimCondition)(nil),    // 48: podlaw.core.v1.PersistentVolumeClaimCondition
-	(*LimitRange)(nil),                        // 49: podlaw.core.v1.LimitRange
-	(*LimitRangeSpec)(nil),                    // 50: podlaw.core.v1.LimitRangeSpec
-	(*LimitRangeItem)(nil),                    // 51: podlaw.core.v1.LimitRangeItem
-	(*Node)(nil),                              // 52: podlaw.core.v1.Node
-	(*NodeStatus)(nil),                        // 53: podlaw.core.v1.NodeStatus
-	(*NodeCondition)(nil),                     // 54: podlaw.core.v1.NodeCondition
-	(*NodeSystemInfo)(nil),                    // 55: podlaw.core.v1.NodeSystemInfo
-	nil,                                       // 56: podlaw.core.v1.ObjectMeta.LabelsEntry
-	nil,                                       // 57: podlaw.core.v1.ObjectMeta.AnnotationsEntry
-	nil,                                       // 58: podlaw.core.v1.PodSpec.NodeSelectorEntry
-	nil,                                       // 59: podlaw.core.v1.PodSpec.OverheadEntry
-	nil,                                       // 60: podlaw.core.v1.LabelSelector.MatchLabelsEntry
-	nil,                                       // 61: podlaw.core.v1.ResourceRequirements.LimitsEntry
-	nil,                                       // 62: podlaw.core.v1.ResourceRequirements.RequestsEntry
-	nil,                                       // 63: podlaw.core.v1.PodStatus.AllocatedResourcesEntry
-	nil,                                       // 64: podlaw.core.v1.ContainerStatus.AllocatedResourcesEntry
-	nil,                                       // 65: podlaw.core.v1.VolumeResourceRequirements.LimitsEntry
-	nil,                                       // 66: podlaw.core.v1.VolumeResourceRequirements.RequestsEntry
-	nil,                                       // 67: podlaw.core.v1.PersistentVolumeClaimStatus.CapacityEntry
-	nil,                                       // 68: podlaw.core.v1.PersistentVolumeClaimStatus.AllocatedResourcesEntry
-	nil,                                       // 69: podlaw.core.v1.LimitRangeItem.MaxEntry
-	nil,                                       // 70: podlaw.core.v1.LimitRangeItem.MinEntry
-	nil,                                       // 71: podlaw.core.v1.LimitRangeItem.DefaultEntry
-	nil,                                       // 72: podlaw.core.v1.LimitRangeItem.DefaultRequestEntry
-	nil,                                       // 73: podlaw.core.v1.LimitRangeItem.MaxLimitRequestRatioEntry
-	nil,                                       // 74: podlaw.core.v1.NodeStatus.CapacityEntry
-	nil,                                       // 75: podlaw.core.v1.NodeStatus.AllocatableEntry
+	(*VolumeMount)(nil),                       // 12: podlaw.core.v1.VolumeMount
+	(*EphemeralContainer)(nil),                // 13: podlaw.core.v1.EphemeralContainer
+	(*EphemeralContainerCommon)(nil),          // 14: podlaw.core.v1.EphemeralContainerCommon
+	(*EnvVar)(nil),                            // 15: podlaw.core.v1.EnvVar
+	(*EnvVarSource)(nil),                      // 16: podlaw.core.v1.EnvVarSource
+	(*ResourceFieldSelector)(nil),             // 17: podlaw.core.v1.ResourceFieldSelector
+	(*ResourceRequirements)(nil),              // 18: podlaw.core.v1.ResourceRequirements
+	(*ResourceClaim)(nil),                     // 19: podlaw.core.v1.ResourceClaim
+	(*ContainerResizePolicy)(nil),             // 20: podlaw.core.v1.ContainerResizePolicy
+	(*Volume)(nil),                            // 21: podlaw.core.v1.Volume
+	(*VolumeSource)(nil),                      // 22: podlaw.core.v1.VolumeSource
+	(*EmptyDirVolumeSource)(nil),              // 23: podlaw.core.v1.EmptyDirVolumeSource
+	(*PersistentVolumeClaimVolumeSource)(nil), // 24: podlaw.core.v1.PersistentVolumeClaimVolumeSource
+	(*DownwardAPIVolumeSource)(nil),           // 25: podlaw.core.v1.DownwardAPIVolumeSource
+	(*DownwardAPIVolumeFile)(nil),             // 26: podlaw.core.v1.DownwardAPIVolumeFile
+	(*ProjectedVolumeSource)(nil),             // 27: podlaw.core.v1.ProjectedVolumeSource
+	(*VolumeProjection)(nil),                  // 28: podlaw.core.v1.VolumeProjection
+	(*DownwardAPIProjection)(nil),             // 29: podlaw.core.v1.DownwardAPIProjection
+	(*EphemeralVolumeSource)(nil),             // 30: podlaw.core.v1.EphemeralVolumeSource
+	(*PersistentVolumeClaimTemplate)(nil),     // 31: podlaw.core.v1.PersistentVolumeClaimTemplate
+	(*PodOS)(nil),                             // 32: podlaw.core.v1.PodOS
+	(*Toleration)(nil),                        // 33: podlaw.core.v1.Toleration
+	(*PodSchedulingGate)(nil),                 // 34: podlaw.core.v1.PodSchedulingGate
+	(*PodResourceClaim)(nil),                  // 35: podlaw.core.v1.PodResourceClaim
+	(*PodStatus)(nil),                         // 36: podlaw.core.v1.PodStatus
+	(*PodCondition)(nil),                      // 37: podlaw.core.v1.PodCondition
+	(*ContainerStatus)(nil),                   // 38: podlaw.core.v1.ContainerStatus
+	(*ContainerState)(nil),                    // 39: podlaw.core.v1.ContainerState
+	(*ContainerStateWaiting)(nil),             // 40: podlaw.core.v1.ContainerStateWaiting
+	(*ContainerStateRunning)(nil),             // 41: podlaw.core.v1.ContainerStateRunning
+	(*ContainerStateTerminated)(nil),          // 42: podlaw.core.v1.ContainerStateTerminated
+	(*PersistentVolumeClaim)(nil),             // 43: podlaw.core.v1.PersistentVolumeClaim
+	(*PersistentVolumeClaimSpec)(nil),         // 44: podlaw.core.v1.PersistentVolumeClaimSpec
+	(*TypedObjectReference)(nil),              // 45: podlaw.core.v1.TypedObjectReference
+	(*VolumeResourceRequirements)(nil),        // 46: podlaw.core.v1.VolumeResourceRequirements
+	(*PersistentVolumeClaimStatus)(nil),       // 47: podlaw.core.v1.PersistentVolumeClaimStatus
+	(*ModifyVolumeStatus)(nil),                // 48: podlaw.core.v1.ModifyVolumeStatus
+	(*PersistentVolumeClaimCondition)(nil),    // 49: podlaw.core.v1.PersistentVolumeClaimCondition
+	(*LimitRange)(nil),                        // 50: podlaw.core.v1.LimitRange
+	(*LimitRangeSpec)(nil),                    // 51: podlaw.core.v1.LimitRangeSpec
+	(*LimitRangeItem)(nil),                    // 52: podlaw.core.v1.LimitRangeItem
+	(*Node)(nil),                              // 53: podlaw.core.v1.Node
+	(*NodeSpec)(nil),                          // 54: podlaw.core.v1.NodeSpec
+	(*Taint)(nil),                             // 55: podlaw.core.v1.Taint
+	(*NodeStatus)(nil),                        // 56: podlaw.core.v1.NodeStatus
+	(*NodeCondition)(nil),                     // 57: podlaw.core.v1.NodeCondition
+	(*NodeSystemInfo)(nil),                    // 58: podlaw.core.v1.NodeSystemInfo
+	nil,                                       // 59: podlaw.core.v1.ObjectMeta.LabelsEntry
+	nil,                                       // 60: podlaw.core.v1.ObjectMeta.AnnotationsEntry
+	nil,                                       // 61: podlaw.core.v1.PodSpec.NodeSelectorEntry
+	nil,                                       // 62: podlaw.core.v1.PodSpec.OverheadEntry
+	nil,                                       // 63: podlaw.core.v1.LabelSelector.MatchLabelsEntry
+	nil,                                       // 64: podlaw.core.v1.ResourceRequirements.LimitsEntry
+	nil,                                       // 65: podlaw.core.v1.ResourceRequirements.RequestsEntry
+	nil,                                       // 66: podlaw.core.v1.PodStatus.AllocatedResourcesEntry
+	nil,                                       // 67: podlaw.core.v1.ContainerStatus.AllocatedResourcesEntry
+	nil,                                       // 68: podlaw.core.v1.VolumeResourceRequirements.LimitsEntry
+	nil,                                       // 69: podlaw.core.v1.VolumeResourceRequirements.RequestsEntry
+	nil,                                       // 70: podlaw.core.v1.PersistentVolumeClaimStatus.CapacityEntry
+	nil,                                       // 71: podlaw.core.v1.PersistentVolumeClaimStatus.AllocatedResourcesEntry
+	nil,                                       // 72: podlaw.core.v1.LimitRangeItem.MaxEntry
+	nil,                                       // 73: podlaw.core.v1.LimitRangeItem.MinEntry
+	nil,                                       // 74: podlaw.core.v1.LimitRangeItem.DefaultEntry
+	nil,                                       // 75: podlaw.core.v1.LimitRangeItem.DefaultRequestEntry
+	nil,                                       // 76: podlaw.core.v1.LimitRangeItem.MaxLimitRequestRatioEntry
+	nil,                                       // 77: podlaw.core.v1.NodeStatus.CapacityEntry
+	nil,                                       // 78: podlaw.core.v1.NodeStatus.AllocatableEntry
 }
 var file_podlaw_core_v1_core_proto_depIdxs = []int32{
 	1,   // 0: podlaw.core.v1.ObjectMeta.deletion_timestamp:type_name -> podlaw.core.v1.Time
-	56,  // 1: podlaw.core.v1.ObjectMeta.labels:type_name -> podlaw.core.v1.ObjectMeta.LabelsEntry
-	57,  // 2: podlaw.core.v1.ObjectMeta.annotations:type_name -> podlaw.core.v1.ObjectMeta.AnnotationsEntry
+	59,  // 1: podlaw.core.v1.ObjectMeta.labels:type_name -> podlaw.core.v1.ObjectMeta.LabelsEntry
+	60,  // 2: podlaw.core.v1.ObjectMeta.annotations:type_name -> podlaw.core.v1.ObjectMeta.AnnotationsEntry
 	2,   // 3: podlaw.core.v1.Pod.metadata:type_name -> podlaw.core.v1.ObjectMeta
 	4,   // 4: podlaw.core.v1.Pod.spec:type_name -> podlaw.core.v1.PodSpec
-	35,  // 5: podlaw.core.v1.Pod.status:type_name -> podlaw.core.v1.PodStatus
-	20,  // 6: podlaw.core.v1.PodSpec.volumes:type_name -> podlaw.core.v1.Volume
+	36,  // 5: podlaw.core.v1.Pod.status:type_name -> podlaw.core.v1.PodStatus
+	21,  // 6: podlaw.core.v1.PodSpec.volumes:type_name -> podlaw.core.v1.Volume
 	11,  // 7: podlaw.core.v1.PodSpec.containers:type_name -> podlaw.core.v1.Container
-	58,  // 8: podlaw.core.v1.PodSpec.node_selector:type_name -> podlaw.core.v1.PodSpec.NodeSelectorEntry
+	61,  // 8: podlaw.core.v1.PodSpec.node_selector:type_name -> podlaw.core.v1.PodSpec.NodeSelectorEntry
 	5,   // 9: podlaw.core.v1.PodSpec.affinity:type_name -> podlaw.core.v1.Affinity
 	11,  // 10: podlaw.core.v1.PodSpec.init_containers:type_name -> podlaw.core.v1.Container
-	32,  // 11: podlaw.core.v1.PodSpec.tolerations:type_name -> podlaw.core.v1.Toleration
-	59,  // 12: podlaw.core.v1.PodSpec.overhead:type_name -> podlaw.core.v1.PodSpec.OverheadEntry
-	12,  // 13: podlaw.core.v1.PodSpec.ephemeral_containers:type_name -> podlaw.core.v1.EphemeralContainer
-	31,  // 14: podlaw.core.v1.PodSpec.os:type_name -> podlaw.core.v1.PodOS
-	33,  // 15: podlaw.core.v1.PodSpec.scheduling_gates:type_name -> podlaw.core.v1.PodSchedulingGate
-	34,  // 16: podlaw.core.v1.PodSpec.resource_claims:type_name -> podlaw.core.v1.PodResourceClaim
-	17,  // 17: podlaw.core.v1.PodSpec.resources:type_name -> podlaw.core.v1.ResourceRequirements
+	33,  // 11: podlaw.core.v1.PodSpec.tolerations:type_name -> podlaw.core.v1.Toleration
+	62,  // 12: podlaw.core.v1.PodSpec.overhead:type_name -> podlaw.core.v1.PodSpec.OverheadEntry
+	13,  // 13: podlaw.core.v1.PodSpec.ephemeral_containers:type_name -> podlaw.core.v1.EphemeralContainer
+	32,  // 14: podlaw.core.v1.PodSpec.os:type_name -> podlaw.core.v1.PodOS
+	34,  // 15: podlaw.core.v1.PodSpec.scheduling_gates:type_name -> podlaw.core.v1.PodSchedulingGate
+	35,  // 16: podlaw.core.v1.PodSpec.resource_claims:type_name -> podlaw.core.v1.PodResourceClaim
+	18,  // 17: podlaw.core.v1.PodSpec.resources:type_name -> podlaw.core.v1.ResourceRequirements
 	6,   // 18: podlaw.core.v1.Affinity.pod_affinity:type_name -> podlaw.core.v1.PodAffinity
 	7,   // 19: podlaw.core.v1.Affinity.pod_anti_affinity:type_name -> podlaw.core.v1.PodAntiAffinity
 	9,   // 20: podlaw.core.v1.PodAffinity.required_during_scheduling_ignored_during_execution:type_name -> podlaw.core.v1.PodAffinityTerm
@@ -4111,95 +4331,98 @@ var file_podlaw_core_v1_core_proto_depIdxs = []int32{
 	8,   // 23: podlaw.core.v1.PodAntiAffinity.preferred_during_scheduling_ignored_during_execution:type_name -> podlaw.core.v1.WeightedPodAffinityTerm
 	9,   // 24: podlaw.core.v1.WeightedPodAffinityTerm.pod_affinity_term:type_name -> podlaw.core.v1.PodAffinityTerm
 	10,  // 25: podlaw.core.v1.PodAffinityTerm.namespace_selector:type_name -> podlaw.core.v1.LabelSelector
-	60,  // 26: podlaw.core.v1.LabelSelector.match_labels:type_name -> podlaw.core.v1.LabelSelector.MatchLabelsEntry
-	14,  // 27: podlaw.core.v1.Container.env:type_name -> podlaw.core.v1.EnvVar
-	17,  // 28: podlaw.core.v1.Container.resources:type_name -> podlaw.core.v1.ResourceRequirements
-	19,  // 29: podlaw.core.v1.Container.resize_policy:type_name -> podlaw.core.v1.ContainerResizePolicy
-	13,  // 30: podlaw.core.v1.EphemeralContainer.ephemeral_container_common:type_name -> podlaw.core.v1.EphemeralContainerCommon
-	14,  // 31: podlaw.core.v1.EphemeralContainerCommon.env:type_name -> podlaw.core.v1.EnvVar
-	17,  // 32: podlaw.core.v1.EphemeralContainerCommon.resources:type_name -> podlaw.core.v1.ResourceRequirements
-	19,  // 33: podlaw.core.v1.EphemeralContainerCommon.resize_policy:type_name -> podlaw.core.v1.ContainerResizePolicy
-	15,  // 34: podlaw.core.v1.EnvVar.value_from:type_name -> podlaw.core.v1.EnvVarSource
-	16,  // 35: podlaw.core.v1.EnvVarSource.resource_field_ref:type_name -> podlaw.core.v1.ResourceFieldSelector
-	0,   // 36: podlaw.core.v1.ResourceFieldSelector.divisor:type_name -> podlaw.core.v1.Quantity
-	61,  // 37: podlaw.core.v1.ResourceRequirements.limits:type_name -> podlaw.core.v1.ResourceRequirements.LimitsEntry
-	62,  // 38: podlaw.core.v1.ResourceRequirements.requests:type_name -> podlaw.core.v1.ResourceRequirements.RequestsEntry
-	18,  // 39: podlaw.core.v1.ResourceRequirements.claims:type_name -> podlaw.core.v1.ResourceClaim
-	21,  // 40: podlaw.core.v1.Volume.volume_source:type_name -> podlaw.core.v1.VolumeSource
-	22,  // 41: podlaw.core.v1.VolumeSource.empty_dir:type_name -> podlaw.core.v1.EmptyDirVolumeSource
-	23,  // 42: podlaw.core.v1.VolumeSource.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaimVolumeSource
-	24,  // 43: podlaw.core.v1.VolumeSource.downward_api:type_name -> podlaw.core.v1.DownwardAPIVolumeSource
-	26,  // 44: podlaw.core.v1.VolumeSource.projected:type_name -> podlaw.core.v1.ProjectedVolumeSource
-	29,  // 45: podlaw.core.v1.VolumeSource.ephemeral:type_name -> podlaw.core.v1.EphemeralVolumeSource
-	0,   // 46: podlaw.core.v1.EmptyDirVolumeSource.size_limit:type_name -> podlaw.core.v1.Quantity
-	25,  // 47: podlaw.core.v1.DownwardAPIVolumeSource.items:type_name -> podlaw.core.v1.DownwardAPIVolumeFile
-	16,  // 48: podlaw.core.v1.DownwardAPIVolumeFile.resource_field_ref:type_name -> podlaw.core.v1.ResourceFieldSelector
-	27,  // 49: podlaw.core.v1.ProjectedVolumeSource.sources:type_name -> podlaw.core.v1.VolumeProjection
-	28,  // 50: podlaw.core.v1.VolumeProjection.downward_api:type_name -> podlaw.core.v1.DownwardAPIProjection
-	25,  // 51: podlaw.core.v1.DownwardAPIProjection.items:type_name -> podlaw.core.v1.DownwardAPIVolumeFile
-	30,  // 52: podlaw.core.v1.EphemeralVolumeSource.volume_claim_template:type_name -> podlaw.core.v1.PersistentVolumeClaimTemplate
-	2,   // 53: podlaw.core.v1.PersistentVolumeClaimTemplate.metadata:type_name -> podlaw.core.v1.ObjectMeta
-	43,  // 54: podlaw.core.v1.PersistentVolumeClaimTemplate.spec:type_name -> podlaw.core.v1.PersistentVolumeClaimSpec
-	36,  // 55: podlaw.core.v1.PodStatus.conditions:type_name -> podlaw.core.v1.PodCondition
-	37,  // 56: podlaw.core.v1.PodStatus.container_statuses:type_name -> podlaw.core.v1.ContainerStatus
-	37,  // 57: podlaw.core.v1.PodStatus.init_container_statuses:type_name -> podlaw.core.v1.ContainerStatus
-	37,  // 58: podlaw.core.v1.PodStatus.ephemeral_container_statuses:type_name -> podlaw.core.v1.ContainerStatus
-	63,  // 59: podlaw.core.v1.PodStatus.allocated_resources:type_name -> podlaw.core.v1.PodStatus.AllocatedResourcesEntry
-	17,  // 60: podlaw.core.v1.PodStatus.resources:type_name -> podlaw.core.v1.ResourceRequirements
-	38,  // 61: podlaw.core.v1.ContainerStatus.state:type_name -> podlaw.core.v1.ContainerState
-	64,  // 62: podlaw.core.v1.ContainerStatus.allocated_resources:type_name -> podlaw.core.v1.ContainerStatus.AllocatedResourcesEntry
-	17,  // 63: podlaw.core.v1.ContainerStatus.resources:type_name -> podlaw.core.v1.ResourceRequirements
-	39,  // 64: podlaw.core.v1.ContainerState.waiting:type_name -> podlaw.core.v1.ContainerStateWaiting
-	40,  // 65: podlaw.core.v1.ContainerState.running:type_name -> podlaw.core.v1.ContainerStateRunning
-	41,  // 66: podlaw.core.v1.ContainerState.terminated:type_name -> podlaw.core.v1.ContainerStateTerminated
-	1,   // 67: podlaw.core.v1.ContainerStateRunning.started_at:type_name -> podlaw.core.v1.Time
-	2,   // 68: podlaw.core.v1.PersistentVolumeClaim.metadata:type_name -> podlaw.core.v1.ObjectMeta
-	43,  // 69: podlaw.core.v1.PersistentVolumeClaim.spec:type_name -> podlaw.core.v1.PersistentVolumeClaimSpec
-	46,  // 70: podlaw.core.v1.PersistentVolumeClaim.status:type_name -> podlaw.core.v1.PersistentVolumeClaimStatus
-	45,  // 71: podlaw.core.v1.PersistentVolumeClaimSpec.resources:type_name -> podlaw.core.v1.VolumeResourceRequirements
-	44,  // 72: podlaw.core.v1.PersistentVolumeClaimSpec.data_source:type_name -> podlaw.core.v1.TypedObjectReference
-	44,  // 73: podlaw.core.v1.PersistentVolumeClaimSpec.data_source_ref:type_name -> podlaw.core.v1.TypedObjectReference
-	65,  // 74: podlaw.core.v1.VolumeResourceRequirements.limits:type_name -> podlaw.core.v1.VolumeResourceRequirements.LimitsEntry
-	66,  // 75: podlaw.core.v1.VolumeResourceRequirements.requests:type_name -> podlaw.core.v1.VolumeResourceRequirements.RequestsEntry
-	67,  // 76: podlaw.core.v1.PersistentVolumeClaimStatus.capacity:type_name -> podlaw.core.v1.PersistentVolumeClaimStatus.CapacityEntry
-	48,  // 77: podlaw.core.v1.PersistentVolumeClaimStatus.conditions:type_name -> podlaw.core.v1.PersistentVolumeClaimCondition
-	68,  // 78: podlaw.core.v1.PersistentVolumeClaimStatus.allocated_resources:type_name -> podlaw.core.v1.PersistentVolumeClaimStatus.AllocatedResourcesEntry
-	47,  // 79: podlaw.core.v1.PersistentVolumeClaimStatus.modify_volume_status:type_name -> podlaw.core.v1.ModifyVolumeStatus
-	2,   // 80: podlaw.core.v1.LimitRange.metadata:type_name -> podlaw.core.v1.ObjectMeta
-	50,  // 81: podlaw.core.v1.LimitRange.spec:type_name -> podlaw.core.v1.LimitRangeSpec
-	51,  // 82: podlaw.core.v1.LimitRangeSpec.limits:type_name -> podlaw.core.v1.LimitRangeItem
-	69,  // 83: podlaw.core.v1.LimitRangeItem.max:type_name -> podlaw.core.v1.LimitRangeItem.MaxEntry
-	70,  // 84: podlaw.core.v1.LimitRangeItem.min:type_name -> podlaw.core.v1.LimitRangeItem.MinEntry
-	71,  // 85: podlaw.core.v1.LimitRangeItem.default:type_name -> podlaw.core.v1.LimitRangeItem.DefaultEntry
-	72,  // 86: podlaw.core.v1.LimitRangeItem.default_request:type_name -> podlaw.core.v1.LimitRangeItem.DefaultRequestEntry
-	73,  // 87: podlaw.core.v1.LimitRangeItem.max_limit_request_ratio:type_name -> podlaw.core.v1.LimitRangeItem.MaxLimitRequestRatioEntry
-	2,   // 88: podlaw.core.v1.Node.metadata:type_name -> podlaw.core.v1.ObjectMeta
-	53,  // 89: podlaw.core.v1.Node.status:type_name -> podlaw.core.v1.NodeStatus
-	74,  // 90: podlaw.core.v1.NodeStatus.capacity:type_name -> podlaw.core.v1.NodeStatus.CapacityEntry
-	75,  // 91: podlaw.core.v1.NodeStatus.allocatable:type_name -> podlaw.core.v1.NodeStatus.AllocatableEntry
-	54,  // 92: podlaw.core.v1.NodeStatus.conditions:type_name -> podlaw.core.v1.NodeCondition
-	55,  // 93: podlaw.core.v1.NodeStatus.node_info:type_name -> podlaw.core.v1.NodeSystemInfo
-	0,   // 94: podlaw.core.v1.PodSpec.OverheadEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 95: podlaw.core.v1.ResourceRequirements.LimitsEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 96: podlaw.core.v1.ResourceRequirements.RequestsEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 97: podlaw.core.v1.PodStatus.AllocatedResourcesEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 98: podlaw.core.v1.ContainerStatus.AllocatedResourcesEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 99: podlaw.core.v1.VolumeResourceRequirements.LimitsEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 100: podlaw.core.v1.VolumeResourceRequirements.RequestsEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 101: podlaw.core.v1.PersistentVolumeClaimStatus.CapacityEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 102: podlaw.core.v1.PersistentVolumeClaimStatus.AllocatedResourcesEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 103: podlaw.core.v1.LimitRangeItem.MaxEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 104: podlaw.core.v1.LimitRangeItem.MinEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 105: podlaw.core.v1.LimitRangeItem.DefaultEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 106: podlaw.core.v1.LimitRangeItem.DefaultRequestEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 107: podlaw.core.v1.LimitRangeItem.MaxLimitRequestRatioEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 108: podlaw.core.v1.NodeStatus.CapacityEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 109: podlaw.core.v1.NodeStatus.AllocatableEntry.value:type_name -> podlaw.core.v1.Quantity
-	110, // [110:110] is the sub-list for method output_type
-	110, // [110:110] is the sub-list for method input_type
-	110, // [110:110] is the sub-list for extension type_name
-	110, // [110:110] is the sub-list for extension extendee
-	0,   // [0:110] is the sub-list for field type_name
+	63,  // 26: podlaw.core.v1.LabelSelector.match_labels:type_name -> podlaw.core.v1.LabelSelector.MatchLabelsEntry
+	15,  // 27: podlaw.core.v1.Container.env:type_name -> podlaw.core.v1.EnvVar
+	18,  // 28: podlaw.core.v1.Container.resources:type_name -> podlaw.core.v1.ResourceRequirements
+	20,  // 29: podlaw.core.v1.Container.resize_policy:type_name -> podlaw.core.v1.ContainerResizePolicy
+	12,  // 30: podlaw.core.v1.Container.volume_mounts:type_name -> podlaw.core.v1.VolumeMount
+	14,  // 31: podlaw.core.v1.EphemeralContainer.ephemeral_container_common:type_name -> podlaw.core.v1.EphemeralContainerCommon
+	15,  // 32: podlaw.core.v1.EphemeralContainerCommon.env:type_name -> podlaw.core.v1.EnvVar
+	18,  // 33: podlaw.core.v1.EphemeralContainerCommon.resources:type_name -> podlaw.core.v1.ResourceRequirements
+	20,  // 34: podlaw.core.v1.EphemeralContainerCommon.resize_policy:type_name -> podlaw.core.v1.ContainerResizePolicy
+	16,  // 35: podlaw.core.v1.EnvVar.value_from:type_name -> podlaw.core.v1.EnvVarSource
+	17,  // 36: podlaw.core.v1.EnvVarSource.resource_field_ref:type_name -> podlaw.core.v1.ResourceFieldSelector
+	0,   // 37: podlaw.core.v1.ResourceFieldSelector.divisor:type_name -> podlaw.core.v1.Quantity
+	64,  // 38: podlaw.core.v1.ResourceRequirements.limits:type_name -> podlaw.core.v1.ResourceRequirements.LimitsEntry
+	65,  // 39: podlaw.core.v1.ResourceRequirements.requests:type_name -> podlaw.core.v1.ResourceRequirements.RequestsEntry
+	19,  // 40: podlaw.core.v1.ResourceRequirements.claims:type_name -> podlaw.core.v1.ResourceClaim
+	22,  // 41: podlaw.core.v1.Volume.volume_source:type_name -> podlaw.core.v1.VolumeSource
+	23,  // 42: podlaw.core.v1.VolumeSource.empty_dir:type_name -> podlaw.core.v1.EmptyDirVolumeSource
+	24,  // 43: podlaw.core.v1.VolumeSource.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaimVolumeSource
+	25,  // 44: podlaw.core.v1.VolumeSource.downward_api:type_name -> podlaw.core.v1.DownwardAPIVolumeSource
+	27,  // 45: podlaw.core.v1.VolumeSource.projected:type_name -> podlaw.core.v1.ProjectedVolumeSource
+	30,  // 46: podlaw.core.v1.VolumeSource.ephemeral:type_name -> podlaw.core.v1.EphemeralVolumeSource
+	0,   // 47: podlaw.core.v1.EmptyDirVolumeSource.size_limit:type_name -> podlaw.core.v1.Quantity
+	26,  // 48: podlaw.core.v1.DownwardAPIVolumeSource.items:type_name -> podlaw.core.v1.DownwardAPIVolumeFile
+	17,  // 49: podlaw.core.v1.DownwardAPIVolumeFile.resource_field_ref:type_name -> podlaw.core.v1.ResourceFieldSelector
+	28,  // 50: podlaw.core.v1.ProjectedVolumeSource.sources:type_name -> podlaw.core.v1.VolumeProjection
+	29,  // 51: podlaw.core.v1.VolumeProjection.downward_api:type_name -> podlaw.core.v1.DownwardAPIProjection
+	26,  // 52: podlaw.core.v1.DownwardAPIProjection.items:type_name -> podlaw.core.v1.DownwardAPIVolumeFile
+	31,  // 53: podlaw.core.v1.EphemeralVolumeSource.volume_claim_template:type_name -> podlaw.core.v1.PersistentVolumeClaimTemplate
+	2,   // 54: podlaw.core.v1.PersistentVolumeClaimTemplate.metadata:type_name -> podlaw.core.v1.ObjectMeta
+	44,  // 55: podlaw.core.v1.PersistentVolumeClaimTemplate.spec:type_name -> podlaw.core.v1.PersistentVolumeClaimSpec
+	37,  // 56: podlaw.core.v1.PodStatus.conditions:type_name -> podlaw.core.v1.PodCondition
+	38,  // 57: podlaw.core.v1.PodStatus.container_statuses:type_name -> podlaw.core.v1.ContainerStatus
+	38,  // 58: podlaw.core.v1.PodStatus.init_container_statuses:type_name -> podlaw.core.v1.ContainerStatus
+	38,  // 59: podlaw.core.v1.PodStatus.ephemeral_container_statuses:type_name -> podlaw.core.v1.ContainerStatus
+	66,  // 60: podlaw.core.v1.PodStatus.allocated_resources:type_name -> podlaw.core.v1.PodStatus.AllocatedResourcesEntry
+	18,  // 61: podlaw.core.v1.PodStatus.resources:type_name -> podlaw.core.v1.ResourceRequirements
+	39,  // 62: podlaw.core.v1.ContainerStatus.state:type_name -> podlaw.core.v1.ContainerState
+	67,  // 63: podlaw.core.v1.ContainerStatus.allocated_resources:type_name -> podlaw.core.v1.ContainerStatus.AllocatedResourcesEntry
+	18,  // 64: podlaw.core.v1.ContainerStatus.resources:type_name -> podlaw.core.v1.ResourceRequirements
+	40,  // 65: podlaw.core.v1.ContainerState.waiting:type_name -> podlaw.core.v1.ContainerStateWaiting
+	41,  // 66: podlaw.core.v1.ContainerState.running:type_name -> podlaw.core.v1.ContainerStateRunning
+	42,  // 67: podlaw.core.v1.ContainerState.terminated:type_name -> podlaw.core.v1.ContainerStateTerminated
+	1,   // 68: podlaw.core.v1.ContainerStateRunning.started_at:type_name -> podlaw.core.v1.Time
+	2,   // 69: podlaw.core.v1.PersistentVolumeClaim.metadata:type_name -> podlaw.core.v1.ObjectMeta
+	44,  // 70: podlaw.core.v1.PersistentVolumeClaim.spec:type_name -> podlaw.core.v1.PersistentVolumeClaimSpec
+	47,  // 71: podlaw.core.v1.PersistentVolumeClaim.status:type_name -> podlaw.core.v1.PersistentVolumeClaimStatus
+	46,  // 72: podlaw.core.v1.PersistentVolumeClaimSpec.resources:type_name -> podlaw.core.v1.VolumeResourceRequirements
+	45,  // 73: podlaw.core.v1.PersistentVolumeClaimSpec.data_source:type_name -> podlaw.core.v1.TypedObjectReference
+	45,  // 74: podlaw.core.v1.PersistentVolumeClaimSpec.data_source_ref:type_name -> podlaw.core.v1.TypedObjectReference
+	68,  // 75: podlaw.core.v1.VolumeResourceRequirements.limits:type_name -> podlaw.core.v1.VolumeResourceRequirements.LimitsEntry
+	69,  // 76: podlaw.core.v1.VolumeResourceRequirements.requests:type_name -> podlaw.core.v1.VolumeResourceRequirements.RequestsEntry
+	70,  // 77: podlaw.core.v1.PersistentVolumeClaimStatus.capacity:type_name -> podlaw.core.v1.PersistentVolumeClaimStatus.CapacityEntry
+	49,  // 78: podlaw.core.v1.PersistentVolumeClaimStatus.conditions:type_name -> podlaw.core.v1.PersistentVolumeClaimCondition
+	71,  // 79: podlaw.core.v1.PersistentVolumeClaimStatus.allocated_resources:type_name -> podlaw.core.v1.PersistentVolumeClaimStatus.AllocatedResourcesEntry
+	48,  // 80: podlaw.core.v1.PersistentVolumeClaimStatus.modify_volume_status:type_name -> podlaw.core.v1.ModifyVolumeStatus
+	2,   // 81: podlaw.core.v1.LimitRange.metadata:type_name -> podlaw.core.v1.ObjectMeta
+	51,  // 82: podlaw.core.v1.LimitRange.spec:type_name -> podlaw.core.v1.LimitRangeSpec
+	52,  // 83: podlaw.core.v1.LimitRangeSpec.limits:type_name -> podlaw.core.v1.LimitRangeItem
+	72,  // 84: podlaw.core.v1.LimitRangeItem.max:type_name -> podlaw.core.v1.LimitRangeItem.MaxEntry
+	73,  // 85: podlaw.core.v1.LimitRangeItem.min:type_name -> podlaw.core.v1.LimitRangeItem.MinEntry
+	74,  // 86: podlaw.core.v1.LimitRangeItem.default:type_name -> podlaw.core.v1.LimitRangeItem.DefaultEntry
+	75,  // 87: podlaw.core.v1.LimitRangeItem.default_request:type_name -> podlaw.core.v1.LimitRangeItem.DefaultRequestEntry
+	76,  // 88: podlaw.core.v1.LimitRangeItem.max_limit_request_ratio:type_name -> podlaw.core.v1.LimitRangeItem.MaxLimitRequestRatioEntry
+	2,   // 89: podlaw.core.v1.Node.metadata:type_name -> podlaw.core.v1.ObjectMeta
+	54,  // 90: podlaw.core.v1.Node.spec:type_name -> podlaw.core.v1.NodeSpec
+	56,  // 91: podlaw.core.v1.Node.status:type_name -> podlaw.core.v1.NodeStatus
+	55,  // 92: podlaw.core.v1.NodeSpec.taints:type_name -> podlaw.core.v1.Taint
+	77,  // 93: podlaw.core.v1.NodeStatus.capacity:type_name -> podlaw.core.v1.NodeStatus.CapacityEntry
+	78,  // 94: podlaw.core.v1.NodeStatus.allocatable:type_name -> podlaw.core.v1.NodeStatus.AllocatableEntry
+	57,  // 95: podlaw.core.v1.NodeStatus.conditions:type_name -> podlaw.core.v1.NodeCondition
+	58,  // 96: podlaw.core.v1.NodeStatus.node_info:type_name -> podlaw.core.v1.NodeSystemInfo
+	0,   // 97: podlaw.core.v1.PodSpec.OverheadEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 98: podlaw.core.v1.ResourceRequirements.LimitsEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 99: podlaw.core.v1.ResourceRequirements.RequestsEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 100: podlaw.core.v1.PodStatus.AllocatedResourcesEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 101: podlaw.core.v1.ContainerStatus.AllocatedResourcesEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 102: podlaw.core.v1.VolumeResourceRequirements.LimitsEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 103: podlaw.core.v1.VolumeResourceRequirements.RequestsEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 104: podlaw.core.v1.PersistentVolumeClaimStatus.CapacityEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 105: podlaw.core.v1.PersistentVolumeClaimStatus.AllocatedResourcesEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 106: podlaw.core.v1.LimitRangeItem.MaxEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 107: podlaw.core.v1.LimitRangeItem.MinEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 108: podlaw.core.v1.LimitRangeItem.DefaultEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 109: podlaw.core.v1.LimitRangeItem.DefaultRequestEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 110: podlaw.core.v1.LimitRangeItem.MaxLimitRequestRatioEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 111: podlaw.core.v1.NodeStatus.CapacityEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 112: podlaw.core.v1.NodeStatus.AllocatableEntry.value:type_name -> podlaw.core.v1.Quantity
+	113, // [113:113] is the sub-list for method output_type
+	113, // [113:113] is the sub-list for method input_type
+	113, // [113:113] is the sub-list for extension type_name
+	113, // [113:113] is the sub-list for extension extendee
+	0,   // [0:113] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_core_v1_core_proto_init() }
@@ -4210,19 +4433,19 @@ func file_podlaw_core_v1_core_proto_init() {
 	file_podlaw_core_v1_core_proto_msgTypes[1].OneofWrappers = []any{}
 	file_podlaw_core_v1_core_proto_msgTypes[4].OneofWrappers = []any{}
 	file_podlaw_core_v1_core_proto_msgTypes[11].OneofWrappers = []any{}
-	file_podlaw_core_v1_core_proto_msgTypes[13].OneofWrappers = []any{}
-	file_podlaw_core_v1_core_proto_msgTypes[32].OneofWrappers = []any{}
-	file_podlaw_core_v1_core_proto_msgTypes[34].OneofWrappers = []any{}
-	file_podlaw_core_v1_core_proto_msgTypes[43].OneofWrappers = []any{}
+	file_podlaw_core_v1_core_proto_msgTypes[14].OneofWrappers = []any{}
+	file_podlaw_core_v1_core_proto_msgTypes[33].OneofWrappers = []any{}
+	file_podlaw_core_v1_core_proto_msgTypes[35].OneofWrappers = []any{}
 	file_podlaw_core_v1_core_proto_msgTypes[44].OneofWrappers = []any{}
-	file_podlaw_core_v1_core_proto_msgTypes[46].OneofWrappers = []any{}
+	file_podlaw_core_v1_core_proto_msgTypes[45].OneofWrappers = []any{}
+	file_podlaw_core_v1_core_proto_msgTypes[47].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_podlaw_core_v1_core_proto_rawDesc), len(file_podlaw_core_v1_core_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   76,
+			NumMessages:   79,
 			NumExtensions: 0,
 			NumServices:   0,
 		},
