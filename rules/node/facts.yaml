@@ -86,6 +86,7 @@ kinds:
       name: {type: text, path: metadata.name, about: Its name.}
       namespace: {type: text, path: metadata.namespace, about: Its namespace.}
       uid: {type: text, path: metadata.uid, about: "The UID, which also identifies its statistics."}
+      labels: {type: map of text, path: metadata.labels, about: "Its labels, by key."}
       configSource: {type: optional text, path: [metadata, annotations, kubernetes.io/config.source], about: The source from which the kubelet got the Pod.}
       mirror: {type: optional text, path: [metadata, annotations, kubernetes.io/config.mirror], about: "The annotation of a mirror Pod, which represents a static Pod in the API."}
       priority: {type: int64, path: spec.priority, about: The priority. The default is 0.}
@@ -224,7 +225,7 @@ kinds:
       signal: {type: text, about: The eviction signal.}
       first: {type: text, about: The Pod that is evicted first.}
       second: {type: text, about: The next Pod.}
-      key: {type: text, words: [unmeasured, aboveRequest, priority, excess, usage, none], about: The criterion that decided. `none` for equal Pods.}
+      key: {type: text, about: "The name of the key that decided - in the shipped rules unmeasured, aboveRequest, priority, excess or usage. `none` for equal Pods."}
       firstValue: {type: text, about: The value of the first Pod.}
       secondValue: {type: text, about: The value of the second Pod.}
   Container:

@@ -1,7 +1,8 @@
 """Compares the answers of two policies to one request, and names the rules that act differently."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from typing import TypeGuard
 
 from podlaw.analysis.comparison import Statement, differing, differing_rules, statements
 from podlaw.engine.errors import EvaluationFault, RequestError, UnsupportedRequest
@@ -25,6 +26,8 @@ class PolicyResult:
     findings: frozenset[str] = frozenset()
     statements: Mapping[Statement, str] = field(default_factory=dict, compare=False)
     """What is compared, each with its text; "" for the outcome."""
+    lists: Mapping[str, Sequence[str]] = field(default_factory=dict, compare=False)
+    """The conclusions that are lists of names, such as a ranking."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,6 +41,12 @@ class Difference:
     new: PolicyResult
     rules: tuple[str, ...]
 
+    @property
+    def reordered(self) -> list[str]:
+        """The conclusions that have the same names in another order."""
+        pairs = ((name, names, self.new.lists.get(name, [])) for name, names in self.old.lists.items())
+        return [name for name, before, now in pairs if before != now and sorted(before) == sorted(now)]
+
 
 def answer(policy: Policy, request: Request) -> PolicyResult:
     """Return what a policy says about a request; without a verdict, the error."""
@@ -47,7 +56,12 @@ def answer(policy: Policy, request: Request) -> PolicyResult:
         return PolicyResult(NOT_ANSWERED, (("", str(error)),))
     findings = frozenset(one.name for one in (*verdict.refusals, *verdict.warnings))
     shown = _shown(verdict)
-    return PolicyResult(ADMITTED if verdict.allowed else REJECTED, tuple(_texts(shown)), findings, shown)
+    lists = {name: list(value) for name, value in verdict.conclusions.items() if _is_list_of_names(value)}
+    return PolicyResult(ADMITTED if verdict.allowed else REJECTED, tuple(_texts(shown)), findings, shown, lists)
+
+
+def _is_list_of_names(value: object) -> TypeGuard[list[str]]:
+    return isinstance(value, list) and all(isinstance(name, str) and name for name in value)
 
 
 def are_alike(before: PolicyResult, after: PolicyResult) -> bool:
@@ -64,6 +78,8 @@ def difference(old: Policy, new: Policy, request: Request, answers: tuple[Policy
     only = [{key: side.statements[key] for key in keys} for side, keys in ((before, lost), (after, added))]
     if set(_texts(only[0])) == set(_texts(only[1])):  # the short texts hide a stage, a status code or a type of error
         only = [{key: key.text.removeprefix("refused ") for key in side} for side in only]
+    orders = Difference(before, after, ()).reordered
+    only = [dict(sorted(side.items(), key=lambda pair: pair[0].name not in orders)) for side in only]
     before, after = (replace(side, texts=tuple(_texts(own))) for side, own in zip(answers, only, strict=True))
     return Difference(before, after, _rules(old, new, request))
 

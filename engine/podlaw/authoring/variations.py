@@ -16,7 +16,7 @@ SWAPPED: Final = {"absent": "present", "present": "absent"}
 KEPT: Final = {"first": "last", "last": "first"}
 LEFT_ALONE: Final = frozenset(
     (
-        *("about", "examples", "exceptions", "explain", "given", "given_at", "named", "on"),
+        *("about", "examples", "exceptions", "explain", "given", "given_at", "labels", "named", "on"),
         *("place", "since", "until", "written"),
     )
 )

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: outlook
-version: 0.2.0
+version: 0.3.0
 about: For each Pod, whether the kubelet evicts it, and its place in each eviction order with the reason.
 rules:
 - name: order of a signal
@@ -27,12 +27,12 @@ rules:
     criterion: if next is present then decidingKey(place, next) else if previous is present then decidingKey(previous, place) else "none"
     other: next otherwise previous
     neighbour: >-
-      if other is present then (if next is present then "; before " else "; after ") + message "{other.name}, which {contrast(other, criterion)}"
+      if other is present then (if next is present then "; before " else "; after ") + message "{other.name}, which {keyInWords(other, criterion) otherwise contrast(other, criterion)}"
       else ""
   conclude:
     ranks: >-
       Rank(index: place.pod.position, signals: order.signals, rank: ahead + 1, podCount: size(order.places), criterion: criterion,
-      reason: place.usageInWords + (if criterion = "priority" then message " and has priority {place.pod.priority}" else "") + neighbour
+      reason: place.usageInWords + ((" and " + keyInWords(place, criterion)) otherwise "") + neighbour
       + (if place.pod.isProtected then "; it is critical, so the kubelet skips it" else ""),
       resource: resourceOf[place.signal], request: place.requested, limit: place.limited, priority: place.pod.priority,
       usage: if hasFigure(place.pod.statistics, resourceOf[place.signal]) then whole(place.usage) else absent)
@@ -308,12 +308,18 @@ define:
       else if place.isAboveRequest
       then message "uses {inBytes(whole(place.usage))}, {inBytes(whole(place.excess))} above its request of {inBytes(place.requested)}"
       else message "uses {inBytes(whole(place.usage))}, within its request of {inBytes(place.requested)}"
+  keyInWords:
+    about: What a key of `rank` says about a Pod. Absent for the keys that the usage explains.
+    given: {place: Ranked, criterion: text}
+    is: >-
+      keyWording(ranked, place, criterion) otherwise
+      (if criterion in ["none", "unmeasured", "aboveRequest", "excess", "usage"] then absent
+      else message "has the value {valueOf(place, criterion)} for `{criterion}`")
   contrast:
-    about: How a neighbour in the ranking differs.
+    about: How the usage of a neighbour in the ranking differs.
     given: {place: Ranked, criterion: text}
     is: >-
       if criterion = "none" then "ranks the same, so either may go first"
-      else if criterion = "priority" then message "has priority {place.pod.priority}"
       else if criterion = "unmeasured" or resourceOf[place.signal] in ["pids", "inodes"]
       or not hasFigure(place.pod.statistics, resourceOf[place.signal]) then place.usageInWords
       else if place.isAboveRequest then message "is {inBytes(whole(place.excess))} above its request"

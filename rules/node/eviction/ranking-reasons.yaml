@@ -1,9 +1,7 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: ranking-reasons
-version: 0.2.0
-about: >-
-  Why one Pod is evicted before the next - the first criterion in which they differ. For processes, priority comes
-  first, then missing statistics; requests do not count.
+version: 0.3.0
+about: Why one Pod is evicted before the next - the first key of ranking.yaml in which they differ.
 
 rules:
 - name: what decided between neighbours
@@ -76,22 +74,10 @@ rules:
 
 define:
   decidingKey:
-    about: The first criterion in which two Pods differ.
+    about: The name of the first key of `rank` in which two Pods differ, or `none`.
     given: {one: Ranked, other: Ranked}
-    is: >-
-      if resourceOf[one.signal] = "pids" and one.pod.priority != other.pod.priority then "priority"
-      else if one.pod.statistics is absent and other.pod.statistics is present then "unmeasured"
-      else if resourceOf[one.signal] = "pids"
-      then (if one.usage != other.usage then "usage" else "none")
-      else if one.isAboveRequest != other.isAboveRequest then "aboveRequest"
-      else if one.pod.priority != other.pod.priority then "priority"
-      else if one.excess != other.excess then "excess" else "none"
+    is: keyBetween(ranked, one, other) otherwise "none"
   valueOf:
-    about: The value of a criterion.
+    about: The value of a key of `rank`.
     given: {one: Ranked, key: text}
-    is: >-
-      if key = "unmeasured" then text(one.pod.statistics is absent)
-      else if key = "aboveRequest" then text(one.isAboveRequest)
-      else if key = "priority" then text(one.pod.priority)
-      else if key = "excess" then text(one.excess)
-      else if key = "usage" then text(one.usage) else ""
+    is: keyValue(ranked, one, key) otherwise ""

@@ -1,5 +1,5 @@
 ruleset: ranking
-version: 0.6.0
+version: 0.7.0
 about: >-
   The order in which the kubelet evicts Pods when a resource runs short. Pods without statistics come first, then Pods
   that use more than they request, then those with lower priority, then those with the largest excess.
@@ -76,10 +76,10 @@ rules:
   into: ranked
   ties: rankingTies
   by:
-  - first: pod.statistics is absent
-  - first: isAbove
-  - lowest: pod.priority
-  - highest: above
+  - {first: pod.statistics is absent, name: unmeasured}
+  - {first: isAbove, name: aboveRequest}
+  - {lowest: pod.priority, name: priority, says: "has priority {pod.priority}"}
+  - {highest: above, name: excess}
   examples:
   - about: without statistics, requests do not matter
     given:
@@ -135,9 +135,9 @@ rules:
   into: ranked
   ties: rankingTies
   by:
-  - lowest: pod.priority
-  - first: pod.statistics is absent
-  - highest: pod.statistics.processes otherwise 0
+  - {lowest: pod.priority, name: priority, says: "has priority {pod.priority}"}
+  - {first: pod.statistics is absent, name: unmeasured}
+  - {highest: pod.statistics.processes otherwise 0, name: usage}
   examples:
   - about: the Pod with more processes comes first; requests do not matter
     given:
@@ -166,10 +166,10 @@ rules:
   into: ranked
   ties: rankingTies
   by:
-  - first: pod.statistics is absent
-  - first: isAbove
-  - lowest: pod.priority
-  - highest: above
+  - {first: pod.statistics is absent, name: unmeasured}
+  - {first: isAbove, name: aboveRequest}
+  - {lowest: pod.priority, name: priority, says: "has priority {pod.priority}"}
+  - {highest: above, name: excess}
   examples:
   - about: without statistics, requests do not matter
     given:
@@ -251,10 +251,10 @@ rules:
   into: ranked
   ties: rankingTies
   by:
-  - first: pod.statistics is absent
-  - first: isAbove
-  - lowest: pod.priority
-  - highest: above
+  - {first: pod.statistics is absent, name: unmeasured}
+  - {first: isAbove, name: aboveRequest}
+  - {lowest: pod.priority, name: priority, says: "has priority {pod.priority}"}
+  - {highest: above, name: excess}
   examples:
   - about: without statistics, requests do not matter
     given:

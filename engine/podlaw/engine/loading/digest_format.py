@@ -24,7 +24,7 @@ FORMAT: Final[dict[type, tuple[str, str]]] = {
     Fill: ("engine.syntax.effects:Fill", "kind target value note"),
     Leave: ("engine.syntax.effects:Leave", "kind fact"),
     NewFact: ("engine.syntax.effects:NewFact", "into fields place kind"),
-    Rank: ("engine.syntax.effects:Rank", "value into ties order place"),
+    Rank: ("engine.syntax.effects:Rank", "value into ties order place +labels"),
     Take: ("engine.syntax.effects:Take", "value into paths but"),
     Loop: ("engine.syntax.expression_tree:Loop", "name source running running_of running_where"),
     Tree: ("engine.syntax.expression_tree:Tree", "form word parts place loops where -written -named -depth"),
@@ -55,7 +55,8 @@ FORMAT: Final[dict[type, tuple[str, str]]] = {
 """The tag of each class, and a label for each of its fields in order.
 
 Tags are fixed: they stay when a class is renamed or moved. A label with ``-`` marks a field that does not affect the
-answers on one minor version, or that the cases of the rules contain already.
+answers on one minor version, or that the cases of the rules contain already. One with ``+`` marks a field that was
+added after a release: it counts only if it is not empty, so that the digests of older rules stay.
 """
 
 
@@ -73,12 +74,14 @@ def _encoded(value: Any) -> Any:
         return [_encoded(item) for item in value]
     if isinstance(value, dict):
         return {key: _encoded(item) for key, item in value.items()}
-    tag, names = _layout(value.__class__)
-    return tag, *[_encoded(getattr(value, name)) for name in names]
+    tag, names, added = _layout(value.__class__)
+    later = [(label, _encoded(held)) for name, label in added if (held := getattr(value, name))]
+    return tag, *[_encoded(getattr(value, name)) for name in names], *later
 
 
 @cache
-def _layout(class_: type) -> tuple[str, tuple[str, ...]]:
+def _layout(class_: type) -> tuple[str, list[str], list[tuple[str, str]]]:
     tag, labels = FORMAT[class_]
-    labelled = zip(fields(class_), labels.split(), strict=True)
-    return tag, tuple(field.name for field, label in labelled if not label.startswith("-"))
+    labelled = [(field.name, label) for field, label in zip(fields(class_), labels.split(), strict=True)]
+    added = [(name, label) for name, label in labelled if label.startswith("+")]
+    return tag, [name for name, label in labelled if not label.startswith(("-", "+"))], added

@@ -7,8 +7,11 @@ from typing import TypeVar
 from podlaw.engine.errors import Place
 from podlaw.engine.loading.parsed_files import ParsedFile
 from podlaw.engine.loading.plain_data import meaning
+from podlaw.engine.syntax.effects import Rank
+from podlaw.engine.syntax.expression_tree import Tree, expressions
+from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.reader import Reader, nearest
-from podlaw.engine.syntax.rule_tree import Rule, RuleSet
+from podlaw.engine.syntax.rule_tree import Case, Rule, RuleSet
 from podlaw.engine.values.finding_names import finding_name
 
 T = TypeVar("T")
@@ -55,7 +58,7 @@ def _with_replaced(reader: Reader, old: RuleSet, new: RuleSet) -> tuple[RuleSet,
         if name not in ours:
             rules.append(rule)
         elif name not in off:  # of several rules for different Kubernetes versions, all are replaced
-            rules += ours[name]
+            rules += (_with_labels(own, rule) for own in ours[name])
             off[name] = SwitchedOff(name, rule.place, _reason(ours[name][0], old, new))
     known = [rule.name for rule in old.rules]
     for name in ours.keys() - off.keys():
@@ -66,6 +69,35 @@ def _with_replaced(reader: Reader, old: RuleSet, new: RuleSet) -> tuple[RuleSet,
     definitions, tables = _joined(old.definitions, new.definitions), _joined(old.tables, new.tables)
     both = replace(old, rules=tuple(rules), explain=(), definitions=definitions, tables=tables, mode=new.mode)
     return both, list(off.values())
+
+
+def _with_labels(new: Rule, old: Rule) -> Rule:
+    """Return a rule whose unchanged keys of a ranking keep their names and wordings from the replaced rule."""
+    ranks = (case.effect for case in old.cases if isinstance(case.effect, Rank))
+    known = [key for rank in ranks for key in rank.labelled() if _is_unchanged(key, new, old)]
+    inherited = {meaning(direction, tree): (name, wording) for direction, tree, name, wording in known}
+
+    def completed(case: Case[Tree]) -> Case[Tree]:
+        if not isinstance(case.effect, Rank) or not inherited:
+            return case
+        labels = tuple(
+            (name, wording) if name or wording else inherited.get(meaning(direction, tree), ("", None))
+            for direction, tree, name, wording in case.effect.labelled()
+        )
+        return replace(case, effect=replace(case.effect, labels=labels))
+
+    return replace(new, cases=tuple(map(completed, new.cases)))
+
+
+def _is_unchanged(part: object, new: Rule, old: Rule) -> bool:
+    """Whether the named values that a part of the old rule uses are the same in the new rule."""
+    before, now = dict(old.lets), dict(new.lets)
+    used = reached(_names(part), lambda name: _names(before.get(name, ())))
+    return all(meaning(before.get(name)) == meaning(now.get(name)) for name in used)
+
+
+def _names(part: object) -> set[str]:
+    return {node.word for tree in expressions(part, Tree) for node in tree.walk() if node.form == "name"}
 
 
 def _joined(old: tuple[T, ...], new: tuple[T, ...]) -> tuple[T, ...]:

@@ -1,0 +1,47 @@
+"""Rankings: sorted lists that know which key put one element before another."""
+
+from collections.abc import Callable, Sequence
+from typing import Any
+
+Keys = tuple[tuple[str, Any, str | None], ...]
+"""The name, the value and the wording of each key of an element."""
+RankEntry = tuple[tuple[Any, ...], Any, Callable[[Any], Keys]]
+"""What an element is sorted by, the element, and a function of the environment that describes its keys."""
+
+
+class Ranking(list[Any]):
+    """The result of a `rank` effect. It indexes its elements only if a rule asks about their keys."""
+
+    __slots__ = ("_entries", "_index")
+
+    def __init__(self, entries: list[RankEntry]) -> None:
+        super().__init__([entry[1] for entry in entries])
+        self._entries = entries
+        self._index: dict[Any, RankEntry] = {}
+
+    def entry(self, element: Any) -> RankEntry | None:
+        """Return the first entry of an element, None if it was not ranked."""
+        if not self._index:
+            self._index = {entry[1]: entry for entry in reversed(self._entries)}
+        return self._index.get(element)
+
+
+def _entry(ranking: Sequence[Any], element: Any) -> RankEntry | None:
+    return ranking.entry(element) if isinstance(ranking, Ranking) else None
+
+
+def key_between(environment: Any, ranking: Sequence[Any], one: Any, other: Any) -> str | None:
+    """Return the name of the first key in which two elements differ; absent if they are equal or not ranked."""
+    first, second = _entry(ranking, one), _entry(ranking, other)
+    if first is not None and second is not None:
+        for number, (mine, theirs) in enumerate(zip(first[0], second[0], strict=False)):
+            if mine != theirs:
+                return first[2](environment)[number][0]
+    return None
+
+
+def ranking_key(environment: Any, ranking: Sequence[Any], element: Any, name: str) -> tuple[Any, str | None]:
+    """Return the value and the wording of an element's key; both are absent if it has no such key."""
+    entry = _entry(ranking, element)
+    keys = entry[2](environment) if entry is not None else ()
+    return next(((value, wording) for own, value, wording in keys if own == name), (None, None))
