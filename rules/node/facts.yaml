@@ -12,6 +12,7 @@ inputs:
   node: {type: optional Node, about: The node.}
   nodePods: {type: list of Pod, about: "The Pods on the node, in the kubelet's order."}
   summary: {type: Summary, about: The output of the kubelet's /stats/summary.}
+  assumedUsage: {type: map of text, about: "What the Pod of the request will use, by resource. It replaces its statistics."}
   kubeletConfig: {type: optional KubeletConfig, about: The configuration of the kubelet.}
   diskInfo: {type: optional DiskInfo, about: Which file systems are separate.}
   signal: {type: optional text, about: The eviction signal.}
@@ -31,6 +32,9 @@ notes:
   inForce: {type: list of Threshold, about: The thresholds that apply to this layout of file systems.}
   candidates: {type: list of Threshold, about: The thresholds of which the kubelet handles one.}
   pressures: {type: list of text, about: The signals for which Pods are ranked.}
+  assumedStatistics: {type: list of PodStats, about: "The statistics that stand for the assumed usage, if there is one."}
+  addedUsage: {type: list of AddedUsage, about: How the assumed usage changes the measurements of the node.}
+  contests: {type: list of Contest, about: "For each order, what decides whether the Pod of the request goes first."}
   orders: {type: list of Order, about: The eviction orders.}
   ranked: {type: list of Ranked, about: The Pods of the node in the order of eviction.}
 
@@ -43,6 +47,7 @@ conclusions:
   containerCgroupFiles: {type: map of CgroupFiles, about: The cgroup files by container.}
   unknown: {type: list of Unknown, about: What the input cannot decide.}
   ranks: {type: list of Rank, about: The places of Pods in the eviction orders.}
+  usageThresholds: {type: list of UsageThreshold, about: From which usage the Pod of the request is the first to go.}
   missingUsage: {type: list of UnknownOfPod, about: What stays unknown because the summary lacks figures.}
   outlooks: {type: list of Outlook, about: "For each Pod, whether the kubelet evicts it."}
   isFinished: {type: boolean, about: "Whether the Pod has finished. Finished Pods use nothing, and are neither ranked nor evicted."}
@@ -130,6 +135,33 @@ kinds:
       usage: {type: optional int64, about: Its usage.}
       limit: {type: optional int64, about: Its limit.}
       priority: {type: int64, about: Its priority.}
+      isAssumed: {type: optional boolean, about: True if the order is for an assumed usage.}
+  AddedUsage:
+    about: How much more a Pod is assumed to use than the summary says.
+    fields:
+      signal: {type: text, about: The signal that measures it.}
+      amount: {type: int64, about: The difference. It can be negative.}
+  Contest:
+    about: What decides whether a Pod is the first of an eviction order.
+    fields:
+      pod: {type: Pod, about: The Pod.}
+      signal: {type: text, about: The eviction signal.}
+      resource: {type: text, about: The resource that runs short.}
+      request: {type: exact, about: The request that the ranking compares with the usage.}
+      subtracted: {type: exact, about: "What the ranking subtracts from the usage. For inodes, the storage request."}
+      limit: {type: optional int64, about: The limit of the whole Pod.}
+      rival: {type: optional Ranked, about: The first other Pod that is not protected.}
+      isKnown: {type: boolean, about: Whether the usage and the priorities that the order needs are known.}
+  UsageThreshold:
+    about: How much a Pod can use before it is the first to be evicted.
+    fields:
+      index: {type: int64, about: The position of the Pod in nodePods.}
+      signals: {type: list of text, about: The signals with this order.}
+      resource: {type: text, about: The resource that runs short.}
+      withinRequestUpTo: {type: optional int64, about: The largest usage within its request.}
+      canBeFirst: {type: optional boolean, about: Whether some usage makes it the first. Absent if unknown.}
+      firstFrom: {type: optional int64, about: The smallest such usage.}
+      reason: {type: text, about: The same in words.}
   Outlook:
     about: What the next cycle of the eviction manager does with a Pod.
     fields:
@@ -139,6 +171,7 @@ kinds:
       signal: {type: optional text, path: eviction.signal, about: "The signal, for node pressure."}
       message: {type: optional text, path: eviction.message, about: "The kubelet's message, or why the Pod stays."}
       isProtected: {type: boolean, path: eviction.isProtected, about: Whether it is protected from eviction.}
+      isAssumed: {type: optional boolean, path: eviction.isAssumed, about: True if the answer is for an assumed usage.}
       used: {type: optional quantity, path: storage.used, about: The local storage in use.}
       usageTerms: {type: optional list of StorageTerm, path: storage.usageTerms, about: The parts of that usage.}
       checks: {type: optional list of StorageLimit, path: storage.checks, about: The checks of local storage.}
@@ -358,6 +391,7 @@ kinds:
       name: {type: text, path: podRef.name, about: The name of the Pod.}
       namespace: {type: text, path: podRef.namespace, about: The namespace of the Pod.}
       uid: {type: text, path: podRef.uid, about: The UID of the Pod.}
+      isAssumed: {type: boolean, path: podlaw.assumed, about: Set by podlaw. Whether they stand for an assumed usage.}
       containers: {type: list of ContainerStats, path: containers, about: The statistics of its containers.}
       volumes: {type: list of VolumeStats, path: volume, about: The statistics of its volumes.}
       memoryBlock: {type: optional Other, path: memory, about: "Its memory statistics, if there are any."}

@@ -1,5 +1,5 @@
 ruleset: pods
-version: 0.3.0
+version: 0.4.0
 about: Definitions about Pods, as the kubelet sees them.
 
 define:
@@ -34,8 +34,12 @@ define:
     given: {pod: Pod}
     is: not pod.isFinished and pod.presence != "duplicate" and (pod.presence not in ["new", "unbound"] or pod.statistics is present)
   statistics:
+    about: The statistics of a Pod, or those that stand for its assumed usage.
+    given: {pod: Pod}
+    is: if pod.hasAssumedUsage then item(assumedStatistics, 0) else pod.summaryEntry
+  summaryEntry:
     about: >-
-      The statistics of a Pod - by UID, by the UID in the annotation of a mirror Pod, or by namespace and name if the Pod
+      The measured statistics of a Pod - by UID, by the UID in the annotation of a mirror Pod, or by namespace and name if the Pod
       or the entry has no UID. Of two entries, the last counts.
     given: {pod: Pod}
     is: >-

@@ -51,20 +51,20 @@ questions:
   each: {pod: nodePods}
 - question: usage
   about: The usage of each Pod, as the kubelet measures it.
-  stages: [kubeletSettings, summaryOrigin, statistics, usage]
+  stages: [kubeletSettings, summaryOrigin, assumedUsage, statistics, usage]
   needs: [nodePods, summary]
 - question: localStorage
   about: Which Pods the kubelet evicts because they exceed their limits on local storage.
-  stages: [kubeletSettings, summaryOrigin, statistics, localStorage, evicted]
+  stages: [kubeletSettings, summaryOrigin, assumedUsage, statistics, localStorage, evicted]
   needs: [nodePods, summary]
 - question: localStorageReport
   about: The limits on local storage of each Pod, its usage, and the space that is left.
-  stages: [kubeletSettings, summaryOrigin, statistics, localStorage, localStorageReport]
+  stages: [kubeletSettings, summaryOrigin, assumedUsage, statistics, localStorage, localStorageReport]
   needs: [nodePods, summary]
   answers: [localStorageReport, localStorageCause, localStorageMessage]
 - question: ranking
   about: Which Pod the kubelet evicts first when a resource runs short.
-  stages: [kubeletSettings, summaryOrigin, statistics, ranking]
+  stages: [kubeletSettings, summaryOrigin, assumedUsage, statistics, ranking]
   needs: [nodePods, summary, signal]
   each:
     signal:
@@ -79,7 +79,7 @@ questions:
     - pid.available
 - question: rankingReasons
   about: Why each Pod in the ranking is before the next one.
-  stages: [kubeletSettings, summaryOrigin, statistics, ranking, rankingReasons]
+  stages: [kubeletSettings, summaryOrigin, assumedUsage, statistics, ranking, rankingReasons]
   needs: [nodePods, summary, signal]
   answers: [rankingReasons, ranking]
 - question: thresholds
@@ -89,7 +89,7 @@ questions:
   about: >-
     One cycle of the eviction manager - thresholds, conditions and possible evictions. The answer contains the state
     for the next cycle.
-  stages: [kubeletSettings, summaryOrigin, statistics, evictionSettings, localStorage, nodePressure, ranking, nodePressureEviction, evicted, kubeletAdmission]
+  stages: [kubeletSettings, summaryOrigin, assumedUsage, statistics, evictionSettings, localStorage, nodePressure, ranking, nodePressureEviction, evicted, kubeletAdmission]
   needs: [nodePods, summary, at]
   answers:
   - configError
@@ -110,9 +110,14 @@ questions:
   - observationsSeen
 - question: outlook
   about: For each Pod, whether the kubelet evicts it, and its rank for each signal with the reason.
-  stages: [kubeletSettings, summaryOrigin, statistics, evictionSettings, localStorage, nodePressure, everySignal, ranking, nodePressureEviction, evicted, outlook]
+  stages: [kubeletSettings, summaryOrigin, assumedUsage, statistics, evictionSettings, localStorage, nodePressure, everySignal, ranking, nodePressureEviction, evicted, outlook]
   needs: [nodePods, summary]
-  answers: [outlooks, missingUsage, ranks, nodeConditions]
+  answers: [outlooks, missingUsage, ranks, usageThresholds, nodeConditions]
+  in reports: false
+- question: assumedUsage
+  about: Whether the Pod can reach the usage that the request assumes.
+  stages: [kubeletSettings, assumedUsage, assumedLimits]
+  needs: [pod, assumedUsage]
   in reports: false
 
 stages:
@@ -122,6 +127,13 @@ stages:
 - stage: summaryOrigin
   about: The statistics must be those of this node.
   rulesets: [summary-origin]
+- stage: assumedUsage
+  about: The assumed usage must make sense.
+  rulesets: [assumed-usage]
+- stage: assumedLimits
+  about: The assumed usage is compared with the limits that the kernel enforces.
+  questions only: true
+  rulesets: [assumed-limits]
 - stage: statistics
   about: Statistics are matched with Pods.
   rulesets: [statistics]
@@ -172,7 +184,7 @@ stages:
 - stage: outlook
   about: What all this means for each Pod.
   questions only: true
-  rulesets: [outlook, missing-usage]
+  rulesets: [outlook, missing-usage, usage-thresholds]
 - stage: kubeletAdmission
   about: The kubelet decides which new Pods it admits.
   rulesets: [kubelet-admission]

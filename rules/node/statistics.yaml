@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: statistics
-version: 0.1.0
-about: Statistics and Pods that do not belong together. The definition `statistics` says how they are matched.
+version: 0.2.0
+about: Statistics and Pods that do not belong together. The definition `summaryEntry` says how they are matched.
 rules:
 - name: without Pod
   source: podlaw
@@ -31,4 +31,4 @@ rules:
 define:
   matchedEntries:
     about: The positions of the statistics that belong to a Pod.
-    is: list of pod.statistics.position for pod in nodePods where pod.statistics is present
+    is: list of pod.summaryEntry.position for pod in nodePods where pod.summaryEntry is present

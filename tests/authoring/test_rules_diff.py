@@ -255,7 +255,13 @@ def test_a_comparison_in_a_house_and_the_objects_that_it_concerns(podlaw, tmp_pa
 
 def test_a_comparison_in_a_copy_of_the_shipped_rules(podlaw, tmp_path):
     file = "limit-range/limit-range.yaml"
-    copy = changed(RULES, tmp_path / "rules", file, "scaled(limit, scale) > scaled(max, scale)", "scaled(limit, scale) >= scaled(max, scale)")
+    copy = changed(
+        RULES,
+        tmp_path / "rules",
+        file,
+        "scaled(limit, scale) > scaled(max, scale)",
+        "scaled(limit, scale) >= scaled(max, scale)",
+    )
     ran = podlaw("rules", "diff", "shipped", copy, "-o", "json")
     (found,) = json.loads(ran.out)["generated"]
     assert found["rule"] == "limit-range/maximum"

@@ -1,5 +1,40 @@
 // The API of podlaw. You send a pod or a claim; podlaw returns what Kubernetes would do with its resources, and why.
 //
+// The main call is Evaluate(Pod, LimitRanges, NodeState). As JSON, with the texts of files shortened:
+//
+//     {
+//       "pod": {"text": "kind: Pod ..."},
+//       "limitRanges": [{"text": "kind: LimitRange ..."}],
+//       "node": {
+//         "node": {"text": "kind: Node ..."},
+//         "pods": [{"text": "kind: Pod ..."}],
+//         "summary": "the kubelet's /stats/summary ...",
+//         "assumedUsage": {"memory": "450Mi"},
+//         "signal": "memory.available"
+//       },
+//       "facets": ["onNode"]
+//     }
+//
+// Read `outcome` first, then `verdict.findings` and `verdict.on_node`. A part of the answer:
+//
+//     {
+//       "outcome": "ADMISSION_ADMITTED",
+//       "verdict": {
+//         "onNode": {
+//           "qos": {"qosClass": "Burstable"},
+//           "fit": {"fits": "DECISION_YES"},
+//           "containers": [{"name": "app", "oomScoreAdj": 907, "requests": {"cpu": "120m", "memory": "384Mi"}}],
+//           "eviction": {"evicted": "DECISION_NO", "isAssumed": true},
+//           "ranks": [{"signal": "memory.available", "rank": 3, "podCount": 4, "isAssumed": true}]
+//         }
+//       }
+//     }
+//
+// For a Deployment or another workload, or for whole files, call EvaluateManifests.
+//
+// A comment that starts with "Advanced" marks what few callers need. "Internal" marks what podlaw's own commands use:
+// it keeps working, but you should not need it.
+//
 // Conventions: an absent text is "", an absent number 0, an absent list empty. Quantities are texts in Kubernetes'
 // notation ("100m", "512Mi"). Field paths are those of the Kubernetes API, such as
 // spec.containers[0].resources.limits[cpu].
@@ -386,7 +421,7 @@ func (OriginKind) EnumDescriptor() ([]byte, []int) {
 	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{5}
 }
 
-// The object to evaluate, and its surroundings.
+// The object to evaluate, and its surroundings. Most calls set only the first four fields.
 type EvaluateRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The Pod, as a client would send it to the API server.
@@ -395,44 +430,36 @@ type EvaluateRequest struct {
 	// namespaces. Without a pod and a claim, each LimitRange is validated. With one of them, an invalid LimitRange
 	// causes a warning and still applies.
 	LimitRanges []*KubernetesObject `protobuf:"bytes,2,rep,name=limit_ranges,json=limitRanges,proto3" json:"limit_ranges,omitempty"`
+	// The node that the Pod is to run on: see Verdict.on_node. A `question` such as "fit" or "ranking" uses it, too.
+	Node *NodeState `protobuf:"bytes,15,opt,name=node,proto3" json:"node,omitempty"`
+	// The parts of the answer to return besides the decision. Default: all. They do not change the digest.
+	// "onNode" is the short answer about a pod: the outcome, the findings and Verdict.on_node, which has the resources with
+	// all defaults. It works without a node, too. Add "values" for the origin of each value, or "object" for the whole pod.
+	// DescribePolicy lists the others.
+	Facets []string `protobuf:"bytes,10,rep,name=facets,proto3" json:"facets,omitempty"`
 	// The Kubernetes version, such as "1.35", "v1.35" or "1.35.4"; only the minor version counts. Default: the
 	// default of the policy. The verdict names it. An unknown version is an error that lists the known ones.
 	Kubernetes string `protobuf:"bytes,3,opt,name=kubernetes,proto3" json:"kubernetes,omitempty"`
+	// Whether the nearest version that the policy covers may answer for an unknown one. The verdict then names the
+	// version that answered, and has the warning "kubernetes/nearest-version".
+	AllowNearestKubernetes bool `protobuf:"varint,26,opt,name=allow_nearest_kubernetes,json=allowNearestKubernetes,proto3" json:"allow_nearest_kubernetes,omitempty"`
+	// Whether to look for a small change that makes a rejected object admitted (Finding.changes), and to warn if the
+	// order of the LimitRanges decides. This can take some hundred evaluations.
+	Advice bool `protobuf:"varint,14,opt,name=advice,proto3" json:"advice,omitempty"`
+	// How much detail the verdict contains. Default: findings and values.
+	Trace TraceLevel `protobuf:"varint,6,opt,name=trace,proto3,enum=podlaw.v1.TraceLevel" json:"trace,omitempty"`
+	// The required policy: a version, a range such as "^1.2.0" or ">=1.2.0 <3.0.0", or a digest. The highest version
+	// that matches answers. If none does, the error names those that are served. Default: the server's default policy.
+	Policy string `protobuf:"bytes,9,opt,name=policy,proto3" json:"policy,omitempty"`
+	// The PersistentVolumeClaim, instead of a pod.
+	PersistentVolumeClaim *KubernetesObject `protobuf:"bytes,7,opt,name=persistent_volume_claim,json=persistentVolumeClaim,proto3" json:"persistent_volume_claim,omitempty"`
 	// The operation. Default: the object is created.
 	Operation Operation `protobuf:"varint,4,opt,name=operation,proto3,enum=podlaw.v1.Operation" json:"operation,omitempty"`
 	// The subresource, such as "resize" or "status". Default: the object itself.
 	Subresource string `protobuf:"bytes,5,opt,name=subresource,proto3" json:"subresource,omitempty"`
-	// How much detail the verdict contains. Default: findings and values.
-	Trace TraceLevel `protobuf:"varint,6,opt,name=trace,proto3,enum=podlaw.v1.TraceLevel" json:"trace,omitempty"`
-	// The PersistentVolumeClaim, instead of a pod.
-	PersistentVolumeClaim *KubernetesObject `protobuf:"bytes,7,opt,name=persistent_volume_claim,json=persistentVolumeClaim,proto3" json:"persistent_volume_claim,omitempty"`
 	// The stored object, for an update: of the same kind and in the same form as the new one. It is an error on
 	// creation, and for LimitRanges alone.
 	OldObject *KubernetesObject `protobuf:"bytes,8,opt,name=old_object,json=oldObject,proto3" json:"old_object,omitempty"`
-	// The required policy: a version, a range such as "^1.2.0" or ">=1.2.0 <3.0.0", or a digest. The highest version
-	// that matches answers. If none does, the error names those that are served. Default: the server's default policy.
-	Policy string `protobuf:"bytes,9,opt,name=policy,proto3" json:"policy,omitempty"`
-	// The parts of the verdict to return besides the decision, such as "values", "object" or "qosClass".
-	// DescribePolicy lists them. Default: all. They do not change the digest.
-	Facets []string `protobuf:"bytes,10,rep,name=facets,proto3" json:"facets,omitempty"`
-	// A question that DescribePolicy lists, such as "injection" or "check". It evaluates only that part of the
-	// policy. Questions about the kubelet get the pod as admission leaves it.
-	// It is an error if an input that the question needs is missing. Default: the
-	// complete admission.
-	Question string `protobuf:"bytes,11,opt,name=question,proto3" json:"question,omitempty"`
-	// Whether to try all orders of the LimitRanges. The API server uses a random order, and a new one for the
-	// defaults and for the checks. The verdict always uses the order of the request.
-	Orders bool `protobuf:"varint,12,opt,name=orders,proto3" json:"orders,omitempty"`
-	// The largest response that the client accepts, in bytes, up to 64 MiB. Default: 4 MiB, the default limit of
-	// gRPC clients (grpc.max_receive_message_length, MaxCallRecvMsgSize). A larger response is an error:
-	// RESOURCE_EXHAUSTED, reason ANSWER_TOO_LARGE, with its size.
-	MaxAnswerBytes uint32 `protobuf:"varint,13,opt,name=max_answer_bytes,json=maxAnswerBytes,proto3" json:"max_answer_bytes,omitempty"`
-	// Whether to look for a small change that makes a rejected object admitted (Finding.changes), and to warn if the
-	// order of the LimitRanges decides. This can take some hundred evaluations.
-	Advice bool `protobuf:"varint,14,opt,name=advice,proto3" json:"advice,omitempty"`
-	// The state of a node, for questions such as "fit", "ranking" or "cgroup". DescribePolicy lists their inputs.
-	// Without a question, the response answers everything that the state allows: see EvaluateResponse.answers.
-	Node *NodeState `protobuf:"bytes,15,opt,name=node,proto3" json:"node,omitempty"`
 	// The Namespace.
 	Namespace *KubernetesObject `protobuf:"bytes,16,opt,name=namespace,proto3" json:"namespace,omitempty"`
 	// The time of the request in RFC 3339, such as "2026-12-24T18:00:00Z". An evaluation never reads the clock.
@@ -449,13 +476,24 @@ type EvaluateRequest struct {
 	// The ResourceQuotas of the namespace, in the order in which they apply. What counts is their status, as in
 	// Kubernetes: hard and used. Each is validated as LimitRanges are.
 	ResourceQuotas []*KubernetesObject `protobuf:"bytes,22,rep,name=resource_quotas,json=resourceQuotas,proto3" json:"resource_quotas,omitempty"`
-	// For the question "workloads": up to 10,000 objects of one namespace, in the order in which they are applied,
-	// and the Namespace itself. The verdict lists all findings; the root of each names its object, such as
+	// Advanced. A question that DescribePolicy lists, such as "injection" or "check". It evaluates only that part of the
+	// policy. Questions about the kubelet get the pod as admission leaves it. It is an error if an input that the
+	// question needs is missing. Default: the complete admission.
+	Question string `protobuf:"bytes,11,opt,name=question,proto3" json:"question,omitempty"`
+	// Advanced. Whether to try all orders of the LimitRanges. The API server uses a random order, and a new one for the
+	// defaults and for the checks. The verdict always uses the order of the request.
+	Orders bool `protobuf:"varint,12,opt,name=orders,proto3" json:"orders,omitempty"`
+	// Advanced. The largest response that the client accepts, in bytes, up to 64 MiB. Default: 4 MiB, the default limit
+	// of gRPC clients (grpc.max_receive_message_length, MaxCallRecvMsgSize). A larger response is an error:
+	// RESOURCE_EXHAUSTED, reason ANSWER_TOO_LARGE, with its size.
+	MaxAnswerBytes uint32 `protobuf:"varint,13,opt,name=max_answer_bytes,json=maxAnswerBytes,proto3" json:"max_answer_bytes,omitempty"`
+	// Internal. For the question "workloads": up to 10,000 objects of one namespace, in the order in which they are
+	// applied, and the Namespace itself. The verdict lists all findings; the root of each names its object, such as
 	// "objects[3]". EvaluateManifests asks this question for you.
 	Objects []*NamespaceObject `protobuf:"bytes,23,rep,name=objects,proto3" json:"objects,omitempty"`
-	// For the same question: how many nodes run a Pod of each DaemonSet. Default: not known.
+	// Internal. For the same question: how many nodes run a Pod of each DaemonSet. Default: not known.
 	NodeCount uint32 `protobuf:"varint,24,opt,name=node_count,json=nodeCount,proto3" json:"node_count,omitempty"`
-	// With advice: whether to return the verdicts on the changed object, too (after_changes, without_cuts).
+	// Internal. With advice: whether to return the verdicts on the changed object, too (after_changes, without_cuts).
 	AdviceVerdicts bool `protobuf:"varint,25,opt,name=advice_verdicts,json=adviceVerdicts,proto3" json:"advice_verdicts,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
@@ -505,11 +543,60 @@ func (x *EvaluateRequest) GetLimitRanges() []*KubernetesObject {
 	return nil
 }
 
+func (x *EvaluateRequest) GetNode() *NodeState {
+	if x != nil {
+		return x.Node
+	}
+	return nil
+}
+
+func (x *EvaluateRequest) GetFacets() []string {
+	if x != nil {
+		return x.Facets
+	}
+	return nil
+}
+
 func (x *EvaluateRequest) GetKubernetes() string {
 	if x != nil {
 		return x.Kubernetes
 	}
 	return ""
+}
+
+func (x *EvaluateRequest) GetAllowNearestKubernetes() bool {
+	if x != nil {
+		return x.AllowNearestKubernetes
+	}
+	return false
+}
+
+func (x *EvaluateRequest) GetAdvice() bool {
+	if x != nil {
+		return x.Advice
+	}
+	return false
+}
+
+func (x *EvaluateRequest) GetTrace() TraceLevel {
+	if x != nil {
+		return x.Trace
+	}
+	return TraceLevel_TRACE_LEVEL_UNSPECIFIED
+}
+
+func (x *EvaluateRequest) GetPolicy() string {
+	if x != nil {
+		return x.Policy
+	}
+	return ""
+}
+
+func (x *EvaluateRequest) GetPersistentVolumeClaim() *KubernetesObject {
+	if x != nil {
+		return x.PersistentVolumeClaim
+	}
+	return nil
 }
 
 func (x *EvaluateRequest) GetOperation() Operation {
@@ -526,72 +613,9 @@ func (x *EvaluateRequest) GetSubresource() string {
 	return ""
 }
 
-func (x *EvaluateRequest) GetTrace() TraceLevel {
-	if x != nil {
-		return x.Trace
-	}
-	return TraceLevel_TRACE_LEVEL_UNSPECIFIED
-}
-
-func (x *EvaluateRequest) GetPersistentVolumeClaim() *KubernetesObject {
-	if x != nil {
-		return x.PersistentVolumeClaim
-	}
-	return nil
-}
-
 func (x *EvaluateRequest) GetOldObject() *KubernetesObject {
 	if x != nil {
 		return x.OldObject
-	}
-	return nil
-}
-
-func (x *EvaluateRequest) GetPolicy() string {
-	if x != nil {
-		return x.Policy
-	}
-	return ""
-}
-
-func (x *EvaluateRequest) GetFacets() []string {
-	if x != nil {
-		return x.Facets
-	}
-	return nil
-}
-
-func (x *EvaluateRequest) GetQuestion() string {
-	if x != nil {
-		return x.Question
-	}
-	return ""
-}
-
-func (x *EvaluateRequest) GetOrders() bool {
-	if x != nil {
-		return x.Orders
-	}
-	return false
-}
-
-func (x *EvaluateRequest) GetMaxAnswerBytes() uint32 {
-	if x != nil {
-		return x.MaxAnswerBytes
-	}
-	return 0
-}
-
-func (x *EvaluateRequest) GetAdvice() bool {
-	if x != nil {
-		return x.Advice
-	}
-	return false
-}
-
-func (x *EvaluateRequest) GetNode() *NodeState {
-	if x != nil {
-		return x.Node
 	}
 	return nil
 }
@@ -645,6 +669,27 @@ func (x *EvaluateRequest) GetResourceQuotas() []*KubernetesObject {
 	return nil
 }
 
+func (x *EvaluateRequest) GetQuestion() string {
+	if x != nil {
+		return x.Question
+	}
+	return ""
+}
+
+func (x *EvaluateRequest) GetOrders() bool {
+	if x != nil {
+		return x.Orders
+	}
+	return false
+}
+
+func (x *EvaluateRequest) GetMaxAnswerBytes() uint32 {
+	if x != nil {
+		return x.MaxAnswerBytes
+	}
+	return 0
+}
+
 func (x *EvaluateRequest) GetObjects() []*NamespaceObject {
 	if x != nil {
 		return x.Objects
@@ -666,7 +711,7 @@ func (x *EvaluateRequest) GetAdviceVerdicts() bool {
 	return false
 }
 
-// An object of any kind, with the Pods and claims that it creates.
+// Internal. An object of any kind, with the Pods and claims that it creates.
 type NamespaceObject struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The object. If it has a uid, it is stored: the usage of the ResourceQuotas includes what its status reports.
@@ -739,7 +784,7 @@ func (x *NamespaceObject) GetUnknownUsage() bool {
 	return false
 }
 
-// A Pod or claim, with parts of the verdict on it alone.
+// Internal. A Pod or claim, with parts of the verdict on it alone.
 type EvaluatedTemplate struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The Pod or claim after its defaults.
@@ -1054,7 +1099,7 @@ func (*KubernetesObject_LimitRange) isKubernetesObject_Form() {}
 
 func (*KubernetesObject_Node) isKubernetesObject_Form() {}
 
-// The state of a node, in the formats of a cluster. All fields are optional, but each question needs some of them.
+// The state of a node, in the formats of a cluster. All fields are optional; PodOnNode.unknown names those that are lacking.
 type NodeState struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The Node.
@@ -1063,25 +1108,31 @@ type NodeState struct {
 	Pods []*KubernetesObject `protobuf:"bytes,2,rep,name=pods,proto3" json:"pods,omitempty"`
 	// The output of the kubelet's /stats/summary: JSON.
 	Summary string `protobuf:"bytes,3,opt,name=summary,proto3" json:"summary,omitempty"`
+	// What the pod of the request will use, such as {"memory": "450Mi"}: "memory", "ephemeral-storage", "inodes" and
+	// "pids". "cpu" is accepted, but never causes an eviction. It replaces the pod's statistics in the summary, and the
+	// node has that much less available. Answers that depend on it have is_assumed. Without it, see
+	// PodOnNode.usage_thresholds.
+	AssumedUsage map[string]string `protobuf:"bytes,13,rep,name=assumed_usage,json=assumedUsage,proto3" json:"assumed_usage,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// The eviction signal for the ranking, such as "memory.available". Default without a question: every signal.
+	Signal string `protobuf:"bytes,6,opt,name=signal,proto3" json:"signal,omitempty"`
 	// The kubelet's configuration: a KubeletConfiguration as JSON or YAML, or the output of /configz.
 	// Fields that no rule reads are ignored.
 	KubeletConfig string `protobuf:"bytes,4,opt,name=kubelet_config,json=kubeletConfig,proto3" json:"kubelet_config,omitempty"`
-	// Which file systems are separate. Default: those with different capacities in the summary.
+	// Advanced. Which file systems are separate. Default: those with different capacities in the summary.
 	DiskInfo *DiskInfo `protobuf:"bytes,5,opt,name=disk_info,json=diskInfo,proto3" json:"disk_info,omitempty"`
-	// The eviction signal for the ranking, such as "memory.available". Default without a question: every signal.
-	Signal string `protobuf:"bytes,6,opt,name=signal,proto3" json:"signal,omitempty"`
-	// The time since the first cycle of the eviction manager, such as "30s". Default: no cycle is evaluated.
+	// Advanced. The time since the first cycle of the eviction manager, such as "30s". Default: no cycle is evaluated.
 	At string `protobuf:"bytes,7,opt,name=at,proto3" json:"at,omitempty"`
-	// The output of /stats/summary after the kubelet deleted unused containers and images. Default: summary.
+	// Advanced. The output of /stats/summary after the kubelet deleted unused containers and images. Default: summary.
 	SummaryAfterReclaim string `protobuf:"bytes,8,opt,name=summary_after_reclaim,json=summaryAfterReclaim,proto3" json:"summary_after_reclaim,omitempty"`
-	// Whether to add the defaults of a starting kubelet.
+	// Advanced. Whether to add the defaults of a starting kubelet.
 	FillIn bool `protobuf:"varint,9,opt,name=fill_in,json=fillIn,proto3" json:"fill_in,omitempty"`
-	// The state of the previous cycle: the JSON of its conclusions "history", "conditionsSeen" and
+	// Advanced. The state of the previous cycle: the JSON of its conclusions "history", "conditionsSeen" and
 	// "observationsSeen", by name. The server stores nothing between cycles.
 	Memories map[string]string `protobuf:"bytes,10,rep,name=memories,proto3" json:"memories,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	// Whether to answer about the pod of the request only, which is much faster on a full node.
+	// Advanced. Whether to answer about the pod of the request only, which is much faster on a full node. The facet
+	// "onNode" implies it.
 	OnlyPod bool `protobuf:"varint,11,opt,name=only_pod,json=onlyPod,proto3" json:"only_pod,omitempty"`
-	// Whether the rules about nodes take all pods exactly as they are sent, without admission and defaults.
+	// Internal. Whether the rules about nodes take all pods exactly as they are sent, without admission and defaults.
 	Stored        bool `protobuf:"varint,12,opt,name=stored,proto3" json:"stored,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1138,6 +1189,20 @@ func (x *NodeState) GetSummary() string {
 	return ""
 }
 
+func (x *NodeState) GetAssumedUsage() map[string]string {
+	if x != nil {
+		return x.AssumedUsage
+	}
+	return nil
+}
+
+func (x *NodeState) GetSignal() string {
+	if x != nil {
+		return x.Signal
+	}
+	return ""
+}
+
 func (x *NodeState) GetKubeletConfig() string {
 	if x != nil {
 		return x.KubeletConfig
@@ -1150,13 +1215,6 @@ func (x *NodeState) GetDiskInfo() *DiskInfo {
 		return x.DiskInfo
 	}
 	return nil
-}
-
-func (x *NodeState) GetSignal() string {
-	if x != nil {
-		return x.Signal
-	}
-	return ""
 }
 
 func (x *NodeState) GetAt() string {
@@ -1201,7 +1259,7 @@ func (x *NodeState) GetStored() bool {
 	return false
 }
 
-// Which file systems of a node are separate from the main one.
+// Advanced. Which file systems of a node are separate from the main one.
 type DiskInfo struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Images have a separate file system.
@@ -1259,22 +1317,23 @@ func (x *DiskInfo) GetHasDedicatedContainerFs() bool {
 // The answer.
 type EvaluateResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The verdict on the object.
-	Verdict *Verdict `protobuf:"bytes,1,opt,name=verdict,proto3" json:"verdict,omitempty"`
-	// The answers for other orders of the LimitRanges. Only if the request asks for them.
-	Orders *Orders `protobuf:"bytes,2,opt,name=orders,proto3" json:"orders,omitempty"`
-	// The answers to all questions about the node that the request allows. Only if it has a node and no question.
-	// The verdict is then about the admission of the pod, and absent without a pod.
-	Answers []*Answer `protobuf:"bytes,3,rep,name=answers,proto3" json:"answers,omitempty"`
-	// The node and its pods. Only if the request has a node and no question.
-	NodeReport *NodeReport `protobuf:"bytes,4,opt,name=node_report,json=nodeReport,proto3" json:"node_report,omitempty"`
-	// The outcome of the admission. Unspecified for a question, and without a verdict.
+	// Whether the object is admitted, rejected or not checked. Unspecified for a question, and without a verdict.
 	Outcome Admission `protobuf:"varint,5,opt,name=outcome,proto3,enum=podlaw.v1.Admission" json:"outcome,omitempty"`
 	// Why the object is not checked.
 	Reason string `protobuf:"bytes,6,opt,name=reason,proto3" json:"reason,omitempty"`
-	// The verdict after the changes of the findings. Only with advice_verdicts.
+	// The verdict on the object.
+	Verdict *Verdict `protobuf:"bytes,1,opt,name=verdict,proto3" json:"verdict,omitempty"`
+	// Advanced. The answers for other orders of the LimitRanges. Only if the request asks for them.
+	Orders *Orders `protobuf:"bytes,2,opt,name=orders,proto3" json:"orders,omitempty"`
+	// Advanced. The answers to all questions about the node that the request allows. Only if it has a node, and neither
+	// a question nor the facet "onNode". The verdict is then about the admission of the pod, and absent without a pod.
+	Answers []*Answer `protobuf:"bytes,3,rep,name=answers,proto3" json:"answers,omitempty"`
+	// The node and its pods. Only if the request has a node, and neither a question nor the facet "onNode".
+	NodeReport *NodeReport `protobuf:"bytes,4,opt,name=node_report,json=nodeReport,proto3" json:"node_report,omitempty"`
+	// Internal. The verdict after the changes of the findings. Only with advice_verdicts.
 	AfterChanges *Verdict `protobuf:"bytes,7,opt,name=after_changes,json=afterChanges,proto3" json:"after_changes,omitempty"`
-	// The verdict on the object that the note "alternative" leads to, under the present limits. Only with advice_verdicts.
+	// Internal. The verdict on the object that the note "alternative" leads to, under the present limits. Only with
+	// advice_verdicts.
 	WithoutCuts   *Verdict `protobuf:"bytes,8,opt,name=without_cuts,json=withoutCuts,proto3" json:"without_cuts,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1310,6 +1369,20 @@ func (*EvaluateResponse) Descriptor() ([]byte, []int) {
 	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{7}
 }
 
+func (x *EvaluateResponse) GetOutcome() Admission {
+	if x != nil {
+		return x.Outcome
+	}
+	return Admission_ADMISSION_UNSPECIFIED
+}
+
+func (x *EvaluateResponse) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
 func (x *EvaluateResponse) GetVerdict() *Verdict {
 	if x != nil {
 		return x.Verdict
@@ -1336,20 +1409,6 @@ func (x *EvaluateResponse) GetNodeReport() *NodeReport {
 		return x.NodeReport
 	}
 	return nil
-}
-
-func (x *EvaluateResponse) GetOutcome() Admission {
-	if x != nil {
-		return x.Outcome
-	}
-	return Admission_ADMISSION_UNSPECIFIED
-}
-
-func (x *EvaluateResponse) GetReason() string {
-	if x != nil {
-		return x.Reason
-	}
-	return ""
 }
 
 func (x *EvaluateResponse) GetAfterChanges() *Verdict {
@@ -1589,9 +1648,12 @@ type EvaluateManifestsRequest struct {
 	// Another Kubernetes version: each object then says what differs there, as `podlaw upgrade` does.
 	CompareWith string `protobuf:"bytes,10,opt,name=compare_with,json=compareWith,proto3" json:"compare_with,omitempty"`
 	// The required policy, as in EvaluateRequest.
-	Policy        string `protobuf:"bytes,11,opt,name=policy,proto3" json:"policy,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Policy string `protobuf:"bytes,11,opt,name=policy,proto3" json:"policy,omitempty"`
+	// Whether the nearest version may answer for an unknown `kubernetes`, as in EvaluateRequest. The warning is in
+	// EvaluateManifestsResponse.warnings.
+	AllowNearestKubernetes bool `protobuf:"varint,12,opt,name=allow_nearest_kubernetes,json=allowNearestKubernetes,proto3" json:"allow_nearest_kubernetes,omitempty"`
+	unknownFields          protoimpl.UnknownFields
+	sizeCache              protoimpl.SizeCache
 }
 
 func (x *EvaluateManifestsRequest) Reset() {
@@ -1699,6 +1761,13 @@ func (x *EvaluateManifestsRequest) GetPolicy() string {
 		return x.Policy
 	}
 	return ""
+}
+
+func (x *EvaluateManifestsRequest) GetAllowNearestKubernetes() bool {
+	if x != nil {
+		return x.AllowNearestKubernetes
+	}
+	return false
 }
 
 // A file with manifests.
@@ -2304,7 +2373,7 @@ func (x *TextEdit) GetText() string {
 	return ""
 }
 
-// The answer to one question about a node.
+// Advanced. The answer to one question about a node.
 type Answer struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The question, as in DescribePolicy.
@@ -2745,9 +2814,12 @@ type PodOnNode struct {
 	// The same for a rejected pod after the changes of its findings. Only in answers about manifests.
 	AfterFix *PodOnNode `protobuf:"bytes,16,opt,name=after_fix,json=afterFix,proto3" json:"after_fix,omitempty"`
 	// Where the node differs from the spec of the pod, or from the values above.
-	Remarks       []*Remark `protobuf:"bytes,17,rep,name=remarks,proto3" json:"remarks,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Remarks []*Remark `protobuf:"bytes,17,rep,name=remarks,proto3" json:"remarks,omitempty"`
+	// The usage at which its place in the eviction order changes, for each signal whose resource has no assumed usage.
+	// Only for the pod of the request, and with a summary.
+	UsageThresholds []*UsageThreshold `protobuf:"bytes,18,rep,name=usage_thresholds,json=usageThresholds,proto3" json:"usage_thresholds,omitempty"`
+	unknownFields   protoimpl.UnknownFields
+	sizeCache       protoimpl.SizeCache
 }
 
 func (x *PodOnNode) Reset() {
@@ -2899,6 +2971,104 @@ func (x *PodOnNode) GetRemarks() []*Remark {
 	return nil
 }
 
+func (x *PodOnNode) GetUsageThresholds() []*UsageThreshold {
+	if x != nil {
+		return x.UsageThresholds
+	}
+	return nil
+}
+
+// How much a pod can use before it is the first to be evicted, if the other pods keep their usage.
+type UsageThreshold struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The signal, such as "memory.available".
+	Signal string `protobuf:"bytes,1,opt,name=signal,proto3" json:"signal,omitempty"`
+	// The resource: "memory", "ephemeral-storage", "inodes" or "pids".
+	Resource string `protobuf:"bytes,2,opt,name=resource,proto3" json:"resource,omitempty"`
+	// The largest usage in bytes that is within its request. Absent for inodes and processes.
+	WithinRequestUpTo *int64 `protobuf:"varint,3,opt,name=within_request_up_to,json=withinRequestUpTo,proto3,oneof" json:"within_request_up_to,omitempty"`
+	// Whether some usage makes it the first to go. The pod's own limit may be lower: see `reason`.
+	CanBeFirst Decision `protobuf:"varint,4,opt,name=can_be_first,json=canBeFirst,proto3,enum=podlaw.v1.Decision" json:"can_be_first,omitempty"`
+	// The smallest such usage, in bytes, inodes or processes. Absent unless can_be_first is YES.
+	FirstFrom *int64 `protobuf:"varint,5,opt,name=first_from,json=firstFrom,proto3,oneof" json:"first_from,omitempty"`
+	// The same in plain English.
+	Reason        string `protobuf:"bytes,6,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *UsageThreshold) Reset() {
+	*x = UsageThreshold{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *UsageThreshold) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*UsageThreshold) ProtoMessage() {}
+
+func (x *UsageThreshold) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use UsageThreshold.ProtoReflect.Descriptor instead.
+func (*UsageThreshold) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{24}
+}
+
+func (x *UsageThreshold) GetSignal() string {
+	if x != nil {
+		return x.Signal
+	}
+	return ""
+}
+
+func (x *UsageThreshold) GetResource() string {
+	if x != nil {
+		return x.Resource
+	}
+	return ""
+}
+
+func (x *UsageThreshold) GetWithinRequestUpTo() int64 {
+	if x != nil && x.WithinRequestUpTo != nil {
+		return *x.WithinRequestUpTo
+	}
+	return 0
+}
+
+func (x *UsageThreshold) GetCanBeFirst() Decision {
+	if x != nil {
+		return x.CanBeFirst
+	}
+	return Decision_DECISION_UNSPECIFIED
+}
+
+func (x *UsageThreshold) GetFirstFrom() int64 {
+	if x != nil && x.FirstFrom != nil {
+		return *x.FirstFrom
+	}
+	return 0
+}
+
+func (x *UsageThreshold) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
 // A difference between a node and what the spec of a pod suggests.
 type Remark struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -2917,7 +3087,7 @@ type Remark struct {
 
 func (x *Remark) Reset() {
 	*x = Remark{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2929,7 +3099,7 @@ func (x *Remark) String() string {
 func (*Remark) ProtoMessage() {}
 
 func (x *Remark) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2942,7 +3112,7 @@ func (x *Remark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remark.ProtoReflect.Descriptor instead.
 func (*Remark) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{24}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Remark) GetKind() string {
@@ -2988,7 +3158,7 @@ type Unknown struct {
 
 func (x *Unknown) Reset() {
 	*x = Unknown{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3000,7 +3170,7 @@ func (x *Unknown) String() string {
 func (*Unknown) ProtoMessage() {}
 
 func (x *Unknown) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3013,7 +3183,7 @@ func (x *Unknown) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unknown.ProtoReflect.Descriptor instead.
 func (*Unknown) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{25}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Unknown) GetPart() string {
@@ -3052,7 +3222,7 @@ type QualityOfService struct {
 
 func (x *QualityOfService) Reset() {
 	*x = QualityOfService{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3064,7 +3234,7 @@ func (x *QualityOfService) String() string {
 func (*QualityOfService) ProtoMessage() {}
 
 func (x *QualityOfService) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3077,7 +3247,7 @@ func (x *QualityOfService) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QualityOfService.ProtoReflect.Descriptor instead.
 func (*QualityOfService) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{26}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *QualityOfService) GetQosClass() string {
@@ -3116,7 +3286,7 @@ type Fit struct {
 
 func (x *Fit) Reset() {
 	*x = Fit{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3128,7 +3298,7 @@ func (x *Fit) String() string {
 func (*Fit) ProtoMessage() {}
 
 func (x *Fit) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3141,7 +3311,7 @@ func (x *Fit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Fit.ProtoReflect.Descriptor instead.
 func (*Fit) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{27}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *Fit) GetFits() Decision {
@@ -3184,7 +3354,7 @@ type ResourceFit struct {
 
 func (x *ResourceFit) Reset() {
 	*x = ResourceFit{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3196,7 +3366,7 @@ func (x *ResourceFit) String() string {
 func (*ResourceFit) ProtoMessage() {}
 
 func (x *ResourceFit) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3209,7 +3379,7 @@ func (x *ResourceFit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResourceFit.ProtoReflect.Descriptor instead.
 func (*ResourceFit) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{28}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *ResourceFit) GetResource() string {
@@ -3266,7 +3436,7 @@ type ContainerOnNode struct {
 
 func (x *ContainerOnNode) Reset() {
 	*x = ContainerOnNode{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3278,7 +3448,7 @@ func (x *ContainerOnNode) String() string {
 func (*ContainerOnNode) ProtoMessage() {}
 
 func (x *ContainerOnNode) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3291,7 +3461,7 @@ func (x *ContainerOnNode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContainerOnNode.ProtoReflect.Descriptor instead.
 func (*ContainerOnNode) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{29}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *ContainerOnNode) GetName() string {
@@ -3358,7 +3528,7 @@ type Cgroup struct {
 
 func (x *Cgroup) Reset() {
 	*x = Cgroup{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3370,7 +3540,7 @@ func (x *Cgroup) String() string {
 func (*Cgroup) ProtoMessage() {}
 
 func (x *Cgroup) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3383,7 +3553,7 @@ func (x *Cgroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cgroup.ProtoReflect.Descriptor instead.
 func (*Cgroup) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{30}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *Cgroup) GetCpuMax() string {
@@ -3477,7 +3647,7 @@ type LocalStorage struct {
 
 func (x *LocalStorage) Reset() {
 	*x = LocalStorage{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3489,7 +3659,7 @@ func (x *LocalStorage) String() string {
 func (*LocalStorage) ProtoMessage() {}
 
 func (x *LocalStorage) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3502,7 +3672,7 @@ func (x *LocalStorage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LocalStorage.ProtoReflect.Descriptor instead.
 func (*LocalStorage) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{31}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *LocalStorage) GetBudget() string {
@@ -3564,7 +3734,7 @@ type StorageTerm struct {
 
 func (x *StorageTerm) Reset() {
 	*x = StorageTerm{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3576,7 +3746,7 @@ func (x *StorageTerm) String() string {
 func (*StorageTerm) ProtoMessage() {}
 
 func (x *StorageTerm) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3589,7 +3759,7 @@ func (x *StorageTerm) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StorageTerm.ProtoReflect.Descriptor instead.
 func (*StorageTerm) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{32}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *StorageTerm) GetPart() string {
@@ -3639,7 +3809,7 @@ type StorageUse struct {
 
 func (x *StorageUse) Reset() {
 	*x = StorageUse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3651,7 +3821,7 @@ func (x *StorageUse) String() string {
 func (*StorageUse) ProtoMessage() {}
 
 func (x *StorageUse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3664,7 +3834,7 @@ func (x *StorageUse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StorageUse.ProtoReflect.Descriptor instead.
 func (*StorageUse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{33}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *StorageUse) GetPart() string {
@@ -3725,7 +3895,7 @@ type StorageCheck struct {
 
 func (x *StorageCheck) Reset() {
 	*x = StorageCheck{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3737,7 +3907,7 @@ func (x *StorageCheck) String() string {
 func (*StorageCheck) ProtoMessage() {}
 
 func (x *StorageCheck) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3750,7 +3920,7 @@ func (x *StorageCheck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StorageCheck.ProtoReflect.Descriptor instead.
 func (*StorageCheck) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{34}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *StorageCheck) GetCheck() string {
@@ -3814,14 +3984,16 @@ type Eviction struct {
 	// The kubelet's message if it evicts the pod; otherwise the reason in plain English.
 	Message string `protobuf:"bytes,4,opt,name=message,proto3" json:"message,omitempty"`
 	// Whether the kubelet never evicts this pod, because it is static or critical.
-	IsProtected   bool `protobuf:"varint,5,opt,name=is_protected,json=isProtected,proto3" json:"is_protected,omitempty"`
+	IsProtected bool `protobuf:"varint,5,opt,name=is_protected,json=isProtected,proto3" json:"is_protected,omitempty"`
+	// Whether the answer is for NodeState.assumed_usage, not for measurements alone.
+	IsAssumed     bool `protobuf:"varint,6,opt,name=is_assumed,json=isAssumed,proto3" json:"is_assumed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Eviction) Reset() {
 	*x = Eviction{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3833,7 +4005,7 @@ func (x *Eviction) String() string {
 func (*Eviction) ProtoMessage() {}
 
 func (x *Eviction) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3846,7 +4018,7 @@ func (x *Eviction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Eviction.ProtoReflect.Descriptor instead.
 func (*Eviction) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{35}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *Eviction) GetEvicted() Decision {
@@ -3884,6 +4056,13 @@ func (x *Eviction) GetIsProtected() bool {
 	return false
 }
 
+func (x *Eviction) GetIsAssumed() bool {
+	if x != nil {
+		return x.IsAssumed
+	}
+	return false
+}
+
 // The place of a pod in the order in which the kubelet evicts pods when a resource runs short.
 type EvictionRank struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -3907,14 +4086,16 @@ type EvictionRank struct {
 	// The limit of the whole pod, in bytes. Absent if it has none.
 	Limit *int64 `protobuf:"varint,9,opt,name=limit,proto3,oneof" json:"limit,omitempty"`
 	// The priority of the pod.
-	Priority      int64 `protobuf:"varint,10,opt,name=priority,proto3" json:"priority,omitempty"`
+	Priority int64 `protobuf:"varint,10,opt,name=priority,proto3" json:"priority,omitempty"`
+	// Whether the order is for NodeState.assumed_usage, not for measurements alone.
+	IsAssumed     bool `protobuf:"varint,11,opt,name=is_assumed,json=isAssumed,proto3" json:"is_assumed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *EvictionRank) Reset() {
 	*x = EvictionRank{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3926,7 +4107,7 @@ func (x *EvictionRank) String() string {
 func (*EvictionRank) ProtoMessage() {}
 
 func (x *EvictionRank) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3939,7 +4120,7 @@ func (x *EvictionRank) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EvictionRank.ProtoReflect.Descriptor instead.
 func (*EvictionRank) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{36}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *EvictionRank) GetSignal() string {
@@ -4012,7 +4193,14 @@ func (x *EvictionRank) GetPriority() int64 {
 	return 0
 }
 
-// The answers for all orders of the LimitRanges.
+func (x *EvictionRank) GetIsAssumed() bool {
+	if x != nil {
+		return x.IsAssumed
+	}
+	return false
+}
+
+// Advanced. The answers for all orders of the LimitRanges.
 type Orders struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// How many orders were tried: all, or only the given one if there are more than 5 LimitRanges.
@@ -4029,7 +4217,7 @@ type Orders struct {
 
 func (x *Orders) Reset() {
 	*x = Orders{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4041,7 +4229,7 @@ func (x *Orders) String() string {
 func (*Orders) ProtoMessage() {}
 
 func (x *Orders) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4054,7 +4242,7 @@ func (x *Orders) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Orders.ProtoReflect.Descriptor instead.
 func (*Orders) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{37}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Orders) GetTried() int32 {
@@ -4085,7 +4273,7 @@ func (x *Orders) GetOutcomes() []*Outcome {
 	return nil
 }
 
-// A possible answer, with an order that leads to it.
+// Advanced. A possible answer, with an order that leads to it. For the outcome of a request, see Admission.
 type Outcome struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The names of the LimitRanges in that order.
@@ -4112,7 +4300,7 @@ type Outcome struct {
 
 func (x *Outcome) Reset() {
 	*x = Outcome{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4124,7 +4312,7 @@ func (x *Outcome) String() string {
 func (*Outcome) ProtoMessage() {}
 
 func (x *Outcome) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4137,7 +4325,7 @@ func (x *Outcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
 func (*Outcome) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{38}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Outcome) GetOrder() []string {
@@ -4206,7 +4394,8 @@ func (x *Outcome) GetOrders() int32 {
 // The complete answer about one object.
 type Verdict struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Whether the object is admitted.
+	// Whether no rule rejects the object. It is also true if podlaw could not check the object, so read
+	// EvaluateResponse.outcome instead.
 	Allowed bool `protobuf:"varint,1,opt,name=allowed,proto3" json:"allowed,omitempty"`
 	// The stage that rejects the object, such as "validation" or "limitRanger"; "" if it is admitted.
 	Stage string `protobuf:"bytes,2,opt,name=stage,proto3" json:"stage,omitempty"`
@@ -4250,8 +4439,10 @@ type Verdict struct {
 	Digest string `protobuf:"bytes,11,opt,name=digest,proto3" json:"digest,omitempty"`
 	// The names of the LimitRanges in the order of the request, which the verdict uses.
 	Order []string `protobuf:"bytes,18,rep,name=order,proto3" json:"order,omitempty"`
-	// What happens to the pod on the node. Only if the request has a node and no question. The digest covers neither
-	// this nor the copies of its findings in `findings`.
+	// What happens to the pod on the node. Only if the request has a node or the facet "onNode", and no question. The
+	// digest covers neither this nor the copies of its findings in `findings`.
+	// With "onNode", its findings are only in `findings`, and it omits the terms of sums: those of `storage`, and
+	// `fit.resources` if the pod fits.
 	OnNode        *PodOnNode `protobuf:"bytes,19,opt,name=on_node,json=onNode,proto3" json:"on_node,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4259,7 +4450,7 @@ type Verdict struct {
 
 func (x *Verdict) Reset() {
 	*x = Verdict{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4271,7 +4462,7 @@ func (x *Verdict) String() string {
 func (*Verdict) ProtoMessage() {}
 
 func (x *Verdict) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4284,7 +4475,7 @@ func (x *Verdict) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verdict.ProtoReflect.Descriptor instead.
 func (*Verdict) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{39}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Verdict) GetAllowed() bool {
@@ -4448,7 +4639,7 @@ type RuleReference struct {
 
 func (x *RuleReference) Reset() {
 	*x = RuleReference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4460,7 +4651,7 @@ func (x *RuleReference) String() string {
 func (*RuleReference) ProtoMessage() {}
 
 func (x *RuleReference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4473,7 +4664,7 @@ func (x *RuleReference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleReference.ProtoReflect.Descriptor instead.
 func (*RuleReference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{40}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *RuleReference) GetRuleset() string {
@@ -4558,7 +4749,7 @@ type Comparison struct {
 
 func (x *Comparison) Reset() {
 	*x = Comparison{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4570,7 +4761,7 @@ func (x *Comparison) String() string {
 func (*Comparison) ProtoMessage() {}
 
 func (x *Comparison) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4583,7 +4774,7 @@ func (x *Comparison) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Comparison.ProtoReflect.Descriptor instead.
 func (*Comparison) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{41}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *Comparison) GetLeft() string {
@@ -4653,7 +4844,7 @@ type Explanation struct {
 
 func (x *Explanation) Reset() {
 	*x = Explanation{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4665,7 +4856,7 @@ func (x *Explanation) String() string {
 func (*Explanation) ProtoMessage() {}
 
 func (x *Explanation) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4678,7 +4869,7 @@ func (x *Explanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Explanation.ProtoReflect.Descriptor instead.
 func (*Explanation) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{42}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Explanation) GetLimitRange() string {
@@ -4803,7 +4994,7 @@ type Finding struct {
 
 func (x *Finding) Reset() {
 	*x = Finding{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4815,7 +5006,7 @@ func (x *Finding) String() string {
 func (*Finding) ProtoMessage() {}
 
 func (x *Finding) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4828,7 +5019,7 @@ func (x *Finding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Finding.ProtoReflect.Descriptor instead.
 func (*Finding) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{43}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Finding) GetName() string {
@@ -4969,7 +5160,7 @@ type AlternativeStep struct {
 
 func (x *AlternativeStep) Reset() {
 	*x = AlternativeStep{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4981,7 +5172,7 @@ func (x *AlternativeStep) String() string {
 func (*AlternativeStep) ProtoMessage() {}
 
 func (x *AlternativeStep) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4994,7 +5185,7 @@ func (x *AlternativeStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlternativeStep.ProtoReflect.Descriptor instead.
 func (*AlternativeStep) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{44}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *AlternativeStep) GetText() string {
@@ -5047,7 +5238,7 @@ type ObjectReference struct {
 
 func (x *ObjectReference) Reset() {
 	*x = ObjectReference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5059,7 +5250,7 @@ func (x *ObjectReference) String() string {
 func (*ObjectReference) ProtoMessage() {}
 
 func (x *ObjectReference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5072,7 +5263,7 @@ func (x *ObjectReference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReference.ProtoReflect.Descriptor instead.
 func (*ObjectReference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{45}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *ObjectReference) GetKind() string {
@@ -5111,7 +5302,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5123,7 +5314,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5136,7 +5327,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{46}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *Change) GetPath() string {
@@ -5175,7 +5366,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5187,7 +5378,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5200,7 +5391,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{47}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Place) GetFile() string {
@@ -5246,7 +5437,7 @@ type Origin struct {
 
 func (x *Origin) Reset() {
 	*x = Origin{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5258,7 +5449,7 @@ func (x *Origin) String() string {
 func (*Origin) ProtoMessage() {}
 
 func (x *Origin) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5271,7 +5462,7 @@ func (x *Origin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Origin.ProtoReflect.Descriptor instead.
 func (*Origin) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{48}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Origin) GetKind() OriginKind {
@@ -5337,7 +5528,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5349,7 +5540,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5362,7 +5553,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{49}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Value) GetPath() string {
@@ -5430,7 +5621,7 @@ type Conclusions struct {
 
 func (x *Conclusions) Reset() {
 	*x = Conclusions{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5442,7 +5633,7 @@ func (x *Conclusions) String() string {
 func (*Conclusions) ProtoMessage() {}
 
 func (x *Conclusions) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5455,7 +5646,7 @@ func (x *Conclusions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Conclusions.ProtoReflect.Descriptor instead.
 func (*Conclusions) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{50}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Conclusions) GetQosClass() string {
@@ -5507,7 +5698,7 @@ func (x *Conclusions) GetMore() map[string]*OtherConclusion {
 	return nil
 }
 
-// A conclusion without a field of its own.
+// Advanced. A conclusion without a field of its own.
 type OtherConclusion struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The value, if it is a single text.
@@ -5524,7 +5715,7 @@ type OtherConclusion struct {
 
 func (x *OtherConclusion) Reset() {
 	*x = OtherConclusion{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5536,7 +5727,7 @@ func (x *OtherConclusion) String() string {
 func (*OtherConclusion) ProtoMessage() {}
 
 func (x *OtherConclusion) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5549,7 +5740,7 @@ func (x *OtherConclusion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OtherConclusion.ProtoReflect.Descriptor instead.
 func (*OtherConclusion) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{51}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *OtherConclusion) GetText() string {
@@ -5580,7 +5771,7 @@ func (x *OtherConclusion) GetJson() string {
 	return ""
 }
 
-// A case that took effect.
+// Advanced. A case that took effect.
 type Firing struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The stage of the policy.
@@ -5603,7 +5794,7 @@ type Firing struct {
 
 func (x *Firing) Reset() {
 	*x = Firing{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5615,7 +5806,7 @@ func (x *Firing) String() string {
 func (*Firing) ProtoMessage() {}
 
 func (x *Firing) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5628,7 +5819,7 @@ func (x *Firing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Firing.ProtoReflect.Descriptor instead.
 func (*Firing) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{52}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Firing) GetStage() string {
@@ -5680,7 +5871,7 @@ func (x *Firing) GetValue() string {
 	return ""
 }
 
-// A check that passed.
+// Advanced. A check that passed.
 type Check struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The stage of the policy.
@@ -5697,7 +5888,7 @@ type Check struct {
 
 func (x *Check) Reset() {
 	*x = Check{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5709,7 +5900,7 @@ func (x *Check) String() string {
 func (*Check) ProtoMessage() {}
 
 func (x *Check) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5722,7 +5913,7 @@ func (x *Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check.ProtoReflect.Descriptor instead.
 func (*Check) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{53}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Check) GetStage() string {
@@ -5764,7 +5955,7 @@ type DescribePolicyRequest struct {
 
 func (x *DescribePolicyRequest) Reset() {
 	*x = DescribePolicyRequest{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5776,7 +5967,7 @@ func (x *DescribePolicyRequest) String() string {
 func (*DescribePolicyRequest) ProtoMessage() {}
 
 func (x *DescribePolicyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5789,7 +5980,7 @@ func (x *DescribePolicyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribePolicyRequest.ProtoReflect.Descriptor instead.
 func (*DescribePolicyRequest) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{54}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *DescribePolicyRequest) GetPolicy() string {
@@ -5812,7 +6003,7 @@ type DescribePolicyResponse struct {
 
 func (x *DescribePolicyResponse) Reset() {
 	*x = DescribePolicyResponse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5824,7 +6015,7 @@ func (x *DescribePolicyResponse) String() string {
 func (*DescribePolicyResponse) ProtoMessage() {}
 
 func (x *DescribePolicyResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5837,7 +6028,7 @@ func (x *DescribePolicyResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribePolicyResponse.ProtoReflect.Descriptor instead.
 func (*DescribePolicyResponse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{55}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *DescribePolicyResponse) GetPolicy() *PolicyDescription {
@@ -5872,14 +6063,16 @@ type PolicyDescription struct {
 	// The parts of a verdict that a request can select.
 	Facets []string `protobuf:"bytes,7,rep,name=facets,proto3" json:"facets,omitempty"`
 	// Its rule sets, sorted by name.
-	RuleSets      []*RuleSetDescription `protobuf:"bytes,8,rep,name=rule_sets,json=ruleSets,proto3" json:"rule_sets,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	RuleSets []*RuleSetDescription `protobuf:"bytes,8,rep,name=rule_sets,json=ruleSets,proto3" json:"rule_sets,omitempty"`
+	// Those of `facets` that are internal: podlaw's own commands use them, or they reach you in typed fields.
+	InternalFacets []string `protobuf:"bytes,9,rep,name=internal_facets,json=internalFacets,proto3" json:"internal_facets,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *PolicyDescription) Reset() {
 	*x = PolicyDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[56]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5891,7 +6084,7 @@ func (x *PolicyDescription) String() string {
 func (*PolicyDescription) ProtoMessage() {}
 
 func (x *PolicyDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[56]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5904,7 +6097,7 @@ func (x *PolicyDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PolicyDescription.ProtoReflect.Descriptor instead.
 func (*PolicyDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{56}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *PolicyDescription) GetVersion() string {
@@ -5963,6 +6156,13 @@ func (x *PolicyDescription) GetRuleSets() []*RuleSetDescription {
 	return nil
 }
 
+func (x *PolicyDescription) GetInternalFacets() []string {
+	if x != nil {
+		return x.InternalFacets
+	}
+	return nil
+}
+
 // A Kubernetes minor version that the policy covers.
 type MinorDescription struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -5977,7 +6177,7 @@ type MinorDescription struct {
 
 func (x *MinorDescription) Reset() {
 	*x = MinorDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[57]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5989,7 +6189,7 @@ func (x *MinorDescription) String() string {
 func (*MinorDescription) ProtoMessage() {}
 
 func (x *MinorDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[57]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6002,7 +6202,7 @@ func (x *MinorDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinorDescription.ProtoReflect.Descriptor instead.
 func (*MinorDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{57}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *MinorDescription) GetKubernetes() string {
@@ -6027,14 +6227,16 @@ type QuestionDescription struct {
 	// Its meaning.
 	About string `protobuf:"bytes,2,opt,name=about,proto3" json:"about,omitempty"`
 	// The inputs that it needs: "pod", and fields of NodeState, with "nodePods" for its pods.
-	Needs         []string `protobuf:"bytes,3,rep,name=needs,proto3" json:"needs,omitempty"`
+	Needs []string `protobuf:"bytes,3,rep,name=needs,proto3" json:"needs,omitempty"`
+	// Whether it is internal: podlaw's own commands ask it, or its answer reaches you in typed fields.
+	Internal      bool `protobuf:"varint,4,opt,name=internal,proto3" json:"internal,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *QuestionDescription) Reset() {
 	*x = QuestionDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[58]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6046,7 +6248,7 @@ func (x *QuestionDescription) String() string {
 func (*QuestionDescription) ProtoMessage() {}
 
 func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[58]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6059,7 +6261,7 @@ func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QuestionDescription.ProtoReflect.Descriptor instead.
 func (*QuestionDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{58}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *QuestionDescription) GetName() string {
@@ -6083,6 +6285,13 @@ func (x *QuestionDescription) GetNeeds() []string {
 	return nil
 }
 
+func (x *QuestionDescription) GetInternal() bool {
+	if x != nil {
+		return x.Internal
+	}
+	return false
+}
+
 // A rule set, which is one file.
 type RuleSetDescription struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -6100,7 +6309,7 @@ type RuleSetDescription struct {
 
 func (x *RuleSetDescription) Reset() {
 	*x = RuleSetDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[59]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6112,7 +6321,7 @@ func (x *RuleSetDescription) String() string {
 func (*RuleSetDescription) ProtoMessage() {}
 
 func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[59]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6125,7 +6334,7 @@ func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleSetDescription.ProtoReflect.Descriptor instead.
 func (*RuleSetDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{59}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *RuleSetDescription) GetName() string {
@@ -6160,34 +6369,35 @@ var File_podlaw_v1_policy_proto protoreflect.FileDescriptor
 
 const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\n" +
-	"\x16podlaw/v1/policy.proto\x12\tpodlaw.v1\x1a\x17google/rpc/status.proto\x1a\x19podlaw/core/v1/core.proto\"\xf5\b\n" +
+	"\x16podlaw/v1/policy.proto\x12\tpodlaw.v1\x1a\x17google/rpc/status.proto\x1a\x19podlaw/core/v1/core.proto\"\xaf\t\n" +
 	"\x0fEvaluateRequest\x12-\n" +
 	"\x03pod\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x03pod\x12>\n" +
-	"\flimit_ranges\x18\x02 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\vlimitRanges\x12\x1e\n" +
+	"\flimit_ranges\x18\x02 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\vlimitRanges\x12(\n" +
+	"\x04node\x18\x0f \x01(\v2\x14.podlaw.v1.NodeStateR\x04node\x12\x16\n" +
+	"\x06facets\x18\n" +
+	" \x03(\tR\x06facets\x12\x1e\n" +
 	"\n" +
 	"kubernetes\x18\x03 \x01(\tR\n" +
-	"kubernetes\x122\n" +
+	"kubernetes\x128\n" +
+	"\x18allow_nearest_kubernetes\x18\x1a \x01(\bR\x16allowNearestKubernetes\x12\x16\n" +
+	"\x06advice\x18\x0e \x01(\bR\x06advice\x12+\n" +
+	"\x05trace\x18\x06 \x01(\x0e2\x15.podlaw.v1.TraceLevelR\x05trace\x12\x16\n" +
+	"\x06policy\x18\t \x01(\tR\x06policy\x12S\n" +
+	"\x17persistent_volume_claim\x18\a \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x15persistentVolumeClaim\x122\n" +
 	"\toperation\x18\x04 \x01(\x0e2\x14.podlaw.v1.OperationR\toperation\x12 \n" +
-	"\vsubresource\x18\x05 \x01(\tR\vsubresource\x12+\n" +
-	"\x05trace\x18\x06 \x01(\x0e2\x15.podlaw.v1.TraceLevelR\x05trace\x12S\n" +
-	"\x17persistent_volume_claim\x18\a \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x15persistentVolumeClaim\x12:\n" +
+	"\vsubresource\x18\x05 \x01(\tR\vsubresource\x12:\n" +
 	"\n" +
-	"old_object\x18\b \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\toldObject\x12\x16\n" +
-	"\x06policy\x18\t \x01(\tR\x06policy\x12\x16\n" +
-	"\x06facets\x18\n" +
-	" \x03(\tR\x06facets\x12\x1a\n" +
-	"\bquestion\x18\v \x01(\tR\bquestion\x12\x16\n" +
-	"\x06orders\x18\f \x01(\bR\x06orders\x12(\n" +
-	"\x10max_answer_bytes\x18\r \x01(\rR\x0emaxAnswerBytes\x12\x16\n" +
-	"\x06advice\x18\x0e \x01(\bR\x06advice\x12(\n" +
-	"\x04node\x18\x0f \x01(\v2\x14.podlaw.v1.NodeStateR\x04node\x129\n" +
+	"old_object\x18\b \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\toldObject\x129\n" +
 	"\tnamespace\x18\x10 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\tnamespace\x12\x12\n" +
 	"\x04time\x18\x11 \x01(\tR\x04time\x12#\n" +
 	"\x04user\x18\x12 \x01(\v2\x0f.podlaw.v1.UserR\x04user\x121\n" +
 	"\x05owner\x18\x13 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x05owner\x12B\n" +
 	"\x0epriority_class\x18\x14 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\rpriorityClass\x12@\n" +
 	"\rruntime_class\x18\x15 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\fruntimeClass\x12D\n" +
-	"\x0fresource_quotas\x18\x16 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\x0eresourceQuotas\x124\n" +
+	"\x0fresource_quotas\x18\x16 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\x0eresourceQuotas\x12\x1a\n" +
+	"\bquestion\x18\v \x01(\tR\bquestion\x12\x16\n" +
+	"\x06orders\x18\f \x01(\bR\x06orders\x12(\n" +
+	"\x10max_answer_bytes\x18\r \x01(\rR\x0emaxAnswerBytes\x124\n" +
 	"\aobjects\x18\x17 \x03(\v2\x1a.podlaw.v1.NamespaceObjectR\aobjects\x12\x1d\n" +
 	"\n" +
 	"node_count\x18\x18 \x01(\rR\tnodeCount\x12'\n" +
@@ -6227,35 +6437,39 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\vlimit_range\x18\x04 \x01(\v2\x1a.podlaw.core.v1.LimitRangeH\x00R\n" +
 	"limitRange\x12*\n" +
 	"\x04node\x18\x05 \x01(\v2\x14.podlaw.core.v1.NodeH\x00R\x04nodeB\x06\n" +
-	"\x04form\"\x85\x04\n" +
+	"\x04form\"\x93\x05\n" +
 	"\tNodeState\x12/\n" +
 	"\x04node\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x04node\x12/\n" +
 	"\x04pods\x18\x02 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\x04pods\x12\x18\n" +
-	"\asummary\x18\x03 \x01(\tR\asummary\x12%\n" +
+	"\asummary\x18\x03 \x01(\tR\asummary\x12K\n" +
+	"\rassumed_usage\x18\r \x03(\v2&.podlaw.v1.NodeState.AssumedUsageEntryR\fassumedUsage\x12\x16\n" +
+	"\x06signal\x18\x06 \x01(\tR\x06signal\x12%\n" +
 	"\x0ekubelet_config\x18\x04 \x01(\tR\rkubeletConfig\x120\n" +
-	"\tdisk_info\x18\x05 \x01(\v2\x13.podlaw.v1.DiskInfoR\bdiskInfo\x12\x16\n" +
-	"\x06signal\x18\x06 \x01(\tR\x06signal\x12\x0e\n" +
+	"\tdisk_info\x18\x05 \x01(\v2\x13.podlaw.v1.DiskInfoR\bdiskInfo\x12\x0e\n" +
 	"\x02at\x18\a \x01(\tR\x02at\x122\n" +
 	"\x15summary_after_reclaim\x18\b \x01(\tR\x13summaryAfterReclaim\x12\x17\n" +
 	"\afill_in\x18\t \x01(\bR\x06fillIn\x12>\n" +
 	"\bmemories\x18\n" +
 	" \x03(\v2\".podlaw.v1.NodeState.MemoriesEntryR\bmemories\x12\x19\n" +
 	"\bonly_pod\x18\v \x01(\bR\aonlyPod\x12\x16\n" +
-	"\x06stored\x18\f \x01(\bR\x06stored\x1a;\n" +
+	"\x06stored\x18\f \x01(\bR\x06stored\x1a?\n" +
+	"\x11AssumedUsageEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a;\n" +
 	"\rMemoriesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"|\n" +
 	"\bDiskInfo\x123\n" +
 	"\x16has_dedicated_image_fs\x18\x01 \x01(\bR\x13hasDedicatedImageFs\x12;\n" +
 	"\x1ahas_dedicated_container_fs\x18\x02 \x01(\bR\x17hasDedicatedContainerFs\"\x88\x03\n" +
-	"\x10EvaluateResponse\x12,\n" +
+	"\x10EvaluateResponse\x12.\n" +
+	"\aoutcome\x18\x05 \x01(\x0e2\x14.podlaw.v1.AdmissionR\aoutcome\x12\x16\n" +
+	"\x06reason\x18\x06 \x01(\tR\x06reason\x12,\n" +
 	"\averdict\x18\x01 \x01(\v2\x12.podlaw.v1.VerdictR\averdict\x12)\n" +
 	"\x06orders\x18\x02 \x01(\v2\x11.podlaw.v1.OrdersR\x06orders\x12+\n" +
 	"\aanswers\x18\x03 \x03(\v2\x11.podlaw.v1.AnswerR\aanswers\x126\n" +
 	"\vnode_report\x18\x04 \x01(\v2\x15.podlaw.v1.NodeReportR\n" +
-	"nodeReport\x12.\n" +
-	"\aoutcome\x18\x05 \x01(\x0e2\x14.podlaw.v1.AdmissionR\aoutcome\x12\x16\n" +
-	"\x06reason\x18\x06 \x01(\tR\x06reason\x127\n" +
+	"nodeReport\x127\n" +
 	"\rafter_changes\x18\a \x01(\v2\x12.podlaw.v1.VerdictR\fafterChanges\x125\n" +
 	"\fwithout_cuts\x18\b \x01(\v2\x12.podlaw.v1.VerdictR\vwithoutCuts\"\xb8\x01\n" +
 	"\x14BatchEvaluateRequest\x126\n" +
@@ -6267,7 +6481,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\vBatchResult\x129\n" +
 	"\bresponse\x18\x01 \x01(\v2\x1b.podlaw.v1.EvaluateResponseH\x00R\bresponse\x12*\n" +
 	"\x05error\x18\x02 \x01(\v2\x12.google.rpc.StatusH\x00R\x05errorB\b\n" +
-	"\x06result\"\x91\x03\n" +
+	"\x06result\"\xcb\x03\n" +
 	"\x18EvaluateManifestsRequest\x12-\n" +
 	"\x05files\x18\x01 \x03(\v2\x17.podlaw.v1.ManifestFileR\x05files\x12\x1c\n" +
 	"\tnamespace\x18\x02 \x01(\tR\tnamespace\x12\x1e\n" +
@@ -6282,7 +6496,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x04node\x18\t \x01(\v2\x14.podlaw.v1.NodeStateR\x04node\x12!\n" +
 	"\fcompare_with\x18\n" +
 	" \x01(\tR\vcompareWith\x12\x16\n" +
-	"\x06policy\x18\v \x01(\tR\x06policy\"6\n" +
+	"\x06policy\x18\v \x01(\tR\x06policy\x128\n" +
+	"\x18allow_nearest_kubernetes\x18\f \x01(\bR\x16allowNearestKubernetes\"6\n" +
 	"\fManifestFile\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04text\x18\x02 \x01(\tR\x04text\"\xd0\x03\n" +
@@ -6376,7 +6591,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x05usage\x18\x02 \x01(\x03R\x05usage\x12)\n" +
 	"\x05parts\x18\x03 \x03(\v2\x13.podlaw.v1.ConsumerR\x05parts\x12\x10\n" +
 	"\x03pod\x18\x04 \x01(\tR\x03pod\x12\x1b\n" +
-	"\tis_needed\x18\x05 \x01(\bR\bisNeeded\"\xff\a\n" +
+	"\tis_needed\x18\x05 \x01(\bR\bisNeeded\"\xc5\b\n" +
 	"\tPodOnNode\x122\n" +
 	"\x06object\x18\x01 \x01(\v2\x1a.podlaw.v1.ObjectReferenceR\x06object\x12\x14\n" +
 	"\x05about\x18\x02 \x01(\tR\x05about\x12\x1b\n" +
@@ -6397,7 +6612,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\bfindings\x18\x0e \x03(\v2\x12.podlaw.v1.FindingR\bfindings\x12,\n" +
 	"\aunknown\x18\x0f \x03(\v2\x12.podlaw.v1.UnknownR\aunknown\x121\n" +
 	"\tafter_fix\x18\x10 \x01(\v2\x14.podlaw.v1.PodOnNodeR\bafterFix\x12+\n" +
-	"\aremarks\x18\x11 \x03(\v2\x11.podlaw.v1.RemarkR\aremarks\x1a;\n" +
+	"\aremarks\x18\x11 \x03(\v2\x11.podlaw.v1.RemarkR\aremarks\x12D\n" +
+	"\x10usage_thresholds\x18\x12 \x03(\v2\x19.podlaw.v1.UsageThresholdR\x0fusageThresholds\x1a;\n" +
 	"\rRequestsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a9\n" +
@@ -6406,7 +6622,18 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a@\n" +
 	"\x12MemoryVolumesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"i\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x95\x02\n" +
+	"\x0eUsageThreshold\x12\x16\n" +
+	"\x06signal\x18\x01 \x01(\tR\x06signal\x12\x1a\n" +
+	"\bresource\x18\x02 \x01(\tR\bresource\x124\n" +
+	"\x14within_request_up_to\x18\x03 \x01(\x03H\x00R\x11withinRequestUpTo\x88\x01\x01\x125\n" +
+	"\fcan_be_first\x18\x04 \x01(\x0e2\x13.podlaw.v1.DecisionR\n" +
+	"canBeFirst\x12\"\n" +
+	"\n" +
+	"first_from\x18\x05 \x01(\x03H\x01R\tfirstFrom\x88\x01\x01\x12\x16\n" +
+	"\x06reason\x18\x06 \x01(\tR\x06reasonB\x17\n" +
+	"\x15_within_request_up_toB\r\n" +
+	"\v_first_from\"i\n" +
 	"\x06Remark\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
 	"\x04part\x18\x02 \x01(\tR\x04part\x12\x12\n" +
@@ -6497,13 +6724,15 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x04used\x18\x04 \x01(\tR\x04used\x12\x12\n" +
 	"\x04left\x18\x05 \x01(\tR\x04left\x12\x17\n" +
 	"\ais_over\x18\x06 \x01(\bR\x06isOver\x12\x1b\n" +
-	"\tto_change\x18\a \x01(\tR\btoChange\"\xa4\x01\n" +
+	"\tto_change\x18\a \x01(\tR\btoChange\"\xc3\x01\n" +
 	"\bEviction\x12-\n" +
 	"\aevicted\x18\x01 \x01(\x0e2\x13.podlaw.v1.DecisionR\aevicted\x12\x14\n" +
 	"\x05check\x18\x02 \x01(\tR\x05check\x12\x16\n" +
 	"\x06signal\x18\x03 \x01(\tR\x06signal\x12\x18\n" +
 	"\amessage\x18\x04 \x01(\tR\amessage\x12!\n" +
-	"\fis_protected\x18\x05 \x01(\bR\visProtected\"\xa9\x02\n" +
+	"\fis_protected\x18\x05 \x01(\bR\visProtected\x12\x1d\n" +
+	"\n" +
+	"is_assumed\x18\x06 \x01(\bR\tisAssumed\"\xc8\x02\n" +
 	"\fEvictionRank\x12\x16\n" +
 	"\x06signal\x18\x01 \x01(\tR\x06signal\x12\x12\n" +
 	"\x04rank\x18\x02 \x01(\x05R\x04rank\x12\x1b\n" +
@@ -6515,7 +6744,9 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x05usage\x18\b \x01(\x03H\x00R\x05usage\x88\x01\x01\x12\x19\n" +
 	"\x05limit\x18\t \x01(\x03H\x01R\x05limit\x88\x01\x01\x12\x1a\n" +
 	"\bpriority\x18\n" +
-	" \x01(\x03R\bpriorityB\b\n" +
+	" \x01(\x03R\bpriority\x12\x1d\n" +
+	"\n" +
+	"is_assumed\x18\v \x01(\bR\tisAssumedB\b\n" +
 	"\x06_usageB\b\n" +
 	"\x06_limit\"\x84\x01\n" +
 	"\x06Orders\x12\x14\n" +
@@ -6700,7 +6931,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x06policy\x18\x01 \x01(\tR\x06policy\"j\n" +
 	"\x16DescribePolicyResponse\x124\n" +
 	"\x06policy\x18\x01 \x01(\v2\x1c.podlaw.v1.PolicyDescriptionR\x06policy\x12\x1a\n" +
-	"\bversions\x18\x02 \x03(\tR\bversions\"\xdb\x02\n" +
+	"\bversions\x18\x02 \x03(\tR\bversions\"\x84\x03\n" +
 	"\x11PolicyDescription\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12\x16\n" +
 	"\x06digest\x18\x02 \x01(\tR\x06digest\x123\n" +
@@ -6711,16 +6942,18 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"operations\x12<\n" +
 	"\tquestions\x18\x06 \x03(\v2\x1e.podlaw.v1.QuestionDescriptionR\tquestions\x12\x16\n" +
 	"\x06facets\x18\a \x03(\tR\x06facets\x12:\n" +
-	"\trule_sets\x18\b \x03(\v2\x1d.podlaw.v1.RuleSetDescriptionR\bruleSets\"J\n" +
+	"\trule_sets\x18\b \x03(\v2\x1d.podlaw.v1.RuleSetDescriptionR\bruleSets\x12'\n" +
+	"\x0finternal_facets\x18\t \x03(\tR\x0einternalFacets\"J\n" +
 	"\x10MinorDescription\x12\x1e\n" +
 	"\n" +
 	"kubernetes\x18\x01 \x01(\tR\n" +
 	"kubernetes\x12\x16\n" +
-	"\x06digest\x18\x02 \x01(\tR\x06digest\"U\n" +
+	"\x06digest\x18\x02 \x01(\tR\x06digest\"q\n" +
 	"\x13QuestionDescription\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
 	"\x05about\x18\x02 \x01(\tR\x05about\x12\x14\n" +
-	"\x05needs\x18\x03 \x03(\tR\x05needs\"n\n" +
+	"\x05needs\x18\x03 \x03(\tR\x05needs\x12\x1a\n" +
+	"\binternal\x18\x04 \x01(\bR\binternal\"n\n" +
 	"\x12RuleSetDescription\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\tR\aversion\x12\x14\n" +
@@ -6775,7 +7008,7 @@ func file_podlaw_v1_policy_proto_rawDescGZIP() []byte {
 }
 
 var file_podlaw_v1_policy_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 78)
+var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 80)
 var file_podlaw_v1_policy_proto_goTypes = []any{
 	(Operation)(0),                    // 0: podlaw.v1.Operation
 	(TraceLevel)(0),                   // 1: podlaw.v1.TraceLevel
@@ -6807,74 +7040,76 @@ var file_podlaw_v1_policy_proto_goTypes = []any{
 	(*Pressure)(nil),                  // 27: podlaw.v1.Pressure
 	(*Consumer)(nil),                  // 28: podlaw.v1.Consumer
 	(*PodOnNode)(nil),                 // 29: podlaw.v1.PodOnNode
-	(*Remark)(nil),                    // 30: podlaw.v1.Remark
-	(*Unknown)(nil),                   // 31: podlaw.v1.Unknown
-	(*QualityOfService)(nil),          // 32: podlaw.v1.QualityOfService
-	(*Fit)(nil),                       // 33: podlaw.v1.Fit
-	(*ResourceFit)(nil),               // 34: podlaw.v1.ResourceFit
-	(*ContainerOnNode)(nil),           // 35: podlaw.v1.ContainerOnNode
-	(*Cgroup)(nil),                    // 36: podlaw.v1.Cgroup
-	(*LocalStorage)(nil),              // 37: podlaw.v1.LocalStorage
-	(*StorageTerm)(nil),               // 38: podlaw.v1.StorageTerm
-	(*StorageUse)(nil),                // 39: podlaw.v1.StorageUse
-	(*StorageCheck)(nil),              // 40: podlaw.v1.StorageCheck
-	(*Eviction)(nil),                  // 41: podlaw.v1.Eviction
-	(*EvictionRank)(nil),              // 42: podlaw.v1.EvictionRank
-	(*Orders)(nil),                    // 43: podlaw.v1.Orders
-	(*Outcome)(nil),                   // 44: podlaw.v1.Outcome
-	(*Verdict)(nil),                   // 45: podlaw.v1.Verdict
-	(*RuleReference)(nil),             // 46: podlaw.v1.RuleReference
-	(*Comparison)(nil),                // 47: podlaw.v1.Comparison
-	(*Explanation)(nil),               // 48: podlaw.v1.Explanation
-	(*Finding)(nil),                   // 49: podlaw.v1.Finding
-	(*AlternativeStep)(nil),           // 50: podlaw.v1.AlternativeStep
-	(*ObjectReference)(nil),           // 51: podlaw.v1.ObjectReference
-	(*Change)(nil),                    // 52: podlaw.v1.Change
-	(*Place)(nil),                     // 53: podlaw.v1.Place
-	(*Origin)(nil),                    // 54: podlaw.v1.Origin
-	(*Value)(nil),                     // 55: podlaw.v1.Value
-	(*Conclusions)(nil),               // 56: podlaw.v1.Conclusions
-	(*OtherConclusion)(nil),           // 57: podlaw.v1.OtherConclusion
-	(*Firing)(nil),                    // 58: podlaw.v1.Firing
-	(*Check)(nil),                     // 59: podlaw.v1.Check
-	(*DescribePolicyRequest)(nil),     // 60: podlaw.v1.DescribePolicyRequest
-	(*DescribePolicyResponse)(nil),    // 61: podlaw.v1.DescribePolicyResponse
-	(*PolicyDescription)(nil),         // 62: podlaw.v1.PolicyDescription
-	(*MinorDescription)(nil),          // 63: podlaw.v1.MinorDescription
-	(*QuestionDescription)(nil),       // 64: podlaw.v1.QuestionDescription
-	(*RuleSetDescription)(nil),        // 65: podlaw.v1.RuleSetDescription
-	nil,                               // 66: podlaw.v1.EvaluatedTemplate.PodRequestsEntry
-	nil,                               // 67: podlaw.v1.EvaluatedTemplate.PodLimitsEntry
-	nil,                               // 68: podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
-	nil,                               // 69: podlaw.v1.NodeState.MemoriesEntry
-	nil,                               // 70: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
-	nil,                               // 71: podlaw.v1.PodOnNode.RequestsEntry
-	nil,                               // 72: podlaw.v1.PodOnNode.LimitsEntry
-	nil,                               // 73: podlaw.v1.PodOnNode.MemoryVolumesEntry
-	nil,                               // 74: podlaw.v1.ContainerOnNode.RequestsEntry
-	nil,                               // 75: podlaw.v1.ContainerOnNode.LimitsEntry
-	nil,                               // 76: podlaw.v1.Explanation.MoreEntry
-	nil,                               // 77: podlaw.v1.Conclusions.PodRequestsEntry
-	nil,                               // 78: podlaw.v1.Conclusions.PodLimitsEntry
-	nil,                               // 79: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	nil,                               // 80: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	nil,                               // 81: podlaw.v1.Conclusions.MoreEntry
-	nil,                               // 82: podlaw.v1.OtherConclusion.EntriesEntry
-	nil,                               // 83: podlaw.v1.Firing.BindingsEntry
-	(*v1.Pod)(nil),                    // 84: podlaw.core.v1.Pod
-	(*v1.PersistentVolumeClaim)(nil),  // 85: podlaw.core.v1.PersistentVolumeClaim
-	(*v1.LimitRange)(nil),             // 86: podlaw.core.v1.LimitRange
-	(*v1.Node)(nil),                   // 87: podlaw.core.v1.Node
-	(*status.Status)(nil),             // 88: google.rpc.Status
+	(*UsageThreshold)(nil),            // 30: podlaw.v1.UsageThreshold
+	(*Remark)(nil),                    // 31: podlaw.v1.Remark
+	(*Unknown)(nil),                   // 32: podlaw.v1.Unknown
+	(*QualityOfService)(nil),          // 33: podlaw.v1.QualityOfService
+	(*Fit)(nil),                       // 34: podlaw.v1.Fit
+	(*ResourceFit)(nil),               // 35: podlaw.v1.ResourceFit
+	(*ContainerOnNode)(nil),           // 36: podlaw.v1.ContainerOnNode
+	(*Cgroup)(nil),                    // 37: podlaw.v1.Cgroup
+	(*LocalStorage)(nil),              // 38: podlaw.v1.LocalStorage
+	(*StorageTerm)(nil),               // 39: podlaw.v1.StorageTerm
+	(*StorageUse)(nil),                // 40: podlaw.v1.StorageUse
+	(*StorageCheck)(nil),              // 41: podlaw.v1.StorageCheck
+	(*Eviction)(nil),                  // 42: podlaw.v1.Eviction
+	(*EvictionRank)(nil),              // 43: podlaw.v1.EvictionRank
+	(*Orders)(nil),                    // 44: podlaw.v1.Orders
+	(*Outcome)(nil),                   // 45: podlaw.v1.Outcome
+	(*Verdict)(nil),                   // 46: podlaw.v1.Verdict
+	(*RuleReference)(nil),             // 47: podlaw.v1.RuleReference
+	(*Comparison)(nil),                // 48: podlaw.v1.Comparison
+	(*Explanation)(nil),               // 49: podlaw.v1.Explanation
+	(*Finding)(nil),                   // 50: podlaw.v1.Finding
+	(*AlternativeStep)(nil),           // 51: podlaw.v1.AlternativeStep
+	(*ObjectReference)(nil),           // 52: podlaw.v1.ObjectReference
+	(*Change)(nil),                    // 53: podlaw.v1.Change
+	(*Place)(nil),                     // 54: podlaw.v1.Place
+	(*Origin)(nil),                    // 55: podlaw.v1.Origin
+	(*Value)(nil),                     // 56: podlaw.v1.Value
+	(*Conclusions)(nil),               // 57: podlaw.v1.Conclusions
+	(*OtherConclusion)(nil),           // 58: podlaw.v1.OtherConclusion
+	(*Firing)(nil),                    // 59: podlaw.v1.Firing
+	(*Check)(nil),                     // 60: podlaw.v1.Check
+	(*DescribePolicyRequest)(nil),     // 61: podlaw.v1.DescribePolicyRequest
+	(*DescribePolicyResponse)(nil),    // 62: podlaw.v1.DescribePolicyResponse
+	(*PolicyDescription)(nil),         // 63: podlaw.v1.PolicyDescription
+	(*MinorDescription)(nil),          // 64: podlaw.v1.MinorDescription
+	(*QuestionDescription)(nil),       // 65: podlaw.v1.QuestionDescription
+	(*RuleSetDescription)(nil),        // 66: podlaw.v1.RuleSetDescription
+	nil,                               // 67: podlaw.v1.EvaluatedTemplate.PodRequestsEntry
+	nil,                               // 68: podlaw.v1.EvaluatedTemplate.PodLimitsEntry
+	nil,                               // 69: podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
+	nil,                               // 70: podlaw.v1.NodeState.AssumedUsageEntry
+	nil,                               // 71: podlaw.v1.NodeState.MemoriesEntry
+	nil,                               // 72: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	nil,                               // 73: podlaw.v1.PodOnNode.RequestsEntry
+	nil,                               // 74: podlaw.v1.PodOnNode.LimitsEntry
+	nil,                               // 75: podlaw.v1.PodOnNode.MemoryVolumesEntry
+	nil,                               // 76: podlaw.v1.ContainerOnNode.RequestsEntry
+	nil,                               // 77: podlaw.v1.ContainerOnNode.LimitsEntry
+	nil,                               // 78: podlaw.v1.Explanation.MoreEntry
+	nil,                               // 79: podlaw.v1.Conclusions.PodRequestsEntry
+	nil,                               // 80: podlaw.v1.Conclusions.PodLimitsEntry
+	nil,                               // 81: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	nil,                               // 82: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	nil,                               // 83: podlaw.v1.Conclusions.MoreEntry
+	nil,                               // 84: podlaw.v1.OtherConclusion.EntriesEntry
+	nil,                               // 85: podlaw.v1.Firing.BindingsEntry
+	(*v1.Pod)(nil),                    // 86: podlaw.core.v1.Pod
+	(*v1.PersistentVolumeClaim)(nil),  // 87: podlaw.core.v1.PersistentVolumeClaim
+	(*v1.LimitRange)(nil),             // 88: podlaw.core.v1.LimitRange
+	(*v1.Node)(nil),                   // 89: podlaw.core.v1.Node
+	(*status.Status)(nil),             // 90: google.rpc.Status
 }
 var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	10,  // 0: podlaw.v1.EvaluateRequest.pod:type_name -> podlaw.v1.KubernetesObject
 	10,  // 1: podlaw.v1.EvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	0,   // 2: podlaw.v1.EvaluateRequest.operation:type_name -> podlaw.v1.Operation
+	11,  // 2: podlaw.v1.EvaluateRequest.node:type_name -> podlaw.v1.NodeState
 	1,   // 3: podlaw.v1.EvaluateRequest.trace:type_name -> podlaw.v1.TraceLevel
 	10,  // 4: podlaw.v1.EvaluateRequest.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
-	10,  // 5: podlaw.v1.EvaluateRequest.old_object:type_name -> podlaw.v1.KubernetesObject
-	11,  // 6: podlaw.v1.EvaluateRequest.node:type_name -> podlaw.v1.NodeState
+	0,   // 5: podlaw.v1.EvaluateRequest.operation:type_name -> podlaw.v1.Operation
+	10,  // 6: podlaw.v1.EvaluateRequest.old_object:type_name -> podlaw.v1.KubernetesObject
 	10,  // 7: podlaw.v1.EvaluateRequest.namespace:type_name -> podlaw.v1.KubernetesObject
 	9,   // 8: podlaw.v1.EvaluateRequest.user:type_name -> podlaw.v1.User
 	10,  // 9: podlaw.v1.EvaluateRequest.owner:type_name -> podlaw.v1.KubernetesObject
@@ -6886,140 +7121,143 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	8,   // 15: podlaw.v1.NamespaceObject.templates:type_name -> podlaw.v1.EvaluatedTemplate
 	7,   // 16: podlaw.v1.NamespaceObject.stored:type_name -> podlaw.v1.NamespaceObject
 	10,  // 17: podlaw.v1.EvaluatedTemplate.object:type_name -> podlaw.v1.KubernetesObject
-	66,  // 18: podlaw.v1.EvaluatedTemplate.pod_requests:type_name -> podlaw.v1.EvaluatedTemplate.PodRequestsEntry
-	67,  // 19: podlaw.v1.EvaluatedTemplate.pod_limits:type_name -> podlaw.v1.EvaluatedTemplate.PodLimitsEntry
-	68,  // 20: podlaw.v1.EvaluatedTemplate.quota_usage:type_name -> podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
-	49,  // 21: podlaw.v1.EvaluatedTemplate.errors:type_name -> podlaw.v1.Finding
-	84,  // 22: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
-	85,  // 23: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
-	86,  // 24: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
-	87,  // 25: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
+	67,  // 18: podlaw.v1.EvaluatedTemplate.pod_requests:type_name -> podlaw.v1.EvaluatedTemplate.PodRequestsEntry
+	68,  // 19: podlaw.v1.EvaluatedTemplate.pod_limits:type_name -> podlaw.v1.EvaluatedTemplate.PodLimitsEntry
+	69,  // 20: podlaw.v1.EvaluatedTemplate.quota_usage:type_name -> podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
+	50,  // 21: podlaw.v1.EvaluatedTemplate.errors:type_name -> podlaw.v1.Finding
+	86,  // 22: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
+	87,  // 23: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
+	88,  // 24: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
+	89,  // 25: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
 	10,  // 26: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
 	10,  // 27: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
-	12,  // 28: podlaw.v1.NodeState.disk_info:type_name -> podlaw.v1.DiskInfo
-	69,  // 29: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
-	45,  // 30: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
-	43,  // 31: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
-	25,  // 32: podlaw.v1.EvaluateResponse.answers:type_name -> podlaw.v1.Answer
-	26,  // 33: podlaw.v1.EvaluateResponse.node_report:type_name -> podlaw.v1.NodeReport
-	2,   // 34: podlaw.v1.EvaluateResponse.outcome:type_name -> podlaw.v1.Admission
-	45,  // 35: podlaw.v1.EvaluateResponse.after_changes:type_name -> podlaw.v1.Verdict
-	45,  // 36: podlaw.v1.EvaluateResponse.without_cuts:type_name -> podlaw.v1.Verdict
-	6,   // 37: podlaw.v1.BatchEvaluateRequest.requests:type_name -> podlaw.v1.EvaluateRequest
-	10,  // 38: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	16,  // 39: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
-	13,  // 40: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
-	88,  // 41: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
-	18,  // 42: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
-	1,   // 43: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
-	11,  // 44: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
-	21,  // 45: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
-	70,  // 46: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
-	26,  // 47: podlaw.v1.EvaluateManifestsResponse.node_report:type_name -> podlaw.v1.NodeReport
-	2,   // 48: podlaw.v1.EvaluateManifestsResponse.outcome:type_name -> podlaw.v1.Admission
-	20,  // 49: podlaw.v1.EvaluateManifestsResponse.not_checked:type_name -> podlaw.v1.Notice
-	20,  // 50: podlaw.v1.EvaluateManifestsResponse.warnings:type_name -> podlaw.v1.Notice
-	53,  // 51: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
-	53,  // 52: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
-	45,  // 53: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
-	43,  // 54: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
-	24,  // 55: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
-	25,  // 56: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
-	22,  // 57: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
-	2,   // 58: podlaw.v1.ObjectAnswer.outcome:type_name -> podlaw.v1.Admission
-	23,  // 59: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
-	46,  // 60: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
-	53,  // 61: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
-	45,  // 62: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
-	29,  // 63: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
-	49,  // 64: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
-	27,  // 65: podlaw.v1.NodeReport.pressures:type_name -> podlaw.v1.Pressure
-	28,  // 66: podlaw.v1.Pressure.pods:type_name -> podlaw.v1.Consumer
-	28,  // 67: podlaw.v1.Pressure.outside_pods:type_name -> podlaw.v1.Consumer
-	28,  // 68: podlaw.v1.Consumer.parts:type_name -> podlaw.v1.Consumer
-	51,  // 69: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
-	32,  // 70: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
-	71,  // 71: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
-	72,  // 72: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
-	33,  // 73: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
-	36,  // 74: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	35,  // 75: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
-	73,  // 76: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
-	37,  // 77: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
-	41,  // 78: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
-	42,  // 79: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
-	49,  // 80: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
-	31,  // 81: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
-	29,  // 82: podlaw.v1.PodOnNode.after_fix:type_name -> podlaw.v1.PodOnNode
-	30,  // 83: podlaw.v1.PodOnNode.remarks:type_name -> podlaw.v1.Remark
-	3,   // 84: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
-	34,  // 85: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
-	36,  // 86: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	74,  // 87: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
-	75,  // 88: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
-	38,  // 89: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
-	39,  // 90: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
-	38,  // 91: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
-	40,  // 92: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
-	3,   // 93: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
-	44,  // 94: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
-	49,  // 95: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
-	55,  // 96: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
-	56,  // 97: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
-	49,  // 98: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
-	55,  // 99: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
-	56,  // 100: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
-	10,  // 101: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
-	58,  // 102: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
-	10,  // 103: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
-	10,  // 104: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	59,  // 105: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
-	29,  // 106: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
-	76,  // 107: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
-	4,   // 108: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
-	46,  // 109: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
-	48,  // 110: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
-	47,  // 111: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
-	51,  // 112: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
-	52,  // 113: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
-	53,  // 114: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
-	50,  // 115: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
-	53,  // 116: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
-	5,   // 117: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
-	46,  // 118: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
-	54,  // 119: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
-	53,  // 120: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
-	54,  // 121: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
-	77,  // 122: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
-	78,  // 123: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
-	79,  // 124: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	80,  // 125: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	81,  // 126: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
-	82,  // 127: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
-	46,  // 128: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
-	83,  // 129: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
-	47,  // 130: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
-	46,  // 131: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
-	48,  // 132: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
-	47,  // 133: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
-	62,  // 134: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
-	63,  // 135: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
-	64,  // 136: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
-	65,  // 137: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
-	57,  // 138: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
-	6,   // 139: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
-	14,  // 140: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
-	17,  // 141: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
-	60,  // 142: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
-	13,  // 143: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
-	15,  // 144: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
-	19,  // 145: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
-	61,  // 146: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
-	143, // [143:147] is the sub-list for method output_type
-	139, // [139:143] is the sub-list for method input_type
-	139, // [139:139] is the sub-list for extension type_name
-	139, // [139:139] is the sub-list for extension extendee
-	0,   // [0:139] is the sub-list for field type_name
+	70,  // 28: podlaw.v1.NodeState.assumed_usage:type_name -> podlaw.v1.NodeState.AssumedUsageEntry
+	12,  // 29: podlaw.v1.NodeState.disk_info:type_name -> podlaw.v1.DiskInfo
+	71,  // 30: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
+	2,   // 31: podlaw.v1.EvaluateResponse.outcome:type_name -> podlaw.v1.Admission
+	46,  // 32: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
+	44,  // 33: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
+	25,  // 34: podlaw.v1.EvaluateResponse.answers:type_name -> podlaw.v1.Answer
+	26,  // 35: podlaw.v1.EvaluateResponse.node_report:type_name -> podlaw.v1.NodeReport
+	46,  // 36: podlaw.v1.EvaluateResponse.after_changes:type_name -> podlaw.v1.Verdict
+	46,  // 37: podlaw.v1.EvaluateResponse.without_cuts:type_name -> podlaw.v1.Verdict
+	6,   // 38: podlaw.v1.BatchEvaluateRequest.requests:type_name -> podlaw.v1.EvaluateRequest
+	10,  // 39: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	16,  // 40: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
+	13,  // 41: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
+	90,  // 42: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
+	18,  // 43: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
+	1,   // 44: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
+	11,  // 45: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
+	21,  // 46: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
+	72,  // 47: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	26,  // 48: podlaw.v1.EvaluateManifestsResponse.node_report:type_name -> podlaw.v1.NodeReport
+	2,   // 49: podlaw.v1.EvaluateManifestsResponse.outcome:type_name -> podlaw.v1.Admission
+	20,  // 50: podlaw.v1.EvaluateManifestsResponse.not_checked:type_name -> podlaw.v1.Notice
+	20,  // 51: podlaw.v1.EvaluateManifestsResponse.warnings:type_name -> podlaw.v1.Notice
+	54,  // 52: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
+	54,  // 53: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
+	46,  // 54: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
+	44,  // 55: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
+	24,  // 56: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
+	25,  // 57: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
+	22,  // 58: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
+	2,   // 59: podlaw.v1.ObjectAnswer.outcome:type_name -> podlaw.v1.Admission
+	23,  // 60: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
+	47,  // 61: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
+	54,  // 62: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
+	46,  // 63: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
+	29,  // 64: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
+	50,  // 65: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
+	27,  // 66: podlaw.v1.NodeReport.pressures:type_name -> podlaw.v1.Pressure
+	28,  // 67: podlaw.v1.Pressure.pods:type_name -> podlaw.v1.Consumer
+	28,  // 68: podlaw.v1.Pressure.outside_pods:type_name -> podlaw.v1.Consumer
+	28,  // 69: podlaw.v1.Consumer.parts:type_name -> podlaw.v1.Consumer
+	52,  // 70: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
+	33,  // 71: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
+	73,  // 72: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
+	74,  // 73: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
+	34,  // 74: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
+	37,  // 75: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	36,  // 76: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
+	75,  // 77: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
+	38,  // 78: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
+	42,  // 79: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
+	43,  // 80: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
+	50,  // 81: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
+	32,  // 82: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
+	29,  // 83: podlaw.v1.PodOnNode.after_fix:type_name -> podlaw.v1.PodOnNode
+	31,  // 84: podlaw.v1.PodOnNode.remarks:type_name -> podlaw.v1.Remark
+	30,  // 85: podlaw.v1.PodOnNode.usage_thresholds:type_name -> podlaw.v1.UsageThreshold
+	3,   // 86: podlaw.v1.UsageThreshold.can_be_first:type_name -> podlaw.v1.Decision
+	3,   // 87: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
+	35,  // 88: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
+	37,  // 89: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	76,  // 90: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
+	77,  // 91: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
+	39,  // 92: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
+	40,  // 93: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
+	39,  // 94: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
+	41,  // 95: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
+	3,   // 96: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
+	45,  // 97: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
+	50,  // 98: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
+	56,  // 99: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
+	57,  // 100: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
+	50,  // 101: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
+	56,  // 102: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
+	57,  // 103: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
+	10,  // 104: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
+	59,  // 105: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
+	10,  // 106: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
+	10,  // 107: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	60,  // 108: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
+	29,  // 109: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
+	78,  // 110: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
+	4,   // 111: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
+	47,  // 112: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
+	49,  // 113: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
+	48,  // 114: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
+	52,  // 115: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
+	53,  // 116: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
+	54,  // 117: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
+	51,  // 118: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
+	54,  // 119: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
+	5,   // 120: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
+	47,  // 121: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
+	55,  // 122: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
+	54,  // 123: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
+	55,  // 124: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
+	79,  // 125: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
+	80,  // 126: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
+	81,  // 127: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	82,  // 128: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	83,  // 129: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
+	84,  // 130: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
+	47,  // 131: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
+	85,  // 132: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
+	48,  // 133: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
+	47,  // 134: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
+	49,  // 135: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
+	48,  // 136: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
+	63,  // 137: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
+	64,  // 138: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
+	65,  // 139: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
+	66,  // 140: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
+	58,  // 141: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
+	6,   // 142: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
+	14,  // 143: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
+	17,  // 144: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
+	61,  // 145: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
+	13,  // 146: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
+	15,  // 147: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
+	19,  // 148: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
+	62,  // 149: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
+	146, // [146:150] is the sub-list for method output_type
+	142, // [142:146] is the sub-list for method input_type
+	142, // [142:142] is the sub-list for extension type_name
+	142, // [142:142] is the sub-list for extension extendee
+	0,   // [0:142] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_v1_policy_proto_init() }
@@ -7041,16 +7279,17 @@ func file_podlaw_v1_policy_proto_init() {
 	}
 	file_podlaw_v1_policy_proto_msgTypes[21].OneofWrappers = []any{}
 	file_podlaw_v1_policy_proto_msgTypes[24].OneofWrappers = []any{}
-	file_podlaw_v1_policy_proto_msgTypes[29].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[25].OneofWrappers = []any{}
 	file_podlaw_v1_policy_proto_msgTypes[30].OneofWrappers = []any{}
-	file_podlaw_v1_policy_proto_msgTypes[36].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[31].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[37].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_podlaw_v1_policy_proto_rawDesc), len(file_podlaw_v1_policy_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   78,
+			NumMessages:   80,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

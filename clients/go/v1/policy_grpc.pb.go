@@ -1,5 +1,40 @@
 // The API of podlaw. You send a pod or a claim; podlaw returns what Kubernetes would do with its resources, and why.
 //
+// The main call is Evaluate(Pod, LimitRanges, NodeState). As JSON, with the texts of files shortened:
+//
+//     {
+//       "pod": {"text": "kind: Pod ..."},
+//       "limitRanges": [{"text": "kind: LimitRange ..."}],
+//       "node": {
+//         "node": {"text": "kind: Node ..."},
+//         "pods": [{"text": "kind: Pod ..."}],
+//         "summary": "the kubelet's /stats/summary ...",
+//         "assumedUsage": {"memory": "450Mi"},
+//         "signal": "memory.available"
+//       },
+//       "facets": ["onNode"]
+//     }
+//
+// Read `outcome` first, then `verdict.findings` and `verdict.on_node`. A part of the answer:
+//
+//     {
+//       "outcome": "ADMISSION_ADMITTED",
+//       "verdict": {
+//         "onNode": {
+//           "qos": {"qosClass": "Burstable"},
+//           "fit": {"fits": "DECISION_YES"},
+//           "containers": [{"name": "app", "oomScoreAdj": 907, "requests": {"cpu": "120m", "memory": "384Mi"}}],
+//           "eviction": {"evicted": "DECISION_NO", "isAssumed": true},
+//           "ranks": [{"signal": "memory.available", "rank": 3, "podCount": 4, "isAssumed": true}]
+//         }
+//       }
+//     }
+//
+// For a Deployment or another workload, or for whole files, call EvaluateManifests.
+//
+// A comment that starts with "Advanced" marks what few callers need. "Internal" marks what podlaw's own commands use:
+// it keeps working, but you should not need it.
+//
 // Conventions: an absent text is "", an absent number 0, an absent list empty. Quantities are texts in Kubernetes'
 // notation ("100m", "512Mi"). Field paths are those of the Kubernetes API, such as
 // spec.containers[0].resources.limits[cpu].
@@ -64,11 +99,11 @@ const (
 //
 // Tells what Kubernetes does with the resources of an object, and why.
 type PolicyServiceClient interface {
-	// Evaluates a pod, a claim, LimitRanges or the state of a node.
+	// Evaluates a pod under its LimitRanges and on a node; also a claim, LimitRanges or the state of a node alone.
 	Evaluate(ctx context.Context, in *EvaluateRequest, opts ...grpc.CallOption) (*EvaluateResponse, error)
 	// Evaluates many requests in one call.
 	BatchEvaluate(ctx context.Context, in *BatchEvaluateRequest, opts ...grpc.CallOption) (*BatchEvaluateResponse, error)
-	// Evaluates everything in manifests, as `podlaw evaluate` does.
+	// Evaluates everything in manifests, including Deployments and other workloads, as `podlaw evaluate` does.
 	EvaluateManifests(ctx context.Context, in *EvaluateManifestsRequest, opts ...grpc.CallOption) (*EvaluateManifestsResponse, error)
 	// Returns the rule sets, Kubernetes versions and questions of the policy.
 	DescribePolicy(ctx context.Context, in *DescribePolicyRequest, opts ...grpc.CallOption) (*DescribePolicyResponse, error)
@@ -128,11 +163,11 @@ func (c *policyServiceClient) DescribePolicy(ctx context.Context, in *DescribePo
 //
 // Tells what Kubernetes does with the resources of an object, and why.
 type PolicyServiceServer interface {
-	// Evaluates a pod, a claim, LimitRanges or the state of a node.
+	// Evaluates a pod under its LimitRanges and on a node; also a claim, LimitRanges or the state of a node alone.
 	Evaluate(context.Context, *EvaluateRequest) (*EvaluateResponse, error)
 	// Evaluates many requests in one call.
 	BatchEvaluate(context.Context, *BatchEvaluateRequest) (*BatchEvaluateResponse, error)
-	// Evaluates everything in manifests, as `podlaw evaluate` does.
+	// Evaluates everything in manifests, including Deployments and other workloads, as `podlaw evaluate` does.
 	EvaluateManifests(context.Context, *EvaluateManifestsRequest) (*EvaluateManifestsResponse, error)
 	// Returns the rule sets, Kubernetes versions and questions of the policy.
 	DescribePolicy(context.Context, *DescribePolicyRequest) (*DescribePolicyResponse, error)

@@ -79,7 +79,7 @@ class _Placer:
         self._has_nodes = bool(nodes)
         by_name: dict[str, Subject | None] = {node.name: node for node in nodes}
         for name, node in (by_name or {"": None}).items():
-            state = pb.NodeState(kubelet_config=given.kubelet_config)
+            state = pb.NodeState(kubelet_config=given.kubelet_config, assumed_usage=given.assumed_usage)
             if not self._states:
                 state.CopyFrom(given)
             self._states[name] = state
@@ -96,6 +96,7 @@ class _Placer:
     def _add_measured(self, state: pb.NodeState, unbound: Sequence[Answer], report: pb.NodeReport) -> None:
         """Report on a node with Pods that name none, and leave those on it that have statistics."""
         request = pb.EvaluateRequest(kubernetes=self._kubernetes, node=state)
+        request.node.ClearField("assumed_usage")
         request.node.pods.extend(_sent(changed(self._stored(answer), PRESENCE, "unbound")) for answer in unbound)
         try:
             report.CopyFrom(self._ask(request).node_report)

@@ -8,12 +8,14 @@ from podlaw.analysis.handover import Arrival, for_question, hand_over
 from podlaw.analysis.orders import order_finding, try_orders
 from podlaw.engine import Policy, Request, RequestError
 from podlaw.engine.verdict import Verdict
+from podlaw.messages.facets import ON_NODE
 from podlaw.messages.findings import add_changes, finding_message, name_objects
 from podlaw.messages.misspelt_limits import misspelt_limits
 from podlaw.messages.namespace_inputs import answering
 from podlaw.messages.request import admission_inputs, engine_request, to_proto_fields
 from podlaw.messages.request_builder import unchecked_inputs
 from podlaw.messages.response_cache import Memory
+from podlaw.messages.short_answer import shorten
 from podlaw.messages.verdict import answer_message, orders_message, verdict_message
 from podlaw.v1 import policy_pb2 as pb
 
@@ -31,7 +33,8 @@ def evaluate(
     :func:`podlaw.messages.status.status_of` converts the errors that this raises.
     """
     policy = answering(policy, message.question)
-    has_node = message.HasField("node")
+    is_short = ON_NODE in message.facets
+    has_node = is_short or message.HasField("node")
     request = engine_request(message, policy, (memory.of_nodes() if memory else {}) if has_node else None)
 
     def evaluated(request: Request) -> pb.EvaluateResponse:
@@ -49,6 +52,8 @@ def evaluate(
         response.outcome, response.reason = pb.ADMISSION_NOT_CHECKED, reason
     if has_node and response.verdict.HasField("on_node"):
         response.verdict.findings.extend(response.verdict.on_node.findings)
+    if is_short:
+        shorten(response.verdict, keeps_details=bool(message.trace))
     return response
 
 
@@ -61,7 +66,7 @@ def _response(
         verdict = arrival.evaluate(policy, request, is_cancelled)
         if message.limit_ranges and "limitRanges" not in request.inputs:
             return _after_admission(message, verdict, arrival)
-    elif message.HasField("node") and not message.question:
+    elif "nodePods" in request.inputs and not message.question:
         return _with_node(message, request, policy, is_cancelled)
     else:
         verdict = policy.evaluate(request, is_cancelled)
@@ -114,7 +119,7 @@ def _with_node(
 ) -> pb.EvaluateResponse:
     """Return the verdict of admission, and everything that the state of the node allows."""
     from podlaw.analysis.node_report import survey
-    from podlaw.messages.node_report import node_messages
+    from podlaw.messages.node_report import check_assumed_usage, node_messages
 
     inputs = admission_inputs(request.inputs)
     admission = replace(request, inputs={name: inputs[name] for name in inputs if name not in message.node.memories})
@@ -124,8 +129,10 @@ def _with_node(
         Arrival(request.inputs, verdict) if message.node.stored else hand_over(policy, request, is_cancelled, verdict)
     )
     answers = survey(policy, request.inputs, request.kubernetes, is_cancelled, arrival, request.known)
+    check_assumed_usage(answers)
+    is_short = ON_NODE in message.facets
     known, facets = {} if request.known is None else request.known, tuple(message.facets)
-    for answer in answers.answers:
+    for answer in () if is_short else answers.answers:
         if not answer.about.endswith("]"):
             response.answers.append(answer_message(answer, message))
             continue
@@ -133,7 +140,8 @@ def _with_node(
             known[key] = answer_message(answer, message).SerializeToString(), answer
         response.answers.add().MergeFromString(known[key][0])
     pod, report = node_messages(answers)
-    response.node_report.CopyFrom(report)
+    if not is_short:
+        response.node_report.CopyFrom(report)
     if pod is not None:
         pod.findings.extend(report.findings)
         response.verdict.on_node.CopyFrom(pod)

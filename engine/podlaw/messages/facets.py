@@ -7,7 +7,10 @@ from podlaw.engine import FieldViolation, Policy
 from podlaw.manifests.reasons import INVALID, TOO_MANY
 from podlaw.v1 import policy_pb2 as pb
 
-PARTS: Final = ("values", "object", "jsonPatch")
+ON_NODE: Final = "onNode"
+"""The short answer about a Pod."""
+
+PARTS: Final = (ON_NODE, "values", "object", "jsonPatch")
 """The parts that every policy has; the others are the names of its conclusions."""
 
 MAX_FACETS: Final = 100
@@ -24,13 +27,15 @@ def check_facets(message: pb.EvaluateRequest, policy: Policy, errors: list[Field
     """Add errors for facets that are unknown or too many."""
     facets = message.facets[:]  # a slice is faster to loop over
     if len(facets) > MAX_FACETS:
-        text = f"holds {len(facets)} names; at most {MAX_FACETS} are taken"
+        text = f"has {len(facets)} names; the limit is {MAX_FACETS}"
         errors.append(FieldViolation("facets", text, TOO_MANY))
         return
     for number, facet in enumerate(facets):
         if facet not in PARTS and facet not in policy.conclusions:
             text = f"{facet[:60]!r} is not known; known facets: {', '.join(known_facets(policy))}"
             errors.append(FieldViolation(f"facets[{number}]", text, INVALID))
+        elif facet == ON_NODE and (message.question or not message.HasField("pod")):
+            errors.append(FieldViolation(f"facets[{number}]", f"{ON_NODE!r} needs a pod, and no question", INVALID))
 
 
 def wanted(facets: Collection[str]) -> Wanted:

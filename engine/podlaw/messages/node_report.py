@@ -20,6 +20,9 @@ UNUSABLE: Final = "node-state/unusable"
 """The name of the finding about an error in the state of a node."""
 
 _SUBJECT: Final = "pod"
+_ASSUMED: Final = "assumedUsage"
+"""The input, and the question that checks it."""
+
 PARTS: Final = {
     "totals": ("qos",),
     "fit": ("fit",),
@@ -35,6 +38,16 @@ _FIELDS: Final = {"because": "reason", "most": "limit", "qosReason": "reason", "
 
 _DECISIONS: Final = {True: pb.DECISION_YES, False: pb.DECISION_NO, None: pb.DECISION_UNKNOWN}
 _INT32: Final = range(-(2**31), 2**31)
+
+
+def check_assumed_usage(survey: NodeSurvey) -> None:
+    """Raise :class:`~podlaw.engine.RequestError` for errors in the assumed usage.
+
+    The rest of a node's state comes from a cluster, so its errors are only findings.
+    """
+    answers = (answer for answer in survey.details if answer.question == _ASSUMED)
+    if errors := [error for answer in answers for error in answer.refused if error.field.startswith(_ASSUMED)]:
+        raise RequestError(errors)
 
 
 def node_messages(survey: NodeSurvey) -> tuple[pb.PodOnNode | None, pb.NodeReport]:
@@ -159,6 +172,10 @@ def _add_outlook(pods: Mapping[str, pb.PodOnNode], conclusions: Mapping[str, Any
         fill_message(shared, rank)
         for signal in rank["signals"]:
             pod.ranks.add(signal=signal).MergeFrom(shared)
+    for pod, entry in of_pods("usageThresholds"):
+        for signal in entry["signals"]:
+            fields = entry | {"canBeFirst": _DECISIONS[entry.get("canBeFirst")]}
+            fill_message(pod.usage_thresholds.add(signal=signal), fields)
 
 
 def _add_unknown(pod: pb.PodOnNode, unknown: Iterable[Mapping[str, str]]) -> None:
@@ -190,6 +207,8 @@ def _findings(survey: NodeSurvey) -> Iterator[tuple[str, pb.Finding]]:
     """Yield each finding once, with the Pod that it is about; "" for the state of the node."""
     arrival = survey.arrival
     violations = list(arrival.violations)
+    if _ASSUMED in arrival.inputs and all(answer.question != _ASSUMED for answer in survey.details):
+        violations.append(FieldViolation(_ASSUMED, "is not used: these rules lack it; the shipped rules have it"))
     findings: list[tuple[str, Finding]] = [("", finding) for finding in arrival.findings]
     of_admission = {finding.name for finding in arrival.admission.findings} if arrival.admission else set()
     for answer in (*survey.answers, *survey.details):

@@ -6,11 +6,13 @@ from typing import Any, Final
 from podlaw.engine.errors import FieldViolation
 from podlaw.manifests.decoder import ManifestError
 from podlaw.manifests.plain_json import decode
-from podlaw.manifests.reasons import INVALID, TOO_MANY
+from podlaw.manifests.reasons import INVALID, TOO_LONG, TOO_MANY
 from podlaw.messages.objects import read
 from podlaw.v1 import policy_pb2 as pb
 
 MAX_PODS: Final = 10_000
+MAX_RESOURCES: Final = 100
+MAX_TEXT: Final = 253
 
 _WRAPPED: Final = "kubeletconfig"
 """The key that contains the configuration in the kubelet's output at /configz."""
@@ -59,12 +61,25 @@ def node_inputs(  # noqa: C901 - one branch for each field
         inputs["fillIn"] = True
     if state.only_pod:
         inputs["onlyPod"] = True
-    return inputs | _memories(state, remembered, errors)
+    return inputs | _assumed_usage(state, errors) | _memories(state, remembered, errors)
 
 
 def configuration(value: dict[str, Any]) -> Any:
     """Return the settings of a kubelet, from its configuration file or the output of /configz."""
     return value[_WRAPPED] if isinstance(value.get(_WRAPPED), dict) else value
+
+
+def _assumed_usage(state: pb.NodeState, errors: list[FieldViolation]) -> dict[str, Any]:
+    """Return the assumed usage. If the Pod is alone on the node, that is all the statistics that it needs."""
+    if not state.assumed_usage:
+        return {}
+    if len(state.assumed_usage) > MAX_RESOURCES:
+        text = f"has {len(state.assumed_usage)} resources; the limit is {MAX_RESOURCES}"
+        errors.append(FieldViolation("node.assumedUsage", text, TOO_MANY))
+    elif any(len(text) > MAX_TEXT for entry in state.assumed_usage.items() for text in entry):
+        errors.append(FieldViolation("node.assumedUsage", f"has a text of more than {MAX_TEXT} characters", TOO_LONG))
+    usage: dict[str, Any] = {"assumedUsage": dict(sorted(state.assumed_usage.items()))}
+    return usage if state.summary or state.pods else usage | {"summary": {}}
 
 
 def _document(data: str, path: str, errors: list[FieldViolation]) -> Any:

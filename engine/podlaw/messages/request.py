@@ -12,15 +12,14 @@ from podlaw.engine.verdict import new_request
 from podlaw.manifests.json_path import at
 from podlaw.manifests.names import owner_of
 from podlaw.manifests.reasons import INVALID, REQUIRED, TOO_LONG, TOO_MANY
-from podlaw.messages.facets import check_facets
+from podlaw.messages.facets import ON_NODE, check_facets
 from podlaw.messages.namespace_inputs import namespace_inputs
-from podlaw.messages.node_state import node_inputs
+from podlaw.messages.node_state import MAX_TEXT, node_inputs
 from podlaw.messages.objects import is_typed, read, read_limit
 from podlaw.messages.policy_selection import select_policy
 from podlaw.v1 import policy_pb2 as pb
 
 MAX_OBJECTS: Final = 256
-MAX_TEXT: Final = 253
 MAX_BATCH: Final = 1000
 
 _OPERATIONS: Final = {pb.OPERATION_UNSPECIFIED: "CREATE", pb.OPERATION_CREATE: "CREATE", pb.OPERATION_UPDATE: "UPDATE"}
@@ -99,8 +98,12 @@ def engine_request(message: pb.EvaluateRequest, policy: Policy, kept: dict[Any, 
     inputs = _inputs(fields, errors)
     if "objects" in fields:
         inputs |= namespace_inputs(message, errors)
-    if "node" in fields:
-        given = node_inputs(message.node, memories(policy), errors, kept)
+    is_short = "facets" in fields and ON_NODE in fields["facets"]
+    if is_short or "node" in fields:
+        given = node_inputs(message.node, memories(policy), errors, kept) | ({"onlyPod": True} if is_short else {})
+        if "assumedUsage" in given and ("pod" not in fields or message.node.stored):
+            text = "is about the pod of the request, so it needs one, and cannot be combined with node.stored"
+            errors.append(FieldViolation("node.assumedUsage", text, INVALID))
         known = inputs_of(policy, message.question) if message.question else given
         inputs |= {name: value for name, value in given.items() if name in known}
     if errors:

@@ -69,22 +69,20 @@ ORIGIN_KIND_COPIED: OriginKind
 ORIGIN_KIND_FILLED: OriginKind
 
 class EvaluateRequest(_message.Message):
-    __slots__ = ("pod", "limit_ranges", "kubernetes", "operation", "subresource", "trace", "persistent_volume_claim", "old_object", "policy", "facets", "question", "orders", "max_answer_bytes", "advice", "node", "namespace", "time", "user", "owner", "priority_class", "runtime_class", "resource_quotas", "objects", "node_count", "advice_verdicts")
+    __slots__ = ("pod", "limit_ranges", "node", "facets", "kubernetes", "allow_nearest_kubernetes", "advice", "trace", "policy", "persistent_volume_claim", "operation", "subresource", "old_object", "namespace", "time", "user", "owner", "priority_class", "runtime_class", "resource_quotas", "question", "orders", "max_answer_bytes", "objects", "node_count", "advice_verdicts")
     POD_FIELD_NUMBER: _ClassVar[int]
     LIMIT_RANGES_FIELD_NUMBER: _ClassVar[int]
+    NODE_FIELD_NUMBER: _ClassVar[int]
+    FACETS_FIELD_NUMBER: _ClassVar[int]
     KUBERNETES_FIELD_NUMBER: _ClassVar[int]
+    ALLOW_NEAREST_KUBERNETES_FIELD_NUMBER: _ClassVar[int]
+    ADVICE_FIELD_NUMBER: _ClassVar[int]
+    TRACE_FIELD_NUMBER: _ClassVar[int]
+    POLICY_FIELD_NUMBER: _ClassVar[int]
+    PERSISTENT_VOLUME_CLAIM_FIELD_NUMBER: _ClassVar[int]
     OPERATION_FIELD_NUMBER: _ClassVar[int]
     SUBRESOURCE_FIELD_NUMBER: _ClassVar[int]
-    TRACE_FIELD_NUMBER: _ClassVar[int]
-    PERSISTENT_VOLUME_CLAIM_FIELD_NUMBER: _ClassVar[int]
     OLD_OBJECT_FIELD_NUMBER: _ClassVar[int]
-    POLICY_FIELD_NUMBER: _ClassVar[int]
-    FACETS_FIELD_NUMBER: _ClassVar[int]
-    QUESTION_FIELD_NUMBER: _ClassVar[int]
-    ORDERS_FIELD_NUMBER: _ClassVar[int]
-    MAX_ANSWER_BYTES_FIELD_NUMBER: _ClassVar[int]
-    ADVICE_FIELD_NUMBER: _ClassVar[int]
-    NODE_FIELD_NUMBER: _ClassVar[int]
     NAMESPACE_FIELD_NUMBER: _ClassVar[int]
     TIME_FIELD_NUMBER: _ClassVar[int]
     USER_FIELD_NUMBER: _ClassVar[int]
@@ -92,24 +90,25 @@ class EvaluateRequest(_message.Message):
     PRIORITY_CLASS_FIELD_NUMBER: _ClassVar[int]
     RUNTIME_CLASS_FIELD_NUMBER: _ClassVar[int]
     RESOURCE_QUOTAS_FIELD_NUMBER: _ClassVar[int]
+    QUESTION_FIELD_NUMBER: _ClassVar[int]
+    ORDERS_FIELD_NUMBER: _ClassVar[int]
+    MAX_ANSWER_BYTES_FIELD_NUMBER: _ClassVar[int]
     OBJECTS_FIELD_NUMBER: _ClassVar[int]
     NODE_COUNT_FIELD_NUMBER: _ClassVar[int]
     ADVICE_VERDICTS_FIELD_NUMBER: _ClassVar[int]
     pod: KubernetesObject
     limit_ranges: _containers.RepeatedCompositeFieldContainer[KubernetesObject]
+    node: NodeState
+    facets: _containers.RepeatedScalarFieldContainer[str]
     kubernetes: str
+    allow_nearest_kubernetes: bool
+    advice: bool
+    trace: TraceLevel
+    policy: str
+    persistent_volume_claim: KubernetesObject
     operation: Operation
     subresource: str
-    trace: TraceLevel
-    persistent_volume_claim: KubernetesObject
     old_object: KubernetesObject
-    policy: str
-    facets: _containers.RepeatedScalarFieldContainer[str]
-    question: str
-    orders: bool
-    max_answer_bytes: int
-    advice: bool
-    node: NodeState
     namespace: KubernetesObject
     time: str
     user: User
@@ -117,10 +116,13 @@ class EvaluateRequest(_message.Message):
     priority_class: KubernetesObject
     runtime_class: KubernetesObject
     resource_quotas: _containers.RepeatedCompositeFieldContainer[KubernetesObject]
+    question: str
+    orders: bool
+    max_answer_bytes: int
     objects: _containers.RepeatedCompositeFieldContainer[NamespaceObject]
     node_count: int
     advice_verdicts: bool
-    def __init__(self, pod: _Optional[_Union[KubernetesObject, _Mapping]] = ..., limit_ranges: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., kubernetes: _Optional[str] = ..., operation: _Optional[_Union[Operation, str]] = ..., subresource: _Optional[str] = ..., trace: _Optional[_Union[TraceLevel, str]] = ..., persistent_volume_claim: _Optional[_Union[KubernetesObject, _Mapping]] = ..., old_object: _Optional[_Union[KubernetesObject, _Mapping]] = ..., policy: _Optional[str] = ..., facets: _Optional[_Iterable[str]] = ..., question: _Optional[str] = ..., orders: bool = ..., max_answer_bytes: _Optional[int] = ..., advice: bool = ..., node: _Optional[_Union[NodeState, _Mapping]] = ..., namespace: _Optional[_Union[KubernetesObject, _Mapping]] = ..., time: _Optional[str] = ..., user: _Optional[_Union[User, _Mapping]] = ..., owner: _Optional[_Union[KubernetesObject, _Mapping]] = ..., priority_class: _Optional[_Union[KubernetesObject, _Mapping]] = ..., runtime_class: _Optional[_Union[KubernetesObject, _Mapping]] = ..., resource_quotas: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., objects: _Optional[_Iterable[_Union[NamespaceObject, _Mapping]]] = ..., node_count: _Optional[int] = ..., advice_verdicts: bool = ...) -> None: ...
+    def __init__(self, pod: _Optional[_Union[KubernetesObject, _Mapping]] = ..., limit_ranges: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., node: _Optional[_Union[NodeState, _Mapping]] = ..., facets: _Optional[_Iterable[str]] = ..., kubernetes: _Optional[str] = ..., allow_nearest_kubernetes: bool = ..., advice: bool = ..., trace: _Optional[_Union[TraceLevel, str]] = ..., policy: _Optional[str] = ..., persistent_volume_claim: _Optional[_Union[KubernetesObject, _Mapping]] = ..., operation: _Optional[_Union[Operation, str]] = ..., subresource: _Optional[str] = ..., old_object: _Optional[_Union[KubernetesObject, _Mapping]] = ..., namespace: _Optional[_Union[KubernetesObject, _Mapping]] = ..., time: _Optional[str] = ..., user: _Optional[_Union[User, _Mapping]] = ..., owner: _Optional[_Union[KubernetesObject, _Mapping]] = ..., priority_class: _Optional[_Union[KubernetesObject, _Mapping]] = ..., runtime_class: _Optional[_Union[KubernetesObject, _Mapping]] = ..., resource_quotas: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., question: _Optional[str] = ..., orders: bool = ..., max_answer_bytes: _Optional[int] = ..., objects: _Optional[_Iterable[_Union[NamespaceObject, _Mapping]]] = ..., node_count: _Optional[int] = ..., advice_verdicts: bool = ...) -> None: ...
 
 class NamespaceObject(_message.Message):
     __slots__ = ("object", "templates", "stored", "unknown_usage")
@@ -198,7 +200,14 @@ class KubernetesObject(_message.Message):
     def __init__(self, manifest: _Optional[bytes] = ..., text: _Optional[str] = ..., pod: _Optional[_Union[_core_pb2.Pod, _Mapping]] = ..., persistent_volume_claim: _Optional[_Union[_core_pb2.PersistentVolumeClaim, _Mapping]] = ..., limit_range: _Optional[_Union[_core_pb2.LimitRange, _Mapping]] = ..., node: _Optional[_Union[_core_pb2.Node, _Mapping]] = ...) -> None: ...
 
 class NodeState(_message.Message):
-    __slots__ = ("node", "pods", "summary", "kubelet_config", "disk_info", "signal", "at", "summary_after_reclaim", "fill_in", "memories", "only_pod", "stored")
+    __slots__ = ("node", "pods", "summary", "assumed_usage", "signal", "kubelet_config", "disk_info", "at", "summary_after_reclaim", "fill_in", "memories", "only_pod", "stored")
+    class AssumedUsageEntry(_message.Message):
+        __slots__ = ("key", "value")
+        KEY_FIELD_NUMBER: _ClassVar[int]
+        VALUE_FIELD_NUMBER: _ClassVar[int]
+        key: str
+        value: str
+        def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
     class MemoriesEntry(_message.Message):
         __slots__ = ("key", "value")
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -209,9 +218,10 @@ class NodeState(_message.Message):
     NODE_FIELD_NUMBER: _ClassVar[int]
     PODS_FIELD_NUMBER: _ClassVar[int]
     SUMMARY_FIELD_NUMBER: _ClassVar[int]
+    ASSUMED_USAGE_FIELD_NUMBER: _ClassVar[int]
+    SIGNAL_FIELD_NUMBER: _ClassVar[int]
     KUBELET_CONFIG_FIELD_NUMBER: _ClassVar[int]
     DISK_INFO_FIELD_NUMBER: _ClassVar[int]
-    SIGNAL_FIELD_NUMBER: _ClassVar[int]
     AT_FIELD_NUMBER: _ClassVar[int]
     SUMMARY_AFTER_RECLAIM_FIELD_NUMBER: _ClassVar[int]
     FILL_IN_FIELD_NUMBER: _ClassVar[int]
@@ -221,16 +231,17 @@ class NodeState(_message.Message):
     node: KubernetesObject
     pods: _containers.RepeatedCompositeFieldContainer[KubernetesObject]
     summary: str
+    assumed_usage: _containers.ScalarMap[str, str]
+    signal: str
     kubelet_config: str
     disk_info: DiskInfo
-    signal: str
     at: str
     summary_after_reclaim: str
     fill_in: bool
     memories: _containers.ScalarMap[str, str]
     only_pod: bool
     stored: bool
-    def __init__(self, node: _Optional[_Union[KubernetesObject, _Mapping]] = ..., pods: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., summary: _Optional[str] = ..., kubelet_config: _Optional[str] = ..., disk_info: _Optional[_Union[DiskInfo, _Mapping]] = ..., signal: _Optional[str] = ..., at: _Optional[str] = ..., summary_after_reclaim: _Optional[str] = ..., fill_in: bool = ..., memories: _Optional[_Mapping[str, str]] = ..., only_pod: bool = ..., stored: bool = ...) -> None: ...
+    def __init__(self, node: _Optional[_Union[KubernetesObject, _Mapping]] = ..., pods: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., summary: _Optional[str] = ..., assumed_usage: _Optional[_Mapping[str, str]] = ..., signal: _Optional[str] = ..., kubelet_config: _Optional[str] = ..., disk_info: _Optional[_Union[DiskInfo, _Mapping]] = ..., at: _Optional[str] = ..., summary_after_reclaim: _Optional[str] = ..., fill_in: bool = ..., memories: _Optional[_Mapping[str, str]] = ..., only_pod: bool = ..., stored: bool = ...) -> None: ...
 
 class DiskInfo(_message.Message):
     __slots__ = ("has_dedicated_image_fs", "has_dedicated_container_fs")
@@ -241,24 +252,24 @@ class DiskInfo(_message.Message):
     def __init__(self, has_dedicated_image_fs: bool = ..., has_dedicated_container_fs: bool = ...) -> None: ...
 
 class EvaluateResponse(_message.Message):
-    __slots__ = ("verdict", "orders", "answers", "node_report", "outcome", "reason", "after_changes", "without_cuts")
+    __slots__ = ("outcome", "reason", "verdict", "orders", "answers", "node_report", "after_changes", "without_cuts")
+    OUTCOME_FIELD_NUMBER: _ClassVar[int]
+    REASON_FIELD_NUMBER: _ClassVar[int]
     VERDICT_FIELD_NUMBER: _ClassVar[int]
     ORDERS_FIELD_NUMBER: _ClassVar[int]
     ANSWERS_FIELD_NUMBER: _ClassVar[int]
     NODE_REPORT_FIELD_NUMBER: _ClassVar[int]
-    OUTCOME_FIELD_NUMBER: _ClassVar[int]
-    REASON_FIELD_NUMBER: _ClassVar[int]
     AFTER_CHANGES_FIELD_NUMBER: _ClassVar[int]
     WITHOUT_CUTS_FIELD_NUMBER: _ClassVar[int]
+    outcome: Admission
+    reason: str
     verdict: Verdict
     orders: Orders
     answers: _containers.RepeatedCompositeFieldContainer[Answer]
     node_report: NodeReport
-    outcome: Admission
-    reason: str
     after_changes: Verdict
     without_cuts: Verdict
-    def __init__(self, verdict: _Optional[_Union[Verdict, _Mapping]] = ..., orders: _Optional[_Union[Orders, _Mapping]] = ..., answers: _Optional[_Iterable[_Union[Answer, _Mapping]]] = ..., node_report: _Optional[_Union[NodeReport, _Mapping]] = ..., outcome: _Optional[_Union[Admission, str]] = ..., reason: _Optional[str] = ..., after_changes: _Optional[_Union[Verdict, _Mapping]] = ..., without_cuts: _Optional[_Union[Verdict, _Mapping]] = ...) -> None: ...
+    def __init__(self, outcome: _Optional[_Union[Admission, str]] = ..., reason: _Optional[str] = ..., verdict: _Optional[_Union[Verdict, _Mapping]] = ..., orders: _Optional[_Union[Orders, _Mapping]] = ..., answers: _Optional[_Iterable[_Union[Answer, _Mapping]]] = ..., node_report: _Optional[_Union[NodeReport, _Mapping]] = ..., after_changes: _Optional[_Union[Verdict, _Mapping]] = ..., without_cuts: _Optional[_Union[Verdict, _Mapping]] = ...) -> None: ...
 
 class BatchEvaluateRequest(_message.Message):
     __slots__ = ("requests", "limit_ranges", "max_answer_bytes")
@@ -285,7 +296,7 @@ class BatchResult(_message.Message):
     def __init__(self, response: _Optional[_Union[EvaluateResponse, _Mapping]] = ..., error: _Optional[_Union[_status_pb2.Status, _Mapping]] = ...) -> None: ...
 
 class EvaluateManifestsRequest(_message.Message):
-    __slots__ = ("files", "namespace", "kubernetes", "trace", "advice", "orders", "max_answer_bytes", "questions", "node", "compare_with", "policy")
+    __slots__ = ("files", "namespace", "kubernetes", "trace", "advice", "orders", "max_answer_bytes", "questions", "node", "compare_with", "policy", "allow_nearest_kubernetes")
     FILES_FIELD_NUMBER: _ClassVar[int]
     NAMESPACE_FIELD_NUMBER: _ClassVar[int]
     KUBERNETES_FIELD_NUMBER: _ClassVar[int]
@@ -297,6 +308,7 @@ class EvaluateManifestsRequest(_message.Message):
     NODE_FIELD_NUMBER: _ClassVar[int]
     COMPARE_WITH_FIELD_NUMBER: _ClassVar[int]
     POLICY_FIELD_NUMBER: _ClassVar[int]
+    ALLOW_NEAREST_KUBERNETES_FIELD_NUMBER: _ClassVar[int]
     files: _containers.RepeatedCompositeFieldContainer[ManifestFile]
     namespace: str
     kubernetes: str
@@ -308,7 +320,8 @@ class EvaluateManifestsRequest(_message.Message):
     node: NodeState
     compare_with: str
     policy: str
-    def __init__(self, files: _Optional[_Iterable[_Union[ManifestFile, _Mapping]]] = ..., namespace: _Optional[str] = ..., kubernetes: _Optional[str] = ..., trace: _Optional[_Union[TraceLevel, str]] = ..., advice: bool = ..., orders: bool = ..., max_answer_bytes: _Optional[int] = ..., questions: _Optional[_Iterable[str]] = ..., node: _Optional[_Union[NodeState, _Mapping]] = ..., compare_with: _Optional[str] = ..., policy: _Optional[str] = ...) -> None: ...
+    allow_nearest_kubernetes: bool
+    def __init__(self, files: _Optional[_Iterable[_Union[ManifestFile, _Mapping]]] = ..., namespace: _Optional[str] = ..., kubernetes: _Optional[str] = ..., trace: _Optional[_Union[TraceLevel, str]] = ..., advice: bool = ..., orders: bool = ..., max_answer_bytes: _Optional[int] = ..., questions: _Optional[_Iterable[str]] = ..., node: _Optional[_Union[NodeState, _Mapping]] = ..., compare_with: _Optional[str] = ..., policy: _Optional[str] = ..., allow_nearest_kubernetes: bool = ...) -> None: ...
 
 class ManifestFile(_message.Message):
     __slots__ = ("name", "text")
@@ -494,7 +507,7 @@ class Consumer(_message.Message):
     def __init__(self, name: _Optional[str] = ..., usage: _Optional[int] = ..., parts: _Optional[_Iterable[_Union[Consumer, _Mapping]]] = ..., pod: _Optional[str] = ..., is_needed: bool = ...) -> None: ...
 
 class PodOnNode(_message.Message):
-    __slots__ = ("object", "about", "node_name", "qos", "requests", "limits", "fit", "cgroup", "containers", "memory_volumes", "storage", "eviction", "ranks", "findings", "unknown", "after_fix", "remarks")
+    __slots__ = ("object", "about", "node_name", "qos", "requests", "limits", "fit", "cgroup", "containers", "memory_volumes", "storage", "eviction", "ranks", "findings", "unknown", "after_fix", "remarks", "usage_thresholds")
     class RequestsEntry(_message.Message):
         __slots__ = ("key", "value")
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -533,6 +546,7 @@ class PodOnNode(_message.Message):
     UNKNOWN_FIELD_NUMBER: _ClassVar[int]
     AFTER_FIX_FIELD_NUMBER: _ClassVar[int]
     REMARKS_FIELD_NUMBER: _ClassVar[int]
+    USAGE_THRESHOLDS_FIELD_NUMBER: _ClassVar[int]
     object: ObjectReference
     about: str
     node_name: str
@@ -550,7 +564,24 @@ class PodOnNode(_message.Message):
     unknown: _containers.RepeatedCompositeFieldContainer[Unknown]
     after_fix: PodOnNode
     remarks: _containers.RepeatedCompositeFieldContainer[Remark]
-    def __init__(self, object: _Optional[_Union[ObjectReference, _Mapping]] = ..., about: _Optional[str] = ..., node_name: _Optional[str] = ..., qos: _Optional[_Union[QualityOfService, _Mapping]] = ..., requests: _Optional[_Mapping[str, str]] = ..., limits: _Optional[_Mapping[str, str]] = ..., fit: _Optional[_Union[Fit, _Mapping]] = ..., cgroup: _Optional[_Union[Cgroup, _Mapping]] = ..., containers: _Optional[_Iterable[_Union[ContainerOnNode, _Mapping]]] = ..., memory_volumes: _Optional[_Mapping[str, str]] = ..., storage: _Optional[_Union[LocalStorage, _Mapping]] = ..., eviction: _Optional[_Union[Eviction, _Mapping]] = ..., ranks: _Optional[_Iterable[_Union[EvictionRank, _Mapping]]] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., unknown: _Optional[_Iterable[_Union[Unknown, _Mapping]]] = ..., after_fix: _Optional[_Union[PodOnNode, _Mapping]] = ..., remarks: _Optional[_Iterable[_Union[Remark, _Mapping]]] = ...) -> None: ...
+    usage_thresholds: _containers.RepeatedCompositeFieldContainer[UsageThreshold]
+    def __init__(self, object: _Optional[_Union[ObjectReference, _Mapping]] = ..., about: _Optional[str] = ..., node_name: _Optional[str] = ..., qos: _Optional[_Union[QualityOfService, _Mapping]] = ..., requests: _Optional[_Mapping[str, str]] = ..., limits: _Optional[_Mapping[str, str]] = ..., fit: _Optional[_Union[Fit, _Mapping]] = ..., cgroup: _Optional[_Union[Cgroup, _Mapping]] = ..., containers: _Optional[_Iterable[_Union[ContainerOnNode, _Mapping]]] = ..., memory_volumes: _Optional[_Mapping[str, str]] = ..., storage: _Optional[_Union[LocalStorage, _Mapping]] = ..., eviction: _Optional[_Union[Eviction, _Mapping]] = ..., ranks: _Optional[_Iterable[_Union[EvictionRank, _Mapping]]] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., unknown: _Optional[_Iterable[_Union[Unknown, _Mapping]]] = ..., after_fix: _Optional[_Union[PodOnNode, _Mapping]] = ..., remarks: _Optional[_Iterable[_Union[Remark, _Mapping]]] = ..., usage_thresholds: _Optional[_Iterable[_Union[UsageThreshold, _Mapping]]] = ...) -> None: ...
+
+class UsageThreshold(_message.Message):
+    __slots__ = ("signal", "resource", "within_request_up_to", "can_be_first", "first_from", "reason")
+    SIGNAL_FIELD_NUMBER: _ClassVar[int]
+    RESOURCE_FIELD_NUMBER: _ClassVar[int]
+    WITHIN_REQUEST_UP_TO_FIELD_NUMBER: _ClassVar[int]
+    CAN_BE_FIRST_FIELD_NUMBER: _ClassVar[int]
+    FIRST_FROM_FIELD_NUMBER: _ClassVar[int]
+    REASON_FIELD_NUMBER: _ClassVar[int]
+    signal: str
+    resource: str
+    within_request_up_to: int
+    can_be_first: Decision
+    first_from: int
+    reason: str
+    def __init__(self, signal: _Optional[str] = ..., resource: _Optional[str] = ..., within_request_up_to: _Optional[int] = ..., can_be_first: _Optional[_Union[Decision, str]] = ..., first_from: _Optional[int] = ..., reason: _Optional[str] = ...) -> None: ...
 
 class Remark(_message.Message):
     __slots__ = ("kind", "part", "text", "bytes")
@@ -721,21 +752,23 @@ class StorageCheck(_message.Message):
     def __init__(self, check: _Optional[str] = ..., part: _Optional[str] = ..., limit: _Optional[str] = ..., used: _Optional[str] = ..., left: _Optional[str] = ..., is_over: bool = ..., to_change: _Optional[str] = ...) -> None: ...
 
 class Eviction(_message.Message):
-    __slots__ = ("evicted", "check", "signal", "message", "is_protected")
+    __slots__ = ("evicted", "check", "signal", "message", "is_protected", "is_assumed")
     EVICTED_FIELD_NUMBER: _ClassVar[int]
     CHECK_FIELD_NUMBER: _ClassVar[int]
     SIGNAL_FIELD_NUMBER: _ClassVar[int]
     MESSAGE_FIELD_NUMBER: _ClassVar[int]
     IS_PROTECTED_FIELD_NUMBER: _ClassVar[int]
+    IS_ASSUMED_FIELD_NUMBER: _ClassVar[int]
     evicted: Decision
     check: str
     signal: str
     message: str
     is_protected: bool
-    def __init__(self, evicted: _Optional[_Union[Decision, str]] = ..., check: _Optional[str] = ..., signal: _Optional[str] = ..., message: _Optional[str] = ..., is_protected: bool = ...) -> None: ...
+    is_assumed: bool
+    def __init__(self, evicted: _Optional[_Union[Decision, str]] = ..., check: _Optional[str] = ..., signal: _Optional[str] = ..., message: _Optional[str] = ..., is_protected: bool = ..., is_assumed: bool = ...) -> None: ...
 
 class EvictionRank(_message.Message):
-    __slots__ = ("signal", "rank", "pod_count", "reason", "criterion", "resource", "request", "usage", "limit", "priority")
+    __slots__ = ("signal", "rank", "pod_count", "reason", "criterion", "resource", "request", "usage", "limit", "priority", "is_assumed")
     SIGNAL_FIELD_NUMBER: _ClassVar[int]
     RANK_FIELD_NUMBER: _ClassVar[int]
     POD_COUNT_FIELD_NUMBER: _ClassVar[int]
@@ -746,6 +779,7 @@ class EvictionRank(_message.Message):
     USAGE_FIELD_NUMBER: _ClassVar[int]
     LIMIT_FIELD_NUMBER: _ClassVar[int]
     PRIORITY_FIELD_NUMBER: _ClassVar[int]
+    IS_ASSUMED_FIELD_NUMBER: _ClassVar[int]
     signal: str
     rank: int
     pod_count: int
@@ -756,7 +790,8 @@ class EvictionRank(_message.Message):
     usage: int
     limit: int
     priority: int
-    def __init__(self, signal: _Optional[str] = ..., rank: _Optional[int] = ..., pod_count: _Optional[int] = ..., reason: _Optional[str] = ..., criterion: _Optional[str] = ..., resource: _Optional[str] = ..., request: _Optional[int] = ..., usage: _Optional[int] = ..., limit: _Optional[int] = ..., priority: _Optional[int] = ...) -> None: ...
+    is_assumed: bool
+    def __init__(self, signal: _Optional[str] = ..., rank: _Optional[int] = ..., pod_count: _Optional[int] = ..., reason: _Optional[str] = ..., criterion: _Optional[str] = ..., resource: _Optional[str] = ..., request: _Optional[int] = ..., usage: _Optional[int] = ..., limit: _Optional[int] = ..., priority: _Optional[int] = ..., is_assumed: bool = ...) -> None: ...
 
 class Orders(_message.Message):
     __slots__ = ("tried", "possible", "depends", "outcomes")
@@ -1141,7 +1176,7 @@ class DescribePolicyResponse(_message.Message):
     def __init__(self, policy: _Optional[_Union[PolicyDescription, _Mapping]] = ..., versions: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class PolicyDescription(_message.Message):
-    __slots__ = ("version", "digest", "minors", "default_kubernetes", "operations", "questions", "facets", "rule_sets")
+    __slots__ = ("version", "digest", "minors", "default_kubernetes", "operations", "questions", "facets", "rule_sets", "internal_facets")
     VERSION_FIELD_NUMBER: _ClassVar[int]
     DIGEST_FIELD_NUMBER: _ClassVar[int]
     MINORS_FIELD_NUMBER: _ClassVar[int]
@@ -1150,6 +1185,7 @@ class PolicyDescription(_message.Message):
     QUESTIONS_FIELD_NUMBER: _ClassVar[int]
     FACETS_FIELD_NUMBER: _ClassVar[int]
     RULE_SETS_FIELD_NUMBER: _ClassVar[int]
+    INTERNAL_FACETS_FIELD_NUMBER: _ClassVar[int]
     version: str
     digest: str
     minors: _containers.RepeatedCompositeFieldContainer[MinorDescription]
@@ -1158,7 +1194,8 @@ class PolicyDescription(_message.Message):
     questions: _containers.RepeatedCompositeFieldContainer[QuestionDescription]
     facets: _containers.RepeatedScalarFieldContainer[str]
     rule_sets: _containers.RepeatedCompositeFieldContainer[RuleSetDescription]
-    def __init__(self, version: _Optional[str] = ..., digest: _Optional[str] = ..., minors: _Optional[_Iterable[_Union[MinorDescription, _Mapping]]] = ..., default_kubernetes: _Optional[str] = ..., operations: _Optional[_Iterable[str]] = ..., questions: _Optional[_Iterable[_Union[QuestionDescription, _Mapping]]] = ..., facets: _Optional[_Iterable[str]] = ..., rule_sets: _Optional[_Iterable[_Union[RuleSetDescription, _Mapping]]] = ...) -> None: ...
+    internal_facets: _containers.RepeatedScalarFieldContainer[str]
+    def __init__(self, version: _Optional[str] = ..., digest: _Optional[str] = ..., minors: _Optional[_Iterable[_Union[MinorDescription, _Mapping]]] = ..., default_kubernetes: _Optional[str] = ..., operations: _Optional[_Iterable[str]] = ..., questions: _Optional[_Iterable[_Union[QuestionDescription, _Mapping]]] = ..., facets: _Optional[_Iterable[str]] = ..., rule_sets: _Optional[_Iterable[_Union[RuleSetDescription, _Mapping]]] = ..., internal_facets: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class MinorDescription(_message.Message):
     __slots__ = ("kubernetes", "digest")
@@ -1169,14 +1206,16 @@ class MinorDescription(_message.Message):
     def __init__(self, kubernetes: _Optional[str] = ..., digest: _Optional[str] = ...) -> None: ...
 
 class QuestionDescription(_message.Message):
-    __slots__ = ("name", "about", "needs")
+    __slots__ = ("name", "about", "needs", "internal")
     NAME_FIELD_NUMBER: _ClassVar[int]
     ABOUT_FIELD_NUMBER: _ClassVar[int]
     NEEDS_FIELD_NUMBER: _ClassVar[int]
+    INTERNAL_FIELD_NUMBER: _ClassVar[int]
     name: str
     about: str
     needs: _containers.RepeatedScalarFieldContainer[str]
-    def __init__(self, name: _Optional[str] = ..., about: _Optional[str] = ..., needs: _Optional[_Iterable[str]] = ...) -> None: ...
+    internal: bool
+    def __init__(self, name: _Optional[str] = ..., about: _Optional[str] = ..., needs: _Optional[_Iterable[str]] = ..., internal: bool = ...) -> None: ...
 
 class RuleSetDescription(_message.Message):
     __slots__ = ("name", "version", "about", "rules")

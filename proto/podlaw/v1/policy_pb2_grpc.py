@@ -67,7 +67,7 @@ class PolicyServiceServicer(object):
     """
 
     def Evaluate(self, request, context):
-        """Evaluates a pod, a claim, LimitRanges or the state of a node.
+        """Evaluates a pod under its LimitRanges and on a node; also a claim, LimitRanges or the state of a node alone.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
@@ -81,7 +81,7 @@ class PolicyServiceServicer(object):
         raise NotImplementedError('Method not implemented!')
 
     def EvaluateManifests(self, request, context):
-        """Evaluates everything in manifests, as `podlaw evaluate` does.
+        """Evaluates everything in manifests, including Deployments and other workloads, as `podlaw evaluate` does.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: evicted
-version: 0.2.0
+version: 0.3.0
 about: The findings about Pods that the kubelet evicts.
 for each: {pod: activePods}
 rules:
@@ -9,7 +9,7 @@ rules:
   let: {why: "localStorageMessage[pod.nameOnNode]"}
   when: why is present
   warn: "{why}"
-  explain: {summary: '"the kubelet evicts the Pod: " + withoutEnd(why, ". ")', subject: pod.name}
+  explain: {summary: '(if pod.hasAssumedUsage then underAssumption else "") + "the kubelet evicts the Pod: " + withoutEnd(why, ". ")', subject: pod.name}
   examples:
   - given: {first: {spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}]}}, statistics: {ephemeral-storage: {usedBytes: 2}}}
     warns: ["Pod ephemeral local storage usage exceeds the total limit of containers 1. "]
@@ -22,7 +22,7 @@ rules:
   warn: "{pod.underPressure.message}"
   explain:
     summary: >-
-      (if pod.evictionDoubts is empty then "the kubelet evicts" else "the kubelet may evict") + " the Pod: "
+      underAssumption + (if pod.evictionDoubts is empty then "the kubelet evicts" else "the kubelet may evict") + " the Pod: "
       + withoutEnd(pod.underPressure.message, ". ")
     subject: pod.name
   examples:
@@ -52,6 +52,7 @@ define:
       if pod.isProtected or pod.isFinished or localStorageCause[pod.nameOnNode] is present then []
       else if pod.statistics is absent then [unmeasured("eviction")]
       else if evictions is not empty and withoutPriority is present then priorityDoubts("eviction")
+      else if unassumedEviction is present then [notAssumed(resourceOf[unassumedEviction.signal], "eviction")]
       else if unrankedEviction is present then [withoutFigures(resourceOf[unrankedEviction.signal], "eviction")]
       else if pod.underPressure is absent then pod.storageDoubts
       else if summaryAfterReclaim is absent and keys of nodeReclaim is not empty
@@ -66,7 +67,9 @@ define:
     about: What is lacking if a Pod has a limit on local storage, but its statistics have no total.
     given: {pod: Pod}
     is: >-
-      if (kubeletConfig.isolation otherwise true) and pod.statistics is present and pod.statistics.measuredStorage is absent
+      if not (kubeletConfig.isolation otherwise true) then []
+      else if pod.hasAssumedUsage and assumedUsage["ephemeral-storage"] is present then pod.assumedStorageDoubts
+      else if pod.statistics is present and pod.statistics.measuredStorage is absent
       and (pod.storageBudget is present or pod.unmeasuredVolumes is not empty)
       then [withoutStorage(pod.statistics, "eviction")] else []
   unmeasuredVolumes:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: missing-usage
-version: 0.1.0
+version: 0.2.0
 about: >-
   What stays unknown because the summary lacks figures. If single Pods lack one, the kubelet lacks it too, and ranks
   them with 0. If all do, the summary is taken as incomplete, like that of `?only_cpu_and_memory=true`.
@@ -42,9 +42,14 @@ rules:
 - name: ranks
   source: podlaw
   let:
-    names: list of name for name in unmeasuredResources where (any asked in askedSignals where resourceOf[asked] = name)
+    names: >-
+      list of name for name in keys of figureOf
+      where (name in unmeasuredResources or lacksAssumed(pod, name)) and (any asked in askedSignals where resourceOf[asked] = name)
   when: names is not empty
-  conclude: {missingUsage: 'UnknownOfPod(index: pod.position, unknown: list of withoutFigures(name, "ranks") for name in names)'}
+  conclude:
+    missingUsage: >-
+      UnknownOfPod(index: pod.position,
+      unknown: list of (if lacksAssumed(pod, name) then notAssumed(name, "ranks") else withoutFigures(name, "ranks")) for name in names)
   keep: each
   examples:
   - question: outlook
@@ -86,8 +91,10 @@ define:
       else measured(stats) is not empty
       or (any entry in containersOf(stats) where entry.measuredRootfs is present or entry.measuredLogs is present)
   unmeasuredResources:
-    about: The resources for which no Pod has a figure.
-    is: list of name for name in keys of figureOf where (no pod in activePods where hasFigure(pod.statistics, name))
+    about: The resources for which no Pod has a figure. An assumed usage is enough only for a Pod that is alone.
+    is: >-
+      list of name for name in keys of figureOf
+      where (no pod in activePods where hasFigure(pod.statistics, name) and (not pod.hasAssumedUsage or size(activePods) = 1))
   unobservedResources:
     about: The resources that have a threshold, but no measurement of the node.
     is: >-
@@ -100,4 +107,6 @@ define:
   withoutStorage:
     about: What a part of the answer lacks if the local storage of a Pod is not measured.
     given: {stats: PodStats, part: text}
-    is: 'Unknown(part: part, input: message "summary.pods[{stats.position}].ephemeral-storage", reason: "is missing")'
+    is: >-
+      if stats.isAssumed then notAssumed("ephemeral-storage", part)
+      else Unknown(part: part, input: message "summary.pods[{stats.position}].ephemeral-storage", reason: "is missing")

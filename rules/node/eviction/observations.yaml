@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: observations
-version: 0.1.0
+version: 0.2.0
 about: >-
   The values that the eviction manager reads from the statistics, by signal. They do not depend on the layout of file
   systems.
@@ -98,7 +98,7 @@ define:
   observationsIn:
     about: The signals with both an available amount and a capacity.
     given: {stats: Summary}
-    is: list of one for one in measurements(stats) where one.available is present and one.capacity is present
+    is: list of withAssumedUsage(one) for one in measurements(stats) where one.available is present and one.capacity is present
   measurements:
     about: All signals with their measurements.
     given: {stats: Summary}

@@ -19,7 +19,7 @@ rules:
   source: eviction.rankMemoryPressure, rankPIDPressure, rankDiskPressureFunc
   for each:
     order: orders
-    place: order.places where place.pod.isAskedAbout
+    place: order.places where place.pod.isAskedAbout and not lacksAssumed(place.pod, resourceOf[place.signal])
   let:
     ahead: size(before(order.places, place))
     next: item(order.places, ahead + 1)
@@ -32,7 +32,9 @@ rules:
   conclude:
     ranks: >-
       Rank(index: place.pod.position, signals: order.signals, rank: ahead + 1, podCount: size(order.places), criterion: criterion,
-      reason: place.usageInWords + ((" and " + keyInWords(place, criterion)) otherwise "") + neighbour
+      isAssumed: assumptionMark,
+      reason: (if place.pod.hasAssumedUsage then "is assumed to use " + after(place.usageInWords, "uses ") else place.usageInWords)
+      + ((" and " + keyInWords(place, criterion)) otherwise "") + neighbour
       + (if place.pod.isProtected then "; it is critical, so the kubelet skips it" else ""),
       resource: resourceOf[place.signal], request: place.requested, limit: place.limited, priority: place.pod.priority,
       usage: if hasFigure(place.pod.statistics, resourceOf[place.signal]) then whole(place.usage) else absent)
@@ -119,13 +121,13 @@ rules:
   conclude:
     outlooks: >-
       Outlook(index: pod.position, evicted: if pod.evictionDoubts is empty then check is present else absent, check: check,
-      signal: if check is present then pod.underPressure.signal else absent, isProtected: pod.isProtected,
+      signal: if check is present then pod.underPressure.signal else absent, isProtected: pod.isProtected, isAssumed: assumptionMark,
       message: if check is present then localStorageMessage[pod.nameOnNode] otherwise pod.underPressure.message
       else if pod.evictionDoubts is empty then pod.whyItStays else absent,
       used: if isMeasured and hasTotal then binaryQuantity(storageOf(pod.statistics)) else absent,
-      usageTerms: if isMeasured then usageTerms(pod) else absent,
+      usageTerms: if isMeasured and not pod.hasAssumedUsage then usageTerms(pod) else absent,
       checks: if isMeasured and (kubeletConfig.isolation otherwise true)
-      then (list of limit for limit in storageLimits(pod) where hasTotal or limit.check != "pod") else absent,
+      then (list of limit for limit in storageLimits(pod) where (if limit.check = "pod" then hasTotal else not pod.hasAssumedUsage)) else absent,
       unknown: pod.evictionDoubts + (if isMeasured and check is absent and not pod.isProtected then pressureDoubts else [])
       + (if pod.isActive then priorityDoubts("ranks") else if pod.isFinished then [] else [unmeasured("ranks")]))
   keep: each
@@ -265,7 +267,7 @@ define:
   isAskedAbout:
     about: Whether the answer covers a Pod.
     given: {pod: Pod}
-    is: not (onlyPod otherwise false) or pod.presence in ["new", "running"]
+    is: not (onlyPod otherwise false) or pod.isOfRequest
   pressureDoubts:
     about: Why the input cannot decide whether the node is under pressure.
     is: >-
@@ -279,7 +281,7 @@ define:
       if pod.isFinished then "it has finished"
       else if pod.isProtected then "the kubelet never evicts static and critical Pods"
       else (if kubeletConfig.isolation otherwise true then "it exceeds no limit on local storage"
-      + (if pod.unmeasuredVolumes is empty then "; " else " (the kubelet skips volumes without statistics: " + join(pod.unmeasuredVolumes, ", ") + "); ")
+      + (if pod.unmeasuredVolumes is empty or pod.hasAssumedUsage then "; " else " (the kubelet skips volumes without statistics: " + join(pod.unmeasuredVolumes, ", ") + "); ")
       else "the kubelet does not limit local storage; ")
       + (if pressureDoubts is not empty then "node pressure is not checked"
       else if observed is empty then "no measurement of the node crosses a threshold"
@@ -291,9 +293,7 @@ define:
   limited:
     about: The limit of the whole Pod on the resource that runs short.
     given: {place: Ranked}
-    is: >-
-      if resourceOf[place.signal] = "memory" then plain(place.pod.memoryCap)
-      else if resourceOf[place.signal] = "ephemeral-storage" then plain(value(place.pod.storageBudget)) else absent
+    is: limitOfPod(place.pod, resourceOf[place.signal])
   usageInWords:
     about: The usage of a Pod beside its request.
     given: {place: Ranked}

@@ -302,17 +302,25 @@ define:
   diskBytes:
     about: The bytes on the file system that runs short.
     given: {pod: Pod, pressure: text}
+    is: bytesIn(pod, pod.statistics, pressure)
+  bytesIn:
+    about: The same according to given statistics.
+    given: {pod: Pod, stats: optional PodStats, pressure: text}
     is: >-
-      (if countsRootfs(pressure) then sum of exact(entry.rootfsBytes) for entry in containersOf(pod.statistics) else 0)
-      + (if countsVolumes(pressure) then (sum of exact(entry.logsBytes) for entry in containersOf(pod.statistics))
-      + (sum of exact(volumeStats(pod, volume).usedBytes otherwise 0) for volume in pod.countedVolumes) else 0)
+      (if countsRootfs(pressure) then sum of exact(entry.rootfsBytes) for entry in containersOf(stats) else 0)
+      + (if countsVolumes(pressure) then (sum of exact(entry.logsBytes) for entry in containersOf(stats))
+      + (sum of exact(volumeIn(stats, volume).usedBytes otherwise 0) for volume in pod.countedVolumes) else 0)
   diskInodes:
     about: The inodes on the file system that runs short.
     given: {pod: Pod, pressure: text}
+    is: inodesIn(pod, pod.statistics, pressure)
+  inodesIn:
+    about: The same according to given statistics.
+    given: {pod: Pod, stats: optional PodStats, pressure: text}
     is: >-
-      (if countsRootfs(pressure) then sum of exact(entry.rootfsInodes) for entry in containersOf(pod.statistics) else 0)
-      + (if countsVolumes(pressure) then (sum of exact(entry.logsInodes) for entry in containersOf(pod.statistics))
-      + (sum of exact(volumeStats(pod, volume).inodesUsed otherwise 0) for volume in pod.countedVolumes) else 0)
+      (if countsRootfs(pressure) then sum of exact(entry.rootfsInodes) for entry in containersOf(stats) else 0)
+      + (if countsVolumes(pressure) then (sum of exact(entry.logsInodes) for entry in containersOf(stats))
+      + (sum of exact(volumeIn(stats, volume).inodesUsed otherwise 0) for volume in pod.countedVolumes) else 0)
   countedVolumes:
     about: The volumes that use space on the node.
     given: {pod: Pod}
@@ -323,7 +331,11 @@ define:
   volumeStats:
     about: The statistics of a volume. Of two entries, the first counts.
     given: {pod: Pod, volume: Volume}
-    is: first entry in measured(pod.statistics) where entry.name = volume.name
+    is: volumeIn(pod.statistics, volume)
+  volumeIn:
+    about: The same among given statistics.
+    given: {stats: optional PodStats, volume: Volume}
+    is: first entry in measured(stats) where entry.name = volume.name
   rankingRequest:
     about: >-
       The request that the ranking uses. If the Pod has pod-level resources, only these count. Overhead is added

@@ -1,0 +1,136 @@
+# yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: assumed-usage
+version: 0.1.0
+about: >-
+  A request can say what its Pod will use. That replaces the statistics of the Pod, and the node has that much less
+  available. The kubelet's rules then apply as they do to measurements.
+rules:
+- name: invalid amount
+  source: podlaw
+  for each: {name: keys of assumedUsage}
+  let: {used: "quantity(assumedUsage[name])", field: 'message "assumedUsage[{name}]"'}
+  first:
+  - when: name != "cpu" and figureOf[name] is empty
+    refuse: {field: "{field}", detail: "is not a known resource; use memory, ephemeral-storage, inodes, pids or cpu"}
+  - when: used is absent
+    refuse: {field: "{field}", detail: "{quoted(assumedUsage[name])} is not a quantity, such as 450Mi"}
+  - when: used < 0
+    refuse: {field: "{field}", detail: must not be negative}
+  - when: used > 1Ei
+    refuse: {field: "{field}", detail: must be at most 1Ei}
+  - when: name != "cpu" and used > 0 and used < 1
+    refuse: {field: "{field}", detail: "is less than 1; the suffix m means thousandths, M and Mi mean millions"}
+  examples:
+  - given: {assumedUsage: {memroy: 1Gi}}
+    refuses: ["assumedUsage[memroy]: is not a known resource; use memory, ephemeral-storage, inodes, pids or cpu"]
+  - {given: {assumedUsage: {memory: 1GB}}, refuses: ['assumedUsage[memory]: "1GB" is not a quantity, such as 450Mi']}
+  - {given: {assumedUsage: {memory: "-1"}}, refuses: ["assumedUsage[memory]: must not be negative"]}
+  - {given: {assumedUsage: {memory: "1152921504606846977"}}, refuses: ["assumedUsage[memory]: must be at most 1Ei"]}
+  - given: {assumedUsage: {memory: 450m}}
+    refuses: ["assumedUsage[memory]: is less than 1; the suffix m means thousandths, M and Mi mean millions"]
+  - {given: {assumedUsage: {cpu: 100m, memory: "1.1", ephemeral-storage: 1Ei, pids: "0", inodes: "1"}}, silent: true}
+
+- name: statistics of the Pod
+  source: podlaw
+  when: assumedUsage is not empty
+  note:
+    assumedStatistics:
+      name: '""'
+      namespace: '""'
+      uid: '""'
+      isAssumed: "true"
+      containers: "[assumedFiles]"
+      volumes: "[]"
+      memoryBlock: absent
+      memory: assumedAmount("memory") otherwise 0
+      measuredMemory: assumedAmount("memory")
+      storage: assumedAmount("ephemeral-storage") otherwise 0
+      measuredStorage: assumedAmount("ephemeral-storage")
+      processes: assumedAmount("pids") otherwise 0
+      measuredProcesses: assumedAmount("pids")
+  examples:
+  - {given: {summary: {}, assumedUsage: {memory: "1"}}, concludes: {}}
+  - {given: {summary: {}}, silent: true}
+
+- name: what the node has less
+  source: podlaw
+  for each: {name: keys of resourceOf}
+  let: {assumed: "assumedAmount(resourceOf[name])"}
+  when: assumedPod is present and assumed is present and dependsOnUsage(name)
+  note: {addedUsage: {signal: name, amount: "assumed - measuredShare(assumedPod, name)"}}
+  examples:
+  - {given: {first: {podlaw: {presence: new}}, summary: {}, assumedUsage: {memory: "1"}}, concludes: {}}
+  - {given: {first: {}, summary: {}, assumedUsage: {memory: "1"}}, silent: true}
+
+define:
+  isOfRequest:
+    about: Whether a Pod on the node is the Pod of the request.
+    given: {pod: Pod}
+    is: pod.presence in ["new", "running"]
+  hasAssumedUsage:
+    about: Whether the request says what a Pod will use.
+    given: {pod: Pod}
+    is: assumedStatistics is not empty and pod.isOfRequest
+  assumedPod:
+    about: The Pod on the node whose usage is assumed.
+    is: if assumedStatistics is empty then absent else (first pod in nodePods where pod.isOfRequest and not pod.isFinished)
+  assumptionMark:
+    about: True if the answers are for an assumed usage, otherwise absent.
+    is: if assumedPod is present then true else absent
+  underAssumption:
+    about: How a sentence starts that holds only for the assumed usage.
+    is: if assumedPod is present then "with the assumed usage, " else ""
+  assumedAmount:
+    about: The assumed usage of a resource in bytes, inodes or processes.
+    given: {name: text}
+    is: value(quantity(assumedUsage[name]))
+  assumedFiles:
+    about: >-
+      The assumed files, as those of a container without a name. Nothing says where they are, so they count in full on
+      each file system that Pods write to.
+    is: >-
+      ContainerStats(name: "", memory: absent, measuredLogs: absent, measuredLogsInodes: absent,
+      measuredRootfs: assumedAmount("ephemeral-storage"), rootfsBytes: assumedAmount("ephemeral-storage") otherwise 0,
+      measuredRootfsInodes: assumedAmount("inodes"), rootfsInodes: assumedAmount("inodes") otherwise 0,
+      logsBytes: if layout = "images" then assumedAmount("ephemeral-storage") otherwise 0 else 0,
+      logsInodes: if layout = "images" then assumedAmount("inodes") otherwise 0 else 0)
+  dependsOnUsage:
+    about: Whether Pods use what a signal measures. They write nothing to a file system that has only images.
+    given: {name: text}
+    is: resourceOf[name] in ["memory", "pids"] or measuredParts[layout, upTo(name, ".")] is not empty
+  withAssumedUsage:
+    about: An observation of the node, with the assumed usage of the Pod in the place of its measured usage.
+    given: {seen: Observation}
+    is: >-
+      if (any added in addedUsage where added.signal = seen.signal)
+      then Observation(signal: seen.signal, capacity: seen.capacity, time: seen.time,
+      available: larger(0, seen.available - (sum of added.amount for added in addedUsage where added.signal = seen.signal)))
+      else seen
+  measuredShare:
+    about: How much of what a signal measures a Pod uses according to the summary.
+    given: {pod: Pod, name: text}
+    is: >-
+      if resourceOf[name] = "memory" then plain(memoryOf(pod.summaryEntry))
+      else if resourceOf[name] = "pids" then pod.summaryEntry.processes otherwise 0
+      else if resourceOf[name] = "inodes" then whole(plain(inodesIn(pod, pod.summaryEntry, name)))
+      else whole(plain(bytesIn(pod, pod.summaryEntry, name)))
+  lacksAssumed:
+    about: Whether the assumed usage of a Pod leaves out a resource.
+    given: {pod: Pod, name: text}
+    is: pod.hasAssumedUsage and assumedUsage[name] is absent
+  notAssumed:
+    about: What a part of the answer lacks if the assumed usage leaves out a resource.
+    given: {name: text, part: text}
+    is: 'Unknown(part: part, input: message "assumedUsage[{name}]", reason: "is missing")'
+  unassumedEviction:
+    about: An eviction for a resource that the assumed usage leaves out.
+    is: first eviction in evictions where assumedPod is present and assumedUsage[resourceOf[eviction.signal]] is absent
+  assumedStorageDoubts:
+    about: What is lacking if the assumed storage could exceed the limit of one container or volume.
+    given: {pod: Pod}
+    is: >-
+      if any limit in (list of container.limits["ephemeral-storage"] otherwise 0 for container in pod.watched)
+      + (list of volume.emptyDir.sizeLimit otherwise 0 for volume in pod.volumes)
+      where limit > 0 and plain(value(limit)) < (assumedAmount("ephemeral-storage") otherwise 0)
+      then [Unknown(part: "eviction", input: "assumedUsage[ephemeral-storage]",
+      reason: "is above the limit of a container or volume, and does not say where the files are")] else []

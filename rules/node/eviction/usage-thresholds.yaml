@@ -1,0 +1,112 @@
+# yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: usage-thresholds
+version: 0.1.0
+about: >-
+  How much the Pod of the request can use before the kubelet evicts it first, if the other Pods keep their usage.
+  It must then come before its rival: the first other Pod of the order that is not protected.
+rules:
+- name: the Pod and its rival
+  source: eviction.synchronize
+  for each:
+    pod: nodePods where pod.isOfRequest and not pod.isFinished
+    name: distinctSignals where assumedUsage[resourceOf[name]] is absent and dependsOnUsage(name)
+  let:
+    resource: resourceOf[name]
+    rival: first place in ranked where place.signal = name and not place.pod.isOfRequest and not place.pod.isProtected
+  note:
+    contests:
+      pod: pod
+      signal: name
+      resource: resource
+      request: plain(amount(rankingRequest(pod, resource)))
+      subtracted: plain(amount(rankingRequest(pod, if resource = "inodes" then "ephemeral-storage" else resource)))
+      limit: limitOfPod(pod, resource)
+      rival: rival
+      isKnown: >-
+        pod.isProtected or rival is absent or (resource not in unmeasuredResources and withoutPriority is absent
+        and (pod.priorityClass is empty or pod.givenPriority is present))
+  examples:
+  - {question: outlook, given: {first: {podlaw: {presence: new}}, summary: {}}, concludes: {}}
+  - {question: outlook, given: {first: {}, summary: {}}, silent: true}
+
+- name: thresholds of the Pod
+  source: eviction.rankMemoryPressure, rankPIDPressure, rankDiskPressureFunc
+  for each: {contest: contests}
+  let:
+    pod: contest.pod
+    rival: contest.rival
+    resource: contest.resource
+    within: if resource in ["memory", "ephemeral-storage"] then roundedDown(contest.request) else absent
+    least: if pod.isProtected or not contest.isKnown then absent else if rival is present then usageToPass(contest, rival) else 0
+  when: contest.isKnown or within is present
+  conclude:
+    usageThresholds: >-
+      UsageThreshold(index: pod.position, signals: signalsLike(contest.signal), resource: resource, withinRequestUpTo: within,
+      canBeFirst: if contest.isKnown then least is present else absent, firstFrom: least,
+      reason: (if within is absent then "" else if within = 0 then "requests nothing; " else message "within its request up to {inBytes(within)}; ")
+      + (if not contest.isKnown then "the order is not known without the usage and the priority of all Pods"
+      else if pod.isProtected then "the kubelet never evicts static and critical Pods"
+      else if rival is absent then "no other Pod can be evicted"
+      else if least is absent then message "{rival.name} goes before it at any usage: " + whyAhead(contest, rival)
+      else firstInWords(contest, rival, least)))
+  keep: each
+  examples:
+  - question: outlook
+    given:
+      first: {podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {memory: 2Ki}}}]}}
+      second: {}
+      summary: {pods: [{podRef: {uid: api}, memory: {workingSetBytes: 1024}}]}
+      signal: memory.available
+    concludes:
+      usageThresholds:
+      - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 2048, canBeFirst: true, firstFrom: 3073,
+         reason: "within its request up to 2Ki; the first to go above 3Ki, before api"}
+
+define:
+  usageToPass:
+    about: The smallest usage with which a Pod ranks before its rival. Absent if there is none.
+    given: {contest: Contest, rival: Ranked}
+    is: >-
+      if contest.resource = "pids"
+      then (if contest.pod.priority < rival.pod.priority then 0
+      else if contest.pod.priority > rival.pod.priority or rival.pod.statistics is absent then absent else roundedDown(rival.usage) + 1)
+      else if rival.pod.statistics is absent then absent
+      else if rival.isAboveRequest
+      then (if contest.pod.priority > rival.pod.priority then absent
+      else if contest.pod.priority < rival.pod.priority then contest.aboveRequest
+      else larger(contest.aboveRequest, aboveExcess(contest, rival)))
+      else if contest.pod.priority < rival.pod.priority then 0
+      else if contest.pod.priority > rival.pod.priority then contest.aboveRequest
+      else larger(0, smaller(contest.aboveRequest, aboveExcess(contest, rival)))
+  aboveRequest:
+    about: The smallest usage that is above the request of a Pod.
+    given: {contest: Contest}
+    is: roundedDown(contest.request) + 1
+  aboveExcess:
+    about: The smallest usage with which a Pod has a larger excess than its rival.
+    given: {contest: Contest, rival: Ranked}
+    is: roundedDown(rival.excess + contest.subtracted) + 1
+  roundedDown:
+    about: A number, rounded down to a whole one of at most 4Ei.
+    given: {number: exact}
+    is: if number > plain(amount(4Ei)) then plain(value(4Ei)) else whole(number) - (if exact(whole(number)) > number then 1 else 0)
+  whyAhead:
+    about: Why no usage puts a Pod before its rival.
+    given: {contest: Contest, rival: Ranked}
+    is: >-
+      if contest.resource = "pids" and rival.pod.priority < contest.pod.priority then "it has a lower priority"
+      else if rival.pod.statistics is absent then "it has no statistics" else "it is above its request and has a lower priority"
+  firstInWords:
+    about: From which usage a Pod is the first to go, for people.
+    given: {contest: Contest, rival: Ranked, least: int64}
+    is: >-
+      "the first to go "
+      + (if least <= 1 then (if least = 0 then "even without usage" else "with any usage")
+      else if contest.resource = "pids" then message "from {least} process IDs"
+      else if contest.resource = "inodes" then message "from {least} inodes" else message "above {inBytes(least - 1)}")
+      + message ", before {rival.name}"
+      + (if contest.limit is present and least > contest.limit then message ", but its limit is {inBytes(contest.limit)}" else "")
+  limitOfPod:
+    about: The limit of the whole Pod on a resource.
+    given: {pod: Pod, name: text}
+    is: if name = "memory" then plain(pod.memoryCap) else if name = "ephemeral-storage" then plain(value(pod.storageBudget)) else absent
