@@ -149,7 +149,7 @@ kinds:
       initContainerStatuses: {type: list of ContainerStatus, path: status.initContainerStatuses, about: The statuses of the init containers.}
       ephemeralContainerStatuses: {type: list of ContainerStatus, path: status.ephemeralContainerStatuses, about: The statuses of the ephemeral containers.}
       allocated: {type: quantities, path: status.allocatedResources, since: "1.35", reading: rounded to milli, about: The pod-level resources that the node allocated.}
-      inForce: {type: optional Resources, path: status.resources, since: "1.35", about: The pod-level resources in use.}
+      inForce: {type: optional ResourcesInUse, path: status.resources, since: "1.35", about: The pod-level resources in use.}
       qosClass: {type: text, path: status.qosClass, about: "The QoS class in the status, or empty. For a new Pod, read `pod.computedClass`."}
       phase: {type: text, path: status.phase, about: "The phase - Pending, Running, Succeeded or Failed."}
       conditions: {type: list of PodCondition, path: status.conditions, about: The conditions of the Pod.}
@@ -223,11 +223,27 @@ kinds:
       writtenLimits: {type: quantities, path: resources.limits, about: "Its limits as written, before rounding."}
       requests: {type: quantities, path: resources.requests, reading: rounded to milli, reported: true, about: "Its requests, by resource."}
       limits: {type: quantities, path: resources.limits, reading: rounded to milli, reported: true, about: "Its limits, by resource."}
+      mounts: {type: list of Mount, path: volumeMounts, about: The volumes that it mounts.}
+      wantedRequests: {type: quantities, path: podlaw.requests, about: "Set by podlaw for a Pod on a node: the requests that a resize waits for."}
+      wantedLimits: {type: quantities, path: podlaw.limits, about: The same for limits.}
+  Mount:
+    about: A volume in a container.
+    fields:
+      name: {type: text, path: name, about: The name of the volume.}
+      readOnly: {type: boolean, path: readOnly, about: Whether the container cannot write to it.}
   Resources:
     about: Pod-level resources.
     fields:
       requests: {type: quantities, path: requests, reading: rounded to milli, reported: true, about: "The requests, by resource."}
       limits: {type: quantities, path: limits, reading: rounded to milli, reported: true, about: "The limits, by resource."}
+      claims: {type: list of Claim, path: claims, about: The device claims.}
+      wantedRequests: {type: quantities, path: podlaw.requests, about: "Set by podlaw for a Pod on a node: the requests that a resize waits for."}
+      wantedLimits: {type: quantities, path: podlaw.limits, about: The same for limits.}
+  ResourcesInUse:
+    about: The resources in a status.
+    fields:
+      requests: {type: quantities, path: requests, reading: rounded to milli, about: "The requests, by resource."}
+      limits: {type: quantities, path: limits, reading: rounded to milli, about: "The limits, by resource."}
       claims: {type: list of Claim, path: claims, about: The device claims.}
   ResizePolicy:
     about: The resize policy for one resource of a container.
@@ -274,7 +290,7 @@ kinds:
     fields:
       name: {type: text, path: name, about: The name of the container.}
       running: {type: optional RunningState, path: state.running, about: The running state. Absent if the container does not run.}
-      resources: {type: optional Resources, path: resources, about: The resources in use. Absent if the node does not report them.}
+      resources: {type: optional ResourcesInUse, path: resources, about: The resources in use. Absent if the node does not report them.}
       allocated: {type: quantities, path: allocatedResources, reading: rounded to milli, about: The resources that the node allocated.}
       requests: {type: quantities, path: resources.requests, reading: rounded to milli, about: The requests in use.}
       limits: {type: quantities, path: resources.limits, reading: rounded to milli, about: The limits in use.}

@@ -125,10 +125,10 @@ stages:
   about: The Pods on the node get the same defaults as when they were created.
   rulesets: [running-pods]
 - stage: placement
-  about: Each Pod is on the node once, with its class and priority.
+  about: Each Pod is on the node once, with its class, its priority and its allocated resources.
   of: nodePods
   questions only: true
-  rulesets: [placement]
+  rulesets: [allocation, placement]
 - stage: fit
   about: The scheduler checks whether the node has enough resources.
   rulesets: [node-fit]

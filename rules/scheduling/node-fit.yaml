@@ -1,12 +1,39 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: node-fit
-version: 0.4.0
+version: 0.5.0
 about: >-
   Whether a node has room for a Pod. Only resources count, not taints, ports, affinity or device claims. Every missing
   resource is reported.
 on: [CREATE, UPDATE, UPDATE/resize, UPDATE/status]
 
 rules:
+- name: room for a waiting resize
+  about: >-
+    The scheduler keeps room for what other Pods wait for. It has no say about a Pod that is bound, or about its resize:
+    the kubelet decides, and counts only what it has allocated.
+  source: resource.PodRequests, allocation.canAdmitPod
+  for each: {other: nodePods, container: other.allContainers, resource: keys of container.wantedRequests}
+  when: pod.boundNode is empty
+  overwrite: container.requests[resource]
+  with: container.wantedRequests[resource]
+  examples:
+  - given: {container: {}, allocatable: {}, other: {requests: {cpu: 250m}}, nodePods.0.spec.containers.0.podlaw: {requests: {cpu: 900m}}}
+    fills: {other.requests.cpu: 900m}
+  - given: {container: {}, pod.spec.nodeName: node, allocatable: {}, nodePods.0.spec.containers.0.podlaw: {requests: {cpu: 900m}}}
+    silent: true
+
+- name: room for a waiting pod-level resize
+  source: resource.PodRequests, allocation.canAdmitPod
+  for each: {other: nodePods, resource: "keys of (other.resources.wantedRequests otherwise {})"}
+  when: pod.boundNode is empty and other.resources is present and other.resources.wantedRequests[resource] is present
+  overwrite: other.resources.requests[resource]
+  with: other.resources.wantedRequests[resource]
+  examples:
+  - given: {container: {}, allocatable: {}, otherPodLevel: {requests: {cpu: 250m}, podlaw: {requests: {cpu: 900m}}}}
+    fills: {otherPodLevel.requests.cpu: 900m}
+  - given: {container: {}, pod.spec.nodeName: node, allocatable: {}, otherPodLevel: {podlaw: {requests: {cpu: 900m}}}}
+    silent: true
+
 - name: too many Pods
   source: noderesources.fitsRequest
   when: size(countedPods) + 1 > inNumbers(room, "pods")

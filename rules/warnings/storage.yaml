@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: storage
-version: 0.1.1
-about: Settings of local storage that evict a Pod later, although Kubernetes admits it.
+version: 0.2.0
+about: Settings of local storage and of volumes in memory that end a Pod later, although Kubernetes admits it.
 on: [CREATE]
 
 rules:
@@ -35,3 +35,140 @@ rules:
     silent: true
   - given: {container: {}}
     silent: true
+
+- name: volume above budget
+  source: eviction.podEphemeralStorageLimitEviction
+  for each: {volume: pod.volumes where volume.emptyDir is present and volume.emptyDir.medium is empty}
+  let: {budget: 'pod.totalLimits["ephemeral-storage"]', size: volume.sizeLimit}
+  when: size is present and budget is present and size > budget
+  warn: >-
+    volume {volume.name} can never reach its sizeLimit of {size}: the kubelet evicts the pod above {budget}, the total of its
+    ephemeral-storage limits. Raise these limits, or lower the sizeLimit
+  explain:
+    subject: volume.name
+    resource: '"ephemeral-storage"'
+    observed: size
+    bound: budget
+    at: volume.path + ".emptyDir.sizeLimit"
+  examples:
+  - given: {container: {limits: {ephemeral-storage: 100Mi}}, sidecar: {limits: {ephemeral-storage: 900Mi}}, volume: {emptyDir: {sizeLimit: 5Gi}}}
+    warns:
+    - >-
+      volume scratch can never reach its sizeLimit of 5Gi: the kubelet evicts the pod above 1000Mi, the total of its
+      ephemeral-storage limits. Raise these limits, or lower the sizeLimit
+  - {given: {container: {limits: {ephemeral-storage: 1Gi}}, volume: {emptyDir: {sizeLimit: 1Gi}}}, silent: true}
+  - {given: {container: {limits: {ephemeral-storage: 1Gi}}, volume: {emptyDir: {}}}, silent: true}
+  - {given: {container: {requests: {ephemeral-storage: 1Gi}}, volume: {emptyDir: {sizeLimit: 5Gi}}}, silent: true}
+  - {given: {container: {limits: {ephemeral-storage: 1Gi}}, volume: {emptyDir: {medium: Memory, sizeLimit: 5Gi}}}, silent: true}
+
+- name: memory volume above limit
+  about: >-
+    Files in memory count against the limit of the container that writes them. They outlive the container, so after a
+    kill, the Pod can have too little memory left to restart it. The volume is no larger than the limit of the Pod.
+  source: emptydir.calculateEmptyDirMemorySize
+  for each: {volume: pod.volumes where volume.isInMemory}
+  let:
+    size: if (volume.sizeLimit otherwise 0) > 0 then volume.sizeLimit else absent
+    writers: list of container for container in pod.allContainers where writesTo(container, volume) and memoryFor(pod, container) is present
+    limit: min of (memoryFor(pod, container) otherwise 0) for container in writers
+    writer: first container in writers where (memoryFor(pod, container) otherwise 0) = (limit otherwise 0)
+    isShared: (count of container in pod.allContainers where writesTo(container, volume)) > 1
+    capacity: if size is present then message "can hold {size} in memory" else "is in memory and has no sizeLimit"
+    advice: >-
+      (if size is present then "Raise that limit, or lower the sizeLimit" else "Set a sizeLimit below that limit")
+      + (if isShared then "; if the container only reads, mount the volume readOnly" else "")
+  when: writer is present and limit is present and (size otherwise limit) >= limit
+  warn: >-
+    volume {volume.name} {capacity}, but its files count against the memory limit of {writer.title}, which is killed at
+    {limit}. {advice}
+  explain:
+    subject: volume.name
+    resource: '"memory"'
+    observed: size
+    bound: limit
+    at: volume.path + ".emptyDir.sizeLimit"
+  examples:
+  - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {medium: Memory}}}
+    warns:
+    - >-
+      volume scratch is in memory and has no sizeLimit, but its files count against the memory limit of container app,
+      which is killed at 32Mi. Set a sizeLimit below that limit
+  - about: the smallest limit of its writers
+    given:
+      container: {limits: {memory: 900Mi}}
+      sidecar: {limits: {memory: 100Mi}}
+      pod.spec.containers.0.volumeMounts: [{name: scratch}]
+      pod.spec.initContainers.0.volumeMounts: [{name: scratch}]
+      volume: {emptyDir: {medium: Memory, sizeLimit: 100Mi}}
+    warns:
+    - >-
+      volume scratch can hold 100Mi in memory, but its files count against the memory limit of init container proxy,
+      which is killed at 100Mi. Raise that limit, or lower the sizeLimit; if the container only reads, mount the volume readOnly
+  - about: a limit or size of 0 is none
+    given:
+      container: {limits: {memory: 0}}
+      podLevel: {limits: {memory: 1}}
+      pod.spec.containers.0.volumeMounts: [{name: scratch}]
+      volume: {emptyDir: {medium: Memory, sizeLimit: 0}}
+    warns:
+    - >-
+      volume scratch is in memory and has no sizeLimit, but its files count against the memory limit of container app,
+      which is killed at 1. Set a sizeLimit below that limit
+  - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {medium: Memory, sizeLimit: 1}}}
+    silent: true
+  - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch, readOnly: true}, {name: other}], volume: {emptyDir: {medium: Memory}}}
+    silent: true
+  - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {}}}
+    silent: true
+  - given: {container: {}, podLevel: {limits: {memory: 0}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {medium: Memory}}}
+    silent: true
+
+- name: memory volume evicts when full
+  about: The kernel rounds the size up to whole pages, but the kubelet compares the usage with the size as written.
+  source: eviction.emptyDirLimitEviction
+  for each: {volume: pod.volumes where volume.isInMemory}
+  let:
+    size: volume.sizeLimit otherwise 0
+    mebibytes: (value(size) + value(1Mi) - 1) div value(1Mi) otherwise 0
+  when: size > 0 and not isMultipleOf(size, 4Ki) and (not pod.hasMemoryCap or value(size) < pod.limitOfMemory)
+  warn: >-
+    the kubelet evicts the pod when volume {volume.name} is full: the kernel rounds its sizeLimit of {size} up to whole pages,
+    so it can hold more than that. Use a multiple of 4Ki, such as {mebibytes}Mi
+  explain:
+    subject: volume.name
+    resource: '"memory"'
+    observed: size
+    at: volume.path + ".emptyDir.sizeLimit"
+  examples:
+  - given: {container: {}, volume: {emptyDir: {medium: Memory, sizeLimit: 5M}}}
+    warns:
+    - >-
+      the kubelet evicts the pod when volume scratch is full: the kernel rounds its sizeLimit of 5M up to whole pages,
+      so it can hold more than that. Use a multiple of 4Ki, such as 5Mi
+  - given: {container: {limits: {memory: 2}}, volume: {emptyDir: {medium: Memory, sizeLimit: 1}}}
+    warns:
+    - >-
+      the kubelet evicts the pod when volume scratch is full: the kernel rounds its sizeLimit of 1 up to whole pages,
+      so it can hold more than that. Use a multiple of 4Ki, such as 1Mi
+  - {given: {container: {}, volume: {emptyDir: {medium: Memory, sizeLimit: 4Ki}}}, silent: true}
+  - {given: {container: {}, volume: {emptyDir: {medium: Memory}}}, silent: true}
+  - {given: {container: {}, volume: {emptyDir: {sizeLimit: 5M}}}, silent: true}
+  - about: the limit of the Pod comes first
+    given: {container: {limits: {memory: 5M}}, volume: {emptyDir: {medium: Memory, sizeLimit: 5M}}}
+    silent: true
+
+define:
+  isInMemory:
+    about: Whether a volume is an emptyDir in memory.
+    given: {volume: Volume}
+    is: volume.emptyDir is present and volume.emptyDir.medium = "Memory"
+  writesTo:
+    about: Whether a container can write to a volume.
+    given: {container: Container, volume: Volume}
+    is: any mount in container.mounts where mount.name = volume.name and not mount.readOnly
+  memoryFor:
+    about: The memory limit that applies to a container - its own, or the one at pod level.
+    given: {pod: Pod, container: Container}
+    is: >-
+      if (container.limits["memory"] otherwise 0) != 0 then container.limits["memory"]
+      else if (pod.podLevelLimits["memory"] otherwise 0) != 0 then pod.podLevelLimits["memory"] else absent

@@ -2559,10 +2559,8 @@ type Pressure struct {
 	Pods []*Consumer `protobuf:"bytes,11,rep,name=pods,proto3" json:"pods,omitempty"`
 	// What is used outside pods. Only beside `pods`.
 	OutsidePods *Consumer `protobuf:"bytes,12,opt,name=outside_pods,json=outsidePods,proto3" json:"outside_pods,omitempty"`
-	// What decides the order of eviction, in plain English.
-	Order string `protobuf:"bytes,13,opt,name=order,proto3" json:"order,omitempty"`
 	// What to do, in plain English. Only under pressure.
-	Advice        []string `protobuf:"bytes,14,rep,name=advice,proto3" json:"advice,omitempty"`
+	Advice        []string `protobuf:"bytes,13,rep,name=advice,proto3" json:"advice,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2679,13 +2677,6 @@ func (x *Pressure) GetOutsidePods() *Consumer {
 		return x.OutsidePods
 	}
 	return nil
-}
-
-func (x *Pressure) GetOrder() string {
-	if x != nil {
-		return x.Order
-	}
-	return ""
 }
 
 func (x *Pressure) GetAdvice() []string {
@@ -6566,7 +6557,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\n" +
 	"conditions\x18\x04 \x03(\tR\n" +
 	"conditions\x121\n" +
-	"\tpressures\x18\x05 \x03(\v2\x13.podlaw.v1.PressureR\tpressures\"\xb7\x03\n" +
+	"\tpressures\x18\x05 \x03(\v2\x13.podlaw.v1.PressureR\tpressures\"\xa1\x03\n" +
 	"\bPressure\x12\x16\n" +
 	"\x06signal\x18\x01 \x01(\tR\x06signal\x12\x18\n" +
 	"\asignals\x18\x02 \x03(\tR\asignals\x12\x1a\n" +
@@ -6581,9 +6572,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\asummary\x18\n" +
 	" \x01(\tR\asummary\x12'\n" +
 	"\x04pods\x18\v \x03(\v2\x13.podlaw.v1.ConsumerR\x04pods\x126\n" +
-	"\foutside_pods\x18\f \x01(\v2\x13.podlaw.v1.ConsumerR\voutsidePods\x12\x14\n" +
-	"\x05order\x18\r \x01(\tR\x05order\x12\x16\n" +
-	"\x06advice\x18\x0e \x03(\tR\x06adviceB\f\n" +
+	"\foutside_pods\x18\f \x01(\v2\x13.podlaw.v1.ConsumerR\voutsidePods\x12\x16\n" +
+	"\x06advice\x18\r \x03(\tR\x06adviceB\f\n" +
 	"\n" +
 	"_threshold\"\x8e\x01\n" +
 	"\bConsumer\x12\x12\n" +

@@ -461,7 +461,7 @@ class NodeReport(_message.Message):
     def __init__(self, name: _Optional[str] = ..., pods: _Optional[_Iterable[_Union[PodOnNode, _Mapping]]] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., conditions: _Optional[_Iterable[str]] = ..., pressures: _Optional[_Iterable[_Union[Pressure, _Mapping]]] = ...) -> None: ...
 
 class Pressure(_message.Message):
-    __slots__ = ("signal", "signals", "resource", "state", "available", "capacity", "threshold", "is_assumed", "title", "summary", "pods", "outside_pods", "order", "advice")
+    __slots__ = ("signal", "signals", "resource", "state", "available", "capacity", "threshold", "is_assumed", "title", "summary", "pods", "outside_pods", "advice")
     SIGNAL_FIELD_NUMBER: _ClassVar[int]
     SIGNALS_FIELD_NUMBER: _ClassVar[int]
     RESOURCE_FIELD_NUMBER: _ClassVar[int]
@@ -474,7 +474,6 @@ class Pressure(_message.Message):
     SUMMARY_FIELD_NUMBER: _ClassVar[int]
     PODS_FIELD_NUMBER: _ClassVar[int]
     OUTSIDE_PODS_FIELD_NUMBER: _ClassVar[int]
-    ORDER_FIELD_NUMBER: _ClassVar[int]
     ADVICE_FIELD_NUMBER: _ClassVar[int]
     signal: str
     signals: _containers.RepeatedScalarFieldContainer[str]
@@ -488,9 +487,8 @@ class Pressure(_message.Message):
     summary: str
     pods: _containers.RepeatedCompositeFieldContainer[Consumer]
     outside_pods: Consumer
-    order: str
     advice: _containers.RepeatedScalarFieldContainer[str]
-    def __init__(self, signal: _Optional[str] = ..., signals: _Optional[_Iterable[str]] = ..., resource: _Optional[str] = ..., state: _Optional[str] = ..., available: _Optional[int] = ..., capacity: _Optional[int] = ..., threshold: _Optional[int] = ..., is_assumed: bool = ..., title: _Optional[str] = ..., summary: _Optional[str] = ..., pods: _Optional[_Iterable[_Union[Consumer, _Mapping]]] = ..., outside_pods: _Optional[_Union[Consumer, _Mapping]] = ..., order: _Optional[str] = ..., advice: _Optional[_Iterable[str]] = ...) -> None: ...
+    def __init__(self, signal: _Optional[str] = ..., signals: _Optional[_Iterable[str]] = ..., resource: _Optional[str] = ..., state: _Optional[str] = ..., available: _Optional[int] = ..., capacity: _Optional[int] = ..., threshold: _Optional[int] = ..., is_assumed: bool = ..., title: _Optional[str] = ..., summary: _Optional[str] = ..., pods: _Optional[_Iterable[_Union[Consumer, _Mapping]]] = ..., outside_pods: _Optional[_Union[Consumer, _Mapping]] = ..., advice: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class Consumer(_message.Message):
     __slots__ = ("name", "usage", "parts", "pod", "is_needed")

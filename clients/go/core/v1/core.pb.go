@@ -1078,8 +1078,10 @@ type EphemeralContainerCommon struct {
 	RestartPolicy *string `protobuf:"bytes,24,opt,name=restart_policy,json=restartPolicy,proto3,oneof" json:"restart_policy,omitempty"`
 	// The image pull policy.
 	ImagePullPolicy string `protobuf:"bytes,14,opt,name=image_pull_policy,json=imagePullPolicy,proto3" json:"image_pull_policy,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// The volumes that it mounts.
+	VolumeMounts  []*VolumeMount `protobuf:"bytes,9,rep,name=volume_mounts,json=volumeMounts,proto3" json:"volume_mounts,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *EphemeralContainerCommon) Reset() {
@@ -1159,6 +1161,13 @@ func (x *EphemeralContainerCommon) GetImagePullPolicy() string {
 		return x.ImagePullPolicy
 	}
 	return ""
+}
+
+func (x *EphemeralContainerCommon) GetVolumeMounts() []*VolumeMount {
+	if x != nil {
+		return x.VolumeMounts
+	}
+	return nil
 }
 
 // An environment variable.
@@ -3959,7 +3968,7 @@ const file_podlaw_core_v1_core_proto_rawDesc = "" +
 	"mount_path\x18\x03 \x01(\tR\tmountPath\"\xb0\x01\n" +
 	"\x12EphemeralContainer\x12f\n" +
 	"\x1aephemeral_container_common\x18\x01 \x01(\v2(.podlaw.core.v1.EphemeralContainerCommonR\x18ephemeralContainerCommon\x122\n" +
-	"\x15target_container_name\x18\x02 \x01(\tR\x13targetContainerName\"\xe9\x02\n" +
+	"\x15target_container_name\x18\x02 \x01(\tR\x13targetContainerName\"\xab\x03\n" +
 	"\x18EphemeralContainerCommon\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
 	"\x05image\x18\x02 \x01(\tR\x05image\x12(\n" +
@@ -3967,7 +3976,8 @@ const file_podlaw_core_v1_core_proto_rawDesc = "" +
 	"\tresources\x18\b \x01(\v2$.podlaw.core.v1.ResourceRequirementsR\tresources\x12J\n" +
 	"\rresize_policy\x18\x17 \x03(\v2%.podlaw.core.v1.ContainerResizePolicyR\fresizePolicy\x12*\n" +
 	"\x0erestart_policy\x18\x18 \x01(\tH\x00R\rrestartPolicy\x88\x01\x01\x12*\n" +
-	"\x11image_pull_policy\x18\x0e \x01(\tR\x0fimagePullPolicyB\x11\n" +
+	"\x11image_pull_policy\x18\x0e \x01(\tR\x0fimagePullPolicy\x12@\n" +
+	"\rvolume_mounts\x18\t \x03(\v2\x1b.podlaw.core.v1.VolumeMountR\fvolumeMountsB\x11\n" +
 	"\x0f_restart_policy\"o\n" +
 	"\x06EnvVar\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
@@ -4340,89 +4350,90 @@ var file_podlaw_core_v1_core_proto_depIdxs = []int32{
 	15,  // 32: podlaw.core.v1.EphemeralContainerCommon.env:type_name -> podlaw.core.v1.EnvVar
 	18,  // 33: podlaw.core.v1.EphemeralContainerCommon.resources:type_name -> podlaw.core.v1.ResourceRequirements
 	20,  // 34: podlaw.core.v1.EphemeralContainerCommon.resize_policy:type_name -> podlaw.core.v1.ContainerResizePolicy
-	16,  // 35: podlaw.core.v1.EnvVar.value_from:type_name -> podlaw.core.v1.EnvVarSource
-	17,  // 36: podlaw.core.v1.EnvVarSource.resource_field_ref:type_name -> podlaw.core.v1.ResourceFieldSelector
-	0,   // 37: podlaw.core.v1.ResourceFieldSelector.divisor:type_name -> podlaw.core.v1.Quantity
-	64,  // 38: podlaw.core.v1.ResourceRequirements.limits:type_name -> podlaw.core.v1.ResourceRequirements.LimitsEntry
-	65,  // 39: podlaw.core.v1.ResourceRequirements.requests:type_name -> podlaw.core.v1.ResourceRequirements.RequestsEntry
-	19,  // 40: podlaw.core.v1.ResourceRequirements.claims:type_name -> podlaw.core.v1.ResourceClaim
-	22,  // 41: podlaw.core.v1.Volume.volume_source:type_name -> podlaw.core.v1.VolumeSource
-	23,  // 42: podlaw.core.v1.VolumeSource.empty_dir:type_name -> podlaw.core.v1.EmptyDirVolumeSource
-	24,  // 43: podlaw.core.v1.VolumeSource.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaimVolumeSource
-	25,  // 44: podlaw.core.v1.VolumeSource.downward_api:type_name -> podlaw.core.v1.DownwardAPIVolumeSource
-	27,  // 45: podlaw.core.v1.VolumeSource.projected:type_name -> podlaw.core.v1.ProjectedVolumeSource
-	30,  // 46: podlaw.core.v1.VolumeSource.ephemeral:type_name -> podlaw.core.v1.EphemeralVolumeSource
-	0,   // 47: podlaw.core.v1.EmptyDirVolumeSource.size_limit:type_name -> podlaw.core.v1.Quantity
-	26,  // 48: podlaw.core.v1.DownwardAPIVolumeSource.items:type_name -> podlaw.core.v1.DownwardAPIVolumeFile
-	17,  // 49: podlaw.core.v1.DownwardAPIVolumeFile.resource_field_ref:type_name -> podlaw.core.v1.ResourceFieldSelector
-	28,  // 50: podlaw.core.v1.ProjectedVolumeSource.sources:type_name -> podlaw.core.v1.VolumeProjection
-	29,  // 51: podlaw.core.v1.VolumeProjection.downward_api:type_name -> podlaw.core.v1.DownwardAPIProjection
-	26,  // 52: podlaw.core.v1.DownwardAPIProjection.items:type_name -> podlaw.core.v1.DownwardAPIVolumeFile
-	31,  // 53: podlaw.core.v1.EphemeralVolumeSource.volume_claim_template:type_name -> podlaw.core.v1.PersistentVolumeClaimTemplate
-	2,   // 54: podlaw.core.v1.PersistentVolumeClaimTemplate.metadata:type_name -> podlaw.core.v1.ObjectMeta
-	44,  // 55: podlaw.core.v1.PersistentVolumeClaimTemplate.spec:type_name -> podlaw.core.v1.PersistentVolumeClaimSpec
-	37,  // 56: podlaw.core.v1.PodStatus.conditions:type_name -> podlaw.core.v1.PodCondition
-	38,  // 57: podlaw.core.v1.PodStatus.container_statuses:type_name -> podlaw.core.v1.ContainerStatus
-	38,  // 58: podlaw.core.v1.PodStatus.init_container_statuses:type_name -> podlaw.core.v1.ContainerStatus
-	38,  // 59: podlaw.core.v1.PodStatus.ephemeral_container_statuses:type_name -> podlaw.core.v1.ContainerStatus
-	66,  // 60: podlaw.core.v1.PodStatus.allocated_resources:type_name -> podlaw.core.v1.PodStatus.AllocatedResourcesEntry
-	18,  // 61: podlaw.core.v1.PodStatus.resources:type_name -> podlaw.core.v1.ResourceRequirements
-	39,  // 62: podlaw.core.v1.ContainerStatus.state:type_name -> podlaw.core.v1.ContainerState
-	67,  // 63: podlaw.core.v1.ContainerStatus.allocated_resources:type_name -> podlaw.core.v1.ContainerStatus.AllocatedResourcesEntry
-	18,  // 64: podlaw.core.v1.ContainerStatus.resources:type_name -> podlaw.core.v1.ResourceRequirements
-	40,  // 65: podlaw.core.v1.ContainerState.waiting:type_name -> podlaw.core.v1.ContainerStateWaiting
-	41,  // 66: podlaw.core.v1.ContainerState.running:type_name -> podlaw.core.v1.ContainerStateRunning
-	42,  // 67: podlaw.core.v1.ContainerState.terminated:type_name -> podlaw.core.v1.ContainerStateTerminated
-	1,   // 68: podlaw.core.v1.ContainerStateRunning.started_at:type_name -> podlaw.core.v1.Time
-	2,   // 69: podlaw.core.v1.PersistentVolumeClaim.metadata:type_name -> podlaw.core.v1.ObjectMeta
-	44,  // 70: podlaw.core.v1.PersistentVolumeClaim.spec:type_name -> podlaw.core.v1.PersistentVolumeClaimSpec
-	47,  // 71: podlaw.core.v1.PersistentVolumeClaim.status:type_name -> podlaw.core.v1.PersistentVolumeClaimStatus
-	46,  // 72: podlaw.core.v1.PersistentVolumeClaimSpec.resources:type_name -> podlaw.core.v1.VolumeResourceRequirements
-	45,  // 73: podlaw.core.v1.PersistentVolumeClaimSpec.data_source:type_name -> podlaw.core.v1.TypedObjectReference
-	45,  // 74: podlaw.core.v1.PersistentVolumeClaimSpec.data_source_ref:type_name -> podlaw.core.v1.TypedObjectReference
-	68,  // 75: podlaw.core.v1.VolumeResourceRequirements.limits:type_name -> podlaw.core.v1.VolumeResourceRequirements.LimitsEntry
-	69,  // 76: podlaw.core.v1.VolumeResourceRequirements.requests:type_name -> podlaw.core.v1.VolumeResourceRequirements.RequestsEntry
-	70,  // 77: podlaw.core.v1.PersistentVolumeClaimStatus.capacity:type_name -> podlaw.core.v1.PersistentVolumeClaimStatus.CapacityEntry
-	49,  // 78: podlaw.core.v1.PersistentVolumeClaimStatus.conditions:type_name -> podlaw.core.v1.PersistentVolumeClaimCondition
-	71,  // 79: podlaw.core.v1.PersistentVolumeClaimStatus.allocated_resources:type_name -> podlaw.core.v1.PersistentVolumeClaimStatus.AllocatedResourcesEntry
-	48,  // 80: podlaw.core.v1.PersistentVolumeClaimStatus.modify_volume_status:type_name -> podlaw.core.v1.ModifyVolumeStatus
-	2,   // 81: podlaw.core.v1.LimitRange.metadata:type_name -> podlaw.core.v1.ObjectMeta
-	51,  // 82: podlaw.core.v1.LimitRange.spec:type_name -> podlaw.core.v1.LimitRangeSpec
-	52,  // 83: podlaw.core.v1.LimitRangeSpec.limits:type_name -> podlaw.core.v1.LimitRangeItem
-	72,  // 84: podlaw.core.v1.LimitRangeItem.max:type_name -> podlaw.core.v1.LimitRangeItem.MaxEntry
-	73,  // 85: podlaw.core.v1.LimitRangeItem.min:type_name -> podlaw.core.v1.LimitRangeItem.MinEntry
-	74,  // 86: podlaw.core.v1.LimitRangeItem.default:type_name -> podlaw.core.v1.LimitRangeItem.DefaultEntry
-	75,  // 87: podlaw.core.v1.LimitRangeItem.default_request:type_name -> podlaw.core.v1.LimitRangeItem.DefaultRequestEntry
-	76,  // 88: podlaw.core.v1.LimitRangeItem.max_limit_request_ratio:type_name -> podlaw.core.v1.LimitRangeItem.MaxLimitRequestRatioEntry
-	2,   // 89: podlaw.core.v1.Node.metadata:type_name -> podlaw.core.v1.ObjectMeta
-	54,  // 90: podlaw.core.v1.Node.spec:type_name -> podlaw.core.v1.NodeSpec
-	56,  // 91: podlaw.core.v1.Node.status:type_name -> podlaw.core.v1.NodeStatus
-	55,  // 92: podlaw.core.v1.NodeSpec.taints:type_name -> podlaw.core.v1.Taint
-	77,  // 93: podlaw.core.v1.NodeStatus.capacity:type_name -> podlaw.core.v1.NodeStatus.CapacityEntry
-	78,  // 94: podlaw.core.v1.NodeStatus.allocatable:type_name -> podlaw.core.v1.NodeStatus.AllocatableEntry
-	57,  // 95: podlaw.core.v1.NodeStatus.conditions:type_name -> podlaw.core.v1.NodeCondition
-	58,  // 96: podlaw.core.v1.NodeStatus.node_info:type_name -> podlaw.core.v1.NodeSystemInfo
-	0,   // 97: podlaw.core.v1.PodSpec.OverheadEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 98: podlaw.core.v1.ResourceRequirements.LimitsEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 99: podlaw.core.v1.ResourceRequirements.RequestsEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 100: podlaw.core.v1.PodStatus.AllocatedResourcesEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 101: podlaw.core.v1.ContainerStatus.AllocatedResourcesEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 102: podlaw.core.v1.VolumeResourceRequirements.LimitsEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 103: podlaw.core.v1.VolumeResourceRequirements.RequestsEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 104: podlaw.core.v1.PersistentVolumeClaimStatus.CapacityEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 105: podlaw.core.v1.PersistentVolumeClaimStatus.AllocatedResourcesEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 106: podlaw.core.v1.LimitRangeItem.MaxEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 107: podlaw.core.v1.LimitRangeItem.MinEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 108: podlaw.core.v1.LimitRangeItem.DefaultEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 109: podlaw.core.v1.LimitRangeItem.DefaultRequestEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 110: podlaw.core.v1.LimitRangeItem.MaxLimitRequestRatioEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 111: podlaw.core.v1.NodeStatus.CapacityEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 112: podlaw.core.v1.NodeStatus.AllocatableEntry.value:type_name -> podlaw.core.v1.Quantity
-	113, // [113:113] is the sub-list for method output_type
-	113, // [113:113] is the sub-list for method input_type
-	113, // [113:113] is the sub-list for extension type_name
-	113, // [113:113] is the sub-list for extension extendee
-	0,   // [0:113] is the sub-list for field type_name
+	12,  // 35: podlaw.core.v1.EphemeralContainerCommon.volume_mounts:type_name -> podlaw.core.v1.VolumeMount
+	16,  // 36: podlaw.core.v1.EnvVar.value_from:type_name -> podlaw.core.v1.EnvVarSource
+	17,  // 37: podlaw.core.v1.EnvVarSource.resource_field_ref:type_name -> podlaw.core.v1.ResourceFieldSelector
+	0,   // 38: podlaw.core.v1.ResourceFieldSelector.divisor:type_name -> podlaw.core.v1.Quantity
+	64,  // 39: podlaw.core.v1.ResourceRequirements.limits:type_name -> podlaw.core.v1.ResourceRequirements.LimitsEntry
+	65,  // 40: podlaw.core.v1.ResourceRequirements.requests:type_name -> podlaw.core.v1.ResourceRequirements.RequestsEntry
+	19,  // 41: podlaw.core.v1.ResourceRequirements.claims:type_name -> podlaw.core.v1.ResourceClaim
+	22,  // 42: podlaw.core.v1.Volume.volume_source:type_name -> podlaw.core.v1.VolumeSource
+	23,  // 43: podlaw.core.v1.VolumeSource.empty_dir:type_name -> podlaw.core.v1.EmptyDirVolumeSource
+	24,  // 44: podlaw.core.v1.VolumeSource.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaimVolumeSource
+	25,  // 45: podlaw.core.v1.VolumeSource.downward_api:type_name -> podlaw.core.v1.DownwardAPIVolumeSource
+	27,  // 46: podlaw.core.v1.VolumeSource.projected:type_name -> podlaw.core.v1.ProjectedVolumeSource
+	30,  // 47: podlaw.core.v1.VolumeSource.ephemeral:type_name -> podlaw.core.v1.EphemeralVolumeSource
+	0,   // 48: podlaw.core.v1.EmptyDirVolumeSource.size_limit:type_name -> podlaw.core.v1.Quantity
+	26,  // 49: podlaw.core.v1.DownwardAPIVolumeSource.items:type_name -> podlaw.core.v1.DownwardAPIVolumeFile
+	17,  // 50: podlaw.core.v1.DownwardAPIVolumeFile.resource_field_ref:type_name -> podlaw.core.v1.ResourceFieldSelector
+	28,  // 51: podlaw.core.v1.ProjectedVolumeSource.sources:type_name -> podlaw.core.v1.VolumeProjection
+	29,  // 52: podlaw.core.v1.VolumeProjection.downward_api:type_name -> podlaw.core.v1.DownwardAPIProjection
+	26,  // 53: podlaw.core.v1.DownwardAPIProjection.items:type_name -> podlaw.core.v1.DownwardAPIVolumeFile
+	31,  // 54: podlaw.core.v1.EphemeralVolumeSource.volume_claim_template:type_name -> podlaw.core.v1.PersistentVolumeClaimTemplate
+	2,   // 55: podlaw.core.v1.PersistentVolumeClaimTemplate.metadata:type_name -> podlaw.core.v1.ObjectMeta
+	44,  // 56: podlaw.core.v1.PersistentVolumeClaimTemplate.spec:type_name -> podlaw.core.v1.PersistentVolumeClaimSpec
+	37,  // 57: podlaw.core.v1.PodStatus.conditions:type_name -> podlaw.core.v1.PodCondition
+	38,  // 58: podlaw.core.v1.PodStatus.container_statuses:type_name -> podlaw.core.v1.ContainerStatus
+	38,  // 59: podlaw.core.v1.PodStatus.init_container_statuses:type_name -> podlaw.core.v1.ContainerStatus
+	38,  // 60: podlaw.core.v1.PodStatus.ephemeral_container_statuses:type_name -> podlaw.core.v1.ContainerStatus
+	66,  // 61: podlaw.core.v1.PodStatus.allocated_resources:type_name -> podlaw.core.v1.PodStatus.AllocatedResourcesEntry
+	18,  // 62: podlaw.core.v1.PodStatus.resources:type_name -> podlaw.core.v1.ResourceRequirements
+	39,  // 63: podlaw.core.v1.ContainerStatus.state:type_name -> podlaw.core.v1.ContainerState
+	67,  // 64: podlaw.core.v1.ContainerStatus.allocated_resources:type_name -> podlaw.core.v1.ContainerStatus.AllocatedResourcesEntry
+	18,  // 65: podlaw.core.v1.ContainerStatus.resources:type_name -> podlaw.core.v1.ResourceRequirements
+	40,  // 66: podlaw.core.v1.ContainerState.waiting:type_name -> podlaw.core.v1.ContainerStateWaiting
+	41,  // 67: podlaw.core.v1.ContainerState.running:type_name -> podlaw.core.v1.ContainerStateRunning
+	42,  // 68: podlaw.core.v1.ContainerState.terminated:type_name -> podlaw.core.v1.ContainerStateTerminated
+	1,   // 69: podlaw.core.v1.ContainerStateRunning.started_at:type_name -> podlaw.core.v1.Time
+	2,   // 70: podlaw.core.v1.PersistentVolumeClaim.metadata:type_name -> podlaw.core.v1.ObjectMeta
+	44,  // 71: podlaw.core.v1.PersistentVolumeClaim.spec:type_name -> podlaw.core.v1.PersistentVolumeClaimSpec
+	47,  // 72: podlaw.core.v1.PersistentVolumeClaim.status:type_name -> podlaw.core.v1.PersistentVolumeClaimStatus
+	46,  // 73: podlaw.core.v1.PersistentVolumeClaimSpec.resources:type_name -> podlaw.core.v1.VolumeResourceRequirements
+	45,  // 74: podlaw.core.v1.PersistentVolumeClaimSpec.data_source:type_name -> podlaw.core.v1.TypedObjectReference
+	45,  // 75: podlaw.core.v1.PersistentVolumeClaimSpec.data_source_ref:type_name -> podlaw.core.v1.TypedObjectReference
+	68,  // 76: podlaw.core.v1.VolumeResourceRequirements.limits:type_name -> podlaw.core.v1.VolumeResourceRequirements.LimitsEntry
+	69,  // 77: podlaw.core.v1.VolumeResourceRequirements.requests:type_name -> podlaw.core.v1.VolumeResourceRequirements.RequestsEntry
+	70,  // 78: podlaw.core.v1.PersistentVolumeClaimStatus.capacity:type_name -> podlaw.core.v1.PersistentVolumeClaimStatus.CapacityEntry
+	49,  // 79: podlaw.core.v1.PersistentVolumeClaimStatus.conditions:type_name -> podlaw.core.v1.PersistentVolumeClaimCondition
+	71,  // 80: podlaw.core.v1.PersistentVolumeClaimStatus.allocated_resources:type_name -> podlaw.core.v1.PersistentVolumeClaimStatus.AllocatedResourcesEntry
+	48,  // 81: podlaw.core.v1.PersistentVolumeClaimStatus.modify_volume_status:type_name -> podlaw.core.v1.ModifyVolumeStatus
+	2,   // 82: podlaw.core.v1.LimitRange.metadata:type_name -> podlaw.core.v1.ObjectMeta
+	51,  // 83: podlaw.core.v1.LimitRange.spec:type_name -> podlaw.core.v1.LimitRangeSpec
+	52,  // 84: podlaw.core.v1.LimitRangeSpec.limits:type_name -> podlaw.core.v1.LimitRangeItem
+	72,  // 85: podlaw.core.v1.LimitRangeItem.max:type_name -> podlaw.core.v1.LimitRangeItem.MaxEntry
+	73,  // 86: podlaw.core.v1.LimitRangeItem.min:type_name -> podlaw.core.v1.LimitRangeItem.MinEntry
+	74,  // 87: podlaw.core.v1.LimitRangeItem.default:type_name -> podlaw.core.v1.LimitRangeItem.DefaultEntry
+	75,  // 88: podlaw.core.v1.LimitRangeItem.default_request:type_name -> podlaw.core.v1.LimitRangeItem.DefaultRequestEntry
+	76,  // 89: podlaw.core.v1.LimitRangeItem.max_limit_request_ratio:type_name -> podlaw.core.v1.LimitRangeItem.MaxLimitRequestRatioEntry
+	2,   // 90: podlaw.core.v1.Node.metadata:type_name -> podlaw.core.v1.ObjectMeta
+	54,  // 91: podlaw.core.v1.Node.spec:type_name -> podlaw.core.v1.NodeSpec
+	56,  // 92: podlaw.core.v1.Node.status:type_name -> podlaw.core.v1.NodeStatus
+	55,  // 93: podlaw.core.v1.NodeSpec.taints:type_name -> podlaw.core.v1.Taint
+	77,  // 94: podlaw.core.v1.NodeStatus.capacity:type_name -> podlaw.core.v1.NodeStatus.CapacityEntry
+	78,  // 95: podlaw.core.v1.NodeStatus.allocatable:type_name -> podlaw.core.v1.NodeStatus.AllocatableEntry
+	57,  // 96: podlaw.core.v1.NodeStatus.conditions:type_name -> podlaw.core.v1.NodeCondition
+	58,  // 97: podlaw.core.v1.NodeStatus.node_info:type_name -> podlaw.core.v1.NodeSystemInfo
+	0,   // 98: podlaw.core.v1.PodSpec.OverheadEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 99: podlaw.core.v1.ResourceRequirements.LimitsEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 100: podlaw.core.v1.ResourceRequirements.RequestsEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 101: podlaw.core.v1.PodStatus.AllocatedResourcesEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 102: podlaw.core.v1.ContainerStatus.AllocatedResourcesEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 103: podlaw.core.v1.VolumeResourceRequirements.LimitsEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 104: podlaw.core.v1.VolumeResourceRequirements.RequestsEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 105: podlaw.core.v1.PersistentVolumeClaimStatus.CapacityEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 106: podlaw.core.v1.PersistentVolumeClaimStatus.AllocatedResourcesEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 107: podlaw.core.v1.LimitRangeItem.MaxEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 108: podlaw.core.v1.LimitRangeItem.MinEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 109: podlaw.core.v1.LimitRangeItem.DefaultEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 110: podlaw.core.v1.LimitRangeItem.DefaultRequestEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 111: podlaw.core.v1.LimitRangeItem.MaxLimitRequestRatioEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 112: podlaw.core.v1.NodeStatus.CapacityEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 113: podlaw.core.v1.NodeStatus.AllocatableEntry.value:type_name -> podlaw.core.v1.Quantity
+	114, // [114:114] is the sub-list for method output_type
+	114, // [114:114] is the sub-list for method input_type
+	114, // [114:114] is the sub-list for extension type_name
+	114, // [114:114] is the sub-list for extension extendee
+	0,   // [0:114] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_core_v1_core_proto_init() }
