@@ -78,7 +78,7 @@ def test_kubernetes_refuses_a_quota(evaluate):
     assert ran.status == 1
     assert "✗ ResourceQuota default/team" in ran.out
     assert "ResourceQuota team has the unsupported scope Foo" in ran.out
-    assert "✓ 1 other would be admitted" in ran.out
+    assert "✗ 1 rejected, 1 admitted" in ran.out
     assert evaluate(QUOTA.replace("{requests.cpu: 4}", "[1, 2]")).status == 2
 
 

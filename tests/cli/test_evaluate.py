@@ -170,7 +170,7 @@ def test_a_list_and_json_and_standard_input(podlaw, monkeypatch):
     monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(document)))
     ran = podlaw("evaluate", "-v", "-f", "-")
     assert ran.status == 0
-    assert ran.out.split() == ["✓", "Pod", "default/one", "BestEffort", "(standard", "input):1", "items[0]"]
+    assert ran.out.splitlines()[0].split() == ["✓", "Pod", "default/one", "BestEffort", "(standard", "input):1", "items[0]"]
 
 
 def test_other_kinds_are_counted(podlaw, tmp_path):
@@ -179,8 +179,8 @@ def test_other_kinds_are_counted(podlaw, tmp_path):
     file.write_text("\n---\n".join([*others, pod("a")]))
     ran = podlaw("evaluate", "-f", file)
     assert (ran.status, ran.err) == (0, "")
-    assert ran.out.startswith("✓ 1 object would be admitted ")
-    assert ran.out.endswith("\nSkipped: 2 (no kind), 1 Job, 2 Secret\n")
+    assert ran.out.splitlines()[-1].startswith("✓ 1 object would be admitted ")
+    assert ran.out.startswith("Skipped: 2 (no kind), 1 Job, 2 Secret\n")
 
 
 @pytest.mark.parametrize(
@@ -213,7 +213,7 @@ def test_a_pod_that_cannot_be_evaluated(podlaw, address, tmp_path):
     assert here.status == 2
     assert "? Pod default/odd" in here.out
     assert "spec.containers" in here.out
-    assert "? 1 other would be admitted" in here.out
+    assert "? 1 not checked, 1 admitted" in here.out
     assert podlaw("evaluate", "-f", file, "--server", address) == here
 
 

@@ -31,7 +31,7 @@ def test_ten_refused_of_three_hundred(podlaw, tmp_path, monkeypatch):
     headings = [" ".join(line.split()) for line in lines if line.startswith(("✗", "✓", "!", "?"))]
     assert headings == [
         *(f"✗ Deployment shop/service-{number} shop/service-{number:03}.yaml:1" for number in refused),
-        "✓ 290 others would be admitted -v shows more",
+        "✗ 10 rejected, 290 admitted -v shows more",
     ]
     assert headings[0] == " ".join(lines[0].split())
 

@@ -31,8 +31,8 @@ def kustomized(tmp_path):
 def test_a_folder_with_a_kustomization(podlaw, kustomized):
     ran = podlaw("evaluate", "--no-render", "-f", kustomized)
     assert (ran.status, ran.err) == (0, "")
-    assert ran.out.startswith("✓ 1 object would be admitted ")
-    assert ran.out.endswith("\nSkipped: 1 Kustomization, 2 Kustomize patch\n")
+    assert ran.out.splitlines()[-1].startswith("✓ 1 object would be admitted ")
+    assert ran.out.startswith("Skipped: 1 Kustomization, 2 Kustomize patch\n")
 
 
 def test_a_patch_alone(podlaw, kustomized):

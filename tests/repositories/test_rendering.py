@@ -121,7 +121,7 @@ def test_units_of_the_settings(repository):
     ]
     text = words(repository(WEB | {"web/values,dev.yaml": "memory: 1Gi", "podlaw.yaml": json.dumps({"units": units})}))
     assert "✗ Deployment shop/front (prod)" in text
-    assert "✗ prod 1 admitted, 1 rejected ✓ dev 2 admitted ✓ 3 others" in text
+    assert "✗ prod 1 admitted, 1 rejected ✓ dev 2 admitted Skipped: 1 other file ✗ 1 rejected, 3 admitted" in text
 
 
 def test_dependencies(repository, server, tmp_path):

@@ -25,7 +25,8 @@ _ABOUT_QUOTAS: Final = {"quotaRoom", "quotaAmounts"}
 
 def answer_about(subject: Subject, findings: Iterable[pb.Finding], documents: Documents) -> Answer:
     """Return the answer about an object that has findings but no evaluation of its own, such as a Service."""
-    answer = Answer(subject, [], pb.Verdict(allowed=True), gap=_gap(subject, documents), unit=documents.unit)
+    quotas, gap = documents.quotas_of(subject), _gap(subject, documents)
+    answer = Answer(subject, [], pb.Verdict(allowed=True), quotas=quotas, gap=gap, unit=documents.unit)
     return answer.with_findings(findings)
 
 

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 from podlaw.answers.answer import Answer
+from podlaw.answers.namespaces import APPLY, CONTROLLERS
 from podlaw.manifests.documents import FILE
 from podlaw.manifests.json_path import steps_of
 from podlaw.manifests.positions import FieldPath, locate
@@ -16,6 +17,7 @@ _ROOT: Final = re.compile(
     r"(?:pod|persistentVolumeClaim|limitRanges\[(?P<range>\d+)\]|resourceQuotas\[(?P<quota>\d+)\])(?:\.|$)"
 )
 """The input that a path can begin with."""
+_QUOTA_AMOUNTS: Final = steps_of("spec.hard")
 
 Field = tuple[Subject, FieldPath, pb.Place]
 """A field of an object, and the message that gets its place."""
@@ -27,9 +29,30 @@ def add_places(answers: Iterable[Answer]) -> None:
 
 
 def finding_fields(answer: Answer) -> Iterator[Field]:
-    """Yield the field of each finding."""
+    """Yield the field of each finding, and those of the steps of its alternative."""
     for finding in answer.findings:
         yield _subject(answer, finding.root), steps_of(_field(finding)), finding.place
+        for step in finding.alternative_steps:
+            if step.path:
+                yield _subject(answer, step.root), steps_of(step.path), step.place
+
+
+def quota_of(answer: Answer, finding: pb.Finding) -> Subject | None:
+    """Return the ResourceQuota that a finding asks to raise, if there is one."""
+    named = (quota for quota in answer.quotas if quota.name == finding.explanation.subject)
+    is_of_namespace = finding.stage in (APPLY, CONTROLLERS)
+    return next(named, None) if is_of_namespace and finding.explanation.at_least else None
+
+
+def quota_places(answer: Answer, findings: Iterable[pb.Finding]) -> list[pb.Place]:
+    """Return the places of the amounts of ResourceQuotas that findings ask to raise."""
+    fields = [
+        (quota, (*_QUOTA_AMOUNTS, finding.explanation.resource), pb.Place())
+        for finding in findings
+        if (quota := quota_of(answer, finding))
+    ]
+    fill_places(fields)
+    return [place for _, _, place in fields if place.file]
 
 
 def origin_fields(answer: Answer) -> Iterator[Field]:

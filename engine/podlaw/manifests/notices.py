@@ -5,6 +5,8 @@ from typing import Final
 
 NOT_RENDERED: Final = "unit/not-rendered"
 """The name of a notice about a chart or kustomization; the message of the program follows its text in brackets."""
+UNUSED_LIMITS: Final = "unit/not-deployed"
+"""The name of a notice about a LimitRange or ResourceQuota that nothing deploys."""
 
 
 @dataclass(frozen=True, slots=True)

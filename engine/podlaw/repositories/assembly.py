@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 
 from podlaw.manifests.documents import Documents, Reader
 from podlaw.manifests.json_path import text_at
-from podlaw.manifests.notices import NOT_RENDERED, Notice
+from podlaw.manifests.notices import NOT_RENDERED, UNUSED_LIMITS, Notice
 from podlaw.manifests.read_error import ReadError
 from podlaw.manifests.state import EVERYWHERE
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, Source, Subject
@@ -227,7 +227,12 @@ class Assembly:
             rest.errors += content.errors
             if (content.subjects or content.unchecked) and real(source.label) not in configured:
                 reason = "no kustomization deploys it: name it with -f, or exclude it"
-                rest.unchecked.append(Notice("Manifest", reason, source.label))
+                limits = [subject for subject in content.subjects if subject.kind in LIMITING]
+                advice = "no kustomization deploys it, so it limits nothing: add it to one, or name it with -f"
+                notices = [Notice(limit.title, advice, limit.file, limit.line, name=UNUSED_LIMITS) for limit in limits]
+                if len(limits) < len(content.subjects) + len(content.unchecked):
+                    notices.append(Notice("Manifest", reason, source.label))
+                rest.unchecked += notices
                 contents.append(content)
             else:
                 rest.skipped.update(content.skipped)

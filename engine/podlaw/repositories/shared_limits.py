@@ -59,9 +59,10 @@ def mark_outside_limits(units: Sequence[Documents], unlisted: Sequence[Documents
         _pass_gaps(outside, unit)
         for namespace, kind in product(unit.used_namespaces, LIMITING):
             own = {limit.name for limit in unit.state.limits_in(namespace, kind)}
-            if any(limit.name not in own for limit in outside.limits_in(namespace, kind)):
+            if missed := next((limit for limit in outside.limits_in(namespace, kind) if limit.name not in own), None):
+                name = f"{kind} {missed.name}{f' in {missed.file}' if missed.file else ''}"
                 remedy = "say under `units` in podlaw.yaml what is deployed together"
-                unit.state.add_gap(kind, f"another unit has a {kind} for its namespace: {remedy}", namespace)
+                unit.state.add_gap(kind, f"{name} is for its namespace, but not in its unit: {remedy}", namespace)
 
 
 def _is_for_own_objects(gap: Gap, unit: Documents) -> bool:

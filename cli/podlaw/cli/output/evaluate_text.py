@@ -1,22 +1,28 @@
-"""What `evaluate` prints: refusals first, then warnings, then how many objects would be admitted."""
+"""What `evaluate` prints: rejections, warnings, what was not checked, the units, and a line with all counts."""
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import Final
 
+from podlaw.answers.advice import settle_advice
 from podlaw.answers.answer import Answer, Outcome
 from podlaw.answers.namespaces import APPLY
 from podlaw.answers.outcomes import input_warnings
+from podlaw.answers.places import quota_places
+from podlaw.cli.output.blocks import Block, and_more, fitted, height
 from podlaw.cli.output.budget import budget_lines
+from podlaw.cli.output.causes import Warned, causes_of, lines_of, rejection_groups, warning_groups
 from podlaw.cli.output.conclusions import speaker
 from podlaw.cli.output.on_node import on_node_lines
 from podlaw.cli.output.orders import order_lines
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.unchecked import notice_lines, unchecked_lines
-from podlaw.cli.output.unit_text import patch_lines, unit_lines
+from podlaw.cli.output.unit_text import failure_lines, unit_lines
 from podlaw.manifests.documents import Documents
-from podlaw.manifests.names import counted
+from podlaw.manifests.names import counted, listed
 from podlaw.manifests.notices import NOT_RENDERED
 from podlaw.manifests.subjects import LIMITING, POD, container_names
 from podlaw.messages.fix_notes import fix_lines
@@ -24,46 +30,93 @@ from podlaw.v1 import policy_pb2 as pb
 
 MAX_WARNED: Final = 10
 """How many objects with warnings are listed without `-v`."""
+MAX_LINES: Final = 140
+"""Without `-v`, the lists after the rejections are shortened to fit a report into about this many lines."""
 
 _MAX_SKIPPED: Final = 8
 _RESOURCES: Final = re.compile(r"(?P<holder>.*?)\.?resources\.(?P<list>requests|limits)\[(?P<resource>.+)\]")
 
 
 def screen(
-    answers: Sequence[Answer], documents: Documents, style: Style, detail: int, shown: Sequence[Answer] = ()
+    answers: Sequence[Answer], documents: Documents, style: Style, detail: int, shown: Sequence[Answer] | None = None
 ) -> Iterator[str]:
     """Yield the lines about all answers; with ``detail``, also rules, Kubernetes' messages and admitted objects.
 
-    ``shown`` are answers that the caller has printed.
+    ``shown`` are answers that the caller has printed. It has its own outcomes, so only the admitted are counted.
     """
-    refused = [answer for answer in answers if answer.refused]
-    failed = [answer for answer in answers if answer.verdict is None]
-    accepted = [answer for answer in answers if answer.verdict is not None and not answer.refused]
-    warned = [answer for answer in accepted if answer.warnings or answer.orders is not None]
+    settle_advice(answers)
+    lines = list(_rejections(answers, style, detail))
+    warned = [
+        answer
+        for answer in answers
+        if answer.verdict is not None and not answer.refused and (answer.warnings or answer.orders is not None)
+    ]
+    objects = replace(documents, unchecked=[notice for notice in documents.unchecked if notice.name != NOT_RENDERED])
+    lists = [
+        partial(_warnings, warned, style, detail),
+        partial(notice_lines, "warning", input_warnings(documents), style, detail),
+        partial(unchecked_lines, answers, objects, style, detail),
+        partial(failure_lines, documents, style, detail),
+        partial(unit_lines, [*(shown or ()), *answers], documents, style, detail),
+    ]
+    end = [*on_node_lines(answers, style, detail), *_skipped(documents, style, detail)]
+    lists = [section for section in lists if any(section(0))]
+    for done, section in enumerate(lists):
+        lines += section((MAX_LINES - height(lines) - height(end)) // (len(lists) - done) - 1)
+    yield from lines
     admitted = [answer for answer in answers if answer.outcome is Outcome.ADMITTED]
-    has_gaps = documents.unchecked or any(answer.reason for answer in answers)
-    only_limits = all(answer.subject.kind in LIMITING for answer in admitted)
-    sign = "error" if failed or documents.errors or (has_gaps and only_limits) else "admitted"
-    for answer in failed:
-        yield style.heading("error", answer.label, answer.subject.place)
-        for text in answer.error_texts:
-            yield from style.paragraph(text, 2)
-    for answer in refused:
-        yield from _refused(answer, style, detail)
-    yield from _accepted_by_apply(refused, style)
-    yield from _warned_groups(warned, style, detail)
-    yield from notice_lines("warning", input_warnings(documents), style, detail)
-    objects = [notice for notice in documents.unchecked if notice.name != NOT_RENDERED]
-    yield from unchecked_lines(answers, replace(documents, unchecked=objects), style, detail)
-    yield from unit_lines([*shown, *answers], documents, style, detail)
+    sign = _sign_of_admitted(answers, documents)
     if detail:
         yield from _admitted(admitted, style, sign)
-    elif admitted:
+    elif shown is not None and admitted:
         others = "other" if len(admitted) < len(answers) or documents.unchecked or shown else "object"
         sign = "warning" if any(answer.warnings for answer in admitted) else sign
         yield style.heading(sign, f"{counted(len(admitted), others)} would be admitted", "-v shows more")
-    yield from on_node_lines(answers, style, detail)
-    yield from _skipped(documents, style, detail)
+    yield from end
+    if shown is None and (answers or documents.unchecked):
+        yield _closing_line(answers, documents, style, detail)
+
+
+def _sign_of_admitted(answers: Sequence[Answer], documents: Documents) -> str:
+    has_gaps = documents.unchecked or any(answer.reason for answer in answers)
+    only_limits = all(answer.subject.kind in LIMITING for answer in answers if answer.outcome is Outcome.ADMITTED)
+    has_failed = documents.errors or any(answer.verdict is None for answer in answers)
+    return "error" if has_failed or (has_gaps and only_limits) else "admitted"
+
+
+def _closing_line(answers: Sequence[Answer], documents: Documents, style: Style, detail: int) -> str:
+    """Return the line with all counts; its sign is that of the worst."""
+    unrendered = sum(notice.name == NOT_RENDERED for notice in documents.unchecked)
+    outcomes = Counter(answer.outcome for answer in answers)
+    rejected, admitted = outcomes[Outcome.REJECTED], outcomes[Outcome.ADMITTED]
+    unchecked = outcomes[Outcome.NOT_CHECKED] + len(documents.unchecked) - unrendered
+    warned = sum(bool(answer.warnings) for answer in answers if answer.outcome is Outcome.ADMITTED)
+    errors, notices = len(documents.errors), len(input_warnings(documents))
+    has_problems = errors or rejected or unchecked or unrendered
+    fine = f"{admitted:,} admitted" if has_problems else f"{counted(admitted, 'object')} would be admitted"
+    parts = (
+        (errors, counted(errors, "error")),
+        (rejected, f"{rejected:,} rejected"),
+        (unchecked, f"{unchecked:,} not checked"),
+        (unrendered, f"{counted(unrendered, 'unit')} not rendered"),
+        (admitted, f"{fine} ({warned:,} with warnings)" if warned else fine),
+        (notices, f"{counted(notices, 'warning')} about files"),
+    )
+    sign = "refused" if rejected else "error" if has_problems else "warning" if warned or notices else "admitted"
+    return style.heading(sign, ", ".join(text for count, text in parts if count), "" if detail else "-v shows more")
+
+
+def _rejections(answers: Sequence[Answer], style: Style, detail: int) -> Iterator[str]:
+    """Yield the errors and the rejections; without ``detail``, each cause once."""
+    for answer in answers:
+        if answer.verdict is None:
+            yield style.heading("error", answer.label, answer.subject.place)
+            for text in answer.error_texts:
+                yield from style.paragraph(text, 2)
+    rejected = [answer for answer in answers if answer.refused]
+    for first, *others in [[answer] for answer in rejected] if detail else rejection_groups(rejected):
+        yield from _refused(first, style, detail, others)
+    yield from _accepted_by_apply(rejected, style)
 
 
 def _accepted_by_apply(rejected: Sequence[Answer], style: Style) -> Iterator[str]:
@@ -79,60 +132,83 @@ def _accepted_by_apply(rejected: Sequence[Answer], style: Style) -> Iterator[str
 
 def finding_lines(answer: Answer, style: Style, detail: int) -> list[str]:
     """Return the lines about the findings of one answer, without its heading."""
-    _, *lines = (_refused if answer.refused else _warned)(answer, style, detail)
+    settle_advice([answer])
+    warned = Warned(answer, answer.warnings, 0)
+    _, *lines = _refused(answer, style, detail) if answer.refused else _warned(warned, style, detail)
     return list(filter(None, lines))
 
 
-def _refused(answer: Answer, style: Style, detail: int) -> Iterator[str]:
-    yield style.heading("refused", answer.label, answer.subject.place)
-    causes = [
-        one
-        for one in answer.findings
-        if one.severity == pb.SEVERITY_REFUSED and (one.reported or one.changes or detail)
-    ]
+def _refused(answer: Answer, style: Style, detail: int, others: Sequence[Answer] = ()) -> Iterator[str]:
+    yield style.heading("refused", answer.label + and_more(len(others)), answer.subject.place)
+    causes = answer.refusals if detail else causes_of(answer)
     warnings = list(answer.warnings)
     seen: set[str] = set()
     for finding in causes:
         if finding.summary in seen and not detail:
             continue
         seen.add(finding.summary)
-        related = [one for one in warnings if _same_amount(one, finding)]
+        related = [one for one in warnings if one.explanation.limit_range and _same_amount(one, finding)]
         warnings = [one for one in warnings if one not in related]
         yield from style.paragraph(". ".join(_capital(one.summary) for one in (finding, *related)), 2)
         if detail:
             yield from _details(finding, style)
     for finding in warnings:
         yield from style.paragraph(f"Also: {finding.summary}", 2)
-    yield from patch_lines(answer, style)
+    yield from _place_lines(answer, answer.findings, style)
     yield from _fix(answer, style)
     if answer.subject.owner is not None and answer.subject.owner.replicas == 0:
         yield from style.paragraph("It needs no Pods at the moment: spec.replicas is 0", 2)
     yield from order_lines(answer, style)
+    yield from _other_lines(answer, others, style)
     yield ""
 
 
-def _warned_groups(answers: Sequence[Answer], style: Style, detail: int) -> Iterator[str]:
-    """Yield the warnings; without ``detail``, once for the copies of an object in other units or namespaces."""
-    by_text: dict[object, list[Answer]] = {}
-    for number, answer in enumerate(answers):
-        texts = (answer.subject.kind, answer.subject.name, *(finding.summary for finding in answer.warnings))
-        by_text.setdefault(number if detail or answer.orders is not None else texts, []).append(answer)
-    groups = list(by_text.values())
-    for first, *copies in groups if detail else groups[:MAX_WARNED]:
-        yield from _warned(first, style, detail, f" and {len(copies):,} more" if copies else "")
-    if len(groups) > MAX_WARNED and not detail:
-        yield f"  and {counted(sum(map(len, groups[MAX_WARNED:])), 'more object')}: -v shows all"
+def _place_lines(answer: Answer, findings: Sequence[pb.Finding], style: Style) -> Iterator[str]:
+    """Yield where the amounts of a rendered object are set, unless all are in its own file; and those of quotas."""
+    source = answer.subject.source
+    places = [finding.place for finding in findings if finding in (causes_of(answer) or answer.warnings)]
+    places += (step.place for finding in findings for step in finding.alternative_steps if not step.root)
+    if source is not None and source.origin is not None:
+        elsewhere = [place for place in places if place.file not in ("", source.label)]
+        yield from _named_places("Set in", elsewhere, style)
+    yield from _named_places("The quota is in", quota_places(answer, findings), style)
 
 
-def _warned(answer: Answer, style: Style, detail: int, more: str = "") -> Iterator[str]:
-    has_warnings = answer.warnings or answer.gap
-    yield style.heading("warning" if has_warnings else "admitted", answer.label + more, answer.subject.place)
-    for finding in answer.warnings:
+def _named_places(words: str, places: Iterable[pb.Place], style: Style) -> Iterator[str]:
+    if lines := sorted({(place.file, place.line) for place in places}):
+        yield from style.paragraph(f"{words} {', '.join(f'{file}:{line}' for file, line in lines)}", 2, 2)
+
+
+def _other_lines(first: Answer, others: Sequence[Answer], style: Style) -> Iterator[str]:
+    """Yield the other objects of a group that are written elsewhere: by name, or by line if they are copies."""
+    kind, _, name = first.subject.object_key
+    elsewhere = [answer for answer in others if lines_of(answer) != lines_of(first)]
+    titles = dict.fromkeys(answer.title for answer in elsewhere if answer.subject.object_key[::2] != (kind, name))
+    lines = dict.fromkeys(line for answer in elsewhere for line in lines_of(answer) if line not in lines_of(first))
+    if titles:
+        yield from style.paragraph(f"The same for {listed(list(titles))}", 2, 2)
+    elif lines:
+        more = f" and {counted(len(lines) - 1, 'more line')}" if len(lines) > 1 else ""
+        yield from style.paragraph(f"The same in {next(iter(lines))}{more}", 2, 2)
+
+
+def _warnings(answers: Sequence[Answer], style: Style, detail: int, room: int) -> Iterator[str]:
+    """Yield the warnings; without ``detail``, each cause once."""
+    groups = [Warned(answer, answer.warnings, 0) for answer in answers] if detail else warning_groups(answers)
+    blocks = [Block(_warned(group, style, detail), group.others + 1) for group in groups]
+    return fitted(blocks, detail, MAX_WARNED, room)
+
+
+def _warned(group: Warned, style: Style, detail: int) -> Iterator[str]:
+    answer = group.answer
+    sign = "warning" if answer.warnings or answer.gap else "admitted"
+    yield style.heading(sign, answer.label + and_more(group.others), answer.subject.place)
+    for finding in group.findings:
         yield from style.paragraph(_capital(finding.summary), 2)
         yield from budget_lines(answer, finding, style)
         if detail:
             yield from _details(finding, style)
-    yield from patch_lines(answer, style)
+    yield from _place_lines(answer, group.findings, style)
     yield from order_lines(answer, style)
 
 

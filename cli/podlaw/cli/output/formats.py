@@ -4,12 +4,15 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import Final
 
+from podlaw.answers.advice import settle_advice
 from podlaw.answers.answer import Answer
 from podlaw.cli.output import data, junit
-from podlaw.cli.output.results import Level, Result, answer_results, finding_text, input_results, results, split_place
+from podlaw.cli.output.results import Level, Result, answer_results, finding_text, input_results, results
 from podlaw.cli.output.sarif import sarif_log
 from podlaw.cli.output.text import printable
 from podlaw.manifests.documents import Documents
+from podlaw.manifests.notices import Notice
+from podlaw.manifests.subjects import Subject
 from podlaw.repositories.sources import STANDARD_INPUT
 from podlaw.v1 import policy_pb2 as pb
 
@@ -56,9 +59,10 @@ def junit_report(answers: Sequence[Answer], _: Documents, *, is_strict: bool = F
     """Return a JUnit report with a test for each object, and for each result of reading."""
     documents = _  # the name of the parameter is released
     test = partial(_test, is_strict=is_strict)
-    tests = [test(answer.label, answer.subject.place, list(answer_results(answer))) for answer in answers]
+    settle_advice(answers)
+    tests = [test(answer.label, answer.subject, list(answer_results(answer))) for answer in answers]
     tests += [
-        test(result.notice.label or result.notice.file or "input", result.notice.place, [result])
+        test(result.notice.label or result.notice.file or "input", result.notice, [result])
         for result in input_results(documents)
     ]
     if notes := "\n".join(documents.notes):
@@ -66,20 +70,21 @@ def junit_report(answers: Sequence[Answer], _: Documents, *, is_strict: bool = F
     return junit.text(tests)
 
 
-def _test(name: str, place: str, own: Sequence[Result], *, is_strict: bool) -> junit.Tested:
+def _test(name: str, about: Subject | Notice, own: Sequence[Result], *, is_strict: bool) -> junit.Tested:
     def messages(*levels: Level) -> list[str]:
         return [result.message for result in own if result.level in levels]
 
     failures = messages(Level.REJECTION, *((Level.WARNING, Level.NOT_CHECKED) if is_strict else ()))
     return junit.Tested(
         name,
-        split_place(place)[0] or "podlaw",
-        place,
+        about.file or about.place or "podlaw",
+        about.place,
         failure="; ".join(failures),
         text="\n".join(failures),
         error="; ".join(result.notice.text for result in own if result.level is Level.ERROR),
         skipped="" if failures else "; ".join(messages(Level.NOT_CHECKED)),
         output="\n".join(messages(Level.WARNING)),
+        position=(about.file or about.place, about.line),
     )
 
 

@@ -1,11 +1,11 @@
 """JUnit reports, as CI systems show them."""
 
+import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
 from xml.etree import ElementTree
 
-from podlaw.cli.output.results import split_place
 from podlaw.cli.output.text import printable, printable_lines
 
 
@@ -24,6 +24,8 @@ class Tested:
     error: str = ""
     skipped: str = ""
     output: str = ""
+    position: tuple[str, int] | None = None
+    """The file and the line; by default, ``place`` is ``file`` or ``file:line``."""
 
 
 def prepare(file: Path | None) -> None:
@@ -54,7 +56,7 @@ def text(tests: Iterable[Tested]) -> str:
             root, "testsuite", {"name": printable(name)} | {what: str(count) for what, count in counts.items()}
         )
         for test in own:
-            file, line, _ = split_place(test.place)
+            file, line = test.position or _position(test.place)
             case = ElementTree.SubElement(
                 suite, "testcase", name=printable(test.name), classname=printable(name), file=printable(file)
             )
@@ -70,3 +72,8 @@ def text(tests: Iterable[Tested]) -> str:
             if test.output:
                 ElementTree.SubElement(case, "system-out").text = printable_lines(test.output)
     return ElementTree.tostring(root, "unicode", xml_declaration=True) + "\n"
+
+
+def _position(place: str) -> tuple[str, int]:
+    match = re.fullmatch(r"(.*?):(\d{1,9})(?::\d{1,9})?", place, re.DOTALL)
+    return (match[1], int(match[2])) if match else (place, 0)

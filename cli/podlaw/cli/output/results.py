@@ -1,14 +1,14 @@
 """Everything that a run has to say, as one list. The formats for CI and `--strict` are made from it."""
 
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from enum import Enum, auto
 from typing import Final, NamedTuple
 
+from podlaw.answers.advice import settle_advice
 from podlaw.answers.answer import AFTER_ERROR, Answer
 from podlaw.answers.outcomes import input_warnings
-from podlaw.answers.places import add_places
+from podlaw.cli.output.causes import causes_of
 from podlaw.cli.output.evaluate_text import fix_text
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.notices import Notice
@@ -16,9 +16,6 @@ from podlaw.manifests.read_error import ReadError
 from podlaw.messages.fix_notes import fix_lines, own_changes
 from podlaw.v1 import policy_pb2 as pb
 
-_PLACE: Final = re.compile(
-    r"(?P<file>.*?)(?::(?P<line>\d{1,9})(?::(?P<column>\d{1,9}))?)?(?: items\[\d+\])*", re.DOTALL
-)
 _NOT_CHECKED: Final = "input/not-checked"
 _UNREADABLE: Final = "input/unreadable"
 
@@ -49,7 +46,7 @@ class Result(NamedTuple):
 
 def results(answers: Sequence[Answer], documents: Documents) -> Iterator[Result]:
     """Yield all results with their places. An error of reading is not repeated for each object."""
-    add_places(answers)
+    settle_advice(answers)
     for answer in answers:
         yield from (result for result in answer_results(answer) if result.notice.text != AFTER_ERROR)
     yield from input_results(documents)
@@ -57,9 +54,9 @@ def results(answers: Sequence[Answer], documents: Documents) -> Iterator[Result]
 
 def answer_results(answer: Answer) -> Iterator[Result]:
     """Yield the results about one object."""
-    whole = Notice(answer.title, "", *split_place(answer.subject.place), unit=answer.unit)
-    rejections = [finding for finding in answer.refusals if finding.reported or finding.changes]
-    for level, findings in ((Level.REJECTION, rejections), (Level.WARNING, answer.warnings)):
+    subject = answer.subject
+    whole = Notice(answer.title, "", subject.file or subject.place, subject.line, unit=answer.unit)
+    for level, findings in ((Level.REJECTION, causes_of(answer)), (Level.WARNING, answer.warnings)):
         for finding in findings:
             notice, place = replace(whole, text=finding_text(answer, finding), name=finding.name), finding.place
             if place.file:
@@ -81,12 +78,6 @@ def finding_text(answer: Answer, finding: pb.Finding) -> str:
     """Return what is wrong, and the fix."""
     changes = fix_text(answer, own_changes(finding, answer.findings))
     return ". ".join((finding.summary, *fix_lines(changes, [finding])))
-
-
-def split_place(place: str) -> tuple[str, int, int]:
-    """Return the file, the line and the column of a place such as ``pod.yaml:3``; 0 for what it lacks."""
-    match = _PLACE.fullmatch(place)
-    return (match["file"], int(match["line"] or 0), int(match["column"] or 0)) if match else (place, 0, 0)
 
 
 def _error_notice(error: ReadError) -> Notice:

@@ -44,7 +44,9 @@ class Style:
     def heading(self, kind: str, title: str, place: str = "") -> str:
         """Return a line with a sign, a title, and a place at its right end, or below it if they do not fit."""
         title, place = printable(title), printable(place)
-        gap = self.width - 2 - len(title) - len(place)
+        if len(title) > self.width - 2:
+            title = "\n".join(self.paragraph(title, 2)).removeprefix("  ")
+        gap = self.width - 2 - len(title.rpartition("\n  ")[2]) - len(place)
         between = " " * gap if gap > 1 else "\n  "
         return f"{self.sign(kind)} {self.painted(title, 'bold')}{between}{self.painted(place, 'dim')}".rstrip()
 

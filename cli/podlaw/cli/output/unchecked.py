@@ -5,42 +5,46 @@ from dataclasses import replace
 from typing import Final
 
 from podlaw.answers.answer import Answer
+from podlaw.cli.output.blocks import Block, and_more, fitted
 from podlaw.cli.output.style import Style
 from podlaw.manifests.documents import Documents
-from podlaw.manifests.names import counted
-from podlaw.manifests.notices import Notice
+from podlaw.manifests.notices import UNUSED_LIMITS, Notice
 
 _MAX_GROUPS: Final = 10
 """How many different notices are listed without `-v`."""
 
 
-def unchecked_lines(answers: Iterable[Answer], documents: Documents, style: Style, detail: int) -> Iterator[str]:
-    """Yield what was not checked although it has no error."""
+def unchecked_lines(
+    answers: Iterable[Answer], documents: Documents, style: Style, detail: int, room: int | None = None
+) -> Iterator[str]:
+    """Yield what was not checked although it has no error; limits first, because other gaps follow from them."""
     gaps = [
         Notice(answer.title, answer.reason, answer.subject.place, unit=answer.unit)
         for answer in answers
         if answer.reason and not answer.errors
     ]
-    notices = (replace(notice, text=f"not checked: {notice.text}") for notice in (*documents.unchecked, *gaps))
-    return notice_lines("error", notices, style, detail)
+    unread = sorted(documents.unchecked, key=lambda notice: notice.name != UNUSED_LIMITS)
+    notices = (replace(notice, text=f"not checked: {notice.text}") for notice in (*unread, *gaps))
+    return notice_lines("error", notices, style, detail, room)
 
 
-def notice_lines(sign: str, notices: Iterable[Notice], style: Style, detail: int) -> Iterator[str]:
+def notice_lines(
+    sign: str, notices: Iterable[Notice], style: Style, detail: int, room: int | None = None
+) -> Iterator[str]:
     """Yield notices; those with the same text share it, and without ``detail`` only the first of them is named."""
     groups: dict[str, list[Notice]] = {}
     for notice in notices:
         groups.setdefault(notice.text, []).append(notice)
-    shown = len(groups) if detail else _MAX_GROUPS
-    for text, group in list(groups.items())[:shown]:
-        more = f" and {len(group) - 1:,} more" if len(group) > 1 and not detail else ""
-        yield from (
-            style.heading(sign, notice.label + more, notice.place) for notice in (group if detail else group[:1])
-        )
-        yield from style.paragraph(text, 2)
+
+    def lines(group: list[Notice]) -> Iterator[str]:
+        more = "" if detail else and_more(len(group) - 1)
+        for notice in group if detail else group[:1]:
+            yield style.heading(sign, notice.label + more, notice.place)
+        yield from style.paragraph(group[0].text, 2)
         if detail and group[0].name:
             yield from style.paragraph(group[0].name, 4)
-    if hidden := sum(map(len, list(groups.values())[shown:])):
-        yield f"  and {counted(hidden, 'more object')}: -v shows all"
+
+    return fitted([Block(lines(group), len(group)) for group in groups.values()], detail, _MAX_GROUPS, room)
 
 
 def unchecked_texts(documents: Documents) -> list[str]:

@@ -1,0 +1,101 @@
+"""Groups the answers that have one cause, so that a report shows it once."""
+
+from collections import defaultdict
+from collections.abc import Hashable, Iterable, Sequence
+from fractions import Fraction
+from typing import NamedTuple
+
+from podlaw.answers.advice import field_key, limit_steps, size_of
+from podlaw.answers.answer import Answer
+from podlaw.answers.places import quota_of
+from podlaw.v1 import policy_pb2 as pb
+
+
+class Warned(NamedTuple):
+    """An object, some of its warnings, and how many other objects have them, too."""
+
+    answer: Answer
+    findings: list[pb.Finding]
+    others: int
+
+
+def causes_of(answer: Answer) -> list[pb.Finding]:
+    """Return the rejections that Kubernetes reports, or that a fix solves."""
+    return [finding for finding in answer.refusals if finding.reported or finding.changes]
+
+
+def lines_of(answer: Answer) -> tuple[str, ...]:
+    """Return the lines that the findings about an object point at, as ``file:line``."""
+    places = (finding.place for finding in causes_of(answer) or answer.warnings)
+    return tuple(f"{file}:{line}" for file, line in sorted({(place.file, place.line) for place in places}) if file)
+
+
+def rejection_groups(answers: Sequence[Answer]) -> list[list[Answer]]:
+    """Group rejected objects by the lines that must change, then join the copies of an object in other files.
+
+    The object that needs the most comes first in its group. The findings must have their places.
+    """
+    by_line: dict[Hashable, list[Answer]] = defaultdict(list)
+    for number, answer in enumerate(answers):
+        by_line[number if answer.orders is not None or not lines_of(answer) else _change_key(answer)].append(answer)
+    groups: dict[Hashable, list[Answer]] = defaultdict(list)
+    for key, group in by_line.items():
+        group.sort(key=_need, reverse=True)
+        groups[key if isinstance(key, int) else _copy_key(group[0])] += group
+    return list(groups.values())
+
+
+def _change_key(answer: Answer) -> Hashable:
+    """Return what must change: fields of LimitRanges, a ResourceQuota, or else lines of the object."""
+    causes = causes_of(answer)
+    problems = frozenset((finding.name, finding.explanation.resource) for finding in causes)
+    if steps := limit_steps(causes):
+        return problems, frozenset(map(field_key, steps))
+    quotas = frozenset(filter(None, (_quota_key(answer, finding) for finding in answer.findings)))
+    if quotas and not any(finding.changes for finding in causes):
+        return problems, quotas
+    changes = frozenset(change.path for finding in causes for change in finding.changes)
+    places = frozenset((finding.place.file, finding.place.line, finding.place.column) for finding in causes)
+    return problems, places, changes or frozenset(finding.summary for finding in causes)
+
+
+def _copy_key(answer: Answer) -> Hashable:
+    texts = ((finding.summary, *sorted(finding.explanation.more.items())) for finding in causes_of(answer))
+    changes = (change.after for finding in answer.findings for change in finding.changes)
+    return _name(answer), *texts, *changes
+
+
+def _name(answer: Answer) -> tuple[str, str]:
+    kind, _, name = answer.subject.object_key
+    return kind, name
+
+
+def _quota_key(answer: Answer, finding: pb.Finding) -> Hashable:
+    quota = quota_of(answer, finding)
+    return (quota.place, finding.explanation.resource) if quota else None
+
+
+def _need(answer: Answer) -> list[Fraction]:
+    """Return the amounts that an object needs of LimitRanges, of ResourceQuotas, and in its own fields."""
+    amounts = [step.after for step in limit_steps(answer.findings)]
+    amounts += (finding.explanation.at_least for finding in answer.findings if quota_of(answer, finding))
+    amounts += (change.after for finding in answer.findings for change in finding.changes)
+    return list(map(size_of, amounts))
+
+
+def warning_groups(answers: Iterable[Answer]) -> list[Warned]:
+    """Return each warning once: for a field of a ResourceQuota, with the object that needs the most of it."""
+    by_cause: dict[Hashable, list[tuple[int, Answer, pb.Finding]]] = defaultdict(list)
+    groups: dict[tuple[int, ...], Warned] = {}
+    for number, answer in enumerate(answers):
+        if answer.orders is not None:
+            groups[number,] = Warned(answer, answer.warnings, 0)
+            continue
+        for finding in answer.warnings:
+            key = _quota_key(answer, finding) or (_name(answer), finding.summary)
+            by_cause[finding.name, key].append((number, answer, finding))
+    for members in by_cause.values():
+        number, answer, finding = max(members, key=lambda member: size_of(member[2].explanation.at_least))
+        others = sorted({member[0] for member in members} - {number})
+        groups.setdefault((number, *others), Warned(answer, [], len(others))).findings.append(finding)
+    return [groups[key] for key in sorted(groups)]
