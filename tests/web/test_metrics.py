@@ -2,11 +2,14 @@
 
 import os
 import signal
+import subprocess
+import sys
+from types import SimpleNamespace
 
 from prometheus_client.parser import text_string_to_metric_families
 
 from tests.places import SMALL_RULES
-from tests.serving import serving, wait_until
+from tests.serving import environment, serving, wait_until
 from tests.web.asking import REFUSED, call, get
 
 
@@ -70,3 +73,19 @@ def test_reloads_and_restarts_are_counted():
     assert before["podlaw_reloads_total", ("result", "success")] == 1
     assert before["podlaw_reloads_total", ("result", "failure")] == 0
     assert before["podlaw_worker_restarts_total",] == before["podlaw_calls_waiting",] == 0
+
+
+def test_lost_log_lines_are_counted():
+    command = [sys.executable, "-m", "podlaw", "serve", "--rules", str(SMALL_RULES), "--workers", "1"]
+    command += ["--listen", "127.0.0.1:0", "--http", "127.0.0.1:0"]
+    reading, writing = os.pipe()
+    os.close(reading)
+    with subprocess.Popen(command, env=environment(), stdout=subprocess.PIPE, stderr=writing, text=True) as process:
+        os.close(writing)
+        try:
+            process.stdout.readline()
+            found = metrics(SimpleNamespace(url=process.stdout.readline().split()[-1]))
+        finally:
+            process.terminate()
+    assert found["podlaw_log_lines_lost_total",] >= len(("loading", "serving"))
+    assert found["podlaw_decisions_not_logged_total",] == 0

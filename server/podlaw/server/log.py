@@ -56,12 +56,26 @@ def log_soon(event: str, level: int, fields: Mapping[str, object]) -> None:
             lines.flush()
 
 
+def flush_log() -> None:
+    """Report lost lines if the reader is back; call this often, so that a quiet server reports them, too."""
+    for handler in _LOGGER.handlers:
+        if isinstance(handler, _Lines):
+            handler.flush()
+
+
+def lost_lines() -> int:
+    """Return how many lines could not be written."""
+    return sum(handler.lost for handler in _LOGGER.handlers if isinstance(handler, _Lines))
+
+
 class _Lines(logging.Handler):
-    """Writes lines, except when nobody reads them: no call waits for its line."""
+    """Writes lines, except when nobody reads them: no call waits for its line. Lost lines are counted."""
 
     def __init__(self, stream: TextIO) -> None:
         super().__init__()
         self._stream = stream
+        self.lost = 0
+        self._reported = 0
         self._buffer = b""
         self._buffer_lock = threading.RLock()
 
@@ -79,11 +93,23 @@ class _Lines(logging.Handler):
             return len(self._buffer) == len(line)
 
     def flush(self) -> None:
-        """Write the lines that were kept."""
-        with self._buffer_lock, contextlib.suppress(OSError):  # the reader has gone, or the stream is not a file
+        """Write how many lines were lost, if any, and then the lines that were kept."""
+        with self._buffer_lock:
             data, self._buffer = self._buffer, b""
-            if data and select.select([], [self._stream], [], 0)[1]:
-                os.write(self._stream.fileno(), data)
+            if self.lost > self._reported:
+                fields = {"count": self.lost - self._reported, "total": self.lost}
+                if not self._write(_line("log lines lost", logging.WARNING, fields)):
+                    self._reported = self.lost
+            if data:
+                self.lost += self._write(data)
+
+    def _write(self, data: bytes) -> int:
+        """Write lines if that takes no waiting, and return how many of them were not written."""
+        written = 0
+        with contextlib.suppress(OSError):  # the reader has gone, the disk is full, or the stream is not a file
+            if select.select([], [self._stream], [], 0)[1]:
+                written = os.write(self._stream.fileno(), data)
+        return data.count(b"\n", written)
 
 
 def _line(event: str, level: int, fields: Mapping[str, object]) -> bytes:
