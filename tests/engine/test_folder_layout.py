@@ -51,6 +51,39 @@ def test_a_damaged_rule_file_is_not_skipped(tmp_path, text):
         Policy.load(write(tmp_path, files("1.0.0", 5) | {"damaged.yml": text}))
 
 
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        ("catalog.yml", "about: the rules\nowner: x\n"),
+        ("results.yml", "results: [1]\n"),
+        ("list.yml", "- a\n- b\n"),
+        ("story.yml", "story:\n  given: a user\n"),
+        ("policy.yml", "policy: retain\n"),
+        ("lint.yml", "engine: x\nrules:\n- name: a\n"),
+    ],
+)
+def test_an_unrelated_yml_file_is_skipped(tmp_path, name, text):
+    assert rule_files(write(tmp_path, files("1.0.0", 5) | {name: text})).skipped == (name,)
+
+
+def test_linked_folders_are_read_once(tmp_path):
+    house = write(tmp_path / "house", {"policy.yaml": "", "own/a.yaml": "ruleset: a"})
+    write(tmp_path / "common", {"b.yaml": "ruleset: b"})
+    links = {"alias": "own", "common": "../common", "twice": "../common", "up": "..", "gone": "../gone", "loop": "loop"}
+    for name, target in links.items():
+        (house / name).symlink_to(target)
+    (tmp_path / "common/back").symlink_to(".")
+    found = rule_files(house)
+    assert [file.path for file in found.files] == ["common/b.yaml", "own/a.yaml", "policy.yaml"]
+    assert found.unfollowed == ("gone", "loop", "up")
+
+
+def test_a_dead_link_to_a_rule_file_is_an_error(tmp_path):
+    (write(tmp_path, files("1.0.0", 5)) / "more.yaml").symlink_to("nowhere.yaml")
+    with pytest.raises(PolicyError, match=r"more\.yaml.*cannot be read"):
+        Policy.load(tmp_path)
+
+
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
 def test_files_saved_on_windows(tmp_path, encoding):
     saved = rule_files(write(tmp_path / "house", house_texts() | FOREIGN, encoding, "\r\n"))

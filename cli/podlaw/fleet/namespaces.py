@@ -25,6 +25,7 @@ from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.kinds import Kinds, kinds_of
 from podlaw.manifests.state import EVERYWHERE, SURROUNDINGS, ClusterState
 from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, POD, Source, Subject
+from podlaw.messages.namespace_inputs import has_namespace_rules
 from podlaw.processes import ProcessPool
 from podlaw.v1 import policy_pb2 as pb
 
@@ -67,14 +68,15 @@ def _members(part: Part) -> Iterator[tuple[dict[str, Any], str]]:
 
 def sort_objects(parts: Iterable[Part], folder: Path, rules: Path) -> SortedObjects:
     """Write the objects of each namespace to a file, in order."""
-    kinds, owners = kinds_of(Policy.load(rules)), set()
+    policy = Policy.load(rules)
+    kinds, owners = kinds_of(policy), set()
     files: dict[Place, Path] = {}
     waiting: dict[Path, list[bytes]] = defaultdict(list)
     members = ((part.cluster, value, kind) for part in parts for value, kind in _members(part))
     for number, (cluster, value, kind) in enumerate(members, 1):
         place = cluster, text_at(value, "metadata", "namespace") or "default"
         file = folder / hashlib.sha256(ascii(place).encode()).hexdigest()
-        if kind != POD:
+        if kind != POD or has_namespace_rules(policy):
             files[place] = file
         entry = kinds.find(kind, value)
         if entry and not entry.is_built_in and any(isinstance(item, Found) for item in found(value, kind, kinds)):
@@ -140,7 +142,8 @@ def _documents(objects: _Objects, cluster: ClusterState, namespace: str, side: S
 def _facts(documents: Documents, wanted: pb.EvaluateRequest, policy: Policy, cluster: str) -> Iterator[Fact]:
     ask = LocalClient(policy, errors=(EvaluationFault, RequestError, UnsupportedRequest)).ask
     claims = (subject for subject in documents.subjects if subject.kind == CLAIM and not subject.owner)
-    if not documents.quotas and all(text_at(claim.value, "metadata", "uid") for claim in claims):
+    is_needed = documents.quotas or has_namespace_rules(policy)
+    if not is_needed and all(text_at(claim.value, "metadata", "uid") for claim in claims):
         documents.subjects = [subject for subject in documents.subjects if subject.owner or subject.kind in LIMITING]
     singles, within = list(single_answers(documents, wanted, ask)), f" in {cluster}" if cluster else ""
     for answer in singles:
@@ -154,7 +157,7 @@ def _facts(documents: Documents, wanted: pb.EvaluateRequest, policy: Policy, clu
         if member.gap and not is_reported:
             yield "unchecked", title, member.gap
         for finding in member.findings:
-            if finding.severity == pb.SEVERITY_REFUSED and not is_reported:
+            if finding.severity == pb.SEVERITY_REFUSED and (finding.rule.house or not is_reported):
                 yield "refused", PLANNED, title, finding.name, finding.summary
             elif finding.severity == pb.SEVERITY_WARNING and finding.name not in documents.ignored:
                 yield "warned", PLANNED, title, finding.name, finding.summary

@@ -4434,9 +4434,12 @@ type Verdict struct {
 	// digest covers neither this nor the copies of its findings in `findings`.
 	// With "onNode", its findings are only in `findings`, and it omits the terms of sums: those of `storage`, and
 	// `fit.resources` if the pod fits.
-	OnNode        *PodOnNode `protobuf:"bytes,19,opt,name=on_node,json=onNode,proto3" json:"on_node,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	OnNode *PodOnNode `protobuf:"bytes,19,opt,name=on_node,json=onNode,proto3" json:"on_node,omitempty"`
+	// Whether the policy has house rules about whole namespaces. This verdict does not apply them: the question
+	// "workloads" and EvaluateManifests do.
+	HasNamespaceRules bool `protobuf:"varint,30,opt,name=has_namespace_rules,json=hasNamespaceRules,proto3" json:"has_namespace_rules,omitempty"`
+	unknownFields     protoimpl.UnknownFields
+	sizeCache         protoimpl.SizeCache
 }
 
 func (x *Verdict) Reset() {
@@ -4600,6 +4603,13 @@ func (x *Verdict) GetOnNode() *PodOnNode {
 		return x.OnNode
 	}
 	return nil
+}
+
+func (x *Verdict) GetHasNamespaceRules() bool {
+	if x != nil {
+		return x.HasNamespaceRules
+	}
+	return false
 }
 
 // A rule and its place.
@@ -6754,7 +6764,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\vconclusions\x18\a \x01(\v2\x16.podlaw.v1.ConclusionsR\vconclusions\x12\x1f\n" +
 	"\vother_first\x18\b \x01(\bR\n" +
 	"otherFirst\x12\x16\n" +
-	"\x06orders\x18\t \x01(\x05R\x06orders\"\x8c\x06\n" +
+	"\x06orders\x18\t \x01(\x05R\x06orders\"\xbc\x06\n" +
 	"\aVerdict\x12\x18\n" +
 	"\aallowed\x18\x01 \x01(\bR\aallowed\x12\x14\n" +
 	"\x05stage\x18\x02 \x01(\tR\x05stage\x12\x12\n" +
@@ -6778,7 +6788,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"json_patch\x18\f \x01(\tR\tjsonPatch\x12\x16\n" +
 	"\x06digest\x18\v \x01(\tR\x06digest\x12\x14\n" +
 	"\x05order\x18\x12 \x03(\tR\x05order\x12-\n" +
-	"\aon_node\x18\x13 \x01(\v2\x14.podlaw.v1.PodOnNodeR\x06onNode\"\xd5\x01\n" +
+	"\aon_node\x18\x13 \x01(\v2\x14.podlaw.v1.PodOnNodeR\x06onNode\x12.\n" +
+	"\x13has_namespace_rules\x18\x1e \x01(\bR\x11hasNamespaceRules\"\xd5\x01\n" +
 	"\rRuleReference\x12\x18\n" +
 	"\aruleset\x18\x01 \x01(\tR\aruleset\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\tR\aversion\x12\x12\n" +

@@ -98,7 +98,8 @@ def hand_over(policy: Policy, request: Request, is_cancelled: IsCancelled, admis
             place = f"{joins}[{index}]"
     if isinstance(inputs.get(joins), list | tuple):
         inputs[joins] = elements
-    findings = tuple(finding for finding in verdict.warnings if finding.root.startswith(joins))
+    own_stages = {stage.name for stage in policy.outline.policy.stages if stage.for_questions}
+    findings = tuple(each for each in verdict.warnings if each.root.startswith(joins) or each.stage in own_stages)
     return Arrival(inputs, admission, subject, place, findings, violations)
 
 

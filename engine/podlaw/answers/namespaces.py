@@ -10,7 +10,7 @@ from typing import Final
 from podlaw.answers.namespace_request import evaluated_template, namespace_object, namespace_request
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.state import EVERYWHERE, ClusterState, is_surrounding
-from podlaw.manifests.subjects import CLAIM, LIMITING, QUOTA, Subject
+from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, QUOTA, Subject
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
@@ -22,7 +22,7 @@ APPLY: Final = "apply"
 CONTROLLERS: Final = "controllers"
 """The stages of the findings: what the API server rejects at once, and what runs short later."""
 
-_ROOT: Final = re.compile(r"(objects|resourceQuotas)\[(\d+)\]\.?(.*)", re.DOTALL)
+_ROOT: Final = re.compile(r"(objects|resourceQuotas|limitRanges)\[(\d+)\]\.?(.*)", re.DOTALL)
 _NODE: Final = "Node"
 _NOT_CHECKED: Final = "notChecked"
 _SHORTAGE: Final = "shortage"
@@ -58,6 +58,7 @@ class Namespaces:
         self._state, self._evaluated, self._evaluate = state, evaluated, evaluate
         self._kubernetes = next((verdict.kubernetes for _, verdict in evaluated if verdict is not None), "")
         self._validates = True
+        self._has_house_rules = any(verdict.has_namespace_rules for _, verdict in evaluated if verdict is not None)
         self._by_name: dict[tuple[str, ...], list[Member]] = defaultdict(list)
         self.members: dict[str, list[Member]] = defaultdict(list)
         self._node_count = node_count or len({subject.name for subject in state.objects if subject.kind == _NODE})
@@ -91,19 +92,22 @@ class Namespaces:
     def checked(self, after_fixes: Collection[str] = ()) -> Iterator[Member]:
         """Check each namespace that has a ResourceQuota, workload or claim; yield the objects with findings or a gap.
 
+        House rules about namespaces see every namespace, and objects of all kinds.
         With ``after_fixes``, check only these namespaces, and take their templates to be valid.
         """
         self._validates = not after_fixes
         relevant = {subject.namespace for subject, _ in self._evaluated if subject.owner or subject.kind == CLAIM}
         for name in after_fixes or self.names:
-            if name in relevant or self._state.limits_in(name, QUOTA):
+            if self._has_house_rules or name in relevant or self._state.limits_in(name, QUOTA):
                 self.check(name)
         return (member for members in self.members.values() for member in members if member.findings or member.gap)
 
     def check(self, namespace: str) -> list[dict[str, str]]:
         """Ask about one namespace, and return the quota that it needs. Malformed objects are left out, with a gap."""
         quotas = self._state.limits_in(namespace, QUOTA)
-        members = self.members[namespace][:] if quotas else _relevant_without_quotas(self.members[namespace])
+        members = self.members[namespace][:]
+        if not quotas and not self._has_house_rules:
+            members = _relevant_without_quotas(members)
         if not members:
             return []
         verdict = self._ask(namespace, members)
@@ -116,16 +120,35 @@ class Namespaces:
                 member.gap = f"its namespace as a whole could not be evaluated: {reason}"
             return []
         for finding in verdict.findings:
-            root = _ROOT.match(finding.root)
-            if root is None or (root[1] == "objects" and int(root[2]) >= len(members)):
+            if (carrier := self._about(finding, namespace, members)) is None:
                 continue
-            member = members[int(root[2])] if root[1] == "objects" else self._member(quotas[int(root[2])])
             if _NOT_CHECKED not in finding.explanation.more:
-                _attach(finding, member)
+                _attach(finding, carrier)
             elif finding.name not in self._ignored:
-                member.gap = member.gap or finding.summary
+                carrier.gap = carrier.gap or finding.summary
         conclusions = verdict.conclusions.more
         return json.loads(conclusions[_NEEDS].json) if _NEEDS in conclusions else []
+
+    def _about(self, finding: pb.Finding, namespace: str, members: Sequence[Member]) -> Member | None:
+        """Return the object that carries a finding; None for a stand-in, of which the rules saw only the name.
+
+        A finding about no single object gets the name of the namespace, and goes to its last admitted object.
+        """
+        root = _ROOT.match(finding.root)
+        if root is not None and root[1] != "objects":
+            limits = self._state.limits_in(namespace, QUOTA if root[1] == "resourceQuotas" else LIMIT_RANGE)
+            return self._member(limits[int(root[2])])
+        if root is not None and int(root[2]) < len(members):
+            return members[int(root[2])]
+        if root is not None and not (finding.rule.house and finding.object.name == namespace):
+            return None
+        finding.summary = f"namespace {namespace}: {finding.summary}"
+        return max(reversed(members), key=self._suitability)
+
+    def _suitability(self, member: Member) -> tuple[bool, ...]:
+        verdicts = [self._evaluated[position][1] for position in member.positions]
+        is_admitted = all(verdict is not None and verdict.allowed for verdict in verdicts)
+        return None not in verdicts, is_admitted, bool(verdicts), member.subject.kind not in LIMITING
 
     def _ask(self, namespace: str, members: Sequence[Member]) -> pb.Verdict | list[tuple[str, str]]:
         objects = list(map(self._object, members))

@@ -167,6 +167,7 @@ def _unit_answers(
 def _drop_uncertain(response: pb.EvaluateResponse, unknown_resources: Iterable[str]) -> None:
     """Keep only rejections about other resources: to the rules, an unknown amount looked like a missing one."""
     verdict, uncertain = response.verdict, {"", *unknown_resources}
+    has_namespace_rules = verdict.has_namespace_rules
     rejections = (finding for finding in verdict.findings if finding.severity == pb.SEVERITY_REFUSED)
     certain = [finding for finding in rejections if finding.explanation.resource not in uncertain]
     if any(finding.reported for finding in certain):
@@ -177,6 +178,7 @@ def _drop_uncertain(response: pb.EvaluateResponse, unknown_resources: Iterable[s
     else:
         response.ClearField("orders")
         verdict.CopyFrom(pb.Verdict(allowed=True, kubernetes=verdict.kubernetes, pod=verdict.pod))
+    response.verdict.has_namespace_rules = has_namespace_rules
 
 
 def _answered(subject: Subject, wanted: pb.EvaluateRequest, documents: Documents, ask: Ask) -> pb.EvaluateResponse:

@@ -11,7 +11,7 @@ from podlaw.engine.verdict import Verdict
 from podlaw.messages.facets import ON_NODE
 from podlaw.messages.findings import add_changes, finding_message, name_objects
 from podlaw.messages.misspelt_limits import misspelt_limits
-from podlaw.messages.namespace_inputs import answering
+from podlaw.messages.namespace_inputs import answering, has_namespace_rules
 from podlaw.messages.request import admission_inputs, engine_request, to_proto_fields
 from podlaw.messages.request_builder import unchecked_inputs
 from podlaw.messages.response_cache import Memory
@@ -90,6 +90,8 @@ def _with_verdict(
             response.verdict.findings_left_out = 0
         if not request.question:
             _set_outcome(response, verdict)
+            if has_namespace_rules(policy):
+                response.verdict.has_namespace_rules = True
         if message.advice and not verdict.allowed:
             fix = find_fix(policy, request, verdict, is_cancelled)
             add_changes(findings, fix)

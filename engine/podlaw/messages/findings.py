@@ -69,7 +69,7 @@ def _object(root: str, inputs: Mapping[str, Any]) -> ObjectName:
 @lru_cache(1024)
 def rule_message(rule: RuleReference) -> pb.RuleReference:
     """Return the message that names a rule; it must not be changed."""
-    return pb.RuleReference(**{name: getattr(rule, name) for name in RuleReference.__slots__})
+    return pb.RuleReference(**{name: getattr(rule, name) for name in pb.RuleReference.DESCRIPTOR.fields_by_name})
 
 
 def finding_message(finding: Finding) -> pb.Finding:

@@ -29,6 +29,12 @@ def answering(policy: Policy, question: str) -> Policy:
     return (shipped_policy() or policy) if is_lacking else policy
 
 
+def has_namespace_rules(policy: Policy) -> bool:
+    """Whether a policy has house rules about whole namespaces."""
+    part = policy.outline.parts.get("namespace")
+    return part is not None and part.has_house_rules
+
+
 def _object(sent: pb.NamespaceObject, path: str, errors: list[FieldViolation]) -> dict[str, Any]:
     """Return an object for the rules. Fields of a custom resource can have any type, so they are under its kind."""
     value = read(sent.object, path, "", errors)

@@ -10,7 +10,6 @@ from typing import Any
 
 import msgspec
 
-from podlaw.engine.values.finding_names import finding_name
 from podlaw.engine.verdict import Value, Verdict
 
 MAX_FINDINGS = 1000
@@ -46,7 +45,7 @@ def canonical(verdict: Verdict) -> bytes:
         if value or value not in _EMPTY:
             conclusions[name] = shown(value)
     for finding in verdict.findings[:MAX_FINDINGS]:
-        name = finding_name(finding.rule.ruleset, finding.rule.rule)
+        name = finding.rule.finding
         findings.append((name, finding.severity, finding.field, finding.message))
     values = dict(map(_PATH_AND_VALUE, verdict.values))
     minor, rules = verdict.kubernetes, verdict.policy_digest

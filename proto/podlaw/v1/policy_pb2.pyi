@@ -826,7 +826,7 @@ class Outcome(_message.Message):
     def __init__(self, order: _Optional[_Iterable[str]] = ..., allowed: bool = ..., stage: _Optional[str] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., findings_left_out: _Optional[int] = ..., values: _Optional[_Iterable[_Union[Value, _Mapping]]] = ..., conclusions: _Optional[_Union[Conclusions, _Mapping]] = ..., other_first: bool = ..., orders: _Optional[int] = ...) -> None: ...
 
 class Verdict(_message.Message):
-    __slots__ = ("allowed", "stage", "code", "findings", "findings_left_out", "values", "conclusions", "kubernetes", "policy_version", "policy_digest", "pod", "trace", "persistent_volume_claim", "limit_ranges", "checks", "json_patch", "digest", "order", "on_node")
+    __slots__ = ("allowed", "stage", "code", "findings", "findings_left_out", "values", "conclusions", "kubernetes", "policy_version", "policy_digest", "pod", "trace", "persistent_volume_claim", "limit_ranges", "checks", "json_patch", "digest", "order", "on_node", "has_namespace_rules")
     ALLOWED_FIELD_NUMBER: _ClassVar[int]
     STAGE_FIELD_NUMBER: _ClassVar[int]
     CODE_FIELD_NUMBER: _ClassVar[int]
@@ -846,6 +846,7 @@ class Verdict(_message.Message):
     DIGEST_FIELD_NUMBER: _ClassVar[int]
     ORDER_FIELD_NUMBER: _ClassVar[int]
     ON_NODE_FIELD_NUMBER: _ClassVar[int]
+    HAS_NAMESPACE_RULES_FIELD_NUMBER: _ClassVar[int]
     allowed: bool
     stage: str
     code: int
@@ -865,7 +866,8 @@ class Verdict(_message.Message):
     digest: str
     order: _containers.RepeatedScalarFieldContainer[str]
     on_node: PodOnNode
-    def __init__(self, allowed: bool = ..., stage: _Optional[str] = ..., code: _Optional[int] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., findings_left_out: _Optional[int] = ..., values: _Optional[_Iterable[_Union[Value, _Mapping]]] = ..., conclusions: _Optional[_Union[Conclusions, _Mapping]] = ..., kubernetes: _Optional[str] = ..., policy_version: _Optional[str] = ..., policy_digest: _Optional[str] = ..., pod: _Optional[_Union[KubernetesObject, _Mapping]] = ..., trace: _Optional[_Iterable[_Union[Firing, _Mapping]]] = ..., persistent_volume_claim: _Optional[_Union[KubernetesObject, _Mapping]] = ..., limit_ranges: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., checks: _Optional[_Iterable[_Union[Check, _Mapping]]] = ..., json_patch: _Optional[str] = ..., digest: _Optional[str] = ..., order: _Optional[_Iterable[str]] = ..., on_node: _Optional[_Union[PodOnNode, _Mapping]] = ...) -> None: ...
+    has_namespace_rules: bool
+    def __init__(self, allowed: bool = ..., stage: _Optional[str] = ..., code: _Optional[int] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., findings_left_out: _Optional[int] = ..., values: _Optional[_Iterable[_Union[Value, _Mapping]]] = ..., conclusions: _Optional[_Union[Conclusions, _Mapping]] = ..., kubernetes: _Optional[str] = ..., policy_version: _Optional[str] = ..., policy_digest: _Optional[str] = ..., pod: _Optional[_Union[KubernetesObject, _Mapping]] = ..., trace: _Optional[_Iterable[_Union[Firing, _Mapping]]] = ..., persistent_volume_claim: _Optional[_Union[KubernetesObject, _Mapping]] = ..., limit_ranges: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., checks: _Optional[_Iterable[_Union[Check, _Mapping]]] = ..., json_patch: _Optional[str] = ..., digest: _Optional[str] = ..., order: _Optional[_Iterable[str]] = ..., on_node: _Optional[_Union[PodOnNode, _Mapping]] = ..., has_namespace_rules: bool = ...) -> None: ...
 
 class RuleReference(_message.Message):
     __slots__ = ("ruleset", "version", "rule", "case", "file", "line", "since", "until", "house")

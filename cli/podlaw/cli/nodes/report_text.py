@@ -46,6 +46,8 @@ def remarks(overview: Mapping[str, Any], report: pb.NodeReport) -> Iterator[str]
         yield f"may be evicted for {eviction_text(eviction)}"
     for finding in report.findings:
         yield f"warning: {finding.summary}"
+    for pod in report.pods:
+        yield from (f"warning: {_name(pod)}: {finding.summary}" for finding in pod.findings if finding.rule.house)
     doubts = (doubt for pod in report.pods for doubt in pod.unknown if doubt.part in _EVICTION_PARTS)
     for (part, cause), count in Counter((doubt.part, f"{doubt.input} {doubt.reason}") for doubt in doubts).items():
         yield f"{_EVICTION_PARTS[part]} is unknown for {counted(count, 'Pod')}: {cause}"

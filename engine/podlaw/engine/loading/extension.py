@@ -16,7 +16,6 @@ from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.rule_files import MANIFEST
 from podlaw.engine.syntax.rule_tree import RuleSet
 from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Sequence, Text
-from podlaw.engine.values.finding_names import finding_name
 from podlaw.engine.values.versions import is_in_range
 
 OWN = "/"
@@ -64,7 +63,7 @@ def _facts(old: ParsedFile, added: ParsedFile | None) -> ParsedFile:
 
 
 def _without(rule_set: RuleSet, off: set[str]) -> RuleSet:
-    kept = tuple(one for one in rule_set.rules if finding_name(rule_set.name, one.name) not in off)
+    kept = tuple(one for one in rule_set.rules if one.finding(rule_set.name) not in off)
     return replace(rule_set, rules=kept)
 
 
@@ -121,7 +120,7 @@ def _check_range(reader: Reader, top: Mapping, old: Mapping) -> None:
 
 def _switched_off(reader: Reader, node: Node | None, base: Files[str, ParsedFile]) -> list[SwitchedOff]:
     sets = [file.rule_set for file in base.values() if file.rule_set is not None]
-    rules = {finding_name(one.name, rule.name): rule.place for one in sets for rule in one.rules}
+    rules = {rule.finding(one.name): rule.place for one in sets for rule in one.rules}
     found = []
     for name, reason in reader.mapping(node).entries:
         if name.value in rules:

@@ -97,7 +97,8 @@ class PolicyTree:
         named = {name: replace(part.policy, version=self.policy.version) for name, part in self.parts.items()}
         parts = {name: replace(part, policy=named[name]).outline for name, part in self.parts.items()}
         unapplied = () if self.policy.defaults_are_applied else self.house_files
-        return Outline(self.policy, replace(self.fact_schema, bases={}), self.digest, parts, self.kinds, unapplied)
+        schema, has_house_rules = replace(self.fact_schema, bases={}), any(map(self.is_house, self.rules()))
+        return Outline(self.policy, schema, self.digest, parts, self.kinds, unapplied, has_house_rules)
 
     def rules(self) -> Iterator[Rule]:
         """Yield all rules, in the order of the files."""

@@ -12,7 +12,6 @@ from podlaw.engine.syntax.expression_tree import Tree, expressions
 from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.rule_tree import Case, Rule, RuleSet
-from podlaw.engine.values.finding_names import finding_name
 
 T = TypeVar("T")
 
@@ -50,11 +49,11 @@ def _with_replaced(reader: Reader, old: RuleSet, new: RuleSet) -> tuple[RuleSet,
     """
     ours: dict[str, list[Rule]] = {}
     for rule in _explained(new):
-        ours.setdefault(finding_name(old.name, rule.name), []).append(rule)
+        ours.setdefault(rule.finding(old.name), []).append(rule)
     rules: list[Rule] = []
     off: dict[str, SwitchedOff] = {}
     for rule in _explained(old):
-        name = finding_name(old.name, rule.name)
+        name = rule.finding(old.name)
         if name not in ours:
             rules.append(rule)
         elif name not in off:  # of several rules for different Kubernetes versions, all are replaced

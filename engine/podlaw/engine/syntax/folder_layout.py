@@ -3,11 +3,12 @@
 import os
 import re
 from collections.abc import Iterator
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final
 
 _SUFFIXES: Final = (".yaml", ".yml")
-_DEPENDENCIES: Final = frozenset({"node_modules", "site-packages"})
+_FOREIGN_FOLDERS: Final = frozenset({".git", "node_modules", "site-packages", "lost+found"})
 _FIXED_NAMES: Final = ("policy.yml", "facts.yml")
 _RULE_KEY: Final = re.compile(rb"""(?:^|[{,])[ \t]*["']?(?:ruleset|for each|given)["']?[ \t]*:""", re.MULTILINE)
 _TOP_KEY: Final = re.compile(rb"""^\{?["']?([A-Za-z][\w -]{0,63})["']?:""", re.MULTILINE)
@@ -17,6 +18,11 @@ _OWN_KEYS: Final = frozenset(
 _OWN_LIST: Final = re.compile(rb"^(?:rules:\s*(?:- |\[\{?)name:|tests: *\w)", re.MULTILINE)
 _LIST_OR_TEMPLATE: Final = re.compile(rb"^(?:- (?:op|hosts|apiVersion):|\{\{)", re.MULTILINE)
 _MISSPELT: Final = re.compile(rb"[rulest _-]{6,9}", re.IGNORECASE)
+_NEARLY_RULE_SET: Final = re.compile(rb"r[ule]{2,3}[ _-]?(?:set|ste|est|st|et|se)", re.IGNORECASE)
+_OWN_SHAPES: Final = ({b"rules"}, {b"define"}, {b"tables"}, {b"tests", b"cases"}, {b"kinds", b"facts"})
+_BESIDE_THEM: Final = frozenset({b"version", b"about", b"stage", b"on", b"let", b"for each", b"inputs"}).union(
+    *_OWN_SHAPES
+)
 
 
 def content_of(folder: Path) -> Path:
@@ -25,12 +31,45 @@ def content_of(folder: Path) -> Path:
     return link.resolve() if link.is_symlink() else folder
 
 
+@dataclass(slots=True)
+class Listing:
+    """The YAML files of a folder; the links that were not followed, and the subfolders that cannot be read."""
+
+    files: list[Path] = field(default_factory=list)
+    unfollowed: list[Path] = field(default_factory=list)
+    errors: list[OSError] = field(default_factory=list)
+
+
+def listing(folder: Path) -> Listing:
+    """List a folder with all below it, except for the files of Git, installed packages and old snapshots.
+
+    A linked folder is read once, unless it contains the folder itself. A dead link with the name of a YAML file is
+    listed as a file, so that reading it fails.
+    """
+    found, top = Listing(), folder.resolve()
+    waiting, seen = [folder], set[str]()
+    while waiting:
+        for parent, folders, names in os.walk(waiting.pop(0), onerror=found.errors.append):
+            if (real := os.path.realpath(parent)) in seen:
+                folders.clear()
+                continue
+            seen.add(real)
+            folders[:] = sorted(name for name in folders if name not in _FOREIGN_FOLDERS and not name.startswith(".."))
+            for link in filter(Path.is_symlink, (Path(parent, name) for name in folders)):
+                (found.unfollowed if top.is_relative_to(link.resolve()) else waiting).append(link)
+            for path in (Path(parent, name) for name in names if not name.startswith(("._", ".#"))):
+                is_dead = not os.path.exists(path)  # noqa: PTH110 - Path.exists raises without permission
+                if path.name.lower().endswith(_SUFFIXES) and (is_dead or path.is_file()):
+                    found.files.append(path)
+                elif is_dead:
+                    found.unfollowed.append(path)
+    found.errors = [error for error in found.errors if "/." not in str(error.filename).removeprefix(str(folder))]
+    return found
+
+
 def yaml_paths(folder: Path) -> Iterator[Path]:
-    """Yield the YAML files in and below a folder, except those of Git, installed packages and old snapshots."""
-    for parent, folders, names in os.walk(folder):
-        folders[:] = (name for name in folders if name not in (".git", *_DEPENDENCIES) and not name.startswith(".."))
-        paths = (Path(parent, name) for name in names if name.lower().endswith(_SUFFIXES) and not name.startswith("._"))
-        yield from filter(Path.is_file, paths)
+    """Yield the YAML files of :func:`listing`."""
+    return iter(listing(folder).files)
 
 
 def standard_path(path: str) -> str:
@@ -52,3 +91,19 @@ def is_foreign(path: str, data: bytes) -> bool:
     if keys & _OWN_KEYS or _OWN_LIST.search(data) or any(map(_MISSPELT.fullmatch, keys)):
         return False
     return bool(keys - {b"version"} or _LIST_OR_TEMPLATE.search(data)) or path.endswith("values.yaml")
+
+
+def is_unrelated_yml(path: str, data: bytes) -> bool:
+    """Whether a `.yml` file is meant for another program, although :func:`is_foreign` has doubts.
+
+    The first release read only `.yaml`, so its folders can have any `.yml` file. One key of a rule file is not enough.
+    """
+    keys = set(_TOP_KEY.findall(data))
+    if not path.lower().endswith(".yml") or b"ruleset" in keys or not data.strip() or b"<<<<<<<" in data:
+        return False
+    if path.rpartition("/")[2] in _FIXED_NAMES:
+        return not re.search(rb"""\b(?:stages|extends|facts|kinds)["']?:""", data)
+    if any(map(_NEARLY_RULE_SET.fullmatch, keys)) or re.search(rb"""[{,]\s*["']?ruleset["']?:""", data):
+        return False
+    has_content = _OWN_LIST.search(data) or _RULE_KEY.search(data)
+    return not (has_content and keys <= _BESIDE_THEM and any(shape <= keys for shape in _OWN_SHAPES))

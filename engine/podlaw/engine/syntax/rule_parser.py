@@ -1,5 +1,6 @@
 """Parses rule files: from YAML nodes to the tree of rules, cases and effects."""
 
+from collections import Counter
 from dataclasses import replace
 
 from podlaw.engine.syntax.effect_parser import EFFECTS, LEAVING, EffectReader
@@ -10,6 +11,7 @@ from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.rule_tree import Binding, Case, Definition, Example, Rule, RuleSet
 from podlaw.engine.syntax.tables import read_tables
 from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Text
+from podlaw.engine.values.finding_names import short_name
 from podlaw.engine.values.minors import is_minor, number
 
 MAX_NAMED = 200
@@ -33,6 +35,8 @@ class _SetReader:
         shared_exceptions, mode = read_exceptions(self.reader, top.get("except")), self.reader.text(top.get("mode"))
         rules = [replace(rule, exceptions=(*shared_exceptions, *rule.exceptions)) for rule in rules]
         rules = [softened(rule, explain, mode) for rule in rules]
+        alike = Counter(map(short_name, {rule.name for rule in rules}))
+        rules = [replace(rule, named_in_full=True) if alike[short_name(rule.name)] > 1 else rule for rule in rules]
         stop = self.reader.text(top.get("stop after"))
         self.check_stop(top.get("stop after"), rules)
         seen: dict[str, Rule] = {}

@@ -1,0 +1,39 @@
+"""Finds house rules whose findings do not reach every output, or cannot be told apart there."""
+
+from collections.abc import Iterator
+from typing import Final
+
+from podlaw.engine.errors import Problem
+from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.syntax.rule_tree import Rule
+
+_SILENT_PARTS: Final = ("fixes", "diagnosis")
+"""The subpolicies of whose verdicts podlaw reads only the conclusions."""
+
+
+def unreported_rules(tree: PolicyTree) -> Iterator[Problem]:
+    """Yield a problem for each house rule with findings that no command shows."""
+    for part in (tree.parts[name] for name in _SILENT_PARTS if name in tree.parts):
+        for source in part.sources():
+            if part.is_house(source.rule) and _has_findings(source.rule):
+                message = f"nothing shows the findings of stage `{source.stage}`"
+                yield source.rule.place.problem(message, "write `stage: warnings`, or a stage of yours with a `code`")
+
+
+def finding_hints(tree: PolicyTree) -> Iterator[Problem]:
+    """Yield a hint for rules that share the name of their findings, and for those that the webhook cannot enforce."""
+    for name, part in (("", tree), *tree.parts.items()):
+        first: dict[str, Rule] = {}
+        own = [source for source in part.sources() if part.is_house(source.rule) and _has_findings(source.rule)]
+        for source in own:
+            rule, finding = source.rule, source.rule.finding(source.rule_set.name)
+            if (other := first.setdefault(finding, rule)).name != rule.name:
+                message = f"hint: `{other.name}` and `{rule.name}` both have the finding `{finding}`"
+                yield rule.place.problem(message, "let their names differ in a letter or digit")
+        for source in own[:1] if name == "namespace" else ():
+            message = "hint: the webhook sees one object at a time, and does not apply rules about a whole namespace"
+            yield source.rule.place.problem(message, "`podlaw evaluate` and `podlaw audit` do")
+
+
+def _has_findings(rule: Rule) -> bool:
+    return any(case.effect.kind in ("deny", "warn") for case in rule.cases)
