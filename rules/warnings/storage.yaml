@@ -3,6 +3,8 @@ ruleset: storage
 version: 0.2.0
 about: Settings of local storage and of volumes in memory that end a Pod later, although Kubernetes admits it.
 on: [CREATE]
+# Only `explain` names volumes. A name in a message would keep replicas from sharing a cached response, because each
+# has a volume with a random name.
 
 rules:
 - name: lone limit
@@ -39,12 +41,17 @@ rules:
 - name: volume above budget
   source: eviction.podEphemeralStorageLimitEviction
   for each: {volume: pod.volumes where volume.emptyDir is present and volume.emptyDir.medium is empty}
-  let: {budget: 'pod.totalLimits["ephemeral-storage"]', size: volume.sizeLimit}
-  when: size is present and budget is present and size > budget
-  warn: >-
-    volume {volume.name} can never reach its sizeLimit of {size}: the kubelet evicts the pod above {budget}, the total of its
-    ephemeral-storage limits. Raise these limits, or lower the sizeLimit
+  let:
+    budget: pod.totalLimits["ephemeral-storage"]
+    size: volume.sizeLimit
+    trouble: >-
+      if size is present and budget is present and size > budget
+      then message "can never reach its sizeLimit of {size}: the kubelet evicts the pod above {budget}, the total of its
+      ephemeral-storage limits. Raise these limits, or lower the sizeLimit" else absent
+  when: trouble is present
+  warn: "{volume.path} {trouble}"
   explain:
+    summary: message "volume {volume.name} {trouble}"
     subject: volume.name
     resource: '"ephemeral-storage"'
     observed: size
@@ -54,7 +61,7 @@ rules:
   - given: {container: {limits: {ephemeral-storage: 100Mi}}, sidecar: {limits: {ephemeral-storage: 900Mi}}, volume: {emptyDir: {sizeLimit: 5Gi}}}
     warns:
     - >-
-      volume scratch can never reach its sizeLimit of 5Gi: the kubelet evicts the pod above 1000Mi, the total of its
+      spec.volumes[0] can never reach its sizeLimit of 5Gi: the kubelet evicts the pod above 1000Mi, the total of its
       ephemeral-storage limits. Raise these limits, or lower the sizeLimit
   - {given: {container: {limits: {ephemeral-storage: 1Gi}}, volume: {emptyDir: {sizeLimit: 1Gi}}}, silent: true}
   - {given: {container: {limits: {ephemeral-storage: 1Gi}}, volume: {emptyDir: {}}}, silent: true}
@@ -79,9 +86,10 @@ rules:
       + (if isShared then "; if the container only reads, mount the volume readOnly" else "")
   when: writer is present and limit is present and (size otherwise limit) >= limit
   warn: >-
-    volume {volume.name} {capacity}, but its files count against the memory limit of {writer.title}, which is killed at
-    {limit}. {advice}
+    {volume.path} {capacity}, but its files count against the memory limit of {writer.title}, which is killed at {limit}. {advice}
   explain:
+    summary: >-
+      message "volume {volume.name} {capacity}, but its files count against the memory limit of {writer.title}, which is killed at {limit}. {advice}"
     subject: volume.name
     resource: '"memory"'
     observed: size
@@ -91,7 +99,7 @@ rules:
   - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {medium: Memory}}}
     warns:
     - >-
-      volume scratch is in memory and has no sizeLimit, but its files count against the memory limit of container app,
+      spec.volumes[0] is in memory and has no sizeLimit, but its files count against the memory limit of container app,
       which is killed at 32Mi. Set a sizeLimit below that limit
   - about: the smallest limit of its writers
     given:
@@ -102,7 +110,7 @@ rules:
       volume: {emptyDir: {medium: Memory, sizeLimit: 100Mi}}
     warns:
     - >-
-      volume scratch can hold 100Mi in memory, but its files count against the memory limit of init container proxy,
+      spec.volumes[0] can hold 100Mi in memory, but its files count against the memory limit of init container proxy,
       which is killed at 100Mi. Raise that limit, or lower the sizeLimit; if the container only reads, mount the volume readOnly
   - about: a limit or size of 0 is none
     given:
@@ -112,7 +120,7 @@ rules:
       volume: {emptyDir: {medium: Memory, sizeLimit: 0}}
     warns:
     - >-
-      volume scratch is in memory and has no sizeLimit, but its files count against the memory limit of container app,
+      spec.volumes[0] is in memory and has no sizeLimit, but its files count against the memory limit of container app,
       which is killed at 1. Set a sizeLimit below that limit
   - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {medium: Memory, sizeLimit: 1}}}
     silent: true
@@ -130,11 +138,13 @@ rules:
   let:
     size: volume.sizeLimit otherwise 0
     mebibytes: (value(size) + value(1Mi) - 1) div value(1Mi) otherwise 0
+    trouble: >-
+      message "gets the pod evicted when it is full: the kernel rounds its sizeLimit of {size} up to whole pages, so it can hold
+      more than that. Use a multiple of 4Ki, such as {mebibytes}Mi"
   when: size > 0 and not isMultipleOf(size, 4Ki) and (not pod.hasMemoryCap or value(size) < pod.limitOfMemory)
-  warn: >-
-    the kubelet evicts the pod when volume {volume.name} is full: the kernel rounds its sizeLimit of {size} up to whole pages,
-    so it can hold more than that. Use a multiple of 4Ki, such as {mebibytes}Mi
+  warn: "{volume.path} {trouble}"
   explain:
+    summary: message "volume {volume.name} {trouble}"
     subject: volume.name
     resource: '"memory"'
     observed: size
@@ -143,12 +153,12 @@ rules:
   - given: {container: {}, volume: {emptyDir: {medium: Memory, sizeLimit: 5M}}}
     warns:
     - >-
-      the kubelet evicts the pod when volume scratch is full: the kernel rounds its sizeLimit of 5M up to whole pages,
+      spec.volumes[0] gets the pod evicted when it is full: the kernel rounds its sizeLimit of 5M up to whole pages,
       so it can hold more than that. Use a multiple of 4Ki, such as 5Mi
   - given: {container: {limits: {memory: 2}}, volume: {emptyDir: {medium: Memory, sizeLimit: 1}}}
     warns:
     - >-
-      the kubelet evicts the pod when volume scratch is full: the kernel rounds its sizeLimit of 1 up to whole pages,
+      spec.volumes[0] gets the pod evicted when it is full: the kernel rounds its sizeLimit of 1 up to whole pages,
       so it can hold more than that. Use a multiple of 4Ki, such as 1Mi
   - {given: {container: {}, volume: {emptyDir: {medium: Memory, sizeLimit: 4Ki}}}, silent: true}
   - {given: {container: {}, volume: {emptyDir: {medium: Memory}}}, silent: true}

@@ -162,6 +162,24 @@ def test_replicas_with_a_token_are_evaluated_once(policy):
     assert evaluated(policy, *refused) == 3
 
 
+def test_the_mounts_of_a_token_get_its_stand_in(policy):
+    def mounting(volume, mount, **source):
+        message = with_volume(f"kube-api-access-{volume}", **source)
+        manifest = json.loads(message.pod.text)
+        manifest["spec"]["containers"][0] |= {
+            "volumeMounts": [{"name": f"kube-api-access-{mount}"}],
+            "resources": {"limits": {"memory": "100Mi"}},
+        }
+        message.pod.text = json.dumps(manifest)
+        return message
+
+    assert evaluated(policy, *(mounting(end, end, projected={}) for end in ("abcde", "fghij"))) == 1
+    ends = (("abcde", "abcde"), ("fghij", "fghij"), ("abcde", "fghij"))
+    in_memory = [mounting(*pair, emptyDir={"medium": "Memory"}) for pair in ends]
+    assert ["memory-volume-above-limit" in str(evaluate(one, policy)) for one in in_memory] == [True, True, False]
+    assert evaluated(policy, *in_memory) == 2
+
+
 def test_names_that_matter_are_told_apart(policy):
     assert evaluated(policy, pod(), pod(containers=("side", "app"))) == 2
     assert evaluated(policy, pod("web"), pod("Web"), pod(""), pod("a" * 254)) == 4

@@ -6,7 +6,7 @@ Requests are equal if the rules cannot tell them apart: those about the replicas
 import hashlib
 import threading
 from collections import OrderedDict
-from collections.abc import Callable
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from typing import Any, Final
 
@@ -29,7 +29,8 @@ _MAX_KNOWN: Final = 4096
 _GROWTH: Final = 16
 """About how many times larger than its text an object is, with its facts."""
 
-_VOLUMES: Final = ("pod", "spec", "volumes")
+_SPEC: Final = ("pod", "spec")
+_MOUNTS: Final = (*_SPEC, "containers", "volumeMounts", "name")
 
 
 class Memory:
@@ -117,13 +118,30 @@ def _relevant(message: pb.EvaluateRequest, request: Request, policy: Policy) -> 
 
 def _without_token(relevant: Relevant) -> tuple[Relevant, bytes]:
     """Give the volume with the token a stand-in if the compiler found that rules only show its name; return that."""
-    volumes = at(relevant.inputs, _VOLUMES)
-    if type(volumes) is list and relevant.is_only_shown((*_VOLUMES, "name")):
-        for number, volume in enumerate(volumes):
-            if TOKEN.fullmatch(name := text_at(volume, "name").encode(errors="replace")):
-                inputs = changed(relevant.inputs, (*_VOLUMES, number, "name"), _ANY_VOLUME)
-                return relevant._replace(inputs=inputs, key={**relevant.key, "pod": inputs["pod"]}), name
-    return relevant, b""
+    names = {steps: text_at(relevant.inputs, *steps) for steps in _volume_names(relevant.inputs)}
+    name = next((name for name in names.values() if TOKEN.fullmatch(name.encode(errors="replace"))), None)
+    places = [steps for steps in names if names[steps] == name]
+    paths = dict.fromkeys(tuple(step for step in steps if type(step) is str) for steps in places)
+    if name is None or not relevant.is_only_shown(*paths, _MOUNTS):
+        return relevant, b""
+    inputs = relevant.inputs
+    for steps in places:
+        inputs = changed(inputs, steps, _ANY_VOLUME)
+    key = {**relevant.key, "pod": inputs["pod"]}
+    if name.encode() in encoded(key):  # rules could compare it with that other place
+        return relevant, b""
+    return relevant._replace(inputs=inputs, key=key), name.encode()
+
+
+def _volume_names(inputs: Mapping[str, Any]) -> Iterator[tuple[str | int, ...]]:
+    """Yield the places where a Pod names a volume: in the list of volumes, and in the mounts of containers."""
+    spec = at(inputs, _SPEC)
+    for field, items in spec.items() if type(spec) is dict else ():
+        for index, item in enumerate(items if type(items) is list else ()):
+            if field == "volumes":
+                yield (*_SPEC, field, index, "name")
+            elif type(mounts := at(item, ("volumeMounts",))) is list:
+                yield from ((*_SPEC, field, index, "volumeMounts", number, "name") for number in range(len(mounts)))
 
 
 def _settings(message: pb.EvaluateRequest, policy: Policy) -> dict[str, Any]:
