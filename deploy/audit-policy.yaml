@@ -20,3 +20,4 @@ rules:
   resources:
   - {group: "", resources: [limitranges, resourcequotas, resourcequotas/status]}
   - {group: node.k8s.io, resources: [runtimeclasses]}
+  - {group: admissionregistration.k8s.io, resources: [mutatingadmissionpolicies]}

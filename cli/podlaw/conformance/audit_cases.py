@@ -4,7 +4,8 @@ import re
 import tempfile
 from collections import Counter
 from collections.abc import Iterable, Iterator
-from typing import Any, Final
+from itertools import chain
+from typing import IO, Any, Final
 
 import msgspec
 
@@ -15,6 +16,8 @@ from podlaw.conformance.audit_updates import ObjectHistory, is_object, requested
 from podlaw.conformance.format import CasesError
 from podlaw.conformance.limit_history import LimitHistory
 from podlaw.conformance.masking import Masking
+from podlaw.conformance.mutating_policies import MutatingPolicies, is_changed
+from podlaw.conformance.tags import tags_of
 from podlaw.engine import Policy
 from podlaw.manifests.json_path import at, changed, text_at
 
@@ -34,7 +37,8 @@ class AuditCases:
     """Makes cases, and counts in ``skipped`` the requests that cannot become one, by reason."""
 
     def __init__(self, policy: Policy, history: LimitHistory, version: str = "") -> None:
-        """Take the rules that decide what is masked, the limits before the log, and the version if it is known."""
+        """The rules decide what is masked; ``history`` has the limits before the log."""
+        self.policies = MutatingPolicies()
         self._policy = policy
         self._masking = Masking(policy)
         self._history = history
@@ -49,6 +53,7 @@ class AuditCases:
             objects = ObjectHistory(stored)
             for event in events:
                 self._history.add(event)
+                self.policies.add(event)
                 if event.is_by_api_server:
                     versions.update(re.findall(r"^kube-apiserver/v(\d+\.\d+)", event.user_agent))
                 if event.target.api_group or event.target.resource not in _INPUTS:
@@ -60,15 +65,32 @@ class AuditCases:
             minors = re.findall(r"^v?(\d+\.\d+)", self._version) if self._version else list(versions)
             if seen and len(minors) != 1:
                 raise CasesError(["name the version of the API server with --kubernetes, such as 1.35"])
-            pending.seek(0)
-            for line in pending:
+            for event in _events(pending):
+                if event.verb == "create" and not _has_webhook_change(event) and self._is_changed(event):
+                    self.policies.suspect(event)
+            for event in _events(pending):
                 try:
-                    yield self._case(msgspec.json.decode(line, type=Event), minors[0], objects)
+                    yield self._case(event, minors[0], objects)
                 except NotComparableError as error:
                     self.skipped[str(error)] += 1
 
+    def _is_changed(self, event: Event) -> bool:
+        """Whether an admitted object has changes that the limits do not explain; false if the log cannot tell."""
+        if not (event.has_succeeded and is_object(event.request_object) and is_object(event.response_object)):
+            return False
+        try:
+            states = self._history.candidates("limitranges", event.target.namespace, event)
+            classes = [inputs["runtimeClass"] for inputs in self._runtime_classes(event, "") if inputs]
+        except NotComparableError:
+            return False
+        return is_changed(event, chain.from_iterable(states), classes, self.policies.is_known_for(event))
+
     def _case(self, event: Event, minor: str, objects: ObjectHistory) -> dict[str, Any]:
         expect = _expectation(event)
+        if event.verb != "patch" and self._is_changed(event):
+            raise NotComparableError("something else changed the resources, such as a MutatingAdmissionPolicy")
+        if not event.has_succeeded and self.policies.may_apply(event):
+            raise NotComparableError("a MutatingAdmissionPolicy may have changed the object before it was rejected")
         old = None if event.verb == "create" else objects.before(event)
         settings = {"operation": "UPDATE"} if old else {}
         if event.target.subresource:
@@ -82,6 +104,7 @@ class AuditCases:
             "input": self._masking.masked(candidates[0]) | settings,
             "expect": expect,
             "source": "answered by an API server, from its audit log",
+            "tags": tags_of(candidates[0], expect),
         }
 
     def _inputs(self, event: Event, stage: str, old: Any) -> list[dict[str, Any]]:
@@ -120,10 +143,21 @@ def _is_admission(event: Event) -> bool:
     return event.target.subresource in ("", "resize") and event.verb in ("create", "update", "patch")
 
 
+def _events(file: IO[bytes]) -> Iterator[Event]:
+    file.seek(0)
+    return (msgspec.json.decode(line, type=Event) for line in file)
+
+
+def _has_webhook_change(event: Event) -> bool:
+    return any(
+        name.startswith("mutation.webhook.admission.k8s.io/") and re.search(r'"mutated": ?true', value)
+        for name, value in event.annotations.items()
+    )
+
+
 def _expectation(event: Event) -> dict[str, Any]:
-    for name, value in event.annotations.items():
-        if name.startswith("mutation.webhook.admission.k8s.io/") and re.search(r'"mutated": ?true', value):
-            raise NotComparableError("a mutating webhook changed the object")
+    if _has_webhook_change(event):
+        raise NotComparableError("a mutating webhook changed the object")
     status = event.response_object or event.response_status
     admission = None if event.has_succeeded else rejection(status)
     if not event.has_succeeded and (admission is None or is_about_other_fields(status)):

@@ -10,6 +10,8 @@ from podlaw.conformance.audit_cases import AuditCases
 from podlaw.conformance.audit_events import read_events
 from podlaw.conformance.format import CasesError
 from podlaw.conformance.limit_history import KINDS, LimitHistory
+from podlaw.conformance.mutating_policies import POLICY
+from podlaw.conformance.secret_fields import secrets_warning
 from podlaw.engine import Policy
 from podlaw.manifests.decoder import ManifestError, decode_file, encode
 from podlaw.manifests.documents import FILE
@@ -24,7 +26,9 @@ def record_audit_log(options: argparse.Namespace, policy: Policy) -> int:
     recorder = AuditCases(policy, history, options.kubernetes)
     try:
         if options.limits:
-            history.begin_with(_limits(options.limits))
+            limits = _limits(options.limits)
+            history.begin_with(limits)
+            recorder.policies.begin_with(limits)
         events = (event for name in dict.fromkeys(options.audit_log) for event in read_events(name, errors))
         for case in recorder.cases(events):
             count += 1
@@ -33,6 +37,8 @@ def record_audit_log(options: argparse.Namespace, policy: Policy) -> int:
         write_errors([*errors, *error.errors])
         return 2
     write_errors(errors)
+    if count and (warning := secrets_warning(policy)):
+        sys.stderr.write(f"{warning}\n")
     total = counted(count + recorder.skipped.total(), "request")
     sys.stderr.write(f"{total} for Pods and claims: {count} recorded, {recorder.skipped.total()} not rebuilt\n")
     for reason, times in recorder.skipped.most_common():
@@ -53,4 +59,4 @@ def _limits(file: Path) -> list[Any]:
 
 def _is_stored_limit(item: Any) -> bool:
     kind = text_at(item, "kind")
-    return kind == "RuntimeClass" or (kind in KINDS.values() and bool(text_at(item, "metadata", "namespace")))
+    return kind in ("RuntimeClass", POLICY) or (kind in KINDS.values() and bool(text_at(item, "metadata", "namespace")))

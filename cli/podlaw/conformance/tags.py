@@ -1,0 +1,134 @@
+"""Finds the tags of a case: what it checks, and which features of Kubernetes its input uses.
+
+The schema of the format describes each tag.
+"""
+
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any, Final
+
+from podlaw.manifests.json_path import at, text_at
+
+_CHECKS: Final = {
+    "admission": ("admission", "warnings", "limitRangerInject", "limitRangerCheck", "onNode.admitted"),
+    "validation": ("limitRangeValidation", "resourceQuotaValidation"),
+    "qos": ("qosClass", "onNode.qosClass"),
+    "totals": ("podRequests", "podLimits", "limitRangerPodRequests", "limitRangerPodLimits", "onNode.requests"),
+    "scheduling": ("scheduling", "onNode.fits"),
+    "memory-volumes": ("emptyDirMemorySize", "onNode.memoryVolumes"),
+    "oom-score": ("oomScoreAdj", "onNode.containers.oomScoreAdj"),
+    "cgroups": ("cgroup", "onNode.cgroup", "onNode.containers.cgroup"),
+    "local-storage": (
+        *("localStorageEviction", "localStorageEvictions", "localStorageEvicted"),
+        *("onNode.storageBudget", "onNode.evicted"),
+    ),
+    "ranking": ("ranking", "evicted", "skipped", "rankingTies", "evictionOrder", "onNode.ranks"),
+    "node-pressure": ("configError", "thresholds", "steps", "nodeConditions", "onNode.evicted"),
+    "whole-call": ("onNode", "evictionOrder"),
+}
+"""The facets, and parts of them, by the tag that they give a case."""
+
+_INPUTS: Final = {
+    "limit-ranges": ("limitRanges",),
+    "quotas": ("resourceQuotas",),
+    "volume-claims": ("persistentVolumeClaim",),
+    "overhead": ("runtimeClass",),
+    "assumed-usage": ("assumedUsage",),
+    "feature-gates": ("kubeletConfig", "featureGates"),
+}
+_POD_FIELDS: Final = {"pod-level-resources": "resources", "overhead": "overhead"}
+_AMOUNT_LISTS: Final = frozenset(
+    {"requests", "limits", "overhead", "podFixed", "capacity", "allocatable", "hard", "used"}
+    | {"min", "max", "default", "defaultRequest", "maxLimitRequestRatio"}
+)
+_PLAIN_AMOUNT: Final = re.compile(r"\d{1,15}m?|\d{1,12}(k|Ki)|\d{1,9}Mi?|\d{1,6}Gi?|\d{1,3}Ti?", re.ASCII)
+_STATIC: Final = ("kubernetes.io/config.mirror", "kubernetes.io/config.source")
+_MAX_USER_PRIORITY: Final = 1_000_000_000
+
+
+def tags_of(given: Mapping[str, Any], expect: Mapping[str, Any]) -> list[str]:
+    """Return the sorted tags for the input and the answers of a case; the input can be damaged."""
+    checked = set(_checked(expect))
+    tags = {tag for tag, facets in _CHECKS.items() if not checked.isdisjoint(facets)}
+    tags |= {tag for tag, path in _INPUTS.items() if at(given, path)}
+    if given.get("operation") == "UPDATE":
+        tags.add("updates")
+    if given.get("subresource") == "resize":
+        tags.add("resize")
+    for pod in (given.get("pod"), given.get("oldPod"), *_items(given.get("nodePods"))):
+        tags.update(_of_pod(pod))
+    for name, value in given.items():
+        if name not in ("summary", "summaryAfterReclaim", "steps"):
+            tags.update(_of_amounts(value))
+    return sorted(tags)
+
+
+def _checked(expect: Mapping[str, Any]) -> Iterator[str]:
+    yield from expect
+    yield from (f"onNode.{part}" for part in _fields(expect.get("onNode")))
+    for container in _fields(at(expect, ("onNode", "containers"))).values():
+        yield from (f"onNode.containers.{part}" for part in _fields(container))
+
+
+def _of_pod(pod: Any) -> Iterator[str]:
+    spec = _fields(at(pod, ("spec",)))
+    yield from (tag for tag, field in _POD_FIELDS.items() if spec.get(field) is not None)
+    for container in _items(spec.get("initContainers")):
+        yield "sidecars" if text_at(container, "restartPolicy") == "Always" else "init-containers"
+    if _is_resizing(pod):
+        yield "resize"
+    priority = spec.get("priority")
+    if (
+        (isinstance(priority, int) and priority > _MAX_USER_PRIORITY)
+        or text_at(spec, "priorityClassName").startswith("system-")
+        or any(at(pod, ("metadata", "annotations", name)) not in (None, "api") for name in _STATIC)
+    ):
+        yield "critical-pods"
+
+
+def _is_resizing(pod: Any) -> bool:
+    """Whether the status of a Pod shows a resize, or other amounts than its spec."""
+    status = _fields(at(pod, ("status",)))
+    if any(text_at(condition, "type").startswith("PodResize") for condition in _items(status.get("conditions"))):
+        return True
+    for field, statuses in (("containers", "containerStatuses"), ("initContainers", "initContainerStatuses")):
+        requests = {
+            text_at(container, "name"): at(container, ("resources", "requests")) or {}
+            for container in _items(at(pod, ("spec", field)))
+        }
+        for container in _items(status.get(statuses)):
+            amounts = at(container, ("allocatedResources",)), at(container, ("resources", "requests"))
+            if any(held and held != requests.get(text_at(container, "name")) for held in amounts):
+                return True
+    return False
+
+
+def _of_amounts(value: Any) -> Iterator[str]:
+    for item in _items(value):
+        yield from _of_amounts(item)
+    for key, inner in _fields(value).items():
+        if key in _AMOUNT_LISTS and isinstance(inner, dict):
+            for resource, amount in inner.items():
+                yield from _of_amount(resource, amount)
+        elif key == "sizeLimit":
+            yield from _of_amount("", inner)
+        elif isinstance(inner, dict | list):
+            yield from _of_amounts(inner)
+
+
+def _of_amount(resource: str, amount: Any) -> Iterator[str]:
+    is_plain = isinstance(amount, str) and _PLAIN_AMOUNT.fullmatch(amount)
+    if not is_plain or (amount.endswith("m") and not resource.endswith("cpu")):
+        yield "unusual-quantities"
+    if "hugepages-" in resource and amount != "0":  # every real Node lists them with 0
+        yield "huge-pages"
+    elif re.search(r"\..*/", resource) and not resource.startswith("count/") and ".storageclass." not in resource:
+        yield "extended-resources"
+
+
+def _items(value: Any) -> list[Any]:
+    return value if isinstance(value, list) else []
+
+
+def _fields(value: Any) -> dict[str, Any]:
+    return value if isinstance(value, dict) else {}
