@@ -7,7 +7,7 @@ import argparse
 import json
 import sys
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from copy import deepcopy
 from functools import partial
 from typing import Any, Final
@@ -15,6 +15,7 @@ from typing import Any, Final
 from podlaw.api import load_rules, node_state
 from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
+from recorder.chain import OF_KUBELET, Kubernetes, admitted, ask, runtime_class
 from recorder.differential import kubelets, texts, usage
 from recorder.differential.draw import Draw, Object
 from recorder.differential.generator import MINORS
@@ -22,13 +23,11 @@ from recorder.differential.limit_ranges import limit_ranges
 from recorder.differential.nodes import node
 from recorder.differential.pods import pod
 from recorder.differential.recorders import RecorderError, Recorders, build
-from recorder.differential.scope import in_scope
 
 _MAX_SHOWN: Final = 10
 _ATTEMPTS: Final = 3
 """How often a Pod is drawn until Kubernetes admits it: a rejected one tests little here."""
 
-_OF_KUBELET: Final = ("qosClass", "podRequests", "podLimits", "oomScoreAdj", "cgroup", "emptyDirMemorySize")
 _THRESHOLD: Final = {"evictionHard": {"memory.available": "10%"}}
 _CRITICAL: Final = 2_000_000_000
 _FIGURES: Final = {
@@ -38,17 +37,8 @@ _FIGURES: Final = {
 }
 """The figures that generated statistics may lack. If all Pods do, podlaw must answer "unknown"."""
 
-Kubernetes = Callable[..., Object]
 Pair = tuple[str, Any, Any]
 """What is compared, Kubernetes' answer, and podlaw's."""
-
-
-def _ask(recorders: Recorders, minor: str, given: Object, *facets: str) -> Object:
-    line = json.dumps({"id": "triple", "kubernetes": minor, "input": given, "facets": facets}).encode()
-    (answer,) = recorders.answers(minor, [line])
-    if "expect" not in answer:
-        raise RecorderError(f"{answer.get('error')} at: {line.decode()}")
-    return dict(answer["expect"])
 
 
 def _written(draw: Draw, name: str) -> Object:
@@ -56,31 +46,6 @@ def _written(draw: Draw, name: str) -> Object:
     made["metadata"] |= {"name": name, "uid": texts.uid(draw)}
     made["spec"]["priority"] = draw.choice((0, 0, 0, 0, 1000, -10, _CRITICAL))
     return made
-
-
-def _runtime_class(written: Object) -> Object:
-    """Return the input with the RuntimeClass of a Pod that names one and has no overhead; both sides get it."""
-    if "runtimeClassName" not in written["spec"] or written["spec"].get("overhead"):
-        return {}
-    return {"runtimeClass": {"metadata": {"name": written["spec"]["runtimeClassName"]}}}
-
-
-def _admitted(kubernetes: Kubernetes, written: Object, ranges: list[Object]) -> tuple[bool | None, Object]:
-    """Return whether Kubernetes admits a Pod (None if that is out of scope), and the Pod as the kubelet reads it."""
-    answer = kubernetes({"pod": written, "limitRanges": ranges, **_runtime_class(written)}, "admission", "qosClass")
-    if not answer["admission"]["allowed"]:
-        return in_scope(answer["admission"])[0].get("allowed"), {}
-    stored, resources = deepcopy(written), answer["admission"]["resources"]
-    for field in ("containers", "initContainers"):
-        for container in stored["spec"].get(field, ()):
-            container["resources"] = resources[field][container["name"]]
-    if resources["pod"]:
-        stored["spec"]["resources"] = resources["pod"]
-        if ranges:  # the API server sets its defaults again when it decodes the stored Pod
-            stored = _admitted(kubernetes, stored, [])[1]
-            if not stored:
-                return None, {}
-    return True, stored | {"status": {"qosClass": answer["qosClass"]}}
 
 
 def compared(draw: Draw, minor: str, kubernetes: Kubernetes) -> Iterator[Pair]:
@@ -91,11 +56,11 @@ def compared(draw: Draw, minor: str, kubernetes: Kubernetes) -> Iterator[Pair]:
         draw.limits.clear()
         written = _written(draw, "subject")
         ranges = limit_ranges(draw, "Pod")
-        allowed, stored = _admitted(kubernetes, written, ranges)
+        allowed, stored = admitted(kubernetes, written, ranges)
         if allowed:
             break
     drawn = [_written(draw, f"other-{number}") for number in range(draw.randint(0, 3))]
-    others = [(other, kept) for other in drawn if (kept := _admitted(kubernetes, other, [])[1])]
+    others = [(other, kept) for other in drawn if (kept := admitted(kubernetes, other, [])[1])]
     sent = [other for other, _ in others]
     state = {"node": node(draw), "kubeletConfig": kubelets.of_cgroups(draw) | _THRESHOLD}
     state |= {"diskInfo": kubelets.disk_info(draw), "summary": usage.of_node(draw, sent, 0)}
@@ -106,7 +71,7 @@ def compared(draw: Draw, minor: str, kubernetes: Kubernetes) -> Iterator[Pair]:
         yield "admitted", allowed, verdict.allowed
     if allowed:
         given = {**state, "stored": True, "pod": stored, "nodePods": [kept for _, kept in others]}
-        yield from _resources(kubernetes(given, "scheduling", *_OF_KUBELET), stored, verdict.on_node)
+        yield from _resources(kubernetes(given, "scheduling", *OF_KUBELET), stored, verdict.on_node)
         yield from _eviction(
             kubernetes, {**state, "nodePods": [*(kept for _, kept in others), stored]}, verdict.on_node
         )
@@ -124,7 +89,7 @@ def _podlaw(draw: Draw, minor: str, triple: Object) -> pb.Verdict:
     state.only_pod = draw.chance(0.9)
     subject, *ranges = (pb.KubernetesObject(text=json.dumps(value)) for value in (written, *triple["limitRanges"]))
     request = pb.EvaluateRequest(pod=subject, limit_ranges=ranges, node=state, kubernetes=minor)
-    if given := _runtime_class(written):
+    if given := runtime_class(written):
         request.runtime_class.text = json.dumps(given["runtimeClass"])
     return evaluate(request, load_rules()).verdict
 
@@ -204,7 +169,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
         recorders = Recorders(build(minors))
         for number in range(options.count):
             seed, minor = f"{options.seed}/{number}", minors[number % len(minors)]
-            for part, expected, answered in compared(Draw(seed), minor, partial(_ask, recorders, minor)):
+            for part, expected, answered in compared(Draw(seed), minor, partial(ask, recorders, minor)):
                 if part in ("admitted", "class", "fits", "evicted", "check", "all ranks known"):
                     outcomes[f"{part}: {expected}"] += 1
                 if expected != answered:

@@ -6,6 +6,7 @@ import pytest
 
 from podlaw.conformance.comparison import differences
 from podlaw.conformance.facets import expectation
+from podlaw.conformance.whole_call import local_call
 from tests.conftest import EVERY
 from tests.places import CASES
 from tests.recorded import recorded
@@ -16,7 +17,9 @@ FILES = sorted(CASES.glob("*.jsonl"))
 def differing(policy, case):
     """Compare every facet that was recorded, whichever the policy claims to answer."""
     facets = sorted(case.expect)
-    answered = expectation({"input": case.input, "kubernetes": case.kubernetes}, facets, policy.evaluate)
+    answered = expectation(
+        {"input": case.input, "kubernetes": case.kubernetes}, facets, policy.evaluate, local_call(policy)
+    )
     for facet in facets:
         for found in differences(facet, case.expect[facet], answered[facet], case.expect):
             yield f"{case.id} {found}"

@@ -78,7 +78,7 @@ def test_the_command_survives_any_id(podlaw, file, name):
     printing = f"printf '%s\\0' {again}"
     split = subprocess.run(["/bin/bash", "-c", printing], capture_output=True, check=True, timeout=60)
     words = split.stdout.decode().split("\0")[:-1]
-    assert words[:2] == ["podlaw", "replay"]
+    assert words[:3] == ["podlaw", "cases", "replay"]
     assert last(podlaw(*words[1:])) == "0 passed, 1 failed"
 
 

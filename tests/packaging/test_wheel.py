@@ -6,7 +6,7 @@ from zipfile import ZipFile
 import pytest
 
 from tests.packaging.running import run
-from tests.places import ROOT
+from tests.places import CASES, ROOT
 
 pytestmark = pytest.mark.wheel
 
@@ -21,9 +21,18 @@ def sources(folder):
     return set(run(ROOT / folder, "git", "ls-files", "--cached", "--others", "--exclude-standard").splitlines())
 
 
-def test_it_has_the_code_and_the_rules_and_nothing_else(files):
+def test_it_has_the_code_the_rules_and_the_cases_and_nothing_else(files):
+    cases = {f"podlaw/conformance/shipped/{file.name}.gz" for file in CASES.glob("*.jsonl")}
     code = {f"podlaw/{name}" for part in ("engine", "proto", "server", "cli") for name in sources(f"{part}/podlaw")}
-    assert files == code | {f"podlaw/rules/{name}" for name in sources("rules")} | (sources("compat") - {"README.md"})
+    assert files == code | cases | {f"podlaw/rules/{name}" for name in sources("rules")} | (
+        sources("compat") - {"README.md"}
+    )
+
+
+def test_the_cases_add_little(wheel):
+    with ZipFile(wheel) as archive:
+        installed = sum(file.file_size for file in archive.infolist() if "/shipped/" in file.filename)
+    assert installed < 2 * 1024 * 1024
 
 
 def test_it_shares_no_folder_with_other_packages(files):

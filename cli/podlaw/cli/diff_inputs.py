@@ -9,6 +9,7 @@ from podlaw.cli.cases.changes import title
 from podlaw.cli.project import settings_for
 from podlaw.conformance.facets import CaseError, Question
 from podlaw.conformance.format import Case, read_cases
+from podlaw.conformance.whole_call import CALL_FACETS
 from podlaw.engine import Policy, Request, RequestError, UnsupportedRequest, Verdict
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.notices import in_unit
@@ -76,4 +77,6 @@ def _of_case(case: Case, policy: Policy) -> Iterator[Supplied]:
     for facet in case.expect:
         with suppress(CaseError, RequestError, UnsupportedRequest):
             question.answer(facet)
-    return (Supplied(title(case.input), request) for request in asked)
+    yield from (Supplied(title(case.input), request) for request in asked)
+    if not CALL_FACETS.keys().isdisjoint(case.expect):
+        yield Supplied(title(case.input), None, unchecked="what happens on the node; `podlaw cases replay` compares it")

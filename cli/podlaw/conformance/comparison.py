@@ -8,7 +8,7 @@ import math
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from decimal import Decimal
-from itertools import groupby
+from itertools import groupby, zip_longest
 from typing import Any, Final
 
 _CLOSE: Final = 1e-6
@@ -17,6 +17,7 @@ _KEEPS_ORDER: Final = 12
 
 _ANNOTATION: Final = "LimitRanger plugin set: "
 _ABSENT: Final = "(absent)"
+_AMOUNTS: Final = ("requests", "limits", "memoryVolumes")
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,12 +32,12 @@ class Difference:
 def differences(facet: str, recorded: Any, answered: Any, expect: Mapping[str, Any]) -> list[Difference]:
     """Return where the answer to a facet differs from the recorded one; ``expect`` contains all recorded facets.
 
-    In ``admission`` and ``steps``, only the recorded parts are compared.
+    In ``admission``, ``steps``, ``onNode`` and ``evictionOrder``, only the recorded parts are compared.
     """
     try:
         same = _NORMAL.get(facet, _as_it_is)
         return list(_differing(facet, *same(recorded, answered, expect)))
-    except (AttributeError, KeyError, TypeError, ValueError, IndexError):  # an answer of another shape
+    except (AttributeError, LookupError, StopIteration, TypeError, ValueError):  # an answer of another shape
         return [Difference(facet, _text(recorded), _text(answered))]
 
 
@@ -91,6 +92,9 @@ def _clauses(text: str) -> Any:
 
 
 def _admission(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
+    if any(isinstance(error, dict) and not error["type"] for error in recorded.get("errors", ())):
+        errors = [error | {"type": ""} if isinstance(error, dict) else error for error in answered["errors"]]
+        answered = answered | {"errors": errors}  # the short answer of the service has no types
     pair = _admitted(recorded, recorded), _admitted(answered, recorded)
     if recorded.get("distinctErrors") or answered.get("distinctErrors"):
         for parts in pair:
@@ -172,7 +176,38 @@ def _step(value: Any, recorded: Any) -> dict[str, Any]:
     return parts
 
 
+def _on_node(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
+    return recorded, _recorded_parts(answered, recorded, "")
+
+
+def _recorded_parts(value: Any, recorded: Any, name: str) -> Any:
+    """Return a value without the keys that were not recorded; lists of amounts stay whole."""
+    if name in _AMOUNTS or not isinstance(value, dict) or not isinstance(recorded, dict):
+        return value
+    return {
+        key: _recorded_parts(value[key], part, "" if name == "containers" else key)
+        for key, part in recorded.items()
+        if key in value
+    }
+
+
+def _eviction_order(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
+    """Return each order that differs as one string, from the first place that differs."""
+    before, now = {}, {}
+    for signal, pods in recorded.items():
+        if signal not in answered:
+            before[signal] = pods
+        elif (others := answered[signal]) != pods:
+            start = next(place for place, (a, b) in enumerate(zip_longest(pods, others)) if a != b)
+            before[signal], now[signal] = (
+                f"from place {start + 1}: {', '.join(order[start:]) or 'none'}" for order in (pods, others)
+            )
+    return before, now
+
+
 _NORMAL: Final[dict[str, Normal]] = {
+    "onNode": _on_node,
+    "evictionOrder": _eviction_order,
     "admission": _admission,
     "warnings": _unordered,
     "limitRangerInject": _injection,

@@ -1,7 +1,9 @@
 """Reads case files: JSON Lines that match the schema of the format, with size limits."""
 
+import gzip
 import hashlib
 import json
+import zlib
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from importlib.resources import files
@@ -10,7 +12,9 @@ from typing import Any, Final
 
 from jsonschema import Draft7Validator
 
+from podlaw.conformance.corpus import SHIPPED, shipped_files
 from podlaw.conformance.masking import evenly_masked
+from podlaw.conformance.tags import tags_of
 from podlaw.engine.syntax.yaml_reader import Limits
 from podlaw.manifests.decoder import ManifestError, decode
 
@@ -24,6 +28,11 @@ _SHOWN: Final = 300
 SCHEMA: Final[dict[str, Any]] = json.loads(files("podlaw.conformance").joinpath("case.schema.json").read_text("utf-8"))
 FACETS: Final = frozenset(SCHEMA["properties"]["expect"]["properties"])
 """The facets that the format knows."""
+
+TAGS: Final[dict[str, str]] = {
+    tag["const"]: tag["description"] for tag in SCHEMA["properties"]["tags"]["items"]["anyOf"] if "const" in tag
+}
+"""The tags that the format knows, with their meanings."""
 
 _VALIDATOR: Final = Draft7Validator(SCHEMA)
 
@@ -42,6 +51,8 @@ class Case:
     file: str
     line: int
     time: str = ""
+    tags: frozenset[str] = frozenset()
+    note: str = ""
 
     @property
     def place(self) -> str:
@@ -59,20 +70,21 @@ class CasesError(Exception):
     """Case files or options that cannot be used, with a text for every error found."""
 
     def __init__(self, errors: list[str]) -> None:
-        """Take the errors."""
         super().__init__("\n".join(errors))
         self.errors = errors
 
 
 def read_cases(paths: Iterable[Path]) -> list[Case]:
-    """Return the cases of files, and of the ``.jsonl`` files in folders, in order.
+    """Return the cases of files, and of the ``.jsonl`` files in folders, in order; ``.gz`` files are decompressed.
+
+    ``shipped`` names the cases that come with podlaw, unless the working directory has cases under this name.
 
     :raises CasesError: if a file cannot be read, a line is not a case, or an id is used twice.
     """
     found: dict[str, Case] = {}
     errors: list[str] = []
-    for file in _files(paths, errors):
-        for case in _cases(file, errors):
+    for name, file in _files(paths, errors):
+        for case in _cases(name, file, errors):
             before = found.setdefault(case.id, case)
             if before is not case:
                 errors.append(f"{case.place}: the id {case.id[:_SHOWN]!r} is that of {before.place}, too")
@@ -87,32 +99,43 @@ def read_cases(paths: Iterable[Path]) -> list[Case]:
     return list(found.values())
 
 
-def _files(paths: Iterable[Path], errors: list[str]) -> Iterator[Path]:
+def _files(paths: Iterable[Path], errors: list[str]) -> Iterator[tuple[str, Path]]:
+    """Yield each file with the name by which a command finds it again."""
     for path in paths:
-        if not path.is_dir():
-            yield path
-            continue
-        inside = sorted(path.glob("*.jsonl"))
-        if not inside:
+        if inside := sorted(path.glob("*.jsonl")) or sorted(path.glob("*.jsonl.gz")):
+            yield from ((str(file), file) for file in inside)
+        elif shipped := _shipped(path):
+            yield from shipped
+        elif path.is_dir():
             errors.append(f"{path}: has no .jsonl file")
-        yield from inside
+        else:
+            yield str(path), path
 
 
-def _cases(file: Path, errors: list[str]) -> Iterator[Case]:
+def _shipped(path: Path) -> list[tuple[str, Path]]:
+    if path.parts[:1] != (SHIPPED,) or path.is_file():
+        return []
+    return [(name, file) for name, file in shipped_files().items() if str(path) in (SHIPPED, name)]
+
+
+def _cases(name: str, file: Path, errors: list[str]) -> Iterator[Case]:
+    is_checked = name != str(file)  # podlaw's tests check the shipped cases, which takes longer than to read them
     try:
-        with file.open("rb") as stream:
+        with gzip.open(file) if file.suffix == ".gz" else file.open("rb") as stream:
             number = 0
             while line := stream.readline(LINE.size + 2):
                 number += 1
                 if line.strip():
-                    yield from _case(line, str(file), number, errors)
+                    yield from _case(line, name, number, errors, is_checked=is_checked)
                 if len(line) > LINE.size + 1:
                     return  # the start of the next line is unknown
     except OSError as error:
-        errors.append(f"{file}: {error.strerror or 'cannot be read'}")
+        errors.append(f"{name}: {error.strerror or error}")
+    except (EOFError, zlib.error) as error:
+        errors.append(f"{name}: cannot be decompressed: {error}")
 
 
-def _case(line: bytes, file: str, number: int, errors: list[str]) -> Iterator[Case]:
+def _case(line: bytes, file: str, number: int, errors: list[str], *, is_checked: bool) -> Iterator[Case]:
     try:
         value = decode(line, LINE)
     except ManifestError as error:
@@ -120,13 +143,22 @@ def _case(line: bytes, file: str, number: int, errors: list[str]) -> Iterator[Ca
         return
     if "auditID" in value:
         raise CasesError([f"{file}: this is an audit log: make cases of it with `podlaw cases record --audit-log`"])
-    wrong = next(_VALIDATOR.iter_errors(value), None)
+    wrong = None if is_checked else next(_VALIDATOR.iter_errors(value), None)
     if wrong is not None:
         place = ".".join(map(str, wrong.absolute_path)) or "the case"
-        errors.append(f"{file}:{number}: {place}: {wrong.message[:_SHOWN]}")
+        text = unknown_tag(wrong.instance) if place.startswith("tags.") else wrong.message[:_SHOWN]
+        errors.append(f"{file}:{number}: {place}: {text}")
         return
     inputs = evenly_masked(value["input"]) if "time" in value else value["input"]
-    yield Case(value["id"], value["kubernetes"], inputs, value["expect"], file, number, value.get("time", ""))
+    tags = frozenset((*value.get("tags", ()), *(() if is_checked else tags_of(inputs, value["expect"]))))
+    time, note = value.get("time", ""), value.get("note", "")
+    yield Case(value["id"], value["kubernetes"], inputs, value["expect"], file, number, time, tags, note)
+
+
+def unknown_tag(tag: object) -> str:
+    """Return the message for a tag that is neither known nor the user's own."""
+    known = ", ".join(sorted(TAGS))
+    return f"the tag {repr(tag)[:_SHOWN]} is unknown; expected one of {known}, or x-NAME that a case lists"
 
 
 def in_shard(case: Case, shard: int, shards: int) -> bool:

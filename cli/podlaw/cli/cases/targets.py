@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, closing, contextmanager
 from functools import partial
 
-from podlaw.cli.cases.remote import by_server
+from podlaw.cli.cases.remote import by_server, server_call
 from podlaw.cli.connecting import connection_for
 from podlaw.cli.output.text import printable
 from podlaw.cli.remote_client import RemoteClient
@@ -19,6 +19,7 @@ from podlaw.conformance.dry_runs import DryRuns
 from podlaw.conformance.format import Case, CasesError
 from podlaw.conformance.program import Program
 from podlaw.conformance.replaying import Target, TargetError, evaluated
+from podlaw.conformance.whole_call import local_call
 from podlaw.engine import Policy
 from podlaw.manifests.names import counted
 
@@ -45,9 +46,10 @@ def opened_target(options: argparse.Namespace, cases: Sequence[Case]) -> Iterato
             yield target.outcome
     elif options.server:
         with RemoteClient.of(options) as client:
-            yield partial(evaluated, ask=by_server(client))
+            yield partial(evaluated, ask=by_server(client), call=server_call(client))
     else:
-        yield partial(evaluated, ask=Policy.load(rules_folder(options.rules)).evaluate)
+        policy = Policy.load(rules_folder(options.rules))
+        yield partial(evaluated, ask=policy.evaluate, call=local_call(policy))
 
 
 def _cluster(options: argparse.Namespace, cases: Sequence[Case]) -> DryRuns:

@@ -6,6 +6,7 @@ from typing import Any, Final
 
 from podlaw.cli.rules_folder import rules_folder
 from podlaw.conformance.facets import FACETS, CaseError, expectation
+from podlaw.conformance.whole_call import local_call
 from podlaw.engine import Policy, UnsupportedRequest
 from podlaw.manifests.decoder import ManifestError, decode, encode
 
@@ -43,5 +44,5 @@ def _answered(case: dict[str, Any], policy: Policy) -> dict[str, Any]:
     if not isinstance(case.get("input"), dict) or not isinstance(facets, list):
         raise CaseError("a case has an `input` object and a `facets` list")
     unknown = [str(facet) for facet in facets if facet not in FACETS]
-    expect = expectation(case, [facet for facet in facets if facet in FACETS], policy.evaluate)
+    expect = expectation(case, [facet for facet in facets if facet in FACETS], policy.evaluate, local_call(policy))
     return {"expect": expect, "error": f"not supported yet: {', '.join(unknown)}"} if unknown else {"expect": expect}

@@ -12,7 +12,11 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
     options.where(parser)
     parser.add_argument(
-        "cases", metavar="CASES", nargs="+", type=options.path, help="case files, or folders of .jsonl files"
+        "cases",
+        metavar="CASES",
+        nargs="+",
+        type=options.path,
+        help="case files, folders of .jsonl files, or `shipped` for the cases that come with podlaw",
     )
     options.kubernetes(parser, "only cases of this minor")
     for name, metavar, what in (
@@ -22,6 +26,11 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         ("facets", "NAMES", "only these facets, separated by commas"),
     ):
         parser.add_argument(f"--{name}", metavar=metavar, action=options.StoreGiven, default="", help=what)
+    for name, what in (
+        ("tags", "only cases with one of these tags, separated by commas"),
+        ("exclude-tags", "no cases with one of these tags"),
+    ):
+        parser.add_argument(f"--{name}", metavar="TAGS", type=_tags, action="extend", default=[], help=what)
     options.shard(parser, "only part I of N, by the ids alone")
     parser.add_argument(
         "--show", metavar="N", type=options.whole(0), default=10, help="how many cases to show (default: %(default)d)"
@@ -50,6 +59,10 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     )
 
 
+def _tags(value: str) -> list[str]:
+    return [options.text(tag.strip()) for tag in value.split(",")]
+
+
 def _command(value: str) -> str:
     try:
         options.text("".join(shlex.split(value)[:1]))
@@ -62,5 +75,8 @@ COMMAND: Final = Command(
     "replay",
     "compare answers with recorded cases",
     add_arguments,
-    ("podlaw cases replay tests/cases", "podlaw cases replay cases.jsonl --server 127.0.0.1:50051"),
+    (
+        "podlaw cases replay shipped --tags whole-call",
+        "podlaw cases replay cases.jsonl --server 127.0.0.1:50051",
+    ),
 )

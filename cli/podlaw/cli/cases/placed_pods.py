@@ -1,0 +1,32 @@
+"""Finds the node on which ``podlaw evaluate`` places each Pod of some manifests, so that a case can contain it."""
+
+from typing import Any
+
+from podlaw.answers.local_client import LocalClient
+from podlaw.answers.pipeline import single_answers
+from podlaw.answers.placement import with_nodes
+from podlaw.conformance.whole_call import node_input
+from podlaw.engine import Policy
+from podlaw.manifests.documents import Documents
+from podlaw.messages.request import engine_request
+from podlaw.v1 import policy_pb2 as pb
+
+
+def node_inputs(documents: Documents, policy: Policy, kubernetes: str) -> dict[int, dict[str, Any]]:
+    """Return the Pod and the state of its node as the input of a case, by the ``id`` of each subject that has one."""
+    client = LocalClient(policy)
+    calls: dict[str, pb.EvaluateRequest] = {}
+
+    def ask(message: pb.EvaluateRequest) -> pb.EvaluateResponse:
+        response = client.ask(message)
+        if response.verdict.HasField("on_node"):
+            calls.setdefault(response.verdict.on_node.node_name, message)
+        return response
+
+    found = {}
+    for answer in with_nodes(single_answers(documents, pb.EvaluateRequest(kubernetes=kubernetes), ask), documents, ask):
+        if answer.verdict is not None and (message := calls.get(answer.verdict.on_node.node_name)):
+            inputs = engine_request(message, policy).inputs
+            found[id(answer.subject)] = {"pod": inputs["pod"], **node_input(inputs, message.node)}
+        calls.clear()
+    return found

@@ -1,0 +1,79 @@
+"""Converts the inputs of a case to a request of the service."""
+
+from collections.abc import Mapping
+from typing import Any, Final
+
+from google.protobuf import json_format
+
+from podlaw.engine import Request
+from podlaw.manifests.decoder import encode
+from podlaw.v1 import policy_pb2 as pb
+
+_FIELDS: Final = {
+    "pod": "pod",
+    "persistentVolumeClaim": "persistent_volume_claim",
+    "oldPod": "old_object",
+    "oldPersistentVolumeClaim": "old_object",
+    "namespace": "namespace",
+    "owner": "owner",
+    "priorityClass": "priority_class",
+    "runtimeClass": "runtime_class",
+}
+_DOCUMENTS: Final = {
+    "summary": "summary",
+    "kubeletConfig": "kubelet_config",
+    "summaryAfterReclaim": "summary_after_reclaim",
+}
+_OTHERS: Final = frozenset({"limitRanges", "resourceQuotas", "time", "user"})
+_OPERATIONS: Final = {"CREATE": pb.OPERATION_CREATE, "UPDATE": pb.OPERATION_UPDATE}
+
+
+def request_message(request: Request) -> pb.EvaluateRequest:
+    """Return the message for a request; objects are sent as JSON manifests."""
+    message = pb.EvaluateRequest(
+        kubernetes=request.kubernetes,
+        operation=_OPERATIONS[request.operation],
+        subresource=request.subresource,
+        question=request.question,
+        limit_ranges=_objects(request, "limitRanges"),
+        resource_quotas=_objects(request, "resourceQuotas"),
+        time=request.inputs.get("time", ""),
+        user=pb.User(**request.inputs["user"]) if "user" in request.inputs else None,
+    )
+    for name, field in _FIELDS.items():
+        if name in request.inputs:
+            getattr(message, field).manifest = encode(request.inputs[name])
+    state = {name: value for name, value in request.inputs.items() if name not in (*_FIELDS, *_OTHERS)}
+    if state:
+        _write_state(message.node, state)
+    if request.question:
+        message.node.stored = True  # a case has the Pods as the rules about nodes get them
+    return message
+
+
+def _objects(request: Request, name: str) -> list[pb.KubernetesObject]:
+    return [pb.KubernetesObject(manifest=encode(value)) for value in request.inputs.get(name, ())]
+
+
+def _write_state(state: pb.NodeState, inputs: Mapping[str, Any]) -> None:
+    """Write the state of a node into a message; inputs without a field of their own go into ``memories``."""
+    state.SetInParent()
+    for name, value in inputs.items():
+        match name:
+            case "node":
+                state.node.manifest = encode(value)
+            case "nodePods":
+                state.pods.extend(pb.KubernetesObject(manifest=encode(pod)) for pod in value)
+            case "diskInfo":
+                state.disk_info.SetInParent()
+                json_format.ParseDict(value, state.disk_info)
+            case "signal" | "at":
+                setattr(state, name, value)
+            case "assumedUsage":
+                state.assumed_usage.update(value)
+            case "fillIn":
+                state.fill_in = value
+            case "summary" | "kubeletConfig" | "summaryAfterReclaim":
+                setattr(state, _DOCUMENTS[name], encode(value).decode())
+            case _:
+                state.memories[name] = encode(value).decode()

@@ -1,0 +1,125 @@
+"""The facets of ``Evaluate(Pod, LimitRanges, NodeState)``, and the conversions between that call and a case."""
+
+from collections import defaultdict
+from collections.abc import Callable, Mapping
+from functools import partial
+from typing import Any, Final
+
+from google.protobuf.json_format import ParseError
+
+from podlaw.conformance.request_messages import request_message
+from podlaw.engine import FieldViolation, Policy, Request, RequestError
+from podlaw.messages.evaluation import evaluate
+from podlaw.messages.facets import ON_NODE
+from podlaw.messages.request import admission_inputs
+from podlaw.v1 import policy_pb2 as pb
+
+Call = Callable[[pb.EvaluateRequest], pb.EvaluateResponse]
+
+EVICTION_ORDER: Final = "evictionOrder"
+
+NODE_OBJECTS: Final = ("node", "nodePods", "summary", "summaryAfterReclaim", "kubeletConfig")
+"""The inputs that a cluster prints about a node."""
+
+_SETTINGS: Final = frozenset({"operation", "subresource", "stored", "detectLayout", "steps", "memories"})
+"""The keys of a case's input that are not inputs of the rules."""
+
+_DECISIONS: Final = {pb.DECISION_YES: True, pb.DECISION_NO: False}
+_NO_LIMIT: Final = "max"
+
+
+def local_call(policy: Policy, is_cancelled: Callable[[], bool] | None = None) -> Call:
+    """Return a function that answers calls in this process."""
+    return partial(evaluate, policy=policy, is_cancelled=is_cancelled)
+
+
+def message_for(given: Mapping[str, Any], kubernetes: str, facet: str) -> pb.EvaluateRequest:
+    """Return the call that answers a facet of a case; raise :class:`RequestError` if the input is not one."""
+    if facet == ON_NODE and "pod" not in given:
+        raise RequestError([FieldViolation("pod", "is required")])
+    inputs = {name: value for name, value in given.items() if name not in _SETTINGS}
+    try:
+        inputs |= given.get("memories", {})
+        message = request_message(
+            Request(inputs, kubernetes, given.get("operation", "CREATE"), given.get("subresource", ""))
+        )
+    except (AttributeError, KeyError, ParseError, TypeError, ValueError) as error:
+        raise RequestError([FieldViolation("input", f"is not a request of the service: {error}")]) from None
+    message.node.SetInParent()
+    message.node.stored = given.get("stored") is True
+    message.node.only_pod = facet == ON_NODE
+    return message
+
+
+def node_input(inputs: Mapping[str, Any], state: pb.NodeState) -> dict[str, Any]:
+    """Return the state of a node as the input of a case; ``inputs`` are those of the engine's request for it."""
+    others = admission_inputs(inputs).keys() | {"onlyPod"}
+    given = {name: value for name, value in inputs.items() if name not in others}
+    if state.memories:
+        given["memories"] = {name: inputs[name] for name in state.memories}
+    return given | ({"stored": True} if state.stored else {})
+
+
+def on_node(response: pb.EvaluateResponse) -> dict[str, Any] | None:
+    """Return the facet for the Pod on its node, without the parts that are unknown."""
+    if not response.verdict.HasField("on_node"):
+        return None
+    pod = response.verdict.on_node
+    parts: dict[str, Any] = {"admitted": response.verdict.allowed}
+    if pod.qos.qos_class:
+        parts |= {"qosClass": pod.qos.qos_class, "cgroupTier": pod.qos.cgroup_tier}
+        parts |= {"requests": dict(pod.requests), "limits": dict(pod.limits), "storageBudget": pod.storage.budget}
+    if pod.containers:
+        parts["containers"] = {container.name: _container(container) for container in pod.containers}
+    if pod.cgroup.cpu_max:
+        parts["cgroup"] = _cgroup(pod.cgroup)
+    if pod.fit.fits in _DECISIONS:
+        parts |= {"fits": _DECISIONS[pod.fit.fits], "fitReasons": sorted(pod.fit.reasons)}
+    if all(gap.part != "memoryVolumes" for gap in pod.unknown):
+        parts["memoryVolumes"] = dict(pod.memory_volumes)
+    if pod.ranks:
+        parts["ranks"] = {rank.signal: rank.rank for rank in pod.ranks}
+    return parts | _eviction(pod.eviction)
+
+
+def _eviction(eviction: pb.Eviction) -> dict[str, Any]:
+    if eviction.evicted == pb.DECISION_YES:
+        return {"evicted": True, "evictionCause": eviction.check, "evictionMessage": eviction.message}
+    return {"evicted": False} if eviction.evicted == pb.DECISION_NO else {}
+
+
+def _container(container: pb.ContainerOnNode) -> dict[str, Any]:
+    parts: dict[str, Any] = {"requests": dict(container.requests), "limits": dict(container.limits)}
+    if container.HasField("oom_score_adj"):
+        parts["oomScoreAdj"] = container.oom_score_adj
+    if container.cgroup.cpu_max:
+        parts["cgroup"] = _cgroup(container.cgroup)
+    return parts
+
+
+def _cgroup(cgroup: pb.Cgroup) -> dict[str, str]:
+    return {
+        "cpu.max": cgroup.cpu_max if cgroup.HasField("cpu_quota") else _NO_LIMIT,
+        "cpu.weight": str(cgroup.cpu_weight),
+        "memory.max": str(cgroup.memory_limit_bytes or _NO_LIMIT),
+        "memory.high": str(cgroup.memory_high_bytes or _NO_LIMIT),
+        "memory.low": str(cgroup.memory_low_bytes),
+        "memory.min": str(cgroup.memory_min_bytes),
+    }
+
+
+def eviction_order(response: pb.EvaluateResponse) -> dict[str, list[str]]:
+    """Return the Pods that the kubelet can evict, in order, by signal."""
+    ranked: dict[str, list[tuple[int, str]]] = defaultdict(list)
+    for pod in response.node_report.pods:
+        for rank in pod.ranks:
+            pods = ranked[rank.signal]
+            if not pod.eviction.is_protected:
+                pods.append((rank.rank, f"{pod.object.namespace or 'default'}/{pod.object.name}"))
+    return {signal: [name for _, name in sorted(pods)] for signal, pods in ranked.items()}
+
+
+CALL_FACETS: Final[dict[str, Callable[[pb.EvaluateResponse], Any]]] = {
+    ON_NODE: on_node,
+    EVICTION_ORDER: eviction_order,
+}

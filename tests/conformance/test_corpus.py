@@ -1,0 +1,154 @@
+"""The shipped cases, their tags, and the reference of the format."""
+
+import gzip
+import json
+import re
+import sys
+
+import pytest
+
+from podlaw.conformance.format import SCHEMA, TAGS
+from podlaw.conformance.tags import tags_of
+from scripts.case_docs import page
+from tests.conformance import example_program
+from tests.conftest import EVERY
+from tests.places import CASES, ROOT
+
+LISTED_ONLY = {"real-kubelet", "statements"}
+FEW = "shipped/runtime-class.jsonl"
+
+
+def lines(name):
+    return (CASES / f"{name}.jsonl").read_bytes().splitlines()
+
+
+def case(name, *tags, **spec):
+    pod = {"metadata": {"name": "web"}, "spec": {"containers": [{"name": "app", "image": "app"}], **spec}}
+    found = {"id": name, "kubernetes": "1.35", "input": {"pod": pod}, "expect": {"qosClass": "BestEffort"}}
+    return found | {"tags": tags}
+
+
+@pytest.fixture
+def file(tmp_path):
+    sidecar = {"name": "log", "image": "log", "restartPolicy": "Always"}
+    cases = [
+        case("plain"),
+        case("sidecar", "x-mine", initContainers=[sidecar]),
+        case("wrong", "x-mine", resources={"limits": {"cpu": "1"}}),
+    ]
+    (tmp_path / "cases.jsonl").write_text("\n".join(map(json.dumps, cases)))
+    return tmp_path / "cases.jsonl"
+
+
+@pytest.mark.parametrize(
+    ("options", "result"),
+    [
+        ("--tags sidecars", "1 passed, 0 failed"),
+        ("--tags sidecars,pod-level-resources", "1 passed, 1 failed"),
+        ("--tags sidecars --tags pod-level-resources", "1 passed, 1 failed"),
+        ("--exclude-tags pod-level-resources,quotas", "2 passed, 0 failed"),
+        ("--tags x-mine --exclude-tags sidecars", "0 passed, 1 failed"),
+    ],
+)
+def test_tags_select_and_exclude(podlaw, file, options, result):
+    assert podlaw("cases", "replay", file, *options.split()).out.splitlines()[-1] == result
+
+
+def test_the_report_counts_by_tag(podlaw, file):
+    counts = re.findall(r"^tag (\S+) +(\d+) pass +(\d+) fail$", podlaw("cases", "replay", file).out, re.MULTILINE)
+    assert counts == [
+        ("pod-level-resources", "0", "1"),
+        ("qos", "2", "1"),
+        ("sidecars", "1", "0"),
+        ("x-mine", "1", "1"),
+    ]
+
+
+@pytest.mark.parametrize(("flag", "tag"), [("--tags", "sidecar"), ("--exclude-tags", "x-other")])
+def test_an_unknown_tag_in_an_option(podlaw, file, flag, tag):
+    ran = podlaw("cases", "replay", file, flag, f"qos,{tag}")
+    assert (ran.status, ran.out) == (2, "")
+    assert f"{flag}: the tag '{tag}' is unknown; expected one of admission, " in ran.err
+
+
+def test_an_unknown_tag_in_a_case(podlaw, file):
+    file.write_text(json.dumps(case("a", "qos", "sidecar")))
+    ran = podlaw("cases", "replay", file)
+    assert ran.status == 2
+    assert "cases.jsonl:1: tags.1: the tag 'sidecar' is unknown" in ran.err
+
+
+def container(name="app", **requests):
+    return {"name": name, "resources": {"requests": requests}}
+
+
+@pytest.mark.parametrize(
+    ("spec", "status", "tags"),
+    [
+        ({"containers": [container(cpu="100m", memory="1Gi")], "priority": 1000}, {}, []),
+        ({"containers": [container(memory="100m")]}, {}, ["unusual-quantities"]),
+        ({"containers": [container(memory="0.5Gi")]}, {}, ["unusual-quantities"]),
+        ({"containers": [container(**{"hugepages-2Mi": "2Mi"})]}, {}, ["huge-pages"]),
+        ({"containers": [container(**{"nvidia.com/gpu": "1"})]}, {}, ["extended-resources"]),
+        ({"initContainers": [container()], "resources": {}}, {}, ["init-containers", "pod-level-resources"]),
+        ({"priorityClassName": "system-node-critical", "overhead": {}}, {}, ["critical-pods", "overhead"]),
+        ({"containers": [container(cpu="1")]}, {"containerStatuses": [container(cpu="1")]}, []),
+        ({"containers": [container(cpu="2")]}, {"containerStatuses": [container(cpu="1")]}, ["resize"]),
+        ({"containers": 7, "initContainers": "a", "priority": []}, {"conditions": [1]}, []),
+    ],
+)
+def test_the_tags_of_a_pod(spec, status, tags):
+    pod = {"spec": spec, "status": status}
+    assert tags_of({"pod": pod}, {}) == tags_of({"nodePods": [pod]}, {}) == tags
+
+
+@EVERY
+def test_the_files_list_their_tags(every):
+    """If this fails, run `python -m recorder.corpus`."""
+    used = set()
+    for found in (json.loads(line) for file in CASES.glob("*.jsonl") for line in lines(file.stem)[::every]):
+        assert set(found["tags"]) - LISTED_ONLY == set(tags_of(found["input"], found["expect"])), found["id"]
+        used.update(found["tags"])
+    assert used == TAGS.keys()
+
+
+def test_shipped_is_found_from_anywhere(podlaw, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "shipped").mkdir()
+    assert podlaw("cases", "replay", FEW).out.endswith("11 passed, 0 failed\n")
+    assert "shipped/absent.jsonl: No such file" in podlaw("cases", "replay", "shipped/absent.jsonl").err
+
+
+def test_a_folder_of_the_user_with_that_name_comes_first(podlaw, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "shipped").mkdir()
+    (tmp_path / "shipped/mine.jsonl").write_text(json.dumps(case("mine")))
+    assert podlaw("cases", "replay", "shipped").out.endswith("1 passed, 0 failed\n")
+
+
+def test_compressed_cases(podlaw, file, tmp_path):
+    packed, data = tmp_path / "cases.jsonl.gz", gzip.compress(file.read_bytes())
+    packed.write_bytes(data)
+    assert podlaw("cases", "replay", packed).out.endswith("2 passed, 1 failed\n")
+    for damaged in (data[:-20], data[:20] + bytes(40), b"text"):
+        packed.write_bytes(damaged)
+        ran = podlaw("cases", "replay", packed)
+        assert (ran.status, "cases.jsonl.gz" in ran.err) == (2, True)
+
+
+def test_the_example_program_passes_the_tags_that_it_claims(podlaw):
+    assert len(example_program.PROGRAM.read_text().splitlines()) <= 30
+    ran = podlaw("cases", "replay", "shipped/oom.jsonl", *example_program.options(sys.executable))
+    assert ran.status == 0, ran.out
+    assert int(ran.out.splitlines()[-1].split()[0]) > 50
+
+
+def test_every_facet_and_input_is_described():
+    for part in ("expect", "input"):
+        assert [
+            name for name, one in SCHEMA["properties"][part]["properties"].items() if "description" not in one
+        ] == []
+
+
+def test_the_reference_is_up_to_date():
+    assert (ROOT / "docs/case-format.md").read_text("utf-8") == page(), "run `python -m scripts.case_docs`"
