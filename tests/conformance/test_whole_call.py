@@ -1,0 +1,186 @@
+"""Cases and decision logs that hold ``Evaluate(Pod, LimitRanges, NodeState)``."""
+
+import json
+import shutil
+
+import pytest
+
+from podlaw.conformance import logged
+from podlaw.conformance.comparison import differences
+from podlaw.conformance.logged import CaseMaker, NodeTooLargeError
+from podlaw.conformance.whole_call import message_for
+from podlaw.messages.evaluation import evaluate
+from podlaw.server.decision_log import Entry
+from tests.conftest import EVERY
+from tests.places import CASES, RULES
+from tests.recorded import recorded
+
+STATEMENTS = {case["id"]: case for case in map(json.loads, (CASES / "statements.jsonl").read_bytes().splitlines())}
+DEFAULTED = STATEMENTS["statement/limit-range/nothing-declared-gets-both-defaults"]
+INVALID = STATEMENTS["statement/limit-range/request-above-the-default-limit-is-invalid"]
+TOO_LARGE = STATEMENTS["statement/qos/requests-must-fit"]
+RANKED = STATEMENTS["statement/qos/order-by-priority-before-excess"]
+HIDDEN = "concealed"
+
+
+@pytest.fixture
+def file(tmp_path):
+    def write(*cases):
+        (tmp_path / "cases.jsonl").write_text("".join(f"{json.dumps(case, default=float)}\n" for case in cases))
+        return tmp_path / "cases.jsonl"
+
+    return write
+
+
+def call(given, *facets, kubernetes="1.35"):
+    message = message_for(given, kubernetes, "evictionOrder")
+    message.facets.extend(facets)
+    return message
+
+
+def log(policy, *messages):
+    maker = CaseMaker(lambda: policy)
+    entries = (
+        Entry(0.5, "Evaluate", str(number), message.SerializeToString(), evaluate(message, policy).SerializeToString())
+        for number, message in enumerate(messages)
+    )
+    return [case for entry in entries for case in maker.cases(entry)]
+
+
+def without(given, *names):
+    return {name: value for name, value in given.items() if name not in names}
+
+
+def test_a_server_answers_the_whole_call(podlaw, server, file):
+    ran = podlaw("cases", "replay", file(DEFAULTED, INVALID, RANKED), "--server", server.address)
+    assert ran.out.endswith("3 passed, 0 failed\n")
+
+
+@pytest.mark.parametrize(
+    ("answered", "places"),
+    [
+        ({"requests": {"cpu": "1"}, "containers": {"limits": {"oomScoreAdj": 3, "cgroup": {}}}, "fits": True}, []),
+        ({"requests": {"cpu": "1", "memory": "1"}, "containers": {"limits": {"oomScoreAdj": 3}}}, ["requests.memory"]),
+        ({"requests": {"cpu": "1"}, "containers": {"limits": {}}}, ["containers.limits.oomScoreAdj"]),
+        ({"requests": {"cpu": "1"}, "containers": []}, ["containers"]),
+    ],
+)
+def test_only_recorded_parts_are_compared(answered, places):
+    expected = {"requests": {"cpu": "1"}, "containers": {"limits": {"oomScoreAdj": 3}}}
+    assert [found.place for found in differences("onNode", expected, answered, {})] == [f"onNode.{p}" for p in places]
+
+
+@pytest.mark.parametrize("answered", [{}, {"s": ["a"]}, {"s": ["b", "a"]}, {"s": ["a", "b", None]}, {"s": "ab"}, None])
+def test_any_other_order_differs(answered):
+    assert differences("evictionOrder", {"s": ["a", "b"]}, answered, {})
+
+
+@pytest.mark.parametrize(
+    ("changes", "message"),
+    [
+        ({"assumedUsage": {"memory": "-1"}}, "assumedUsage"),
+        ({"assumedUsage": {"memory": 1}}, "is not a request of the service"),
+        ({"diskInfo": {"separate": True}}, "separate"),
+        ({"memories": 1}, "is not a request of the service"),
+    ],
+)
+def test_an_input_that_is_no_call(podlaw, file, changes, message):
+    ran = podlaw("cases", "record", "--requests", file({"input": DEFAULTED["input"] | changes, "facets": ["onNode"]}))
+    assert (ran.status, ran.out) == (2, "")
+    assert message in ran.err
+
+
+def test_manifests_with_a_node_are_recorded_as_whole_calls(podlaw, file):
+    given = DEFAULTED["input"]
+    objects = file({"apiVersion": "v1", "kind": "List", "items": [*given["limitRanges"], given["node"], given["pod"]]})
+    *_, case = map(json.loads, podlaw("cases", "record", "-f", objects).out.splitlines())
+    assert differences("onNode", DEFAULTED["expect"]["onNode"], case["expect"]["onNode"], {}) == []
+    assert {"whole-call", "limit-ranges"} <= set(case["tags"])
+    assert podlaw("cases", "replay", file(case)).out.endswith("1 passed, 0 failed\n")
+
+
+def test_the_log_has_the_node_without_secrets(policy):
+    given = json.loads(json.dumps(RANKED["input"]))
+    for pod in (given["pod"], *given["nodePods"]):
+        pod["metadata"]["annotations"] = {"note": HIDDEN}
+        pod["spec"]["containers"][0] |= {"env": [{"name": "TOKEN", "value": HIDDEN}], "args": [HIDDEN]}
+    given["nodePods"][0]["metadata"]["managedFields"] = [{"fieldsV1": {HIDDEN: {}}}]
+    given["node"]["status"]["addresses"] = [{"address": HIDDEN}]
+    given["summary"]["node"]["network"] = {"name": HIDDEN}
+    given["kubeletConfig"]["staticPodURLHeader"] = {"Authorization": [HIDDEN]}
+    (case,) = log(policy, call(given))
+    assert HIDDEN not in json.dumps(case)
+    assert case["expect"]["evictionOrder"] == RANKED["expect"]["evictionOrder"]
+
+
+def test_every_form_of_the_call_is_logged_and_replays(podlaw, policy, file):
+    given = RANKED["input"]
+    new = given | {"pod": DEFAULTED["input"]["pod"], "assumedUsage": {"memory": "1Gi"}}
+    calls = [
+        call(given),
+        call(given | {"at": "30s", "fillIn": True, "memories": {"history": []}}),
+        call(given | {"stored": True}),
+        call(without(given, "pod")),
+        call(new, "onNode"),
+        call(INVALID["input"], "onNode"),
+        call(TOO_LARGE["input"], "onNode"),
+        call(TOO_LARGE["input"], "qosClass"),
+        call(without(given, "node", "nodePods", "summary"), "onNode"),
+    ]
+    calls[-1].ClearField("node")
+    cases = log(policy, *calls)
+    assert all({"onNode", "evictionOrder"} & case["expect"].keys() for case in cases)
+    assert cases[4]["expect"]["onNode"]["ranks"] == {"memory.available": 1}
+    assert podlaw("cases", "replay", file(*cases)).out == f"{len(calls)} requests replayed, 0 answered differently\n"
+
+
+@EVERY
+@pytest.mark.parametrize("name", ["whole-call", "real-kubelet"])
+def test_a_logged_node_gives_the_answers_of_kubernetes(podlaw, policy, file, name, every):
+    """Masking and leaving out fields change no answer."""
+    originals = recorded([CASES / f"{name}.jsonl"], every * every)
+    cases = log(policy, *(call(case.input, kubernetes=case.kubernetes) for case in originals))
+    expected = (case | {"expect": original.expect} for case, original in zip(cases, originals, strict=True))
+    ran = podlaw("cases", "replay", file(*expected))
+    assert ran.status == 0, ran.out
+
+
+def test_a_node_above_the_limit(podlaw, policy, file, monkeypatch):
+    monkeypatch.setattr(logged, "MAX_NODE_BYTES", 500)
+    small, large = log(policy, call(DEFAULTED["input"]), call(RANKED["input"]))
+    assert ("onNode" in small["expect"], "onNode" in large["expect"]) == (True, False)
+    assert large["input"].keys() == {"pod", "limitRanges"}
+    assert "Only admission was compared for 1 request" in podlaw("cases", "replay", file(small, large)).out
+    question = call(RANKED["input"])
+    question.question = "ranking"
+    for message in (call(without(RANKED["input"], "pod")), question):
+        with pytest.raises(NodeTooLargeError):
+            log(policy, message)
+
+
+@pytest.mark.long
+def test_a_comparison_of_rules_says_that_it_leaves_out_the_node(podlaw, policy, file):
+    ran = podlaw("rules", "diff", RULES, RULES, "--decisions", file(*log(policy, call(DEFAULTED["input"]))))
+    assert "not checked: what happens on the node" in ran.out
+
+
+@pytest.mark.long
+def test_a_changed_order_of_eviction_shows_in_a_log_and_in_the_corpus(podlaw, policy, file, tmp_path):
+    rules = shutil.copytree(RULES, tmp_path / "rules")
+    ranking = rules / "node/eviction/ranking.yaml"
+    ranking.write_text(ranking.read_text().replace("- {lowest: pod.priority", "- {highest: pod.priority", 1))
+    given = RANKED["input"]
+    decisions = file(
+        *log(
+            policy,
+            call(given, "onNode"),
+            call(without(given, "pod") | {"nodePods": [*given["nodePods"], given["pod"]]}),
+        )
+    )
+    ran = podlaw("cases", "replay", decisions, "--rules", rules)
+    assert ran.status == 1
+    assert "onNode.ranks.memory.available: 1 -> 2" in ran.out
+    assert "Node node-1" in ran.out
+    assert "2 answered differently on the node" in ran.out
+    ran = podlaw("cases", "replay", "shipped/statements.jsonl", "--id", RANKED["id"], "--rules", rules)
+    assert 'recorded "from place 1: shop/b, shop/a, shop/c", answered "from place 1: shop/a, shop/b, shop/c"' in ran.out
