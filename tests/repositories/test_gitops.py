@@ -5,7 +5,7 @@ import json
 import pytest
 
 from tests.cli.situations import manifest
-from tests.repositories.manifests import deployment, limit_range, words
+from tests.repositories.manifests import CHART, deployment, limit_range, words
 
 URL = "https://example.com/team/apps"
 SOURCE = {"url": "ssh://git@example.com/team/apps", "ref": {"branch": "main"}}
@@ -43,8 +43,13 @@ def flux(**spec):
         (argo(path="missing"), "not checked as a whole"),
         (argo(path=".."), "not checked as a whole"),
         (argo(path="bare"), "another namespace"),
-        (argo(kustomize={"replicas": [{"name": "web", "count": 9}]}), "patches"),
-        (argo(plugin={}), "patches"),
+        (argo(kustomize={"replicas": [{"name": "web", "count": 9}]}), "does not apply kustomize"),
+        (argo(plugin={}), "does not apply plugin"),
+        (argo(directory={"exclude": "a.yaml"}), "does not apply directory.exclude"),
+        (argo(futureSetting=1), "does not apply futureSetting"),
+        (argo(path="apps"), "not checked as a whole"),
+        (argo(path="apps", directory={"recurse": True}), ""),
+        (flux(images=[{"name": "web", "newTag": "latest"}]), "does not apply images"),
         (argo() | {"spec": [1]}, "origin and revision"),
         (argo_set(git={"repoURL": URL, "directories": [{"path": "apps/*"}]}), ""),
         (argo_set(list={"elements": [{"path": "apps/shop"}, {"path": "bare"}]}), "another namespace"),
@@ -86,3 +91,43 @@ def test_a_kustomization(repository, path, options, status):
     files = {"bare/kustomization.yaml": "resources: [web.yaml]", "app.yaml": json.dumps(argo(path=path))}
     files["prod/kustomization.yaml"] = "resources: [../bare]\nnamespace: shop"
     assert repository(FILES | files, "--strict", *options).status == status
+
+
+@pytest.mark.parametrize(("source", "is_checked"), [({}, False), ({"directory": {"recurse": True}}, True)])
+def test_limits_in_a_subfolder_need_recursion(repository, source, is_checked):
+    files = FILES | {"app.yaml": json.dumps(argo(**source)), "apps/shop/policy/a.yaml": limit_range("8Gi", "shop")}
+    ran = repository(files, "--strict", "-v")
+    assert (ran.status == 0, "✓ Deployment shop/web" in words(ran)) == (is_checked, is_checked)
+
+
+SIZED = {
+    "chart/Chart.yaml": CHART,
+    "chart/templates/limits.yaml": limit_range(),
+    "chart/templates/web.yaml": deployment('{{ .Values.memory | default (eq .Release.Name "app" | ternary 3 1) }}Gi'),
+    "sizes/small.yaml": "memory: 1",
+}
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(
+    ("helm", "text"),
+    [
+        ({}, "✗ Deployment shop/web (chart:app)"),
+        ({"releaseName": "other"}, ""),
+        ({"valueFiles": ["../sizes/small.yaml"]}, ""),
+        ({"valueFiles": ["/sizes/small.yaml"]}, ""),
+        ({"valueFiles": ["../../outside.yaml"]}, "does not apply helm.valueFiles"),
+        ({"parameters": [{"name": "memory", "value": "9"}]}, "does not apply helm.parameters"),
+    ],
+)
+def test_a_chart_is_rendered_as_argo_installs_it(repository, helm, text):
+    ran = repository(FILES | SIZED | {"app.yaml": json.dumps(argo(path="chart", helm=helm))}, "--strict")
+    assert (ran.status, text in words(ran)) == (int(bool(text)), True), ran
+
+
+@pytest.mark.renderers
+def test_a_declared_release_must_be_that_of_the_application(repository):
+    files = FILES | SIZED | {"app.yaml": json.dumps(argo(path="chart", helm={"releaseName": "one"}))}
+    unit = "units: [{paths: [chart], namespace: shop, release: %s}]"
+    assert "another release name" in words(repository(files | {"podlaw.yaml": unit % "two"}))
+    assert repository({"podlaw.yaml": unit % "one"}, "--strict").status == 0

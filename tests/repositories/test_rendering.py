@@ -132,7 +132,8 @@ def test_dependencies(repository, server, tmp_path):
     assert rejections(ran) == [("web/values.yaml", 1)]
     for command in (["package", "web", "-d"], ["repo", "index"]):
         subprocess.run([shutil.which("helm"), *command, tmp_path], check=True, capture_output=True)
-    assert "use --allow-remote" in words(repository({"all/Chart.yaml": chart % url}))
+    assert rejections(repository({"all/Chart.yaml": chart % url}, *arguments)) == [("web/values.yaml", 1)]
+    assert "use --allow-remote" in words(repository({"web/Chart.yaml": CHART.replace("0.1.0", "0.2.0")}))
     assert not requests
     assert rejections(repository({}, *arguments, "--allow-remote")) == [("all/Chart.yaml", 1)]
     assert [path.name for path in Path("all").iterdir()] == ["Chart.yaml"]

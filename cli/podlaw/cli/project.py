@@ -26,6 +26,7 @@ def settings_for(options: argparse.Namespace) -> Settings:
     return replace(
         settings,
         kinds=load_kinds(rules),
+        rules=rules,
         warnings=warnings,
         kubernetes=given.get("kubernetes") or settings.kubernetes,
         render=not given.get("no_render"),

@@ -3,13 +3,14 @@
 from collections import Counter
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import islice
+from itertools import chain, islice
 from typing import TYPE_CHECKING, Final
 
 from podlaw.answers.answer import AFTER_ERROR, Answer, Ask, RefusedQuestion
 from podlaw.answers.fix_quota import drop_repeated_need, note_quota_needs
 from podlaw.answers.namespaces import Member, Namespaces
 from podlaw.answers.placement import with_nodes
+from podlaw.answers.scopes import scopes
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.fix_notes import ALTERNATIVE_QUOTA_NEEDED, QUOTA_NEEDED
@@ -67,24 +68,36 @@ def single_answers(
 def with_namespaces(singles: Iterable[Answer], documents: Documents, ask: Ask, node_count: int = 0) -> Iterator[Answer]:
     """Yield the result of :func:`single_answers` with the findings about each namespace as a whole."""
     remaining = iter(list(singles))
-    for part in documents.parts:
-        results = list(islice(remaining, len(part.subjects)))
-        members = list(namespaces_of(results, part, ask, node_count).checked())
-        _check_fixes(results, members, part, ask, node_count)
+    by_unit = [list(islice(remaining, len(part.subjects))) for part in documents.parts]
+    results = {id(part): list(own) for part, own in zip(documents.parts, by_unit, strict=True)}
+    for scope in scopes(documents):
+        own = [by_unit[unit][position] for unit, position in scope.positions]
+        members = list(namespaces_of(own, scope.documents, ask, node_count).checked())
+        _check_fixes(own, members, scope.documents, ask, node_count)
         for member in members:
-            findings = _without(pb.Verdict(findings=member.findings), part.ignored).findings
-            if not findings and not member.gap:
-                continue
-            if not member.positions:
-                member.positions.append(len(results))
-                results.append(answer_about(member.subject, (), part))
+            places = [scope.positions[position] for position in member.positions]
+            unit = documents.parts[places[0][0]] if places else scope.unit_of(member.subject)
+            if _add_member(member, [position for _, position in places], results[id(unit)], unit):
                 documents.skipped -= Counter([member.subject.kind])
-            at = next((position for position in member.positions if results[position].refused), member.positions[0])
-            drop_repeated_need(results[at].findings, member)
-            results[at] = results[at].with_findings(findings)
-            for position in member.positions:
-                results[position] = replace(results[position], gap=results[position].gap or member.gap)
-        yield from results
+    yield from chain.from_iterable(results.values())
+
+
+def _add_member(member: Member, positions: list[int], results: list[Answer], unit: Documents) -> bool:
+    """Add what its namespace means for an object to the answers of its unit; return whether it had no answer yet."""
+    findings = list(_without(pb.Verdict(findings=member.findings), unit.ignored).findings)
+    if not findings and not member.gap:
+        return False
+    others = range(len(unit.subjects), len(results))
+    positions = positions or [at for at in others if results[at].subject is member.subject]
+    if is_new := not positions:
+        positions = [len(results)]
+        results.append(answer_about(member.subject, (), unit))
+    at = next((position for position in positions if results[position].refused), positions[0])
+    drop_repeated_need(results[at].findings, member)
+    results[at] = results[at].with_findings(finding for finding in findings if finding not in results[at].findings)
+    for position in positions:
+        results[position] = replace(results[position], gap=results[position].gap or member.gap)
+    return is_new
 
 
 def _check_fixes(singles: Sequence[Answer], members: list[Member], unit: Documents, ask: Ask, node_count: int) -> None:

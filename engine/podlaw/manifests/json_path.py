@@ -1,7 +1,7 @@
 """Reads and changes JSON values by path."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import Any, Final
 
 Steps = tuple[str | int, ...]
@@ -28,6 +28,16 @@ def text_at(value: Any, *steps: str | int) -> str:
     """Return the text at a path, "" if there is none."""
     found = at(value, steps)
     return found if isinstance(found, str) else ""
+
+
+def other_settings(value: Any, known: Collection[str], prefix: str = "") -> Iterator[str]:
+    """Yield the dotted paths of the fields that are set, and are not at or below a known path; lists add no step."""
+    for item in value if isinstance(value, list) else [value]:
+        for key, inner in item.items() if isinstance(item, dict) else ():
+            path = f"{prefix}{key}"
+            if inner and path not in known:
+                is_parent = isinstance(inner, dict | list) and any(name.startswith(f"{path}.") for name in known)
+                yield from other_settings(inner, known, f"{path}.") if is_parent else [path[:100]]
 
 
 def changed(value: Any, steps: Steps, new: Any) -> Any:

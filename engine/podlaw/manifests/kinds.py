@@ -66,6 +66,13 @@ class Kinds:
     def _joined(self, key: str) -> list[Any]:
         return [entry for table in self.tables for entry in table.get(key, ())]
 
+    def served_apis(self, minor: str) -> list[str]:
+        """Return what a Kubernetes version serves by default, as ``batch/v1`` and ``batch/v1/CronJob``."""
+        added = (entry for table in self.tables for entry in table.get("apis", {}).items())
+        groups = (apis for since, apis in added if _numbers(since) <= _numbers(minor))
+        names = (f"{api}/{kind}".rstrip("/") for apis in groups for api in apis for kind in ("", *apis[api]))
+        return list(dict.fromkeys(names))
+
     def find(self, name: str, value: Any) -> Kind | None:
         """Return the entry for an object or an owner reference; without ``apiVersion``, it is a built-in kind."""
         version = text_at(value, "apiVersion")
@@ -93,6 +100,10 @@ class Kinds:
         if _matches(name, value, self._create_pods):
             return True
         return any(path[0] in inner and at(inner, path) for inner in _mappings(value) for path in self._pod_fields)
+
+
+def _numbers(version: str) -> list[int]:
+    return list(map(int, version.split(".")))
 
 
 def _mappings(value: Any) -> Iterator[dict[str, Any]]:

@@ -4,16 +4,16 @@ from collections import defaultdict
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from contextlib import closing
 from dataclasses import replace
-from itertools import chain
+from itertools import chain, count
 from pathlib import Path
-from typing import Final, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
-from podlaw.manifests.documents import Documents, Reader
+from podlaw.manifests.documents import Documents, Reader, SharedNamespace
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.notices import NOT_RENDERED, UNUSED_LIMITS, Notice
 from podlaw.manifests.read_error import ReadError
 from podlaw.manifests.state import EVERYWHERE
-from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, Source, Subject
+from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Source, Subject
 from podlaw.progress import logged
 from podlaw.repositories.changes import Changes
 from podlaw.repositories.charts import CHART
@@ -21,15 +21,22 @@ from podlaw.repositories.discovery import MARKERS, Discovery, Layout
 from podlaw.repositories.environments import environments
 from podlaw.repositories.files import Files, real
 from podlaw.repositories.gitops import Content, is_deployer
+from podlaw.repositories.named_limits import named_files, used_limits
 from podlaw.repositories.patches import full_path, patch_files
 from podlaw.repositories.programs import RenderError
 from podlaw.repositories.rendering import Job, Renderer
 from podlaw.repositories.settings import Settings, UnitSettings
 from podlaw.repositories.settings_error import SettingsError
 from podlaw.repositories.shared_limits import Shared, mark_outside_limits
+from podlaw.repositories.shared_quotas import share_quotas
 from podlaw.repositories.sources import file_source, sources
 from podlaw.repositories.totals import emptiness, total
 
+if TYPE_CHECKING:
+    from podlaw.repositories.deployed import Deployed
+
+_MAX_NESTING: Final = 4
+"""How deep Applications are followed through the charts of other Applications."""
 PLAIN: Final = "plain files"
 """The unit of the files that belong to no other."""
 _DEFINITION: Final = "CustomResourceDefinition"
@@ -63,42 +70,45 @@ class Assembly:
     def documents(self) -> Documents:
         """Return the documents of the only unit, or the sum of all."""
         declared = [(unit, self._discovery.layout(unit.paths)) for unit in self._declared()]
-        taken = [real(name) for unit, _ in declared for name in (*unit.paths, *unit.values)]
+        taken = [real(name) for unit, _ in declared for name in (*unit.paths, *unit.all_values)]
         layout = self._discovery.layout(self._names, taken)
+        layout.plain += used_limits(self._names, layout, self._files, taken)
         configured = list(sources(self._settings.limit_ranges))
         rest, *folders = self._plain_units(layout, configured)
         common = self._common(layout, rest, configured)
         units = [self._unit(unit, own) for unit, own in declared]
         units += chain.from_iterable(map(self._discovered, layout.rendered))
         unlisted = self._note_unlisted(chain(layout.unlisted, *(own.unlisted for _, own in declared)), rest)
-        self._note_values(layout, rest)
-        units = list(filter(self._is_affected, units))
-        parts = [rest, *folders, *self._rendered(units)]
+        names = {unit.name for unit, _ in declared}
+        plain = _Unit(UnitSettings(PLAIN, namespace=self._namespace), [], [source for _, source in layout.plain])
+        loose = [rest, *folders]
+        parts = [*loose, *self._rendered(list(filter(self._is_affected, units)))]
+        parts = self._with_releases(parts, plain, units, names)
+        self._note_values(layout, units, rest)
         for part in parts:
             common.give(part)
+        parts, shared = self._with_neighbours(parts, units, names, common)
+        for part in parts:
             _count_unused(part)
-        names = {unit.name for unit, _ in declared}
         mark_outside_limits(
             [rest, *(part for part in parts[1:] if part.unit not in names)], [*unlisted, self._unrendered]
         )
-        if any(is_deployer(subject) for part in parts for subject in part.state.objects):
-            from podlaw.repositories.deployed import Deployed
-
-            plain = _Unit(UnitSettings(PLAIN, namespace=self._namespace), [], [source for _, source in layout.plain])
-            Deployed(parts, chain(self._renderings, _plain_contents(parts, plain, units))).follow()
-        for part in (rest, *folders):
-            self._changes.narrow(part)
+        if deployed := self._deployed(parts, plain, units):
+            deployed.follow()
+        for part in loose:
+            self._changes.narrow(part, {name for name, sharing in shared if any(unit is part for unit in sharing)})
         if len(parts) == 1:
             rest.unit = ""
-        documents = total(parts) if rest.unit else rest
+        documents = total(parts, shared) if rest.unit else rest
         documents.emptiness = emptiness(documents, [source for _, source in layout.plain])
+        documents.depends_on_version = any(job.has_chart for unit in units for job in unit.jobs)
         return documents
 
     def _declared(self) -> Iterator[UnitSettings]:
         """Yield the units of the settings that have a path among or below the names."""
         named = {path.parent if path.name in MARKERS else path for path in map(real, self._names)}
         for unit in self._settings.units:
-            if any(not named.isdisjoint((path, *path.parents)) for path in map(real, (*unit.paths, *unit.values))):
+            if any(not named.isdisjoint((path, *path.parents)) for path in map(real, (*unit.paths, *unit.all_values))):
                 yield unit
 
     def _discovered(self, folder: Path) -> Iterator[_Unit]:
@@ -111,10 +121,78 @@ class Assembly:
 
     def _unit(self, settings: UnitSettings, layout: Layout) -> _Unit:
         settings = replace(settings, namespace=settings.namespace or self._namespace)
-        jobs = [Job(folder, settings, self._discovery.kustomizations.closure([folder])) for folder in layout.rendered]
-        if settings.values and all(job.parts for job in jobs) and self._settings.render:
+        parts = {folder: self._discovery.kustomizations.closure([folder]) for folder in layout.rendered}
+        jobs = [
+            Job(folder, own, parts[folder])
+            for folder in parts
+            for own in ([settings] if parts[folder] else settings.by_release)
+        ]
+        if (settings.values or settings.releases) and all(job.parts for job in jobs) and self._settings.render:
             raise SettingsError(f"{self._settings.file}: unit {settings.name!r} has values, but no chart")
         return _Unit(settings, jobs, [source for _, source in layout.plain])
+
+    def _deployed(self, parts: Sequence[Documents], plain: _Unit, units: Sequence[_Unit]) -> "Deployed | None":
+        if not any(is_deployer(subject) for part in parts for subject in part.state.objects):
+            return None
+        from podlaw.repositories.deployed import Deployed
+
+        rendered = (content for content in self._renderings if any(content.unit is part for part in parts))
+        return Deployed(parts, chain(rendered, _plain_contents(parts, plain, units)))
+
+    def _with_releases(
+        self, parts: list[Documents], plain: _Unit, units: list[_Unit], declared: Container[str]
+    ) -> list[Documents]:
+        """Replace the charts that Argo CD installs by their releases, which are added to ``units``.
+
+        A release may contain further Applications.
+        """
+        charts = {job.folder: unit for unit in units for job in unit.jobs if not job.parts}
+        charts = {folder: unit for folder, unit in charts.items() if unit.settings.name not in declared}
+        known: set[tuple[Path, UnitSettings]] = set()
+        for _ in range(_MAX_NESTING if charts else 0):
+            deployed, added = self._deployed(parts, plain, units), []
+            for folder, settings, application in deployed.releases(charts) if deployed else ():
+                if (folder, settings) not in known:
+                    known.add((folder, settings))
+                    units[:] = [unit for unit in units if unit is not charts[folder]]
+                    parts = [part for part in parts if part.unit != charts[folder].settings.name]
+                    units.append(self._release(folder, settings, {unit.settings.name for unit in units}))
+                    source = [real(application.source.label)] if application.source else []
+                    added += units[-1:] if self._changes.touch(source) or self._is_affected(units[-1]) else []
+            if not added:
+                break
+            parts += self._rendered(added)
+        return parts
+
+    def _release(self, chart: Path, settings: UnitSettings, taken: Container[str]) -> _Unit:
+        name = f"{self._files.label(chart)}:{settings.release}"
+        names = chain([name, f"{name}:{settings.namespace}"], (f"{name}:{number}" for number in count(2)))
+        name, values = next(name for name in names if name not in taken), map(Path, settings.values)
+        settings = replace(settings, name=name, values=tuple(map(self._files.label, values)))
+        return self._unit(settings, Layout([chart]))
+
+    def _with_neighbours(
+        self, parts: list[Documents], units: Sequence[_Unit], declared: Container[str], common: Shared
+    ) -> tuple[list[Documents], list[SharedNamespace]]:
+        """Return the units and the namespaces that they share. Unchanged units count if they share a quota."""
+        names = {part.unit for part in parts}
+        affected = [part for part in parts if part.unit != PLAIN or self._changes.touches_any(part)]
+        unchanged = [unit for unit in units if unit.settings.name not in names]
+        may_share = unchanged and any(part.used_namespaces for part in affected) and self._has_quota(parts, unchanged)
+        others = list(self._rendered(unchanged)) if may_share else []
+        for part in others:
+            common.give(part)
+        shared = share_quotas([*parts, *others], declared)
+        shared = [namespace for namespace in shared if any(unit is p for unit in namespace.units for p in affected)]
+        needed = {unit.unit for namespace in shared for unit in namespace.units}
+        return [*parts, *(part for part in others if part.unit in needed)], shared
+
+    def _has_quota(self, parts: Sequence[Documents], unrendered: Sequence[_Unit]) -> bool:
+        """Whether a unit has a ResourceQuota, or a kustomization that was not built may have one."""
+        files = (file for unit in unrendered for job in unit.jobs for part in job.parts for file in part.resources)
+        return any(any(part.quotas.values()) for part in parts) or any(
+            QUOTA.encode() in self._files.data(file) for file in set(files)
+        )
 
     def _is_affected(self, unit: _Unit) -> bool:
         rendered = (path for job in unit.jobs for path in self._renderer.inputs(job))
@@ -157,20 +235,19 @@ class Assembly:
         return list(units.values())
 
     def _common(self, layout: Layout, rest: Documents, configured: Sequence[Source]) -> Shared:
-        """Return what applies to all units: the settings, named files, and named folders that only hold limits."""
-        working = {s.source.label for s in rest.subjects if s.source and s.kind not in LIMITING}
-        mixed = {name for name, source in layout.plain if source.label in working}
+        """Return what applies to all units: the settings, named files, and named folders that only hold limits.
+
+        Limits without a namespace apply in all, unless workloads are in their file or an option names one.
+        """
         units = (*layout.rendered, *(real(path) for unit in self._settings.units for path in unit.paths))
-        around_units = {folder for path in units for folder in (path, *path.parents)}
-        mixed |= {name for name in self._names if real(name) in around_units}
-        labels = {source.label for name, source in layout.plain if not source.is_discovered or name not in mixed}
-        objects = [subject for subject in rest.state.objects if subject.source and subject.source.label in labels]
-        errors = [error for error in rest.errors if ReadError.of(error).file in labels]
+        named, only_limits = named_files(self._names, layout, rest, units)
+        objects = [subject for subject in rest.state.objects if subject.source and subject.source.label in named]
+        errors = [error for error in rest.errors if ReadError.of(error).file in named]
         settings = self._read(configured)
-        objects += [subject for subject in settings.state.objects if subject.kind != LIMIT_RANGE]
-        everywhere = self._read(configured, "", EVERYWHERE)
-        objects += chain.from_iterable(everywhere.limit_ranges.values())
-        gaps = [gap for gap in rest.gaps if gap.file in labels] + everywhere.gaps
+        objects += [subject for subject in settings.state.objects if subject.kind not in LIMITING]
+        everywhere = self._read([*configured, *(() if self._namespace else only_limits)], "", EVERYWHERE)
+        objects += chain(*everywhere.limit_ranges.values(), *everywhere.quotas.values())
+        gaps = [gap for gap in rest.gaps if gap.file in named] + everywhere.gaps
         return Shared(rest, objects, errors + settings.errors, gaps)
 
     def _rendered(self, units: Sequence[_Unit]) -> Iterator[Documents]:
@@ -185,7 +262,7 @@ class Assembly:
                         continue
                     rendered = set(result)
                     subjects = [subject for subject in documents.subjects if subject.source in rendered]
-                    self._renderings.append(Content(job.folder, subjects, documents, unit.settings))
+                    self._renderings.append(Content(job.folder, subjects, documents, job.unit))
                     if not result:
                         documents.emptiness = f"the rendering of {self._files.label(job.folder)} is empty"
                 yield documents
@@ -198,7 +275,8 @@ class Assembly:
         files = [file for part in job.parts for file in part.resources] if error.detail else []
         broken = (file for file in files if self._files.data(file) and not self._files.documents(file))
         unread = [file_source(Path(self._files.label(file)))._replace(is_discovered=True) for file in broken]
-        unread += [file_source(Path(self._files.label(part.file))) for part in job.parts if not part.fields]
+        invalid = (part.file for part in job.parts if not part.fields and not part.is_template)
+        unread += [file_source(Path(self._files.label(file))) for file in invalid]
         documents.errors += self._read(unread).errors
         if all(job.unit.name != declared.name for declared in self._settings.units):
             self._unrendered.subjects += self._written_limits(job)
@@ -238,8 +316,9 @@ class Assembly:
                 rest.skipped.update(content.skipped)
         return contents
 
-    def _note_values(self, layout: Layout, rest: Documents) -> None:
-        for label in map(self._files.label, layout.values):
+    def _note_values(self, layout: Layout, units: Sequence[_Unit], rest: Documents) -> None:
+        used = {real(name) for unit in units for name in unit.settings.all_values}
+        for label in (self._files.label(file) for file in layout.values if real(file) not in used):
             rest.unchecked.append(Notice("Values file", "name it for a unit in podlaw.yaml", label))
 
 

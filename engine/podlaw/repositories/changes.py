@@ -1,6 +1,6 @@
 """Selects what changed files affect, for ``--changed``."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from functools import cache
 from pathlib import Path
 
@@ -33,8 +33,15 @@ class Changes:
         """Whether one of these files or folders is affected."""
         return self._is_all or not self._paths.isdisjoint(paths)
 
-    def narrow(self, unit: Documents) -> None:
-        """Keep the changed objects of plain files, those under changed limits, and those that share their quota."""
+    def touches_any(self, unit: Documents) -> bool:
+        """Whether one of the objects of plain files is affected."""
+        return self._is_all or any(map(self._is_changed, unit.state.objects))
+
+    def narrow(self, unit: Documents, shared: Container[str] = ()) -> None:
+        """Keep the changed objects of plain files, those under changed limits, and those that share their quota.
+
+        Other units deploy into the ``shared`` namespaces, too.
+        """
         if self._is_all:
             return
         state = unit.state
@@ -44,7 +51,8 @@ class Changes:
         namespaces = {
             namespace
             for namespace in {subject.namespace for subject in state.objects}
-            if any(self._is_changed(limit) for kind in LIMITING for limit in state.limits_in(namespace, kind))
+            if namespace in shared
+            or any(self._is_changed(limit) for kind in LIMITING for limit in state.limits_in(namespace, kind))
             or ((has_surroundings or namespace in touched) and state.limits_in(namespace, QUOTA))
         }
         unit.shared.update(limit.place for limit in unit.subjects if not self._is_changed(limit))

@@ -2,17 +2,24 @@
 
 import json
 import os
+import re
 import shutil
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any, Final
 
+from podlaw.manifests.json_path import at, text_at
+from podlaw.repositories.capabilities import Capabilities
+from podlaw.repositories.chart_versions import is_in_range
 from podlaw.repositories.files import Files, listed, real
 from podlaw.repositories.programs import RenderError, Runner, installed
 from podlaw.repositories.settings import UnitSettings
 
 CHART: Final = "Chart.yaml"
 _LOCAL: Final = "file://"
+_LOCKS: Final = ("Chart.lock", "requirements.lock")
+_COPIED_VALUES: Final = re.compile(r"\bpodlaw-values-([0-9]+)\.yaml")
+_FAILS: Final = "`helm template` fails with these values: name others in podlaw.yaml, or exclude it"
 _SKIP_SCHEMA: Final = "--skip-schema-validation"
 
 
@@ -22,10 +29,22 @@ def dependencies(chart: Path, files: Files) -> list[dict[str, Any]]:
     return [entry for entries in declared for entry in entries if isinstance(entry, dict)]
 
 
-def local_folder(chart: Path, dependency: dict[str, Any]) -> Path | None:
-    """Return the folder of a ``file://`` dependency; None for others."""
-    repository = str(dependency.get("repository"))
-    return real(chart / repository.removeprefix(_LOCAL)) if repository.startswith(_LOCAL) else None
+def local_folder(chart: Path, dependency: dict[str, Any], files: Files) -> Path | None:
+    """Return the folder that a ``file://`` dependency names, or the only one with the name and version of another."""
+    repository, name = str(dependency.get("repository")), str(dependency.get("name"))
+    if repository.startswith(_LOCAL):
+        return real(chart / repository.removeprefix(_LOCAL))
+    if dependency not in _missing(chart, files):
+        return None
+    locked = [entry for lock in _LOCKS for entry in listed(files.mapping(chart / lock).get("dependencies"))]
+    wanted = [at(entry, ("version",)) for entry in (dependency, *locked) if text_at(entry, "name") == name]
+    folders = [
+        folder
+        for folder in files.charts(name)
+        if all(is_in_range(str(files.mapping(folder / CHART).get("version")), str(text or "")) for text in wanted)
+        and all(entry.get("name") != name for entry in dependencies(folder, files))  # it only wraps the real one
+    ]
+    return folders[0] if len(folders) == 1 else None
 
 
 def with_local_dependencies(chart: Path, files: Files) -> list[Path]:
@@ -37,7 +56,7 @@ def with_local_dependencies(chart: Path, files: Files) -> list[Path]:
         if folder is not None and folder not in visited and files.data(folder / CHART):
             visited.add(folder)
             for dependency in dependencies(folder, files):
-                visit(local_folder(folder, dependency))
+                visit(local_folder(folder, dependency, files))
             ordered.append(folder)
 
     visit(chart)
@@ -61,28 +80,42 @@ def _entries(folder: Path) -> Iterator[Path]:
     return (Path(parent, name) for parent, folders, names in os.walk(folder) for name in (*folders, *names))
 
 
-def template(chart: Path, unit: UnitSettings, kubernetes: str, files: Files, runner: Runner) -> bytes:
+def template(chart: Path, unit: UnitSettings, cluster: Capabilities, files: Files, runner: Runner) -> bytes:
     """Return what ``helm template`` prints; raise :class:`RenderError`."""
     if (helm := installed("helm")) is None:
         raise RenderError("install helm")
     if _missing(chart, files):
         chart = _completed(chart, helm, files, runner)
     command = [helm, "template", f"--namespace={unit.namespace or 'default'}"]
-    command += [f"--kube-version={kubernetes}.0"] if kubernetes else []
+    if cluster.version:
+        command += [f"--kube-version={cluster.version}", f"--api-versions={','.join(cluster.apis)}"]
     for number, name in enumerate(unit.values):  # Helm splits a name at commas, and fetches what looks like a URL
-        (runner.folder / f"{number}.yaml").write_bytes(files.data(real(name)))
-        command.append(f"--values={number}.yaml")
+        (runner.folder / f"podlaw-values-{number}.yaml").write_bytes(files.data(real(name)))
+        command.append(f"--values=podlaw-values-{number}.yaml")
     if not runner.allow_remote and may_fetch_schema(chart):
         command.append(_SKIP_SCHEMA)
     try:
-        return runner.run(
-            [*command, "--", unit.release or "release-name", str(chart)],
-            "`helm template` fails: correct it, or name values in podlaw.yaml",
-        )
+        output = runner.run([*command, "--", unit.release or "release-name", str(chart)], _FAILS)
     except RenderError as error:
         if _SKIP_SCHEMA in error.detail:
             raise RenderError("install helm 3.16 or newer, or use --allow-remote") from None
-        raise
+        names = {str(number): name for number, name in enumerate(unit.values)}
+        detail = _COPIED_VALUES.sub(lambda match: names.get(match[1], match[0]), error.detail)
+        raise RenderError(error.reason, detail) from None
+    require_served(output, [chart], cluster)
+    return output
+
+
+def require_served(output: bytes, charts: Sequence[Path], cluster: Capabilities) -> None:
+    """Raise :class:`RenderError` if a chart may have chosen a removed API version because Helm always offers it."""
+    for version in sorted(cluster.removed):
+        if re.search(rf"\napiVersion: *.?{version}\b".encode(), output):
+            question = re.compile(rf'APIVersions\.Has +"{version}"'.encode())
+            if any(question.search(Files.data(file)) for chart in charts for file in _entries(chart)):
+                raise RenderError(
+                    f"it asks for {version}, which `helm template` offers although no cluster does: "
+                    "pipe `helm template --validate` to `-f -`"
+                )
 
 
 def may_fetch_schema(chart: Path) -> bool:
@@ -121,7 +154,7 @@ def _completed(chart: Path, helm: str, files: Files, runner: Runner) -> Path:
         folder: runner.folder / "copy" / folder.relative_to("/") for folder in with_local_dependencies(chart, files)
     }
     for folder, copy in copies.items():
-        sources = [local_folder(folder, entry) for entry in _missing(folder, files)]
+        sources = [local_folder(folder, entry, files) for entry in _missing(folder, files)]
         if None in sources and not runner.allow_remote:
             raise RenderError("lacks dependencies: use --allow-remote, or run `helm dependency build`")
         try:

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Final
 
 from podlaw.manifests.documents import KUSTOMIZATIONS
+from podlaw.manifests.file_types import is_object
 from podlaw.manifests.subjects import Source
 from podlaw.repositories.charts import CHART
 from podlaw.repositories.files import Files, real
@@ -18,6 +19,8 @@ from podlaw.repositories.sources import MAX_FILES, SUFFIXES, Listing, file_sourc
 MARKERS: Final = (CHART, *KUSTOMIZATIONS)
 """The files that make a folder a chart or a kustomization."""
 _CHART_FOLDERS: Final = ("templates", "charts", "crds", "ci", "tests", "unittests")
+_MAX_GUESSED: Final = 64 * 1024
+"""The largest file that is decoded only to compare its keys with the values of charts."""
 _PATCH: Final = re.compile(r"(?<![a-z])patch")
 _MANIFEST: Final = re.compile(rb"(^|\A[ ]+|[{,\"] ?)apiVersion\"?:", re.MULTILINE)
 
@@ -53,7 +56,7 @@ class Discovery:
         walked = {name: self._listing(name) for name in names}
         listings = {name: listing.files if listing else None for name, listing in walked.items()}
         paths = {file: real(file.parent) / file.name for listing in listings.values() for file in listing or ()}
-        taken = set(taken)
+        listed_paths, taken = list(paths.values()), set(taken)
         named = {real(name) for name in names}
         written = set(map(Path, names))
         layout = Layout()
@@ -86,9 +89,27 @@ class Discovery:
                     layout.unlisted.append(source)
                 else:
                     layout.plain.append((name, source))
+        self._find_values(layout, [path.parent for path in listed_paths if path.name == CHART], named)
         layout.rendered = sorted(folder for folder in rendered if taken.isdisjoint((folder, *folder.parents)))
         self._add_unread(layout, walked, {above for path in used for above in path.parents} | used, taken)
         return layout
+
+    def _find_values(self, layout: Layout, charts: Sequence[Path], named: set[Path]) -> None:
+        """Move the files without objects that look like the values of a chart, by their names or their keys."""
+        keys = [self.files.mapping(chart / "values.yaml").keys() for chart in charts if self.settings.render]
+
+        def is_values(source: Source) -> bool:
+            path = real(source.label)
+            if not keys or not source.is_discovered or path.suffix == ".json" or _MANIFEST.search(source.data):
+                return False
+            has_name = "values" in path.name or (path.parent.name == "values" and path.parent not in named)
+            own = self.files.mapping(path) if has_name or len(source.data) <= _MAX_GUESSED else {}
+            return bool(own) and not is_object(own) and (has_name or any(own.keys() <= known for known in keys))
+
+        values = {source.label for source in (*layout.unlisted, *(s for _, s in layout.plain)) if is_values(source)}
+        layout.values += map(real, sorted(values))
+        layout.plain = [(name, source) for name, source in layout.plain if source.label not in values]
+        layout.unlisted = [source for source in layout.unlisted if source.label not in values]
 
     def _add_unread(self, layout: Layout, walked: dict[str, Listing | None], used: set[Path], taken: set[Path]) -> None:
         """Add what listing has left out, unless Helm, Kustomize or another unit reads it."""

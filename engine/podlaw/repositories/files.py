@@ -1,6 +1,7 @@
 """The files that describe a rendering, each decoded once."""
 
 import os
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -33,9 +34,13 @@ def documents_in(data: bytes) -> list[Document]:
 
 @dataclass(slots=True)
 class Files:
-    """Reads files by their real paths; ``is_relative`` says whether the user named relative paths."""
+    """Reads files by their real paths; ``is_relative`` says whether the user named relative paths.
+
+    ``charts`` returns the folders of the charts in the repository that have a name.
+    """
 
     is_relative: bool = True
+    charts: Callable[[str], Sequence[Path]] = field(default=lambda _: ())
     _documents: dict[Path, list[Document]] = field(default_factory=dict)
 
     def label(self, path: Path) -> str:

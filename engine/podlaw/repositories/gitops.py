@@ -6,7 +6,7 @@ from pathlib import Path, PurePosixPath
 from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.documents import Documents
-from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.json_path import at, other_settings, text_at
 from podlaw.manifests.kinds import group_of
 from podlaw.manifests.subjects import Subject
 from podlaw.repositories.files import listed
@@ -17,13 +17,29 @@ _KINDS: Final = {
     "ApplicationSet": "argoproj.io",
     "Kustomization": "kustomize.toolkit.fluxcd.io",
 }
-_ARGO_NEUTRAL: Final = frozenset({"repoURL", "path", "targetRevision", "name", "ref"})
-_FLUX_NEUTRAL: Final = frozenset(
-    {"path", "sourceRef", "targetNamespace", "interval", "retryInterval", "timeout", "prune", "wait", "force"}
-    | {"dependsOn", "healthChecks", "healthCheckExprs", "suspend", "serviceAccountName", "deletionPolicy"}
-    | {"decryption", "kubeConfig", "images", "postBuild"}
-)
-"""The fields that change no answer. ``postBuild`` replaces variables, which count as unknown anyway."""
+_UNDERSTOOD: Final = {
+    "ApplicationSet": """
+        generators template goTemplate goTemplateOptions syncPolicy strategy preservedFields
+        ignoreApplicationDifferences applyNestedSelectors""",
+    "Application": """
+        project source sources destination ignoreDifferences info revisionHistoryLimit syncPolicy.automated
+        syncPolicy.syncOptions syncPolicy.retry""",
+    "source": """
+        repoURL path targetRevision name ref directory.recurse helm.releaseName helm.valueFiles helm.version
+        helm.passCredentials helm.skipCrds helm.skipSchemaValidation""",
+    "Kustomization": """
+        path sourceRef targetNamespace interval retryInterval timeout prune wait force dependsOn healthChecks
+        healthCheckExprs suspend serviceAccountName deletionPolicy decryption kubeConfig postBuild""",
+    "GitRepository": """
+        url ref interval timeout secretRef proxySecretRef serviceAccountName provider suspend verify
+        recurseSubmodules gitImplementation""",
+}
+"""The settings that are applied or change no answer; any other leaves an object unchecked.
+
+``postBuild`` replaces variables, which count as unknown anyway.
+"""
+_REFERENCE: Final = frozenset({"repoURL", "targetRevision", "ref", "name"})
+"""A source with only these fields deploys nothing: it lends its files to the others."""
 _PARAMETER: Final = re.compile(r"\{\{ *\.?([\w.]+) *\}\}")
 
 Folders = Callable[[str, str, str], list[str]]
@@ -31,14 +47,21 @@ Folders = Callable[[str, str, str], list[str]]
 
 
 class Target(NamedTuple):
-    """A folder that is deployed. Flux moves all its objects to ``namespace``, Argo CD those that name none."""
+    """A folder that is deployed, and the settings that are not applied to it.
+
+    Flux moves all its objects to ``namespace``, Argo CD those that name none. ``release`` and ``values`` are for a
+    chart: the name of each file is relative to the folder, or with a leading slash to the repository.
+    """
 
     url: str
     revision: str
     path: str
     namespace: str
-    is_modified: bool
-    moves_all: bool = False
+    unapplied: tuple[str, ...]
+    is_flux: bool = False
+    is_recursive: bool = True
+    release: str = ""
+    values: tuple[str, ...] = ()
 
 
 class Content(NamedTuple):
@@ -59,13 +82,12 @@ def targets(deployer: Subject, repositories: Mapping[tuple[str, str], Sequence[A
     """Return what an object deploys; nothing if that is unknown. GitRepositories are given by namespace and name."""
     spec = deployer.value.get("spec")
     if deployer.kind == "Application":
-        return list(_of_application(spec, {}))
+        return list(_of_application(deployer.value, {}, ()))
     if deployer.kind == "ApplicationSet":
         groups = [_parameters(generator, folders) for generator in listed(at(spec, ("generators",)))]
-        if not all(groups) or at(spec, ("templatePatch",)):
-            return []
-        template = at(spec, ("template", "spec"))
-        return [target for group in groups for values in group for target in _of_application(template, values)]
+        template, unapplied = at(spec, ("template",)), _unapplied(spec, deployer.kind)
+        parameters = [values for group in groups for values in group] if all(groups) else []
+        return [target for values in parameters for target in _of_application(template, values, unapplied)]
     key = text_at(spec, "sourceRef", "namespace") or deployer.namespace, text_at(spec, "sourceRef", "name")
     sources = repositories.get(key) if text_at(spec, "sourceRef", "kind") == "GitRepository" else None
     return [_of_flux(spec, at(source, ("spec",))) for source in sources or [None]]
@@ -75,6 +97,10 @@ def _keys(value: Any) -> set[str]:
     return {key for key, inner in value.items() if inner} if isinstance(value, dict) else set()
 
 
+def _unapplied(value: Any, what: str) -> tuple[str, ...]:
+    return tuple(other_settings(value, _UNDERSTOOD[what].split()))
+
+
 def _of_flux(spec: Any, source: Any) -> Target:
     revisions = (at(source, ("ref", key)) for key in ("commit", "name", "semver", "tag", "branch"))
     return Target(
@@ -82,23 +108,35 @@ def _of_flux(spec: Any, source: Any) -> Target:
         str(next(filter(None, revisions), "")),
         text_at(spec, "path") or ".",
         text_at(spec, "targetNamespace"),
-        is_modified=bool(_keys(spec) - _FLUX_NEUTRAL or at(source, ("include",))),
-        moves_all=True,
+        _unapplied(spec, "Kustomization") + _unapplied(source, "GitRepository"),
+        is_flux=True,
     )
 
 
-def _of_application(spec: Any, parameters: Any) -> Iterator[Target]:
+def _of_application(application: Any, parameters: Any, of_set: tuple[str, ...]) -> Iterator[Target]:
     def filled(value: Any, *steps: str) -> str:
         return _PARAMETER.sub(lambda match: text_at(parameters, match[1]) or match[0], str(at(value, steps) or ""))
 
-    for source in listed(at(spec, ("sources",))) or [at(spec, ("source",))]:
-        options = _keys(source) - _ARGO_NEUTRAL - {"directory"} | _keys(at(source, ("directory",))) - {"recurse"}
+    def origin(source: Any) -> tuple[str, str]:
+        return filled(source, "repoURL"), filled(source, "targetRevision")
+
+    spec = at(application, ("spec",))
+    sources = listed(at(spec, ("sources",))) or [at(spec, ("source",))]
+    deploying = [source for source in sources if text_at(source, "path") or _keys(source) - _REFERENCE] or sources
+    for source in deploying:
+        unapplied = of_set + _unapplied(spec, "Application") + _unapplied(source, "source")
+        unapplied += ("plugin",) if at(source, ("plugin",)) == {} else ()
+        own = [f"${text_at(other, 'ref')}/" for other in sources if origin(other) == origin(source)]
+        names = map(filled, listed(at(source, ("helm", "valueFiles"))))
+        values = tuple("/" + name.partition("/")[2] if name.startswith(tuple(own)) else name for name in names)
         yield Target(
-            filled(source, "repoURL"),
-            filled(source, "targetRevision"),
+            *origin(source),
             filled(source, "path"),
             filled(spec, "destination", "namespace"),
-            is_modified=bool(options) or at(source, ("plugin",)) is not None,
+            unapplied,
+            is_recursive=at(source, ("directory", "recurse")) is True,
+            release=filled(source, "helm", "releaseName") or filled(application, "metadata", "name"),
+            values=values,
         )
 
 

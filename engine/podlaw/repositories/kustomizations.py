@@ -3,13 +3,14 @@
 import json
 import os
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Final
 
 from podlaw.manifests.documents import KUSTOMIZATIONS
-from podlaw.repositories.charts import may_fetch_schema
+from podlaw.repositories.capabilities import Capabilities
+from podlaw.repositories.charts import may_fetch_schema, require_served
 from podlaw.repositories.files import Files, documents_in, listed, real
 from podlaw.repositories.programs import RenderError, Runner, installed
 
@@ -28,7 +29,16 @@ _HOLDERS: Final = frozenset(
 )
 _INERT: Final = frozenset({"apiversion", "kind", "metadata", "nameprefix", "namesuffix", "namespace", *_RESOURCES})
 """The fields of a kustomization that cannot put a URL into the objects that it includes."""
+_TEMPLATE: Final = re.compile(rb"^[^#\n]*(\{\{|\{%|<%)", re.MULTILINE)
 _PIPE: Final = "pipe its output to `-f -`"
+_FAILS: Final = f"`kustomize build` fails here: {_PIPE}, or exclude it"
+_IS_TEMPLATE: Final = "it is a template: render it and pipe the result to `-f -`, or exclude it"
+_NEEDS: Final = {
+    "is not in or below": f"may read files outside of the repository: {_PIPE}",
+    "unknown flag: --helm": "install kustomize 5.5 or newer",
+    "--enable-helm": f"needs --enable-helm: {_PIPE}",
+}
+"""Why Kustomize rejects a valid kustomization, by the words of its message."""
 
 
 @dataclass(slots=True)
@@ -41,6 +51,8 @@ class Kustomization:
     resources: list[Path] = field(default_factory=list)
     other_files: list[Path] = field(default_factory=list)
     charts: list[Path] = field(default_factory=list)
+    chart_settings: list[dict[str, Any]] = field(default_factory=list)
+    is_template: bool = False
     is_remote: bool = False
     has_plugin: bool = False
     has_hidden_settings: bool = False
@@ -73,6 +85,7 @@ class Kustomizations:
                 fields = _folded(self._files.mapping(file))
                 if "fluxcd.io/" not in str(fields.get("apiversion")):
                     self._known[folder] = kustomization = Kustomization(file, fields)
+                    kustomization.is_template = bool(_TEMPLATE.search(self._files.data(file)))
                     self._scan(kustomization)
         return self._known[folder]
 
@@ -101,9 +114,11 @@ class Kustomizations:
         for plugin in self._plugins(kustomization):
             kustomization.has_plugin |= _folded(plugin).get("apiversion") != "builtin"
             kustomization.other_files += _local(kustomization, _named_files(plugin))
-        home = folder / str(_folded(fields.get("helmglobals")).get("charthome") or "charts")
-        for chart in map(_folded, listed(fields.get("helmcharts"))):
-            name = str(chart.get("name"))
+            kustomization.chart_settings += _chart_generators(plugin)
+        common = {key: value for key, value in _folded(fields.get("helmglobals")).items() if key.endswith("home")}
+        kustomization.chart_settings += (_folded(chart) | common for chart in listed(fields.get("helmcharts")))
+        for chart in kustomization.chart_settings:
+            home, name = folder / str(chart.get("charthome") or "charts"), str(chart.get("name"))
             versioned = f"{name}-{chart['version']}" if chart.get("version") and chart.get("repo") else ""
             kustomization.charts.append(real(home / versioned / name))
 
@@ -133,6 +148,14 @@ def _folded(value: Any) -> dict[str, Any]:
     return {key.casefold(): value[key] for key in sorted(value)} if isinstance(value, dict) else {}
 
 
+def _chart_generators(plugin: Any) -> Iterator[dict[str, Any]]:
+    fields = _folded(plugin)
+    if isinstance(plugin, dict) and "HelmChartInflationGenerator" in plugin.values():
+        yield fields
+    for item in listed(plugin) or listed(fields.get("items")):
+        yield from _chart_generators(item)
+
+
 def _named_files(value: Any) -> Iterator[Any]:
     for key, content in value.items() if isinstance(value, dict) else ():
         for item in listed(content) or [content]:
@@ -149,11 +172,17 @@ def _local(kustomization: Kustomization, names: Iterable[Any]) -> list[Path]:
     return [real(kustomization.file.parent / name) for name in texts if "\n" not in name and not _REMOTE.match(name)]
 
 
-def build(parts: Sequence[Kustomization], runner: Runner) -> bytes:
+def build(
+    parts: Sequence[Kustomization], runner: Runner, roots: Sequence[Path], cluster: Callable[[], Capabilities]
+) -> bytes:
     """Return the objects of the first kustomization, each with its file, relative to the folder of the runner.
+
+    It may use files anywhere in the ``roots``.
 
     :raises RenderError: if it cannot be built, or must not.
     """
+    if any(part.is_template and not part.fields for part in parts):
+        raise RenderError(_IS_TEMPLATE)
     if not all(part.fields for part in parts):
         raise RenderError("a kustomization is empty or unreadable: correct it")
     if any(part.has_plugin for part in parts):
@@ -162,7 +191,7 @@ def build(parts: Sequence[Kustomization], runner: Runner) -> bytes:
         raise RenderError("has remote resources: use --allow-remote")
     if any(part.has_hidden_settings for part in parts) and not runner.allow_remote:
         raise RenderError("its transformers or generators could name remote files: use --allow-remote")
-    command = [*_program(), str(runner.folder), *_helm_options(parts, runner)]
+    command = [*_program(), str(runner.folder), *_helm_options(parts, runner, cluster), *_load_options(parts, roots)]
     wrapper = {
         "resources": [os.path.relpath(parts[0].file.parent, runner.folder)],
         "buildMetadata": ["originAnnotations"],
@@ -171,11 +200,24 @@ def build(parts: Sequence[Kustomization], runner: Runner) -> bytes:
     text = json.dumps(wrapper, default=str, ensure_ascii=False)
     (runner.folder / KUSTOMIZATIONS[0]).write_bytes(os.fsencode(text))
     try:
-        return runner.run(command, "`kustomize build` fails: correct or exclude it")
+        output = runner.run(command, _IS_TEMPLATE if parts[0].is_template else _FAILS)
     except RenderError as error:
-        if "is not in or below" in error.detail:
-            raise RenderError(f"needs --load-restrictor: {_PIPE}") from None
+        for words, reason in _NEEDS.items():
+            if words in error.detail:
+                raise RenderError(reason) from None
         raise
+    if charts := [chart for part in parts for chart in part.charts]:
+        require_served(output, charts, cluster())
+    return output
+
+
+def _load_options(parts: Sequence[Kustomization], roots: Sequence[Path]) -> list[str]:
+    """Let Kustomize read files outside of their folders, as Flux does, if all are known and inside the repository."""
+    outside = [path for part in parts for path in part.paths if not path.is_relative_to(part.file.parent)]
+    if not outside or any(part.is_remote or part.has_hidden_settings for part in parts):
+        return []
+    is_inside = all(any(map(path.is_relative_to, roots)) for part in parts for path in part.paths)
+    return ["--load-restrictor=LoadRestrictionsNone"] if is_inside else []
 
 
 def _program() -> list[str]:
@@ -185,8 +227,8 @@ def _program() -> list[str]:
     raise RenderError("install kustomize or kubectl, or use --no-render")
 
 
-def _helm_options(parts: Sequence[Kustomization], runner: Runner) -> list[str]:
-    """Return the options for ``helmCharts``.
+def _helm_options(parts: Sequence[Kustomization], runner: Runner, cluster: Callable[[], Capabilities]) -> list[str]:
+    """Return the options for ``helmCharts`` and their generators.
 
     Kustomize passes their fields to Helm unchecked, and an option such as ``--post-renderer`` starts any program.
     So Helm is enabled only if all fields are in sight, and none of them is an option.
@@ -199,15 +241,18 @@ def _helm_options(parts: Sequence[Kustomization], runner: Runner) -> list[str]:
     if not runner.allow_remote and any(map(may_fetch_schema, charts)):
         raise RenderError("its charts could name remote schemas: use --allow-remote")
     for part in parts:
-        entries = [entry for entry in listed(part.fields.get("helmcharts")) if isinstance(entry, dict)]
+        entries = part.chart_settings
         if (
             part.is_remote
-            or any(part.fields.get(key) for key in (*_PLUGINS, "helmchartinflationgenerator"))
+            or part.has_hidden_settings
+            or part.fields.get("helmchartinflationgenerator")
             or any(str(value).startswith("-") for entry in entries for value in entry.values())
-            or "confighome" in _folded(part.fields.get("helmglobals"))
+            or any("confighome" in entry for entry in entries)
             or not all(os.path.isdir(chart) or chart.is_relative_to(part.file.parent) for chart in part.charts)  # noqa: PTH112
         ):
             raise RenderError(f"could pass any option to Helm: {_PIPE}")
     if (helm := installed("helm")) is None:
         raise RenderError("install helm")
-    return ["--enable-helm", f"--helm-command={helm}"]
+    version, apis, _ = cluster()
+    known = [f"--helm-kube-version={version}", *(f"--helm-api-versions={api}" for api in apis)] if version else []
+    return ["--enable-helm", f"--helm-command={helm}", *known]

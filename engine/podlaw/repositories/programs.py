@@ -37,7 +37,7 @@ class RenderError(Exception):
     def __init__(self, reason: str, detail: str = "") -> None:
         """Take the reason, and the message of the program."""
         super().__init__(f"{reason} ({detail})" if detail else reason)
-        self.detail = detail
+        self.reason, self.detail = reason, detail
 
 
 def _search_path() -> str:

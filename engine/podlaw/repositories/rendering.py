@@ -2,12 +2,14 @@
 
 import os
 from collections.abc import Generator, Sequence
+from functools import cache, cached_property, partial
 from pathlib import Path
 from threading import Event
 from typing import Final, NamedTuple
 
 from podlaw.manifests.subjects import Source
 from podlaw.progress import logged
+from podlaw.repositories.capabilities import capabilities
 from podlaw.repositories.charts import CHART, require_inside, template, with_local_dependencies
 from podlaw.repositories.checkout import working_tree
 from podlaw.repositories.discovery import Discovery
@@ -15,6 +17,7 @@ from podlaw.repositories.files import real
 from podlaw.repositories.kustomizations import Kustomization, build
 from podlaw.repositories.programs import RenderError, Runner
 from podlaw.repositories.settings import UnitSettings
+from podlaw.repositories.sources import walk
 
 _MAX_PROGRAMS: Final = 4
 
@@ -25,6 +28,11 @@ class Job(NamedTuple):
     folder: Path
     unit: UnitSettings
     parts: Sequence[Kustomization]
+
+    @property
+    def has_chart(self) -> bool:
+        """Whether Helm renders it, or a part of it."""
+        return not self.parts or any(part.charts for part in self.parts)
 
     @property
     def file(self) -> Path:
@@ -42,7 +50,20 @@ class Renderer:
         self._cancelled = Event()
         named = [real(name) for name in (".", *names, str(self._settings.file.parent))]
         self._roots = [working_tree(path) or path for path in named]
+        self._capabilities = cache(partial(capabilities, self._settings))
+        if not self._settings.allow_remote:  # else Helm fetches the published chart
+            self._files.charts = lambda name: self._charts.get(name, ())
         self._around_named = {above for path in named[1:-1] for above in (path, *path.parents)}
+
+    @cached_property
+    def _charts(self) -> dict[str, list[Path]]:
+        """The charts of the repository by name, without the copies inside of other charts."""
+        listings = (walk(root, {CHART}, self._settings.excludes) for root in set(self._roots))
+        charts: dict[str, list[Path]] = {}
+        for folder in sorted({file.parent for listing in listings for file in listing.files}):
+            if folder.parent.name != "charts" or not (folder.parent.parent / CHART).is_file():
+                charts.setdefault(str(self._files.mapping(folder / CHART).get("name")), []).append(folder)
+        return charts
 
     def inputs(self, job: Job) -> list[Path]:
         """Return the files and folders that a job reads."""
@@ -54,6 +75,9 @@ class Renderer:
         """Yield the objects of each job, or why there are none."""
         from concurrent.futures import ThreadPoolExecutor
 
+        self._cancelled.clear()
+        if any(job.has_chart for job in jobs):
+            self._capabilities()  # the rules are loaded once, and not by each thread
         pool = ThreadPoolExecutor(min(os.cpu_count() or 1, _MAX_PROGRAMS))
         try:
             yield from logged(pool.map(self._result, jobs), len(jobs), "rendered")
@@ -74,10 +98,10 @@ class Renderer:
                     require_inside([chart for part in job.parts for chart in part.charts], roots)
                     if not runner.allow_remote and self._has_repository(job.folder):
                         require_inside([real(part.file) for part in job.parts], roots)
-                    output = build(job.parts, runner)
+                    output = build(job.parts, runner, roots, self._capabilities)
                     return list(KustomizationMap(self._files, job.parts).sources(output, runner.folder))
                 require_inside(self.inputs(job), roots)
-                output = template(job.folder, job.unit, self._settings.kubernetes, self._files, runner)
+                output = template(job.folder, job.unit, self._capabilities(), self._files, runner)
                 return list(ChartMap(self._files, job.unit.values).sources(output, job.folder))
             except RenderError as error:
                 return error

@@ -2,7 +2,7 @@
 
 import os
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from fnmatch import fnmatchcase
 from pathlib import Path
@@ -16,7 +16,8 @@ from podlaw.repositories.settings_error import SettingsError
 
 FILE: Final = "podlaw.yaml"
 _TEXTS: Final = {"type": "array", "items": {"type": "string"}}
-_NAME: Final = {"type": "string", "pattern": "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"}
+NAME: Final = "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
+_NAME: Final = {"type": "string", "pattern": NAME}
 _UNIT: Final = {
     "type": "object",
     "additionalProperties": False,
@@ -27,6 +28,12 @@ _UNIT: Final = {
         "values": _TEXTS,
         "namespace": _NAME,
         "release": _NAME,
+        "releases": {
+            "type": "object",
+            "minProperties": 1,
+            "propertyNames": _NAME,
+            "additionalProperties": _TEXTS,
+        },
     },
 }
 _SCHEMA: Final[Mapping[str, Any]] = {
@@ -52,13 +59,28 @@ _SCHEMA: Final[Mapping[str, Any]] = {
 
 @dataclass(frozen=True, slots=True)
 class UnitSettings:
-    """Files and folders that are deployed together; ``values`` and ``release`` are for the charts among them."""
+    """Files and folders that are deployed together; ``values`` and ``release`` are for the charts among them.
+
+    ``releases`` install these charts several times: each has a name, and values that follow those of the unit.
+    """
 
     name: str
     paths: tuple[str, ...] = ()
     values: tuple[str, ...] = ()
     namespace: str = ""
     release: str = ""
+    releases: tuple[tuple[str, tuple[str, ...]], ...] = ()
+
+    @property
+    def all_values(self) -> tuple[str, ...]:
+        """The values files of the unit and of its releases."""
+        return *self.values, *(name for _, values in self.releases for name in values)
+
+    @property
+    def by_release(self) -> list["UnitSettings"]:
+        """The settings that each chart is rendered with."""
+        named = (replace(self, release=name, values=self.values + own, releases=()) for name, own in self.releases)
+        return list(named) or [self]
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,7 +88,7 @@ class Settings:
     """The Kubernetes version, files with LimitRanges, ignored warnings with the reasons, units and excluded paths.
 
     ``render``, ``allow_remote`` and ``changed`` come from the command line only: a repository cannot set them.
-    ``kinds`` is the table of the rules in use, and ``warnings`` are about the file of settings.
+    ``kinds`` is the table of the ``rules`` in use, and ``warnings`` are about the file of settings.
     """
 
     kubernetes: str = ""
@@ -80,6 +102,7 @@ class Settings:
     changed: tuple[str, ...] = ()
     kinds: Kinds | None = None
     warnings: tuple[Notice, ...] = ()
+    rules: Path | None = None
 
     def excludes(self, path: Path) -> bool:
         """Whether a pattern matches the name of a file or folder, or its path from the settings."""
@@ -138,7 +161,14 @@ def _units(entries: list[dict[str, Any]], file: Path) -> Iterator[UnitSettings]:
             raise SettingsError(f"{file}: units.{index}: another unit is called {name!r}: give each its own `name`")
         names.add(name)
         paths, values = (tuple(str(file.parent / path) for path in entry.get(key, ())) for key in ("paths", "values"))
-        for path in (*paths, *values):
-            if not (Path(path).is_file() or (path not in values and Path(path).is_dir())):
+        if "release" in entry and "releases" in entry:
+            raise SettingsError(f"{file}: units.{index}: has both `release` and `releases`: keep one")
+        releases = tuple(
+            (release, tuple(str(file.parent / path) for path in own))
+            for release, own in entry.get("releases", {}).items()
+        )
+        unit = UnitSettings(name, paths, values, entry.get("namespace", ""), entry.get("release", ""), releases)
+        for path in (*paths, *unit.all_values):
+            if not (Path(path).is_file() or (path not in unit.all_values and Path(path).is_dir())):
                 raise SettingsError(f"{file}: units.{index}: there is no file {path!r}")
-        yield UnitSettings(name, paths, values, entry.get("namespace", ""), entry.get("release", ""))
+        yield unit

@@ -2,13 +2,15 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from itertools import chain, product
 
 from podlaw.answers.answer import AFTER_ERROR
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.gaps import Gap
+from podlaw.manifests.json_path import changed
 from podlaw.manifests.state import EVERYWHERE, NAMESPACE, ClusterState, is_surrounding
-from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, Subject
+from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Subject
 
 
 class Shared:
@@ -32,14 +34,23 @@ class Shared:
     def give(self, unit: Documents) -> None:
         """Add what applies to the namespaces of a unit."""
         state, used = unit.state, unit.used_namespaces | {EVERYWHERE}
-        for namespace in used.union(subject.namespace for subject in state.objects):
+        namespaces = used.union(subject.namespace for subject in state.objects)
+        for namespace in sorted(namespaces, key=lambda name: name == EVERYWHERE):
             for subject in self._by_namespace.get(namespace, ()):
-                state.add_stored(subject)
+                is_for_each = subject.kind == QUOTA and namespace == EVERYWHERE  # each namespace has its own usage
+                for limit in _copies(subject, sorted(namespaces - {EVERYWHERE})) if is_for_each else [subject]:
+                    state.add_stored(limit)
                 if namespace in used:
                     self._owner.shared.add(subject.place)
         _pass_gaps(self._state, unit)
         if self._has_errors:
             state.add_gap(LIMIT_RANGE, AFTER_ERROR)
+
+
+def _copies(quota: Subject, namespaces: Iterable[str]) -> list[Subject]:
+    if not isinstance(quota.value.get("metadata"), dict):
+        return []  # its own answer reports the error
+    return [replace(quota, namespace=n, value=changed(quota.value, ("metadata", "namespace"), n)) for n in namespaces]
 
 
 def mark_outside_limits(units: Sequence[Documents], unlisted: Sequence[Documents]) -> None:

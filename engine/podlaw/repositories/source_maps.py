@@ -125,7 +125,7 @@ class ChartMap(_SourceMap):
             layers = [ValuesFile(file, (*prefix, steps[1])) for file, prefix in layers]
             folders = [chart / "charts" / steps[1]]
             folders += (
-                local_folder(chart, entry) or chart / "charts" / str(entry.get("name"))
+                local_folder(chart, entry, self._files) or chart / "charts" / str(entry.get("name"))
                 for entry in dependencies(chart, self._files)
                 if steps[1] == (entry.get("alias") or entry.get("name"))
             )

@@ -3,9 +3,10 @@
 import os
 import sys
 from collections.abc import Callable, Container, Iterable, Iterator
+from functools import lru_cache
 from pathlib import Path
 from stat import S_ISREG
-from typing import Final, NamedTuple
+from typing import BinaryIO, Final, NamedTuple
 
 from podlaw.manifests.documents import FILE
 from podlaw.manifests.file_types import TEMPLATE_SUFFIXES, UnreadableFile, lacks_objects
@@ -22,11 +23,17 @@ def sources(names: Iterable[str]) -> Iterator[Source]:
     names = list(names)
     for name in names:
         if name == "-":
-            yield Source(STANDARD_INPUT, sys.stdin.buffer.read(FILE.size + 1))
+            yield Source(STANDARD_INPUT, _content(sys.stdin.buffer))
         elif os.path.isdir(name):  # noqa: PTH112 - unlike Path.is_dir, it accepts any text
             yield from _folder(Path(name), names)
         else:
             yield file_source(Path(name))
+
+
+@lru_cache(maxsize=1)
+def _content(stream: BinaryIO) -> bytes:
+    """Return what a stream has; the input may be read again, for another Kubernetes version."""
+    return stream.read(FILE.size + 1)
 
 
 def _folder(folder: Path, names: Iterable[str]) -> Iterator[Source]:

@@ -5,17 +5,18 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.documents import Documents, SharedNamespace
 from podlaw.manifests.names import counted
 from podlaw.manifests.subjects import LIMITING, Source
 from podlaw.repositories.sources import STANDARD_INPUT
 
+_MAX_NAMES: Final = 3
 _CONTENT: Final = re.compile(rb"^[^#\n]*:", re.MULTILINE)
 
 
-def total(parts: list[Documents]) -> Documents:
+def total(parts: list[Documents], shared: Sequence[SharedNamespace] = ()) -> Documents:
     """Return the sum of units."""
-    documents = Documents(units=parts, ignored=parts[0].ignored)
+    documents = Documents(units=parts, ignored=parts[0].ignored, shared_namespaces=list(shared))
     for part in parts:
         documents.subjects += part.subjects
         documents.skipped.update(part.skipped)
@@ -25,7 +26,19 @@ def total(parts: list[Documents]) -> Documents:
         documents.emptiness = documents.emptiness or part.emptiness
     documents.errors = list(dict.fromkeys(error for part in parts for error in part.errors))
     documents.remarks += _limits_elsewhere(parts)
+    documents.remarks += _sharing(shared)
     return documents
+
+
+def _sharing(shared: Sequence[SharedNamespace]) -> Iterator[str]:
+    names = list(dict.fromkeys(namespace.name for namespace in shared))
+    if len(shared) == 1:
+        units = [unit.unit for unit in shared[0].units]
+        listed = ", ".join(units) if len(units) <= _MAX_NAMES else counted(len(units), "unit")
+        yield f"The quota of namespace {names[0]} was checked against the sum of {listed}."
+    elif shared:
+        where = f"namespace {names[0]}" if len(names) == 1 else f"{len(names)} namespaces"
+        yield f"The quotas of {where} were checked against the sum of the units that share them."
 
 
 def _limits_elsewhere(parts: Sequence[Documents]) -> Iterator[str]:

@@ -2,6 +2,7 @@
 
 import argparse
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import chain
 from pathlib import Path
 from typing import Any, Final
@@ -12,6 +13,7 @@ from podlaw.manifests.decoder import encode
 from podlaw.manifests.documents import FILE, OTHER_FILE, Documents, Reader
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.misspellings import DUPLICATE_KEY, UNKNOWN_KIND
+from podlaw.manifests.notices import Notice
 from podlaw.manifests.read_error import ReadError
 from podlaw.manifests.state import is_surrounding
 from podlaw.manifests.subjects import LIMITING, Source
@@ -38,9 +40,21 @@ def repository(options: argparse.Namespace) -> tuple[Sequence[str], Documents]:
     if not is_rendered and not (is_small and (settings.exclude or len({file.parent for file in files}) > 1)):
         return (), Documents()
     names = [str(path) for path in paths if listings[path]]
-    documents = read(names, "", settings)
+    documents = read(names, "", replace(settings, kubernetes=options.before or settings.kubernetes))
+    if documents.depends_on_version and options.after:
+        later = read(names, "", replace(settings, kubernetes=options.after))
+        documents.unchecked += _rendered_differently(documents, later)
     is_repository = documents.units or settings.exclude or any(map(is_deployer, documents.state.objects))
     return (names, documents) if is_repository else ((), Documents())
+
+
+def _rendered_differently(old: Documents, new: Documents) -> Iterator[Notice]:
+    """Yield a notice for each unit with other Pods or limits in the new version: both sides get the same objects."""
+    specs = {part.unit: [subject.value.get("spec") for subject in part.subjects] for part in old.parts}
+    for part in new.parts:
+        if specs.get(part.unit) != [subject.value.get("spec") for subject in part.subjects]:
+            reason = f"it renders differently for Kubernetes {new.kubernetes}: compare with `podlaw upgrade`"
+            yield Notice(f"Unit {part.unit}", reason)
 
 
 def exported(documents: Documents, folder: Path) -> Iterator[tuple[str, str]]:
@@ -56,6 +70,8 @@ def unanswered(documents: Documents) -> Iterator[tuple[str, ...]]:
     """Yield the facts of a tally about what was not read or not checked."""
     yield from (("failed", error.place, "", error.reason) for error in map(ReadError.of, documents.errors))
     yield from (("unchecked", notice.label, notice.text) for notice in documents.unchecked)
+    for name, units in documents.shared_namespaces:
+        yield "unchecked", f"Namespace {name}", f"{len(units)} units share its quota: `podlaw evaluate` adds them up"
     for notice in documents.warnings:
         if notice.name in (DUPLICATE_KEY, UNKNOWN_KIND) and notice.name not in documents.ignored:  # not exported
             yield "warning", notice.place, notice.text

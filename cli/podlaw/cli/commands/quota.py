@@ -9,6 +9,7 @@ from typing import Final
 
 from podlaw.answers.outcomes import input_warnings
 from podlaw.answers.quota_needs import NamespaceNeeds, caveats, quota_needs
+from podlaw.answers.scopes import scopes
 from podlaw.cli.evaluation import client_for, readable
 from podlaw.cli.output.data import yaml_text
 from podlaw.cli.output.style import Style
@@ -31,7 +32,8 @@ def run(options: argparse.Namespace) -> int:
     if documents is None or documents.errors:
         return 2
     with client_for(options) as client:
-        units = [quota_needs(unit, documents.kubernetes, client.ask, options.nodes or 0) for unit in documents.parts]
+        parts = (scope.documents for scope in scopes(documents))
+        units = [quota_needs(part, documents.kubernetes, client.ask, options.nodes or 0) for part in parts]
     namespaces = [namespace for needs, _ in units for namespace in needs]
     answers = [answer for _, unit_answers in units for answer in unit_answers]
     notices = [replace(notice, text=f"not counted: {notice.text}") for notice in documents.unchecked]

@@ -1,0 +1,73 @@
+"""Named limits reach all namespaces, and units in one namespace share its quota."""
+
+import json
+
+import pytest
+
+from tests.repositories.manifests import deployment, limit_range, words
+
+
+def quota(most="5Gi", namespace=""):
+    metadata = {"name": "budget"} | ({"namespace": namespace} if namespace else {})
+    spec = {"hard": {"limits.memory": most}}
+    return json.dumps({"apiVersion": "v1", "kind": "ResourceQuota", "metadata": metadata, "spec": spec})
+
+
+def stateful(name, namespace="shop", memory="3Gi"):
+    return deployment(memory, name, namespace).replace("Deployment", "StatefulSet")
+
+
+def kustomizations(folders):
+    files = {f"{folder}/all.yaml": "\n---\n".join(objects) for folder, objects in folders.items()}
+    return files | {f"{folder}/kustomization.yaml": "resources: [all.yaml]" for folder in folders}
+
+
+@pytest.mark.parametrize("names", [". limits", "limits .", ". limits/a.yaml", "limits/a.yaml web.yaml"])
+def test_named_limits_reach_every_namespace(repository, names):
+    files = {"web.yaml": deployment(namespace="shop"), "limits/a.yaml": limit_range()}
+    assert repository(files, "-f", *names.split()).status == 1
+
+
+def test_limits_with_a_namespace_stay_there(repository):
+    files = {"web.yaml": deployment(namespace="shop"), "a.yaml": limit_range(), "b.yaml": limit_range(namespace="b")}
+    assert repository(files, "-f", "web.yaml", "b.yaml").status == 0
+    assert repository({}, "-n", "other", "-f", "web.yaml", "a.yaml").status == 0
+
+
+@pytest.mark.parametrize(("settings", "names"), [("", ["quota.yaml"]), ("limitRanges: [quota.yaml]", [])])
+def test_each_namespace_gets_a_quota_of_its_own(repository, settings, names):
+    files = {"quota.yaml": quota(), "podlaw.yaml": settings, "a.yaml": stateful("a"), "b.yaml": stateful("b", "other")}
+    assert repository(files, "--strict", "-f", ".", *names).status == 0
+    assert repository({"b.yaml": stateful("b")}, "--strict", "-f", ".", *names).status == 1
+
+
+@pytest.mark.renderers
+def test_named_limits_that_a_kustomization_uses(repository):
+    files = kustomizations({"platform": [limit_range()], "web": [deployment(namespace="shop")]})
+    assert repository(files, "-f", ".", "platform/all.yaml").status == 1
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(
+    ("folders", "status"),
+    [
+        ({"a": [stateful("a")], "b": [stateful("b")]}, 1),
+        ({"a": [stateful("a")], "b": [stateful("b", memory="2Gi")]}, 0),
+        ({"dev": [stateful("a")], "prod": [stateful("a")]}, 0),
+        ({f"{app}/{env}": [stateful(app, memory=size)] for app, env, size in [
+            ("a", "dev", "1Gi"), ("a", "prod", "4Gi"), ("b", "dev", "4Gi"), ("b", "prod", "1Gi")]}, 0),
+    ],
+)  # fmt: skip
+def test_units_with_distinct_objects_share_a_quota(repository, folders, status):
+    ran = repository(kustomizations(folders) | {"q.yaml": quota(namespace="shop")}, "--strict", "-f", ".", "q.yaml")
+    assert (ran.status, "ResourceQuota budget" in words(ran)) == (status, bool(status)), ran
+
+
+@pytest.mark.renderers
+def test_the_quota_of_one_unit_counts_its_neighbours(repository):
+    files = kustomizations({"a": [stateful("a"), quota(namespace="shop")], "b": [stateful("b")]})
+    assert "ResourceQuota budget" in words(repository(files))
+    assert repository({}, "--strict", "--changed", "b/all.yaml").status == 1
+    assert "limits.memory: '6Gi'" in repository({}, "-o", "yaml", command="quota").out
+    assert "share its quota" in words(repository({}, command="audit"))
+    assert repository({"b/all.yaml": stateful("b", memory="2Gi")}, "--strict").status == 0
