@@ -89,6 +89,7 @@ def test_replicas_are_one_finding(audit):
             "workload": "Deployment shop/web",
             "rule": "limit-range/maximum",
             "reason": "the memory limit of container app is 2Gi, but LimitRange defaults allows at most 1Gi",
+            "namespace": "shop",
             "count": 5,
         }
     ]

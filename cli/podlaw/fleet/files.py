@@ -1,6 +1,7 @@
 """Splits large files into parts, and parts into records: pieces of text that can be decoded on their own."""
 
 import gzip
+import json
 import re
 import zlib
 from codecs import BOM_UTF8
@@ -129,9 +130,19 @@ def _form(head: bytes) -> tuple[bytes, int]:
     if indented is not None:
         return rb"\n(?=\{|\xef\xbb\xbf|" + indented[2] + rb"\{)", indented.end()  # another object or list can follow
     text = head.lstrip(b"\xef\xbb\xbf \t\r\n")
-    if not text.startswith(b"{"):
+    if not text.startswith(b"{") or b"\n---" in text:
         return _DOCUMENTS, 0
-    return _NOTHING if text.split(b"\n", 1)[0].strip() == b"{" else _LINES, 0
+    *lines, _ = text.split(b"\n", 2)  # the last one may be cut off
+    if lines and (lines[0].strip() == b"{" or not any(map(_is_json_object, lines))):
+        return _NOTHING, 0
+    return _LINES, 0
+
+
+def _is_json_object(line: bytes) -> bool:
+    try:
+        return line.startswith(b"{") and isinstance(json.loads(line.rstrip(b", \r").decode(errors="replace")), dict)
+    except (ValueError, RecursionError):
+        return False
 
 
 def _compression(file: str) -> str:

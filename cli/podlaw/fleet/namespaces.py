@@ -116,8 +116,8 @@ def _count(question: Question, files: Sequence[tuple[Place, Path]]) -> Tally:
             version = side.kubernetes or question.versions.get(cluster, "")
             wanted = pb.EvaluateRequest(kubernetes=version, time=question.time)
             sides.append(list(_facts(documents, wanted, policies[side.rules], cluster)))
-        known = {fact[:-1] for facts in sides[:-1] for fact in facts if fact[0] != "unchecked"}
-        tally.update(fact for fact in sides[-1] if fact[:-1] not in known)
+        known = {_identity(fact) for facts in sides[:-1] for fact in facts if fact[0] != "unchecked"}
+        tally.update(fact for fact in sides[-1] if _identity(fact) not in known)
     return tally
 
 
@@ -148,16 +148,26 @@ def _facts(documents: Documents, wanted: pb.EvaluateRequest, policy: Policy, clu
     singles, within = list(single_answers(documents, wanted, ask)), f" in {cluster}" if cluster else ""
     for answer in singles:
         if answer.refused and answer.subject.kind in LIMITING:
-            yield "refused", PLANNED, answer.title + within, answer.refusals[0].name, answer.refusals[0].summary
+            yield from _rejections(answer.refusals, answer.title + within, answer.subject.namespace + within)
         elif answer.subject.kind in LIMITING:
             yield from (("warning", answer.title + within, finding.summary) for finding in answer.warnings)
     for member in namespaces_of(singles, documents, ask).checked():
-        title = member.subject.title + within
+        title, namespace = member.subject.title + within, member.subject.namespace + within
         is_reported = any(singles[position].refused or singles[position].errors for position in member.positions)
         if member.gap and not is_reported:
             yield "unchecked", title, member.gap
+        rejections = (finding for finding in member.findings if finding.severity == pb.SEVERITY_REFUSED)
+        yield from _rejections((f for f in rejections if f.rule.house or not is_reported), title, namespace)
         for finding in member.findings:
-            if finding.severity == pb.SEVERITY_REFUSED and (finding.rule.house or not is_reported):
-                yield "refused", PLANNED, title, finding.name, finding.summary
-            elif finding.severity == pb.SEVERITY_WARNING and finding.name not in documents.ignored:
-                yield "warned", PLANNED, title, finding.name, finding.summary
+            if finding.severity == pb.SEVERITY_WARNING and finding.name not in documents.ignored:
+                yield "warned", PLANNED, title, finding.name, finding.summary, namespace
+
+
+def _rejections(findings: Iterable[pb.Finding], title: str, namespace: str) -> Iterator[Fact]:
+    for number, finding in enumerate(findings):
+        yield "also refused" if number else "refused", PLANNED, title, finding.name, finding.summary, namespace
+
+
+def _identity(fact: Fact) -> Fact:
+    """Return a fact without its text, in which amounts differ from side to side."""
+    return fact[:-1] if fact[0] == "warning" else (fact[0].removeprefix("also "), *fact[1:4])
