@@ -79,6 +79,13 @@ def test_it_does_not_count_if_rules_only_show_it(tmp_path):
     assert evaluated(policy, *replicas("data")) == 1
 
 
+@pytest.mark.parametrize("other", ["mount.name", "pod.name"])
+def test_a_name_that_rules_match_with_it_is_never_left_behind(tmp_path, other):
+    policy, memory = policy_with(tmp_path, when=f"volume.name = {other}", deny="same"), Memory(LARGE)
+    for message in (request([name, own, own, "b", "c", ADMIN]) for name in NAMES[:3] for own in NAMES[:3]):
+        assert answer(policy, message, memory) == answer(policy, message)
+
+
 @pytest.mark.parametrize("text", ["pod.name", "pod.uid"])
 def test_what_a_rule_reads_counts_only_with_the_inputs_that_it_needs(tmp_path, text):
     policy = policy_with(tmp_path, when=f"{text} = namespace.name", deny="reserved")

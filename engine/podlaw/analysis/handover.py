@@ -10,6 +10,7 @@ from podlaw.engine.inspection import inputs_read, questions
 from podlaw.engine.policy import Policy
 from podlaw.engine.questions import minor_of
 from podlaw.engine.runtime.json_patch import Objects
+from podlaw.engine.runtime.kept import Kept, revised
 from podlaw.engine.syntax.outline import Handover, Question
 from podlaw.engine.verdict import WARNING, Finding, Request, Verdict
 
@@ -80,21 +81,22 @@ def hand_over(policy: Policy, request: Request, is_cancelled: IsCancelled, admis
         own = {name: value for name, value in inputs.items() if name not in others}
         admission = policy.evaluate(replace(request, inputs=own, question=""), is_cancelled)
     admitted = admission.objects[subject] if admission is not None and admission.conclusions else None
-    preparing = Request(inputs | {subject: admitted}, minor_of(policy.outline, request.kubernetes), known=request.known)
+    preparing = Request(inputs | {subject: admitted}, minor_of(policy.outline, request.kubernetes))
     verdict, elements, violations = _prepare(policy, handover, preparing, is_cancelled)
     conclusions: Mapping[str, Any] = verdict.conclusions
     for placement in conclusions.get("placements", ()):
-        elements[placement["index"]] = _merged(elements[placement["index"]], placement.get("patch", {}))
+        element = elements[placement["index"]]
+        elements[placement["index"]] = revised(element, _merged(element, placement.get("patch", {})))
     place = ""
     if admission is not None and admitted is not None:
         placement = conclusions.get("arrival", {})
         joining = _merged(admitted, placement.get("patch", {}))
         reading = replace(preparing, inputs={joins: [joining]})  # once stored, it gets the defaults of the others
         _, (joining,), _ = _prepare(policy, handover, reading, is_cancelled)
-        inputs[subject] = {key: value for key, value in joining.items() if key != PRESENCE[0]}
+        inputs[subject] = Kept({key: value for key, value in joining.items() if key != PRESENCE[0]})
         if admission.allowed:
             index = placement.get("index", len(elements))
-            elements[index : index + 1] = [joining]
+            elements[index : index + 1] = [Kept(joining)]
             place = f"{joins}[{index}]"
     if isinstance(inputs.get(joins), list | tuple):
         inputs[joins] = elements
@@ -149,10 +151,11 @@ def _prepare(
             damaged |= indices
             violations += error.violations
         else:
-            objects = verdict.objects
-            joined = objects.uncopied(handover.joins) if isinstance(objects, Objects) else objects[handover.joins]
-            prepared = enumerate(joined)
-            return verdict, [elements[index] if index in damaged else new for index, new in prepared], tuple(violations)
+            differing = verdict.objects.differing(handover.joins) if isinstance(verdict.objects, Objects) else ()
+            for index, prepared in differing:
+                if index not in damaged:
+                    elements[index] = revised(elements[index], prepared)
+            return verdict, elements, tuple(violations)
 
 
 def _merged(value: Any, patch: Any) -> Any:

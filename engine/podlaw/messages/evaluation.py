@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 
 from podlaw.analysis.fixes import find_fix
 from podlaw.analysis.handover import Arrival, for_question, hand_over
@@ -12,11 +13,12 @@ from podlaw.messages.facets import ON_NODE
 from podlaw.messages.findings import add_changes, finding_message, name_objects
 from podlaw.messages.misspelt_limits import misspelt_limits
 from podlaw.messages.namespace_inputs import answering, has_namespace_rules
+from podlaw.messages.node_objects import NodeObjects
 from podlaw.messages.request import admission_inputs, engine_request, to_proto_fields
 from podlaw.messages.request_builder import unchecked_inputs
 from podlaw.messages.response_cache import Memory
 from podlaw.messages.short_answer import shorten
-from podlaw.messages.verdict import answer_message, orders_message, verdict_message
+from podlaw.messages.verdict import orders_message, verdict_message
 from podlaw.v1 import policy_pb2 as pb
 
 IsCancelled = Callable[[], bool]
@@ -35,18 +37,19 @@ def evaluate(
     policy = answering(policy, message.question)
     is_short = ON_NODE in message.facets
     has_node = is_short or message.HasField("node")
-    request = engine_request(message, policy, (memory.of_nodes() if memory else {}) if has_node else None)
-
-    def evaluated(request: Request) -> pb.EvaluateResponse:
+    if has_node:
+        kept = NodeObjects(memory)
         try:
-            return _response(message, request, policy, is_cancelled)
-        except RequestError as error:
-            raise to_proto_fields(error) from None
-
-    if memory is None or has_node or "objects" in request.inputs:
-        response = evaluated(request)
+            request = engine_request(message, policy, kept)
+            response = _evaluated(message, policy, is_cancelled, request)
+        finally:
+            kept.give_back()
     else:
-        response = memory.response(message, request, policy, evaluated)
+        request = engine_request(message, policy)
+        if memory is None or "objects" in request.inputs:
+            response = _evaluated(message, policy, is_cancelled, request)
+        else:
+            response = memory.response(message, request, policy, partial(_evaluated, message, policy, is_cancelled))
     name_objects(response, request.inputs)
     if (reason := misspelt_limits(request.inputs)) and response.outcome == pb.ADMISSION_ADMITTED:
         response.outcome, response.reason = pb.ADMISSION_NOT_CHECKED, reason
@@ -55,6 +58,15 @@ def evaluate(
     if is_short:
         shorten(response.verdict, keeps_details=bool(message.trace))
     return response
+
+
+def _evaluated(
+    message: pb.EvaluateRequest, policy: Policy, is_cancelled: IsCancelled | None, request: Request
+) -> pb.EvaluateResponse:
+    try:
+        return _response(message, request, policy, is_cancelled)
+    except RequestError as error:
+        raise to_proto_fields(error) from None
 
 
 def _response(
@@ -121,7 +133,7 @@ def _with_node(
 ) -> pb.EvaluateResponse:
     """Return the verdict of admission, and everything that the state of the node allows."""
     from podlaw.analysis.node_report import survey
-    from podlaw.messages.node_report import check_assumed_usage, node_messages
+    from podlaw.messages.node_report import add_answers, check_assumed_usage, node_messages
 
     inputs = admission_inputs(request.inputs)
     admission = replace(request, inputs={name: inputs[name] for name in inputs if name not in message.node.memories})
@@ -130,17 +142,11 @@ def _with_node(
     arrival = (
         Arrival(request.inputs, verdict) if message.node.stored else hand_over(policy, request, is_cancelled, verdict)
     )
-    answers = survey(policy, request.inputs, request.kubernetes, is_cancelled, arrival, request.known)
+    answers = survey(policy, request.inputs, request.kubernetes, is_cancelled, arrival)
     check_assumed_usage(answers)
     is_short = ON_NODE in message.facets
-    known, facets = {} if request.known is None else request.known, tuple(message.facets)
-    for answer in () if is_short else answers.answers:
-        if not answer.about.endswith("]"):
-            response.answers.append(answer_message(answer, message))
-            continue
-        if (key := (id(answer), facets)) not in known:
-            known[key] = answer_message(answer, message).SerializeToString(), answer
-        response.answers.add().MergeFromString(known[key][0])
+    if not is_short:
+        add_answers(response, answers, message)
     pod, report = node_messages(answers)
     if not is_short:
         response.node_report.CopyFrom(report)

@@ -10,7 +10,10 @@ from podlaw.v1 import policy_pb2 as pb
 ON_NODE: Final = "onNode"
 """The short answer about a Pod."""
 
-PARTS: Final = (ON_NODE, "values", "object", "jsonPatch")
+DECISION: Final = "decision"
+"""Whether an object is admitted, and nothing else."""
+
+PARTS: Final = (ON_NODE, DECISION, "values", "object", "jsonPatch")
 """The parts that every policy has; the others are the names of its conclusions."""
 
 MAX_FACETS: Final = 100

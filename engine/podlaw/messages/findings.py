@@ -72,22 +72,38 @@ def rule_message(rule: RuleReference) -> pb.RuleReference:
     return pb.RuleReference(**{name: getattr(rule, name) for name in pb.RuleReference.DESCRIPTOR.fields_by_name})
 
 
-def finding_message(finding: Finding) -> pb.Finding:
-    """Return the message of a finding, still without the name of its object."""
-    return pb.Finding(
-        name=finding.name,
-        severity=f"SEVERITY_{finding.severity.upper()}",
-        rule=rule_message(finding.rule),
-        type=finding.type,
-        stage=finding.stage,
-        reported=finding.reported,
-        summary=finding.summary,
-        message=finding.message,
-        field=finding.field,
-        root=finding.root,
-        explanation=explanation(finding.explanation),
-        comparisons=comparisons(finding.comparisons),
+def finding_message(finding: Finding, into: pb.Finding | None = None) -> pb.Finding:
+    """Return the message of a finding, still without the name of its object; ``into`` is an empty one to fill."""
+    message = pb.Finding() if into is None else into
+    message.MergeFromString(
+        _recurring(finding.rule, finding.severity, finding.type, finding.stage, finding.reported, finding.root)
     )
+    message.summary, message.message, message.field = finding.summary, finding.message, finding.field
+    explanation(finding.explanation, message.explanation)
+    for compared in finding.comparisons:
+        message.comparisons.add(
+            left=compared.left,
+            operator=compared.operator,
+            right=compared.right,
+            left_value=compared.left_value,
+            right_value=compared.right_value,
+        )
+    return message
+
+
+@lru_cache(1024)
+def _recurring(rule: RuleReference, severity: str, type_: str, stage: str, reported: bool, root: str) -> bytes:  # noqa: PLR0913, PLR0917
+    """Return the fields that the findings of a rule share; parsing them is faster than setting them."""
+    return pb.Finding(
+        name=rule.finding,
+        severity=f"SEVERITY_{severity.upper()}",
+        rule=rule_message(rule),
+        type=type_,
+        stage=stage,
+        reported=reported,
+        root=root,
+        explanation={},
+    ).SerializeToString()
 
 
 def comparisons(found: Iterable[Comparison]) -> list[pb.Comparison]:
@@ -104,9 +120,9 @@ def comparisons(found: Iterable[Comparison]) -> list[pb.Comparison]:
     ]
 
 
-def explanation(roles: Mapping[str, str]) -> pb.Explanation:
-    """Return the message with the details of a finding, by role."""
-    message = pb.Explanation()
+def explanation(roles: Mapping[str, str], into: pb.Explanation | None = None) -> pb.Explanation:
+    """Return the message with the details of a finding, by role; ``into`` is an empty one to fill."""
+    message = pb.Explanation() if into is None else into
     for role, text in roles.items():
         if role in _EXPLANATION:
             setattr(message, _EXPLANATION[role], text)

@@ -2,6 +2,8 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
+from functools import cache, partial
+from sys import intern
 from typing import Any, Final
 
 from google.protobuf.message import Message
@@ -9,10 +11,12 @@ from google.protobuf.message import Message
 from podlaw.analysis.handover import PRESENCE
 from podlaw.analysis.node_report import NodeSurvey, QuestionResult
 from podlaw.engine import FieldViolation, RequestError
+from podlaw.engine.runtime.kept import derived
 from podlaw.engine.verdict import Finding
 from podlaw.manifests.json_path import at, text_at
 from podlaw.messages.findings import finding_message
 from podlaw.messages.request import to_proto_fields
+from podlaw.messages.verdict import answer_message
 from podlaw.messages.verdict_digest import MAX_FINDINGS
 from podlaw.v1 import policy_pb2 as pb
 
@@ -37,6 +41,7 @@ _FIELDS: Final = {"because": "reason", "most": "limit", "qosReason": "reason", "
 """The fields that have another name in the messages than in the rules."""
 
 _DECISIONS: Final = {True: pb.DECISION_YES, False: pb.DECISION_NO, None: pb.DECISION_UNKNOWN}
+_NESTED: Final = (dict, list)
 _INT32: Final = range(-(2**31), 2**31)
 
 
@@ -75,6 +80,21 @@ def node_messages(survey: NodeSurvey) -> tuple[pb.PodOnNode | None, pb.NodeRepor
     if not arrival.inputs.get("onlyPod"):
         report.pods.extend(pod for about, pod in pods.items() if about != _SUBJECT or arrival.place)
     return pods.get(_SUBJECT), report
+
+
+def add_answers(response: pb.EvaluateResponse, survey: NodeSurvey, request: pb.EvaluateRequest) -> None:
+    """Add the untyped answers to a response; those about a Pod on the node stay with that Pod."""
+
+    def serialized(answer: QuestionResult) -> bytes:
+        return answer_message(answer, request).SerializeToString()
+
+    pods = {f"nodePods[{index}]": pod for index, pod in enumerate(survey.arrival.inputs.get("nodePods") or ())}
+    facets = intern(" ".join(sorted(set(request.facets))))
+    for answer in survey.answers:
+        others = answer.verdict, answer.refused, facets
+        message = response.answers.add()
+        message.MergeFromString(derived(pods.get(answer.about), answer.question, others, partial(serialized, answer)))
+        message.about = answer.about
 
 
 def _pods(survey: NodeSurvey) -> Iterator[tuple[str, Any]]:
@@ -185,22 +205,30 @@ def _add_unknown(pod: pb.PodOnNode, unknown: Iterable[Mapping[str, str]]) -> Non
 
 def fill_message(message: Message, values: Mapping[str, Any]) -> None:
     """Set the fields of a message from conclusions; what it has no field for is left out."""
-    fields = message.DESCRIPTOR.fields_by_camelcase_name
+    fields = _fields_of(message.DESCRIPTOR)
     for name, value in values.items():
-        field = fields.get(_FIELDS.get(name, name))
-        if field is None or value is None:
+        if name not in fields or value is None:
             continue
-        if isinstance(value, dict) and field.is_repeated:
-            getattr(message, field.name).update(value)
+        field, is_repeated, has_messages = fields[name]
+        if not isinstance(value, _NESTED):
+            setattr(message, field, value)
+        elif isinstance(value, dict) and is_repeated:
+            getattr(message, field).update(value)
         elif isinstance(value, dict):
-            fill_message(getattr(message, field.name), value)
-        elif not isinstance(value, list):
-            setattr(message, field.name, value)
-        elif field.message_type is None:
-            getattr(message, field.name).extend(value)
-        else:
+            fill_message(getattr(message, field), value)
+        elif has_messages:
             for item in value:
-                fill_message(getattr(message, field.name).add(), item)
+                fill_message(getattr(message, field).add(), item)
+        else:
+            getattr(message, field).extend(value)
+
+
+@cache
+def _fields_of(descriptor: Any) -> dict[str, tuple[str, bool, bool]]:
+    """Return by their names in the rules the fields of a message: the name, whether it is repeated and a message."""
+    fields = descriptor.fields_by_camelcase_name
+    named = {name: fields.get(_FIELDS.get(name, name)) for name in (*fields, *_FIELDS)}
+    return {name: (field.name, field.is_repeated, bool(field.message_type)) for name, field in named.items() if field}
 
 
 def _findings(survey: NodeSurvey) -> Iterator[tuple[str, pb.Finding]]:

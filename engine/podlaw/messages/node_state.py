@@ -1,12 +1,15 @@
 """Converts the state of a node in a request to JSON values, by the names of the policy's inputs."""
 
-from collections.abc import Collection
+from collections.abc import Callable, Collection
+from functools import partial
 from typing import Any, Final
 
 from podlaw.engine.errors import FieldViolation
+from podlaw.engine.runtime.kept import Kept
 from podlaw.manifests.decoder import ManifestError
 from podlaw.manifests.plain_json import decode
 from podlaw.manifests.reasons import INVALID, TOO_LONG, TOO_MANY
+from podlaw.messages.node_objects import NodeObjects
 from podlaw.messages.objects import read
 from podlaw.v1 import policy_pb2 as pb
 
@@ -17,40 +20,17 @@ MAX_TEXT: Final = 253
 _WRAPPED: Final = "kubeletconfig"
 """The key that contains the configuration in the kubelet's output at /configz."""
 
-_DOCUMENTS: Final = ("summary", "kubelet_config", "summary_after_reclaim")
 _TEXTS: Final = ("signal", "at")
 
 
-def node_inputs(  # noqa: C901 - one branch for each field
-    state: pb.NodeState, remembered: Collection[str], errors: list[FieldViolation], known: dict[Any, Any] | None = None
+def node_inputs(
+    state: pb.NodeState, remembered: Collection[str], errors: list[FieldViolation], kept: NodeObjects | None = None
 ) -> dict[str, Any]:
     """Return the inputs in the state, and add errors with the paths of their fields.
 
     ``remembered`` names the state that one sync cycle passes to the next.
     """
-    inputs: dict[str, Any] = {}
-    kept = {} if known is None else known
-
-    def once(data: bytes | str, kind: str, value: Any) -> Any:
-        kept["bytes"] = kept.get("bytes", 0) + len(data)
-        return value if errors else kept.setdefault((kind, data), value)
-
-    def decoded(sent: pb.KubernetesObject, path: str, kind: str) -> Any:
-        return kept.get((kind, data := sent.SerializeToString())) or once(data, kind, read(sent, path, kind, errors))
-
-    if state.HasField("node"):
-        inputs["node"] = decoded(state.node, "node.node", "Node")
-    if len(state.pods) > MAX_PODS:
-        text = f"holds {len(state.pods)} objects; at most {MAX_PODS} are taken"
-        errors.append(FieldViolation("node.pods", text, TOO_MANY))
-    else:
-        inputs["nodePods"] = [decoded(sent, f"node.pods[{index}]", "Pod") for index, sent in enumerate(state.pods)]
-    for name in _DOCUMENTS:
-        data, title = getattr(state, name), state.DESCRIPTOR.fields_by_name[name].json_name
-        if data:
-            inputs[title] = kept.get((name, data)) or once(data, name, _document(data, f"node.{title}", errors))
-    if "kubeletConfig" in inputs:
-        inputs["kubeletConfig"] = configuration(inputs["kubeletConfig"])
+    inputs = _objects(state, errors, kept)
     if state.HasField("disk_info"):
         inputs["diskInfo"] = {
             "hasDedicatedImageFs": state.disk_info.has_dedicated_image_fs,
@@ -62,6 +42,34 @@ def node_inputs(  # noqa: C901 - one branch for each field
     if state.only_pod:
         inputs["onlyPod"] = True
     return inputs | _assumed_usage(state, errors) | _memories(state, remembered, errors)
+
+
+def _objects(state: pb.NodeState, errors: list[FieldViolation], kept: NodeObjects | None) -> dict[str, Any]:
+    """Return the Node, its Pods, and the documents of its kubelet. A summary is too short-lived to be kept."""
+
+    def decoded(kind: bytes, data: bytes, decode: Callable[[], Any]) -> Any:
+        return kept.get(kind + data, decode, errors) if kept else decode()
+
+    inputs: dict[str, Any] = {}
+    if state.HasField("node"):
+        node = partial(read, state.node, "node.node", "Node", errors)
+        inputs["node"] = decoded(b"N", state.node.SerializeToString(), node)
+    if len(state.pods) > MAX_PODS:
+        errors.append(FieldViolation("node.pods", f"has {len(state.pods)} Pods; the maximum is {MAX_PODS}", TOO_MANY))
+    else:
+        inputs["nodePods"] = [
+            decoded(b"P", sent.SerializeToString(), partial(read, sent, f"node.pods[{index}]", "Pod", errors))
+            for index, sent in enumerate(state.pods)
+        ]
+    for name, data in (("summary", state.summary), ("summaryAfterReclaim", state.summary_after_reclaim)):
+        if data:
+            summary = _document(data, f"node.{name}", errors)
+            inputs[name] = Kept(summary) if kept else summary
+    if settings := state.kubelet_config:
+        inputs["kubeletConfig"] = decoded(
+            b"C", settings.encode(), lambda: configuration(_document(settings, "node.kubeletConfig", errors))
+        )
+    return inputs
 
 
 def configuration(value: dict[str, Any]) -> Any:
@@ -98,6 +106,6 @@ def _memories(state: pb.NodeState, remembered: Collection[str], errors: list[Fie
         if name in remembered:
             found[name] = _document(f'{{"held":{state.memories[name]}}}', path, errors).get("held")
         else:
-            text = f"is nothing that is remembered; that are {', '.join(sorted(remembered))}"
+            text = f"is unknown; expected one of {', '.join(sorted(remembered))}"
             errors.append(FieldViolation(path, text, INVALID))
     return found

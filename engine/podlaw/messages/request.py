@@ -12,8 +12,10 @@ from podlaw.engine.verdict import new_request
 from podlaw.manifests.json_path import at
 from podlaw.manifests.names import owner_of
 from podlaw.manifests.reasons import INVALID, REQUIRED, TOO_LONG, TOO_MANY
+from podlaw.messages.decision_alone import asks_decision_alone
 from podlaw.messages.facets import ON_NODE, check_facets
 from podlaw.messages.namespace_inputs import namespace_inputs
+from podlaw.messages.node_objects import NodeObjects
 from podlaw.messages.node_state import MAX_TEXT, node_inputs
 from podlaw.messages.objects import is_typed, read, read_limit
 from podlaw.messages.policy_selection import select_policy
@@ -81,7 +83,7 @@ def request_of(batch: pb.BatchEvaluateRequest, number: int) -> pb.EvaluateReques
     return request
 
 
-def engine_request(message: pb.EvaluateRequest, policy: Policy, kept: dict[Any, Any] | None = None) -> Request:
+def engine_request(message: pb.EvaluateRequest, policy: Policy, kept: NodeObjects | None = None) -> Request:
     """Return the engine's request for a message.
 
     Raises :class:`~podlaw.engine.RequestError` with all errors found, and
@@ -93,6 +95,7 @@ def engine_request(message: pb.EvaluateRequest, policy: Policy, kept: dict[Any, 
     if not operation:
         errors.append(FieldViolation("operation", f"{message.operation} is not an operation", INVALID))
     check_facets(message, policy, errors)
+    decision_only = asks_decision_alone(fields, policy, errors)
     if "trace" in fields and message.trace not in _TRACE_LEVELS:
         errors.append(FieldViolation("trace", f"{message.trace} is not a level", INVALID))
     inputs = _inputs(fields, errors)
@@ -115,7 +118,7 @@ def engine_request(message: pb.EvaluateRequest, policy: Policy, kept: dict[Any, 
         subresource=fields.get("subresource", ""),
         question=fields.get("question", ""),
         trace="trace" in fields,
-        known=kept,
+        decision_only=decision_only,
     )
     return _with_owner(request, policy)
 

@@ -6,12 +6,13 @@ Requests are equal if the rules cannot tell them apart: those about the replicas
 import hashlib
 import threading
 from collections import OrderedDict
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Hashable, Iterator, Mapping
 from dataclasses import replace
 from typing import Any, Final
 
 from podlaw.analysis.fixes.preferences import SURROUNDINGS
 from podlaw.engine import Policy, Request
+from podlaw.engine.runtime.kept import Kept
 from podlaw.engine.runtime.relevance import Relevant, encoded
 from podlaw.manifests.json_path import at, changed, text_at
 from podlaw.manifests.subjects import TOKEN
@@ -25,33 +26,32 @@ _OVERHEAD: Final = 256
 _ANY_VOLUME: Final = "JQXZ-JQXZ-JQXZ-JQXZ-Q"
 """Stands for the name of the volume with the token in keys and responses; it is as long."""
 
-_MAX_KNOWN: Final = 4096
-_GROWTH: Final = 16
-"""About how many times larger than its text an object is, with its facts."""
-
 _SPEC: Final = ("pod", "spec")
 _MOUNTS: Final = (*_SPEC, "containers", "volumeMounts", "name")
 
 
 class Memory:
-    """The responses that were used last, up to a number of bytes; any number of threads may share it."""
+    """The responses and the objects of nodes that were used last, up to a number of bytes; threads may share it."""
 
     def __init__(self, max_bytes: int) -> None:
-        """Start empty."""
         self.counts = 0, 0
         """How many responses were remembered, and how many were evaluated."""
         self.size = 0
+        self.size_of_nodes = 0
+        """The part of the size that the objects of nodes take."""
         self._max_bytes = max_bytes
-        self._known: OrderedDict[bytes, bytes] = OrderedDict()
+        self._known: OrderedDict[Hashable, tuple[Any, int]] = OrderedDict()
         self._lock = threading.Lock()
-        self._of_nodes = threading.local()
 
-    def of_nodes(self) -> dict[Any, Any]:
-        """Return what this thread knows of the objects on nodes: their JSON values, facts and answers."""
-        known: dict[Any, Any] = self._of_nodes.__dict__
-        if len(known) > _MAX_KNOWN or known.get("bytes", 0) * _GROWTH > self._max_bytes:
-            known.clear()
-        return known
+    def take_object(self, key: bytes) -> Kept | None:
+        """Remove an object of a node, and return it."""
+        with self._lock:
+            return self._removed((key,)) if (key,) in self._known else None
+
+    def keep_object(self, key: bytes, value: Kept, size: int) -> None:
+        """Add an object of a node that takes about ``size`` bytes."""
+        with self._lock:
+            self._add((key,), value, size)
 
     def response(
         self,
@@ -84,17 +84,27 @@ class Memory:
                 return None
             self._known.move_to_end(key)
             self.counts = self.counts[0] + 1, self.counts[1]
-            return self._known[key]
+            data: bytes = self._known[key][0]
+            return data
 
     def _keep(self, key: bytes, data: bytes) -> None:
         with self._lock:
             self.counts = self.counts[0], self.counts[1] + 1
-            if key not in self._known:
-                self._known[key] = data
-                self.size += len(data) + _OVERHEAD
-            while self.size > self._max_bytes:
-                _, dropped = self._known.popitem(last=False)
-                self.size -= len(dropped) + _OVERHEAD
+            self._add(key, data, len(data) + _OVERHEAD)
+
+    def _add(self, key: Hashable, value: bytes | Kept, size: int) -> None:
+        if key not in self._known and size <= self._max_bytes:
+            self._known[key] = value, size
+            self.size += size
+            self.size_of_nodes += size if type(value) is Kept else 0
+        while self.size > self._max_bytes:
+            self._removed(next(iter(self._known)))
+
+    def _removed(self, key: Hashable) -> Any:
+        value, size = self._known.pop(key)
+        self.size -= size
+        self.size_of_nodes -= size if type(value) is Kept else 0
+        return value
 
 
 def _relevant(message: pb.EvaluateRequest, request: Request, policy: Policy) -> tuple[Relevant, bytes, bytes]:

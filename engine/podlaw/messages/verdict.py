@@ -1,12 +1,13 @@
 """Converts the engine's answers to messages."""
 
 from collections.abc import Iterable, Mapping
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
 from podlaw.analysis.orders import OrderResult, Orders
 from podlaw.engine import RequestError
 from podlaw.engine.runtime.json_patch import Objects
-from podlaw.engine.verdict import Check, Firing, Origin, Value, Verdict
+from podlaw.engine.verdict import Check, Firing, Origin, RuleReference, Value, Verdict
 from podlaw.manifests.decoder import encode
 from podlaw.messages.facets import Wanted, wanted
 from podlaw.messages.findings import comparisons, explanation, finding_message, rule_message
@@ -19,6 +20,7 @@ if TYPE_CHECKING:
     from podlaw.analysis.node_report import QuestionResult
 
 MAX_COUNT = 2**63 - 1
+_MAX_CACHED_PATH = 200
 
 _ORIGINS: dict[str, Any] = {name.removeprefix("ORIGIN_KIND_").lower(): number for name, number in pb.OriginKind.items()}
 _CONCLUSIONS = {field.json_name: field for field in pb.Conclusions.DESCRIPTOR.fields if field.name != "more"}
@@ -52,20 +54,38 @@ def _decision(verdict: Verdict, wants: Wanted, into: pb.Verdict | None = None) -
     message.allowed, message.stage, message.code = verdict.allowed, verdict.stage, verdict.code
     message.kubernetes, message.policy_version = verdict.kubernetes, verdict.policy_version
     message.policy_digest = verdict.policy_digest
-    message.findings.extend(map(finding_message, verdict.findings[:MAX_FINDINGS]))
+    for finding in verdict.findings[:MAX_FINDINGS]:
+        finding_message(finding, message.findings.add())
     if len(verdict.findings) > MAX_FINDINGS:
         message.findings_left_out = len(verdict.findings) - MAX_FINDINGS
     for name in filter(wants, verdict.conclusions):
         _conclude(message.conclusions, name, verdict.conclusions[name])
-    message.digest = digest(verdict)
+    if not verdict.decision_only:
+        message.digest = digest(verdict)
     return message
 
 
 def _add_values(message: pb.Verdict, values: Iterable[Value]) -> pb.Verdict:
     add = message.values.add
     for path, subject, side, resource, value, origin in values:
-        _set_origin(add(path=path, subject=subject, list=side, resource=resource, value=value).origin, origin)
+        entry = add()
+        recurring = _recurring if len(path) <= _MAX_CACHED_PATH else _recurring.__wrapped__
+        entry.MergeFromString(recurring(path, side, resource, origin.kind, origin.rule))
+        entry.subject, entry.value = subject, value
+        if origin.source:
+            own = entry.origin
+            own.source, own.source_name = origin.source, origin.source_name
+            if origin.earlier:
+                _set_origin(own.earlier, origin.earlier)
     return message
+
+
+@lru_cache(2048)
+def _recurring(path: str, side: str, resource: str, kind: str, rule: RuleReference | None) -> bytes:
+    """Return the fields of a value that recur from Pod to Pod; parsing them is faster than setting them."""
+    message = pb.Value(path=path, list=side, resource=resource)
+    _set_origin(message.origin, Origin(kind, rule=rule))
+    return message.SerializeToString()
 
 
 def _set_origin(message: pb.Origin, origin: Origin) -> None:

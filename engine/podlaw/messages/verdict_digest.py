@@ -57,13 +57,13 @@ def shown(value: Any) -> Any:
     if type(value) is str:
         return value
     if type(value) is dict:
-        for inner in value.values():
+        texts = {**value}
+        for name, inner in value.items():
             if type(inner) is not str:
-                break
-        else:
-            return value
+                texts[name] = str(inner) if type(inner) is int else shown(inner)
+        return texts
     if isinstance(value, Mapping):
         return {name: shown(inner) for name, inner in value.items()}
     if isinstance(value, list | tuple):
-        return [shown(inner) for inner in value]
+        return [*map(shown, value)]
     return str(value).lower() if isinstance(value, bool) else str(value)

@@ -36,10 +36,9 @@ def fold_of(term: Term) -> Fold:
     """Return how an aggregate or quantifier combines its elements."""
     if term.data in _FOLDS or term.operation == "quantifier":
         return _FOLDS.get(term.data, _NONE)
+    if term.type == QUANTITIES and term.data != "sum":
+        return Fold("total = {}", "total = combined(total, {0}, larger) if total else {{**{0}}}", "total", "{}")
     if term.type == QUANTITIES:
-        combine = "added" if term.data == "sum" else "larger"
-        return Fold(
-            "total = {}", f"total = combined(total, {{0}}, {combine}) if total else {{{{**{{0}}}}}}", "total", "{}"
-        )
+        return Fold("items = []", "items.append({0})", "sum_by_resource(items)", "{}")
     result = _SUMS[term.type] if term.data == "sum" and term.type in _SUMS else _RESULTS[term.data]
     return Fold("items = []", "items.append({0})", result, "()" if term.data == "list" else "")

@@ -8,7 +8,7 @@ from typing import Any, NoReturn
 from podlaw.engine.runtime.facts import Reading, Record, Top
 from podlaw.engine.runtime.field_readers import MAX_ENTRIES, field_reader
 from podlaw.engine.syntax.facts import FactSchema, Field
-from podlaw.engine.syntax.types import INT64, QUANTITIES, TEXT, map_of
+from podlaw.engine.syntax.types import INT64, QUANTITIES, QUANTITY, TEXT, map_of
 from podlaw.engine.values.functions import Memo
 from podlaw.engine.values.minors import covers
 from podlaw.engine.values.quantity import Quantity, QuantityError, parse
@@ -48,7 +48,7 @@ def _names(value: Any) -> list[str]:
     raise Unusual
 
 
-def _amounts(value: Any) -> dict[str, Quantity] | None:
+def _amounts(value: Any, top: Top) -> dict[str, Quantity] | None:
     """Return a resource list of texts that rounding does not change, else None."""
     if type(value) is not dict or len(value) > MAX_ENTRIES:
         return None
@@ -59,8 +59,10 @@ def _amounts(value: Any) -> dict[str, Quantity] | None:
             if type(text) is not str or not str.isascii(name):
                 return None
             amount = amounts[name] = parse(text)
-            if amount.is_big or amount.exponent < MILLI:
+            if not amount.is_ordinary and (amount.is_big or amount.exponent < MILLI):
                 return None
+            if (amount.known_text or amount.text) != text:
+                top.is_respelled = True
     except (TypeError, QuantityError):
         return None
     return amounts
@@ -89,7 +91,7 @@ class GeneratedReaders:
             "def read(v0, root, path, position, outer):",
             "if type(v0) is not dict: raise Unusual",
             "fact = Kind(); fact.root = root; fact.path = path; fact.position = position; fact.source = v0",
-            "fact.top = top = outer or Top(fact.kind, v0)",
+            "fact.top = top = outer or Top(fact.kind, v0, False)",
             *(self._absent(field) for field in fields if field not in known),
             *self._within(known, 0),
             "if outer is None: top.title = fact.title",
@@ -110,18 +112,27 @@ class GeneratedReaders:
             own = [field for field in fields if field.path[depth] == step]
             here = [field for field in own if len(field.path) == depth + 1]
             below = [field for field in own if len(field.path) > depth + 1]
-            yield f"if {step!r} not in v{depth} or ({value} := v{depth}[{step!r}]) is None:"
+            yield f"if ({value} := v{depth}.get({step!r})) is None:"
             yield f" {'; '.join(map(self._absent, own))}"
             yield "else:"
             if any(field.type == QUANTITIES for field in here):
-                yield f" amounts = _amounts({value})"
-            for field in here:
-                yield from (f" {line}" for line in self._present(field, value))
+                yield f" if (amounts := _amounts({value}, top)) is None: top.is_respelled = True"
+            yield from (f" {line}" for line in self._all_present(here, value))
             if below and depth == _MAX_DEPTH:
                 yield " raise Unusual"
             elif below:
                 yield f" if type({value}) is not dict: raise Unusual"
                 yield from (f" {line}" for line in self._within(below, depth + 1))
+
+    def _all_present(self, fields: list[Field], value: str) -> Iterator[str]:
+        """Yield the lines for fields at one place; a number or text that several have is checked once."""
+        firsts: dict[tuple[object, ...], Field] = {}
+        for field in fields:
+            first = firsts.setdefault((field.type, field.reading), field)
+            if first is not field and field.type in (INT64, TEXT):
+                yield f"fact.f_{field.name} = fact.f_{first.name}"
+            else:
+                yield from self._present(field, value)
 
     def _absent(self, field: Field) -> str:
         type_ = field.type
@@ -154,7 +165,7 @@ class GeneratedReaders:
         elif type_ == QUANTITIES and set(field.reading) <= {"rounded to milli"}:
             yield f"{target} = {careful} if amounts is None else amounts.copy()"
         else:
-            yield f"{target} = {careful}"
+            yield f"{target} = {careful}{'; top.is_respelled = True' if type_ in (QUANTITY, QUANTITIES) else ''}"
 
 
 def _is_own_names(field: Field) -> bool:

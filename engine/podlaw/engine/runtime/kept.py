@@ -1,0 +1,45 @@
+"""JSON objects that keep what is derived from them, such as the Pods of a node, which many evaluations read."""
+
+from collections.abc import Callable, Hashable
+from operator import is_
+from typing import Any, TypeVar
+
+Value = TypeVar("Value")
+
+
+class Kept(dict[str, Any]):
+    """A JSON object that never changes. One thread at a time may use it.
+
+    ``plain`` is the same as an ordinary dictionary. What is derived refers only to that, so there is no cycle.
+    """
+
+    __slots__ = ("derived", "plain")
+
+    def __init__(self, plain: dict[str, Any]) -> None:
+        super().__init__(plain)
+        self.plain = plain
+        self.derived: dict[Hashable, Any] = {}
+
+
+def derived(source: object, name: Hashable, others: tuple[object, ...], make: Callable[[], Value]) -> Value:
+    """Return a value that depends on a JSON object, and on the identity of ``others``.
+
+    A :class:`Kept` object holds the last value of each name.
+    """
+    if type(source) is not Kept:
+        return make()
+    before, value = source.derived.get(name) or (None, None)
+    if before is None or len(before) != len(others) or not all(map(is_, before, others)):
+        value = make()
+        source.derived[name] = others, value
+    return value  # type: ignore[return-value]
+
+
+def revised(source: object, plain: dict[str, Any]) -> dict[str, Any]:
+    """Return a revision of a JSON object; of a :class:`Kept` one, it is the same object while it stays equal."""
+    if type(source) is not Kept:
+        return plain
+    if source.derived.get("revision") != plain:
+        source.derived["revision"] = Kept(plain)
+    revision: Kept = source.derived["revision"]
+    return revision
