@@ -192,7 +192,7 @@ def _with_rule_sets(reader: Reader, old: Mapping, added: Mapping) -> Mapping:
             reader.problem(key.place, message, "leave it out, or say `after:` and give the stage another name")
     both = Sequence((*reader.items(old.get("rulesets")), *reader.items(added.get("rulesets"))), added.place)
     kept = tuple(one for one in old.entries if one[0].value != "rulesets")
-    return Mapping((*kept, (Text("rulesets", added.place), both)), added.place)
+    return Mapping((*kept, (Text("rulesets", added.place), both)), old.place)
 
 
 def _unit(reader: Reader, old: Mapping, added: Mapping) -> Mapping:

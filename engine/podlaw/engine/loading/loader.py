@@ -307,10 +307,10 @@ def _is_asked_of_each(question: Question, fact_schema: FactSchema) -> bool:
 def _check_operations(reader: Reader, policy: PolicyFile, rule_sets: dict[str, RuleSet]) -> None:
     for rule_set in rule_sets.values():
         for rule in rule_set.rules:
-            for one in rule.on:
+            for one, place in zip(rule.on, rule.on_at, strict=False):
                 if one not in policy.operations:
                     hint = nearest(one, policy.operations) or f"it answers {', '.join(policy.operations)}"
-                    reader.problem(rule.place, f"the policy does not answer operation `{one}`", hint)
+                    reader.problem(place, f"the policy does not answer operation `{one}`", hint)
 
 
 def _check_rule_set_names(reader: Reader, policy: PolicyFile, rule_sets: dict[str, RuleSet]) -> None:
@@ -326,9 +326,13 @@ def _check_stages(reader: Reader, policy: PolicyFile, rule_sets: dict[str, RuleS
     _check_questions(reader, policy, fact_schema)
     _check_operations(reader, policy, rule_sets)
     for stage in policy.stages:
-        if not stage.code and any(_denies(rule_sets[name]) for name in stage.rule_sets if name in rule_sets):
+        denying = (
+            name for name in stage.rule_sets if not stage.code and name in rule_sets and _denies(rule_sets[name])
+        )
+        for named in (stage.named_at[name] for name in denying):
             message = f"rules of stage `{stage.name}` deny, but it lacks `code`"
-            reader.problem(stage.place, message, "put them into a stage with an HTTP code, such as `code: 403`")
+            place = stage.place if named.file == stage.place.file else named  # not in the extended policy
+            reader.problem(place, message, "put them into a stage with an HTTP code, such as `code: 403`")
         if stage.of and stage.of not in fact_schema.inputs:
             reader.problem(stage.place, f"there is no input `{stage.of}`", nearest(stage.of, fact_schema.inputs))
         for name in stage.rule_sets:

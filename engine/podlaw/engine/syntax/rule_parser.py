@@ -3,6 +3,7 @@
 from collections import Counter
 from dataclasses import replace
 
+from podlaw.engine.errors import Place
 from podlaw.engine.syntax.effect_parser import EFFECTS, LEAVING, EffectReader
 from podlaw.engine.syntax.exceptions import check_exceptions, read_exceptions, softened
 from podlaw.engine.syntax.expression_parser import MAX_LOOPS, parse
@@ -30,7 +31,7 @@ class _SetReader:
         explain, on = self.reader.named(top.get("explain")), self.reader.texts(top.get("on"))
         items = self.reader.items(top.get("rules"))
         rules = [self.rule(item, shared, lets) for item in items if isinstance(item, Mapping)]
-        rules = [rule if rule.on else replace(rule, on=on) for rule in rules]
+        rules = [rule if rule.on else replace(rule, on=on, on_at=self.places(top.get("on"))) for rule in rules]
         check_exceptions(self.reader, rules)
         shared_exceptions, mode = read_exceptions(self.reader, top.get("except")), self.reader.text(top.get("mode"))
         rules = [replace(rule, exceptions=(*shared_exceptions, *rule.exceptions)) for rule in rules]
@@ -151,7 +152,11 @@ class _SetReader:
             place=top.place,
             on=self.reader.texts(top.get("on")),
             exceptions=read_exceptions(self.reader, top.get("except")),
+            on_at=self.places(top.get("on")),
         )
+
+    def places(self, node: Node | None) -> tuple[Place, ...]:
+        return tuple(item.place for item in self.reader.items(node))
 
     def example(self, node: Node) -> Example:
         top = self.reader.mapping(node)
