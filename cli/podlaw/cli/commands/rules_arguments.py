@@ -7,5 +7,5 @@ from podlaw.cli.command import Group
 COMMAND: Final = Group(
     "rules",
     "write, check, test and compare rules",
-    ("init", "check", "test", "mutants", "rules_diff", "rules_list", "exceptions", "vocabulary"),
+    ("init", "check", "rules_try", "test", "mutants", "rules_diff", "rules_list", "exceptions", "vocabulary"),
 )

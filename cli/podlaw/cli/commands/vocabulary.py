@@ -1,14 +1,37 @@
-"""``podlaw rules vocabulary``: lists the words that rules can use."""
+"""``podlaw rules vocabulary``: lists or searches the words that rules can use."""
 
 import argparse
 import sys
+from collections.abc import Iterator
 
 from podlaw.authoring.vocabulary import vocabulary
+from podlaw.authoring.word_search import Search, search
+from podlaw.cli.output.style import Style
+from podlaw.cli.output.text import write_errors
 from podlaw.cli.rules_folder import rules_folder
 from podlaw.engine import Policy
 
 
 def run(options: argparse.Namespace) -> int:
-    """Print the page and return 0."""
-    sys.stdout.write(vocabulary(Policy.load(rules_folder(options.rules))))
+    """Print the page or the words found, and return 0; return 1 if none is found."""
+    policy = Policy.load(rules_folder(options.rules))
+    if not options.word:
+        sys.stdout.write(vocabulary(policy))
+        return 0
+    found = search(policy.rules.tree, options.word)
+    if not found.matches:
+        hint = found.hint or "to read another field of an object, declare it in facts.yaml"
+        write_errors([f"no word matches {options.word!r}: {hint}"])
+        return 1
+    sys.stdout.writelines(f"{line}\n" for line in _lines(found, Style.of(sys.stdout)))
     return 0
+
+
+def _lines(found: Search, style: Style) -> Iterator[str]:
+    heading = ""
+    for match in found.matches:
+        if match.only_in != heading:
+            heading = match.only_in
+            yield from ("", style.painted(f"Only in the rules of {heading}/", "bold"))
+        yield from style.paragraph(match.word.signature, 0, 6)
+        yield from style.paragraph(match.word.about, 4) if match.word.about else ()

@@ -9,12 +9,14 @@ from podlaw.cli.command import Command
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
+    what = "list only the words that have this in their name, place or meaning"
+    parser.add_argument("word", metavar="WORD", nargs="?", type=options.text, help=what)
     options.rules(parser)
 
 
 COMMAND: Final = Command(
     "vocabulary",
-    "list the words that rules can use",
+    "list or search the words that rules can use",
     add_arguments,
-    ("podlaw rules vocabulary", "podlaw rules vocabulary --rules my-rules/"),
+    ("podlaw rules vocabulary", "podlaw rules vocabulary image", "podlaw rules vocabulary --rules my-rules/"),
 )

@@ -1,7 +1,7 @@
 """Formats problems in rule files for a terminal: each with its source line, and a caret under the token."""
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Final
 
@@ -15,9 +15,13 @@ _TOKEN: Final = re.compile(r""""(?:[^"\\]|\\.)*"|'[^']*'|[A-Za-z0-9_]+(?:\.[0-9]
 _QUOTED: Final = re.compile(r"`([^`]+)`")
 
 
-def framed(problems: Iterable[Problem], places: Sequence[Path]) -> str:
-    """Return all problems, each with its source line; ``places`` are the folders or files that were read."""
+def framed(problems: Iterable[Problem], places: Sequence[Path], texts: Mapping[str, str] | None = None) -> str:
+    """Return all problems, each with its source line.
+
+    ``places`` are the folders or files that were read, ``texts`` the sources that are not files, by name.
+    """
     files = _Files(places)
+    files.known = {name: text.split("\n") for name, text in (texts or {}).items()}
     return "".join(_framed(problem, files) for problem in problems)
 
 
@@ -35,7 +39,7 @@ def _framed(problem: Problem, files: "_Files") -> str:
 def _frame(source: str, at: int, message: str) -> list[str]:
     """Return the source line, shortened if it is long, and the carets under the token."""
     at = max(0, min(at, len(source)))
-    length = max(1, min(_length(source, at, message), _WIDTH // 2))
+    length = max(1, min(token_length(source, at, message), _WIDTH // 2))
     start = max(0, min(at - _WIDTH // 3, len(source) - _WIDTH)) if len(source) > _WIDTH else 0
     cut = source[start : start + _WIDTH]
     before, after = "..." if start else "", "..." if start + _WIDTH < len(source) else ""
@@ -44,7 +48,7 @@ def _frame(source: str, at: int, message: str) -> list[str]:
     return [f"    {text}", f"    {' ' * offset}^{'~' * (length - 1)}"]
 
 
-def _length(source: str, at: int, message: str) -> int:
+def token_length(source: str, at: int, message: str) -> int:
     """Return the length of the token: text that the message quotes, else one word, string or sign."""
     for quoted in _QUOTED.findall(message):
         if source.startswith(quoted, at):

@@ -31,9 +31,14 @@ def _whole(_: Any, pattern: str, instance: Any, __: Any) -> Iterator[ValidationE
 
 
 @cache
+def schema_named(name: str) -> Any:
+    """Return the JSON Schema of one kind of file, such as ``ruleset``."""
+    return json.loads((files("podlaw.engine.syntax") / "schema" / f"{name}.schema.json").read_text("utf-8"))
+
+
+@cache
 def _validator(schema: str) -> Any:
-    text = (files("podlaw.engine.syntax") / "schema" / f"{schema}.schema.json").read_text("utf-8")
-    root = json.loads(text)
+    root = schema_named(schema)
 
     def reference(validator: Any, pointer: str, instance: Any, _: Any) -> Any:
         """Follow a reference within the file; resolving it as a URL takes far longer."""

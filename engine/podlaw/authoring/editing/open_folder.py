@@ -1,0 +1,120 @@
+"""A rules folder while it is being edited: its files with unsaved text, and their problems."""
+
+import re
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+from typing import Final
+
+from podlaw.authoring.editing.incremental_check import IncrementalCheck
+from podlaw.engine.cache import no_garbage
+from podlaw.engine.errors import PolicyError, Problem
+from podlaw.engine.loading.loader import PolicyTree, tree_of
+from podlaw.engine.loading.parsed_files import ParsedFile, parse_file
+from podlaw.engine.syntax.encodings import file_text
+from podlaw.engine.syntax.rule_files import (
+    EXTENDS,
+    MANIFEST,
+    MAX_BYTES,
+    RuleFile,
+    RuleFiles,
+    rule_files,
+    shipped_folder,
+)
+from podlaw.engine.syntax.yaml_nodes import Node
+
+Unsaved = Mapping[Path, bytes]
+"""The text of the files that are open in an editor."""
+
+_POLICY_KEY: Final = re.compile(rb"^(?:policy|extends|stages):", re.MULTILINE)
+
+
+def folder_of(file: Path, unsaved: Unsaved) -> Path | None:
+    """Return the rules folder that a file belongs to; for a file of a subpolicy, that of the main policy."""
+    for folder in file.parents:
+        if manifest := _manifest(folder, unsaved):
+            above = _manifest(folder.parent, unsaved)
+            return folder.parent if above and not EXTENDS.search(above + b"\n" + manifest) else folder
+    return None
+
+
+def _manifest(folder: Path, unsaved: Unsaved) -> bytes:
+    """Return the text of a folder's ``policy.yaml``; nothing if there is none, or if it is for another program."""
+    for path in (folder / MANIFEST, (folder / MANIFEST).with_suffix(".yml")):
+        for data in (unsaved.get(path, b""), saved_text(path).encode()):
+            if _POLICY_KEY.search(data):
+                return data
+    return b""
+
+
+def saved_text(path: Path) -> str:
+    """Return the text of a file, "" if it cannot be read."""
+    with suppress(OSError, ValueError):
+        if path.is_file():
+            with path.open("rb") as file:
+                return file_text(file.read(MAX_BYTES), "replace")
+    return ""
+
+
+class OpenFolder:
+    """Reads and checks a folder again and again; only what has changed is parsed and checked.
+
+    ``tree`` is from the last time that all files were YAML, so that a half-written file keeps its definitions.
+    """
+
+    def __init__(self, path: Path) -> None:
+        self.path = path
+        self.files = RuleFiles(path.name, ())
+        self.tree: PolicyTree | None = None
+        self._parsed: dict[RuleFile, ParsedFile] = {}
+        self._check = IncrementalCheck()
+
+    def update(self, unsaved: Unsaved) -> list[Problem]:
+        """Read the folder, and return the problems that ``podlaw rules check`` finds before it runs examples."""
+        try:
+            with no_garbage():
+                self.files = rule_files(self.path, unsaved)
+                self.tree = self._read()
+                return self._check.problems(self.tree)
+        except PolicyError as error:
+            self.tree = self.tree or self._without({problem.file for problem in error.problems})
+            return list(error.problems)
+
+    def unused(self) -> list[Problem]:
+        """Return what the folder declares and nothing uses."""
+        return self._check.unused(self.tree) if self.tree else []
+
+    def _read(self) -> PolicyTree:
+        before, self._parsed = self._parsed, {}
+
+        def parse(file: RuleFile) -> ParsedFile:
+            self._parsed[file] = before.get(file) or parse_file(file)
+            return self._parsed[file]
+
+        return tree_of(self.files, parse)
+
+    def _without(self, broken: set[str]) -> PolicyTree | None:
+        """Return the tree of the other files, None if they are not a policy."""
+        files = replace(self.files, files=tuple(file for file in self.files.files if file.name not in broken))
+        with suppress(PolicyError):
+            return tree_of(files, lambda file: self._parsed.get(file) or parse_file(file))
+        return None
+
+    def name_of(self, path: Path) -> str:
+        """Return the name of a file in problems, "" if it is not a rule file of this folder."""
+        name = f"{self.files.folder}/{path.relative_to(self.path).as_posix()}" if self.path in path.parents else ""
+        return name if any(file.name == name for file in self.files.files) else ""
+
+    def path_of(self, name: str) -> Path:
+        """Return the file that a problem names; ``policy.yaml`` stands for the folder itself."""
+        for prefix, folder in ((self.files.folder, self.path), (self.files.extends, shipped_folder())):
+            if prefix and folder and name.startswith(f"{prefix}/"):
+                return folder / name.removeprefix(f"{prefix}/")
+        return self.path / MANIFEST
+
+    def documents(self, path: str) -> Iterator[Node]:
+        """Yield the YAML of a ``policy.yaml`` or ``facts.yaml``: the folder's own, then the shipped one."""
+        for file in (*self.files.files, *self.files.base):
+            if file.path == path and file in self._parsed and (node := self._parsed[file].node):
+                yield node

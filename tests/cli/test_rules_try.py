@@ -1,0 +1,77 @@
+"""``podlaw rules try`` and ``podlaw rules vocabulary WORD``."""
+
+import pytest
+
+FILES = "-f", "examples/limit-range.yaml", "examples/request-above-default-limit.yaml"
+EACH = "--for-each", "container: pod.allContainers"
+
+
+def test_a_value_is_that_after_defaults_also_in_a_rejected_pod(podlaw):
+    expression = '[container.limits["cpu"] otherwise 0, container.requests["cpu"] otherwise 0]'
+    ran = podlaw("rules", "try", expression, *EACH, *FILES)
+    assert (ran.status, ran.out.splitlines()[1:]) == (0, ["  container app: [300m, 350m]  (list of quantity)"])
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("arguments", "line"),
+    [
+        (("qosClass",), '"Burstable"  (optional text)'),
+        (('pod.labels["team"]',), "absent  (optional text)"),
+        (("amount(350m) / amount(300m)",), "7/6, about 1.16666667  (optional exact)"),
+        (("c.limits", "--for-each", "c in pod.containers where c.sidecar"), "no value: --for-each selects nothing"),
+        (("container.requests[r] > 0", *EACH, "--for-each", "r=keys of container.requests"), "app, r cpu: true"),
+    ],
+)
+def test_values_of_each_type(podlaw, arguments, line):
+    ran = podlaw("rules", "try", *arguments, *FILES)
+    assert (ran.status, line in ran.out) == (0, True), ran
+
+
+@pytest.mark.long
+def test_house_defaults_count(podlaw):
+    arguments = 'container.requests["memory"]', *EACH, "-f", "examples/nothing-declared.yaml"
+    assert "app: 128Mi" in podlaw("rules", "try", *arguments, "--rules", "examples/house").out
+
+
+@pytest.mark.long
+def test_an_unreadable_quantity_gives_no_value(podlaw, tmp_path):
+    pod = "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{resources: {limits: {cpu: 1GB}}}]}}"
+    (tmp_path / "pod.yaml").write_text(pod)
+    ran = podlaw("rules", "try", "pod.name", "-f", tmp_path / "pod.yaml")
+    assert (ran.status, "is not a quantity" in ran.out) == (2, True), ran
+
+
+@pytest.mark.parametrize(
+    ("arguments", "error"),
+    [
+        (("container.limts", *EACH), "expression:1:11: a Container has no field `limts`\n    container.limts\n"),
+        (('container.limits["cpu"] > 1', *EACH), "may be absent here"),
+        (("container.name",), "name it in `for each` or `let`\nTo name each container, add: --for-each"),
+        (("c", "--for-each", "c: pod.name"), "--for-each c:1:1: `pod.name` is a text, not a list"),
+        (("1 +",), "expression:1:4: a value was expected"),
+    ],
+)
+def test_errors_are_those_of_check(podlaw, arguments, error):
+    ran = podlaw("rules", "try", *arguments, *FILES)
+    assert (ran.status, ran.out) == (1, "")
+    assert error in ran.err
+
+
+def test_an_expression_needs_the_objects_that_it_reads(podlaw):
+    assert podlaw("rules", "try", "pod.name") == (2, "", "podlaw: the expression reads `pod`: name manifests with -f\n")
+    ran = podlaw("rules", "try", "persistentVolumeClaim.name", *FILES)
+    assert (ran.status, "which the manifests do not have" in ran.err) == (2, True)
+
+
+def test_the_vocabulary_is_searched_with_the_best_match_first(podlaw):
+    ran = podlaw("rules", "vocabulary", "IMAGE")
+    main, _, node = ran.out.partition("Only in the rules of node/")
+    assert (ran.status, main.splitlines()[0]) == (0, "Container.image: text")
+    assert "isLatest(image: text): boolean" in main
+    assert "hasImageFs" in node
+    assert "Container.limits" not in ran.out
+
+
+def test_a_word_that_is_not_there_gets_a_hint(podlaw):
+    assert podlaw("rules", "vocabulary", "imgae") == (1, "", "podlaw: no word matches 'imgae': did you mean `image`?\n")
