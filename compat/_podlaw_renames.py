@@ -83,6 +83,7 @@ MODULES = {
     "cli.units.sharing": "podlaw.repositories.shared_limits",
     "cli.units.source_maps": "podlaw.repositories.source_maps",
     "cli.units.totals": "podlaw.repositories.totals",
+    "cluster.versions": "podlaw.messages.nearest_version",
     "engine.coverage": "podlaw.authoring.coverage",
     "engine.quantity": "podlaw.engine.values.quantity",
     "engine.syntax.digest_format": "podlaw.engine.loading.digest_format",

@@ -42,8 +42,7 @@ status=0
 ((status <= 1))
 
 # The first question about a node compiles its rules. On a slow machine, that takes longer than the client waits.
-"$podlaw" node --node "$examples/node-state/node.yaml" --summary "$examples/node-state/summary.json" \
-    --pod "$examples/nothing-declared.yaml" >/dev/null
+"$podlaw" evaluate -f "$examples/nothing-declared.yaml" "$examples/node-state" --assumed-usage memory=450Mi >/dev/null
 
 echo
 echo "Evaluate(Pod, LimitRanges, NodeState) for nothing-declared.yaml on node-1:"

@@ -14,6 +14,7 @@ questions:
   needs one of: [pod, persistentVolumeClaim]
   as given: true
 - question: afterPatch
+  internal: true
   about: Only the defaults that the API server sets after mutating webhooks, on the unchanged object.
   stages: [preparation]
   needs: [pod]
@@ -41,6 +42,7 @@ questions:
   needs: [pod, node]
   answers: [emptyDirMemorySize]
 - question: placement
+  internal: true
   about: How the admitted Pod and the Pods on the node reach the rules about nodes.
   stages: [conclusions, runningPods, placement]
   needs one of: [pod, nodePods]

@@ -13,16 +13,20 @@ import podlaw.v1.PolicyServiceGrpc;
 class Example {
   @SuppressWarnings("unchecked")
   public static void main(String[] args) throws Exception {
-    var request = EvaluateRequest.newBuilder().setPod(read(args[1])).addLimitRanges(read(args[2]));
+    var request = EvaluateRequest.newBuilder().setPod(read(args[1])).addLimitRanges(read(args[2])).addFacets("onNode");
     if (args.length > 3) {
       var node = request.getNodeBuilder().setNode(read(args[3])).setSummary(Files.readString(Path.of(args[4])))
-          .setSignal("memory.available");
+          .setSignal("memory.available")
+          .putAssumedUsage("memory", "450Mi"); // a new Pod has no statistics
       for (int i = 5; i < args.length; i++) node.addPods(read(args[i]));
     }
     var config = new InputStreamReader(PolicyServiceGrpc.class.getResourceAsStream("service_config.json"));
     var channel = Grpc.newChannelBuilder(args[0], InsecureChannelCredentials.create())
         .defaultServiceConfig(new Gson().fromJson(config, Map.class)).build();
-    var verdict = PolicyServiceGrpc.newBlockingStub(channel).evaluate(request.build()).getVerdict();
+    var response = PolicyServiceGrpc.newBlockingStub(channel).evaluate(request.build());
+    System.out.println(response.getOutcome());
+    if (!response.getReason().isEmpty()) System.out.println(response.getReason());
+    var verdict = response.getVerdict();
     verdict.getFindingsList().forEach(finding -> System.out.println(finding.getName() + ": " + finding.getSummary()));
     if (verdict.hasOnNode()) {
       var onNode = verdict.getOnNode();

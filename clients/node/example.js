@@ -4,18 +4,23 @@ const grpc = require('@grpc/grpc-js')
 const { loadSync } = require('@grpc/proto-loader')
 
 const proto = `${__dirname}/../../proto` // your copy of this folder
-// Without `defaults`, empty lists and `allowed: false` would be undefined.
-const definition = loadSync('podlaw/v1/policy.proto', { defaults: true, includeDirs: [proto, `${proto}/include`] })
+// Without `defaults`, empty lists and zeros would be undefined.
+const definition = loadSync('podlaw/v1/policy.proto', { defaults: true, enums: String, includeDirs: [proto, `${proto}/include`] })
 const { PolicyService } = grpc.loadPackageDefinition(definition).podlaw.v1
 const serviceConfig = readFileSync(`${proto}/podlaw/v1/service_config.json`, 'utf8')
 
 const [address, pod, limitRange, node, summary, ...otherPods] = process.argv.slice(2)
 const read = (file) => ({ text: readFileSync(file, 'utf8') })
-const request = { pod: read(pod), limitRanges: [read(limitRange)] }
-if (node) request.node = { node: read(node), summary: read(summary).text, pods: otherPods.map(read), signal: 'memory.available' }
+const request = { pod: read(pod), limitRanges: [read(limitRange)], facets: ['onNode'] }
+if (node) {
+  request.node = { node: read(node), summary: read(summary).text, pods: otherPods.map(read), signal: 'memory.available' }
+  request.node.assumedUsage = { memory: '450Mi' } // a new Pod has no statistics
+}
 const client = new PolicyService(address, grpc.credentials.createInsecure(), { 'grpc.service_config': serviceConfig })
 client.evaluate(request, (error, response) => {
   if (error) throw error
+  console.log(response.outcome)
+  if (response.reason) console.log(response.reason)
   for (const finding of response.verdict.findings) console.log(`${finding.name}: ${finding.summary}`)
   if (response.verdict.onNode) {
     const { qos, containers, ranks } = response.verdict.onNode

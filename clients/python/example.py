@@ -15,10 +15,15 @@ state = None
 if node_files:
     node, summary, *other_pods = node_files
     state = pb.NodeState(node=node, summary=summary.text, pods=other_pods, signal="memory.available")
-request = pb.EvaluateRequest(pod=pod, limit_ranges=[limit_range], node=state)
+    state.assumed_usage["memory"] = "450Mi"  # a new Pod has no statistics
+request = pb.EvaluateRequest(pod=pod, limit_ranges=[limit_range], node=state, facets=["onNode"])
 service_config = files("podlaw.v1").joinpath("service_config.json").read_text()
 with grpc.insecure_channel(address, [("grpc.service_config", service_config)]) as channel:
-    verdict = policy_pb2_grpc.PolicyServiceStub(channel).Evaluate(request, timeout=10).verdict
+    response = policy_pb2_grpc.PolicyServiceStub(channel).Evaluate(request, timeout=10)
+verdict = response.verdict
+print(pb.Admission.Name(response.outcome))
+if response.reason:
+    print(response.reason)
 for finding in verdict.findings:
     print(f"{finding.name}: {finding.summary}")
 if verdict.HasField("on_node"):

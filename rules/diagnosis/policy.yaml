@@ -7,18 +7,22 @@ operations: [CREATE]
 
 questions:
 - question: failureState
+  internal: true
   about: Whether a condition or another state of an object is a failure.
   stages: [failureState]
   needs: [reportedState]
 - question: reportMeaning
+  internal: true
   about: What the reason and the message of a status or event are about.
   stages: [reportMeaning]
   needs: [clusterReport]
 - question: nodeEligibility
+  internal: true
   about: Whether a Pod may use a node at all.
   stages: [nodeEligibility]
   needs: [waitingPod, candidateNode]
 - question: updateObstacle
+  internal: true
   about: Why an unfinished update does not get past a failing Pod.
   stages: [updateObstacle]
   needs: [unfinishedUpdate]

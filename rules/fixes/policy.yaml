@@ -9,18 +9,22 @@ operations: [CREATE]
 
 questions:
 - question: fixSpelling
+  internal: true
   about: What a misspelt amount was meant to be.
   stages: [fixSpelling]
   needs: [written]
 - question: fixHarm
+  internal: true
   about: How much harm a kind of change can do to a container.
   stages: [fixHarm]
   needs: [change]
 - question: fixCandidates
+  internal: true
   about: Whether to solve a rejection by changing the object, and which amounts to try.
   stages: [fixCandidates]
   needs: [rejection]
 - question: fixAdvice
+  internal: true
   about: The risks of a fix, what would do instead, and the quota that all replicas need.
   stages: [fixAdvice]
   needs: [fix]

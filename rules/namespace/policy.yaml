@@ -7,6 +7,7 @@ operations: [CREATE]
 
 questions:
 - question: workloads
+  internal: true
   about: What happens when the objects of a namespace are applied together, and how much quota they need.
   stages: [demands, apply, controllers]
   needs: [objects]

@@ -109,12 +109,14 @@ questions:
   - conditionsSeen
   - observationsSeen
 - question: outlook
+  internal: true
   about: For each Pod, whether the kubelet evicts it, and its rank for each signal with the reason.
   stages: [kubeletSettings, summaryOrigin, assumedUsage, statistics, evictionSettings, localStorage, nodePressure, everySignal, ranking, nodePressureEviction, evicted, outlook]
   needs: [nodePods, summary]
   answers: [outlooks, missingUsage, ranks, usageThresholds, nodeConditions]
   in reports: false
 - question: assumedUsage
+  internal: true
   about: Whether the Pod can reach the usage that the request assumes.
   stages: [kubeletSettings, assumedUsage, assumedLimits]
   needs: [pod, assumedUsage]

@@ -170,7 +170,15 @@ def test_a_list_and_json_and_standard_input(podlaw, monkeypatch):
     monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(document)))
     ran = podlaw("evaluate", "-v", "-f", "-")
     assert ran.status == 0
-    assert ran.out.splitlines()[0].split() == ["✓", "Pod", "default/one", "BestEffort", "(standard", "input):1", "items[0]"]
+    assert ran.out.splitlines()[0].split() == [
+        "✓",
+        "Pod",
+        "default/one",
+        "BestEffort",
+        "(standard",
+        "input):1",
+        "items[0]",
+    ]
 
 
 def test_other_kinds_are_counted(podlaw, tmp_path):

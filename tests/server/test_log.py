@@ -10,7 +10,7 @@ LINES = 400
 
 def test_each_line_is_written_or_counted():
     reading, writing = os.pipe()
-    with open(reading, "rb", buffering=0) as reader, open(writing, "w") as stream, log_to(stream, "INFO"):
+    with os.fdopen(reading, "rb", buffering=0) as reader, os.fdopen(writing, "w") as stream, log_to(stream, "INFO"):
         for _ in range(LINES):
             log_event("call", text="x" * 1000)
         written = reader.read(LINES * 2000).count(b"\n")

@@ -15,7 +15,7 @@ def common_minors(folders: Iterable[Path | None]) -> list[str]:
 
 def covered_version(version: str, minors: Sequence[str], source: str) -> str:
     """Return the version of a cluster or node if the rules cover it, else the nearest one, with a notice."""
-    from podlaw.cluster.versions import nearest_version
+    from podlaw.messages.nearest_version import nearest_version
 
     nearest, notice = nearest_version(version, minors)
     if notice:

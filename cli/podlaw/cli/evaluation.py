@@ -16,7 +16,7 @@ from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import write_errors
 from podlaw.cli.project import settings_for
 from podlaw.cli.rules_folder import rules_folder
-from podlaw.engine import Policy
+from podlaw.engine import Policy, RequestError
 from podlaw.manifests.documents import Documents
 from podlaw.progress import logged
 from podlaw.repositories.reading import read
@@ -36,7 +36,11 @@ def show(
     if documents is None:
         return 2
     answer = _answers_for_report if options.output == "html" else answers_for
-    found = list(answer(documents, options, wanted)) if documents.subjects else []
+    try:
+        found = list(answer(documents, options, wanted)) if documents.subjects else []
+    except RequestError as error:
+        write_errors(f"{violation.field}: {violation.description}" for violation in error.violations)
+        return 2
     is_strict = getattr(options, "strict", False)
     if options.output == "text":
         sys.stdout.write("".join(f"{line}\n" for line in as_text(found, documents, Style.of(sys.stdout))))
@@ -97,6 +101,9 @@ def answers_for(
 ) -> Iterator[Answer]:
     """Evaluate all objects, here or on a server, as :func:`podlaw.answers.pipeline.answers` does."""
     wanted.kubernetes = options.kubernetes or documents.kubernetes
+    if assumed := getattr(options, "assumed_usage", None):
+        given, node = node, pb.NodeState(assumed_usage=assumed)
+        node.MergeFrom(given or pb.NodeState())
     with client_for(options) as client:
         yield from answers(documents, wanted, client.ask, later, node=node, observe=progress_of(documents))
 

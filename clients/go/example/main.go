@@ -19,9 +19,11 @@ func main() {
 		log.Fatal(err)
 	}
 	defer connection.Close()
-	request := &podlaw.EvaluateRequest{Pod: read(os.Args[2]), LimitRanges: []*podlaw.KubernetesObject{read(os.Args[3])}}
+	request := &podlaw.EvaluateRequest{Pod: read(os.Args[2]), LimitRanges: []*podlaw.KubernetesObject{read(os.Args[3])},
+		Facets: []string{"onNode"}}
 	if len(os.Args) > 4 {
 		request.Node = &podlaw.NodeState{Node: read(os.Args[4]), Summary: read(os.Args[5]).GetText(), Signal: "memory.available"}
+		request.Node.AssumedUsage = map[string]string{"memory": "450Mi"} // a new Pod has no statistics
 		for _, file := range os.Args[6:] {
 			request.Node.Pods = append(request.Node.Pods, read(file))
 		}
@@ -29,6 +31,10 @@ func main() {
 	response, err := podlaw.NewPolicyServiceClient(connection).Evaluate(context.Background(), request)
 	if err != nil {
 		log.Fatal(err)
+	}
+	fmt.Println(response.Outcome)
+	if response.Reason != "" {
+		fmt.Println(response.Reason)
 	}
 	for _, finding := range response.Verdict.Findings {
 		fmt.Printf("%s: %s\n", finding.Name, finding.Summary)

@@ -48,7 +48,7 @@
 // - RESOURCE_EXHAUSTED, reason ANSWER_TOO_LARGE: see max_answer_bytes. Without a reason: the request is too large.
 // - DEADLINE_EXCEEDED, reason TOO_SLOW: the deadline of the client or of the server passed before the answer.
 // - UNIMPLEMENTED, reason NOT_SUPPORTED: the policy does not cover the request.
-// - UNAVAILABLE, reason NOT_LOADED: the server is still loading its policy. STOPPING: it ends. WORKER_LOST: the process
+// - UNAVAILABLE, reason NOT_LOADED: the server has no policy at the moment. STOPPING: it ends. WORKER_LOST: the process
 //   that evaluated the request ended.
 // - UNAUTHENTICATED, reason UNAUTHENTICATED; PERMISSION_DENIED, reason NOT_ALLOWED: see docs/service.md.
 // - INTERNAL, reason FAULT: a bug in podlaw. Never treat it as "allowed".
@@ -4425,7 +4425,7 @@ type Verdict struct {
 	JsonPatch string `protobuf:"bytes,12,opt,name=json_patch,json=jsonPatch,proto3" json:"json_patch,omitempty"`
 	// SHA-256 in hexadecimal, to compare answers. It does not depend on facets, trace and advice. It covers a JSON object,
 	// in UTF-8, with sorted keys and without blanks, with these keys: allowed, stage, code, findings (for each of them the
-	// list [name, "refused" or "warning", field, message]; without order/random, which only advice adds), values (the
+	// list [name, "refused" or "warning", field, message]; without order/random and kubernetes/nearest-version), values (the
 	// values by path), conclusions (by name; numbers and booleans as text), kubernetes, policyDigest.
 	Digest string `protobuf:"bytes,11,opt,name=digest,proto3" json:"digest,omitempty"`
 	// The names of the LimitRanges in the order of the request, which the verdict uses.

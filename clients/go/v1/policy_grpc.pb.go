@@ -48,7 +48,7 @@
 // - RESOURCE_EXHAUSTED, reason ANSWER_TOO_LARGE: see max_answer_bytes. Without a reason: the request is too large.
 // - DEADLINE_EXCEEDED, reason TOO_SLOW: the deadline of the client or of the server passed before the answer.
 // - UNIMPLEMENTED, reason NOT_SUPPORTED: the policy does not cover the request.
-// - UNAVAILABLE, reason NOT_LOADED: the server is still loading its policy. STOPPING: it ends. WORKER_LOST: the process
+// - UNAVAILABLE, reason NOT_LOADED: the server has no policy at the moment. STOPPING: it ends. WORKER_LOST: the process
 //   that evaluated the request ended.
 // - UNAUTHENTICATED, reason UNAUTHENTICATED; PERMISSION_DENIED, reason NOT_ALLOWED: see docs/service.md.
 // - INTERNAL, reason FAULT: a bug in podlaw. Never treat it as "allowed".

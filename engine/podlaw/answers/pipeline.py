@@ -11,6 +11,7 @@ from podlaw.answers.fix_quota import drop_repeated_need, note_quota_needs
 from podlaw.answers.namespaces import Member, Namespaces
 from podlaw.answers.placement import with_nodes
 from podlaw.answers.scopes import scopes
+from podlaw.engine import FieldViolation, RequestError
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.fix_notes import ALTERNATIVE_QUOTA_NEEDED, QUOTA_NEEDED
@@ -53,8 +54,18 @@ def answers(  # noqa: PLR0913 - the first four were released
     Pods are placed on ``node``, whose ``report`` is filled in, or on the Nodes among the objects.
     The answers for single objects pass through ``observe`` first.
     """
+    if node is not None and node.assumed_usage:
+        _check_assumed_usage(node, ask)
     singles = observe(single_answers(documents, wanted, ask, later))
     return with_namespaces(with_nodes(singles, documents, ask, node, report), documents, ask)
+
+
+def _check_assumed_usage(node: pb.NodeState, ask: Ask) -> None:
+    """Raise :class:`~podlaw.engine.RequestError` for an invalid assumed usage: one error, not one for each Pod."""
+    try:
+        ask(pb.EvaluateRequest(pod={"text": "{}"}, node={"assumed_usage": node.assumed_usage}, facets=["onNode"]))
+    except RefusedQuestion as refused:
+        raise RequestError([FieldViolation(*error) for error in _errors(refused.status, [], [])]) from None
 
 
 def single_answers(

@@ -1,7 +1,7 @@
 """Takes the Pods of manifests to a node: one of the Nodes among them, or that of the request."""
 
 import re
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import islice
@@ -9,17 +9,17 @@ from typing import Any, Final
 
 from podlaw.analysis.handover import PRESENCE
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion, with_changes
+from podlaw.answers.node_files import NodeFiles, node_files
 from podlaw.answers.node_room import TOGETHER, SharedRoom, new_pod_count
 from podlaw.manifests.decoder import decode, encode
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import at, changed, text_at
-from podlaw.manifests.state import is_of
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.objects import read
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
-_NODE: Final = "Node"
+_NO_SUMMARY: Final = "Without a summary of the kubelet, the assumed usage is not compared with that of other Pods."
 _STATISTICS: Final = "node.summary.pods"
 """The input that ``unknown`` names for a Pod without statistics."""
 
@@ -33,19 +33,22 @@ def with_nodes(
 ) -> Iterator[Answer]:
     """Yield the result of ``single_answers``; where there is a node, each Pod has ``on_node`` and its findings.
 
-    If ``state`` has a summary, ``report`` receives the report on its node.
+    ``report`` receives the report on the first node that has a summary.
     """
     remaining = iter(list(singles))
     for unit in documents.parts:
         answers = list(islice(remaining, len(unit.subjects)))
-        nodes = [node for node in unit.state.objects if node.kind == _NODE and is_of(node.value, ("",))]
-        pods = [answer for answer in answers if _is_placed(answer)] if nodes or state is not None else []
+        files = node_files(unit)
+        documents.remarks += [remark for remark in files.remarks if remark not in documents.remarks]
+        pods = list(filter(_is_placed, answers)) if files.nodes or files.summaries or state is not None else []
         if not pods:
             yield from answers
             continue
-        documents.skipped -= Counter({_NODE: len(nodes)})
+        documents.skipped -= files.kinds
+        if state is not None and state.assumed_usage and not (state.summary or files.summaries):
+            documents.remarks += [_NO_SUMMARY] if _NO_SUMMARY not in documents.remarks else []
         placer = _Placer(unit, pods, ask)
-        placer.add_nodes(nodes, state or pb.NodeState(), pb.NodeReport() if report is None else report)
+        placer.add_nodes(files, state or pb.NodeState(), pb.NodeReport() if report is None else report)
         yield from (placer.placed(answer) if _is_placed(answer) else answer for answer in answers)
 
 
@@ -69,19 +72,21 @@ class _Placer:
                 self._bound["" if answer.subject.owner else _node_name(answer.subject)].append(answer)
         self._names = {(pod.subject.namespace, pod.subject.name) for pod in pods if pod.subject.owner is None}
         self._states: dict[str, pb.NodeState] = {}
-        self._has_nodes = False
+        self._has_nodes = self._has_files = False
         self._room = SharedRoom()
         self._running: set[tuple[str, str]] = set()
         self._reported: set[tuple[str, str]] = set()
 
-    def add_nodes(self, nodes: Sequence[Subject], given: pb.NodeState, report: pb.NodeReport) -> None:
+    def add_nodes(self, files: NodeFiles, given: pb.NodeState, report: pb.NodeReport) -> None:
         """Make the state of each node. Of several Nodes, the first gets the Pods and the summary of the request."""
-        self._has_nodes = bool(nodes)
+        nodes = files.nodes
+        self._has_nodes, self._has_files = bool(nodes), bool(nodes or files.summaries)
         by_name: dict[str, Subject | None] = {node.name: node for node in nodes}
         for name, node in (by_name or {"": None}).items():
             state = pb.NodeState(kubelet_config=given.kubelet_config, assumed_usage=given.assumed_usage)
             if not self._states:
                 state.CopyFrom(given)
+            files.add_to(state, name)
             self._states[name] = state
             state.only_pod = state.stored = False
             if node is not None:
@@ -90,7 +95,7 @@ class _Placer:
             self._running.update(_identity(read(pod, "", POD, [])) for pod in state.pods)
             if state.summary:
                 unbound = self._bound[""] if nodes else [pod for pods in self._bound.values() for pod in pods]
-                self._add_measured(state, unbound, report)
+                self._add_measured(state, unbound, pb.NodeReport() if report.pods else report)
             state.only_pod = True
 
     def _add_measured(self, state: pb.NodeState, unbound: Sequence[Answer], report: pb.NodeReport) -> None:
@@ -133,15 +138,14 @@ class _Placer:
     def placed(self, answer: Answer) -> Answer:
         """Return an answer with what happens on the node; a problem of the node's state is a finding only once."""
         subject = answer.subject
-        is_running = subject.owner is None and _identity(self._identified(subject.value, subject)) in self._running
-        on_node = self._on_node(subject, 0 if answer.refused or is_running else new_pod_count(subject))
+        on_node = self._on_node(subject, 0 if answer.refused or self._is_running(subject) else new_pod_count(subject))
         fixed = with_changes(answer.subject, answer.refusals)
         if fixed is not answer.subject:
             on_node.after_fix.CopyFrom(self._on_node(fixed))
         findings = []
         for finding in on_node.findings:
             key = on_node.node_name, finding.summary
-            is_new = finding.root != "node" or (self._has_nodes and key not in self._reported)
+            is_new = finding.root != "node" or (self._has_files and key not in self._reported)
             self._reported.add(key)
             if is_new and finding.name not in self._unit.ignored:
                 findings.append(finding)
@@ -151,6 +155,9 @@ class _Placer:
         if answer.verdict is not None:
             answer.verdict.on_node.CopyFrom(on_node)
         return answer
+
+    def _is_running(self, subject: Subject) -> bool:
+        return subject.owner is None and _identity(self._identified(subject.value, subject)) in self._running
 
     def _on_node(self, subject: Subject, count: int = 0) -> pb.PodOnNode:
         """Return what happens on the first node with room; ``count`` new Pods take their room, node by node."""
@@ -182,6 +189,8 @@ class _Placer:
         for state in [self._states[name]] if name else self._states.values():
             try:
                 request = request_with(inputs, pb.EvaluateRequest(kubernetes=self._kubernetes, node=state))
+                if state.assumed_usage and self._is_running(subject):
+                    request.node.ClearField("assumed_usage")
                 yield self._ask(request).verdict.on_node
             except RefusedQuestion as error:
                 yield _unknown("node", str(error))

@@ -19,6 +19,7 @@ from podlaw.manifests.kinds import kinds_of
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.reasons import TOO_MANY
 from podlaw.manifests.subjects import Source
+from podlaw.messages.nearest_version import NEAREST_VERSION, version_for
 from podlaw.messages.request import OBJECTS
 from podlaw.v1 import policy_pb2 as pb
 
@@ -31,18 +32,21 @@ def evaluate_manifests(
 ) -> pb.EvaluateManifestsResponse:
     """Return the response to a request; :func:`status_of` converts the errors that this raises."""
     ask = LocalClient(policy, is_cancelled, (RequestError, UnsupportedRequest)).ask
-    minor_of(policy.outline, request.kubernetes)  # an unknown version is one error, not one for each object
+    kubernetes, notice = version_for(request, policy.minors)
+    minor_of(policy.outline, kubernetes)  # an unknown version is one error, not one for each object
     _check_other_version(request.compare_with, policy)
     documents = _read(request, policy)
+    if notice:
+        documents.warnings.append(Notice("kubernetes", notice, name=NEAREST_VERSION))
     wanted = pb.EvaluateRequest(
-        kubernetes=request.kubernetes, trace=request.trace, advice=request.advice, orders=request.orders
+        kubernetes=kubernetes, trace=request.trace, advice=request.advice, orders=request.orders
     )
     later = [pb.EvaluateRequest(question=question, node=request.node) for question in request.questions]
     state, report = request.node if request.HasField("node") else None, pb.NodeReport()
     other = OtherVersion(documents, wanted, ask, request.compare_with)
     found = list(answers(documents, other.request, ask, later, node=state, report=report, observe=other.compare))
     response = manifests_message(found, documents)
-    if request.node.summary:
+    if request.node.summary or report.pods:
         response.node_report.CopyFrom(report)
     _add_edits(found, response.objects)
     for message, comparison in zip(response.objects, other.comparisons, strict=False):  # the subjects come first

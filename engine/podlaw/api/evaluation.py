@@ -32,11 +32,13 @@ def evaluate(  # noqa: PLR0913 - three arguments and their options
     rules: Policy | str | PathLike[str] | None = None,
     kubernetes: str = "",
     advice: bool = True,
+    allow_nearest_kubernetes: bool = False,
 ) -> pb.Verdict:
     """Return what Kubernetes does with a new Pod in a namespace that has these LimitRanges.
 
     With ``node``, a Node or the result of :func:`node_state`, ``on_node`` of the verdict says what happens there.
     ``kubernetes`` is a version such as ``1.35``. With ``advice``, findings contain the changes that fix them.
+    With ``allow_nearest_kubernetes``, the nearest version answers for an unknown one, and a finding says so.
 
     :raises RequestError: if an argument cannot be evaluated. A rejected Pod is a verdict, not an error.
     """
@@ -44,6 +46,7 @@ def evaluate(  # noqa: PLR0913 - three arguments and their options
     state = ClusterState()
     state.add_values(LIMIT_RANGE, objects_in(() if limit_ranges is None else limit_ranges, "limit_ranges", LIMIT_RANGE))
     request = request_with(state.inputs_for(subject), pb.EvaluateRequest(kubernetes=kubernetes, advice=advice))
+    request.allow_nearest_kubernetes = allow_nearest_kubernetes
     if node is not None:
         request.node.CopyFrom(node if isinstance(node, pb.NodeState) else node_state(node))
         request.node.only_pod = True

@@ -74,7 +74,8 @@ def _items(value: object, argument: str, kind: str) -> Iterator[dict[str, Any]]:
     elif value.get("kind", kind) == kind:
         yield value
     else:
-        raise invalid(argument, f"must be a {kind}, but its kind is {value['kind']!r}")
+        hint = "; for a Deployment or another workload, call evaluate_manifests" if argument == "pod" else ""
+        raise invalid(argument, f"must be a {kind}, but its kind is {value['kind']!r}{hint}")
 
 
 def _json_value(value: object, path: str) -> object:

@@ -8,7 +8,9 @@ from podlaw.api.inputs import invalid
 from podlaw.engine import Policy, RequestError, UnsupportedRequest
 from podlaw.engine.questions import minor_of
 from podlaw.manifests.kinds import kinds_of
+from podlaw.manifests.notices import Notice
 from podlaw.manifests.subjects import Source
+from podlaw.messages.nearest_version import NEAREST_VERSION, version_for
 from podlaw.v1 import policy_pb2 as pb
 
 _Given = str | bytes | PathLike[str]
@@ -22,6 +24,7 @@ def evaluate_manifests(  # noqa: PLR0913 - one argument and its options
     rules: Policy | str | PathLike[str] | None = None,
     kubernetes: str = "",
     advice: bool = True,
+    allow_nearest_kubernetes: bool = False,
 ) -> pb.EvaluateManifestsResponse:
     """Return what Kubernetes does with the workloads, Pods and claims of some manifests, as ``podlaw evaluate`` does.
 
@@ -36,6 +39,8 @@ def evaluate_manifests(  # noqa: PLR0913 - one argument and its options
     from podlaw.repositories.settings import Settings
 
     policy = rules if isinstance(rules, Policy) else load_rules(rules)
+    versions = pb.EvaluateRequest(kubernetes=kubernetes, allow_nearest_kubernetes=allow_nearest_kubernetes)
+    kubernetes, notice = version_for(versions, policy.minors)
     minor_of(policy.outline, kubernetes)
     settings = Settings(kubernetes=kubernetes, kinds=kinds_of(policy))
     given = [manifests] if isinstance(manifests, str | bytes | PathLike) else list(manifests)
@@ -45,6 +50,8 @@ def evaluate_manifests(  # noqa: PLR0913 - one argument and its options
         documents = read(paths, namespace, settings)
     else:
         documents = read_sources((_source(text, index) for index, text in enumerate(given)), namespace, settings)
+    if notice:
+        documents.warnings.append(Notice("kubernetes", notice, name=NEAREST_VERSION))
     client = LocalClient(policy, errors=(RequestError, UnsupportedRequest))
     wanted = pb.EvaluateRequest(kubernetes=kubernetes, advice=advice)
     return manifests_message(list(answers(documents, wanted, client.ask, node=node)), documents)

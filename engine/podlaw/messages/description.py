@@ -4,7 +4,7 @@ from functools import cache
 
 from podlaw.engine import Policy
 from podlaw.engine.inspection import compiled_digest, questions
-from podlaw.messages.facets import known_facets
+from podlaw.messages.facets import internal_facets, known_facets
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -20,10 +20,13 @@ def policy_message(policy: Policy) -> pb.PolicyDescription:
         default_kubernetes=policy.default_minor,
         operations=policy.operations,
         questions=[
-            pb.QuestionDescription(name=question.name, about=question.about, needs=question.needs)
+            pb.QuestionDescription(
+                name=question.name, about=question.about, needs=question.needs, internal=question.is_internal
+            )
             for question, _ in questions(policy)
         ],
         facets=known_facets(policy),
+        internal_facets=internal_facets(policy),
         rule_sets=[
             pb.RuleSetDescription(name=one.name, version=one.version, about=one.about, rules=one.rules)
             for one in policy.describe()

@@ -13,6 +13,7 @@ from podlaw.messages.facets import ON_NODE
 from podlaw.messages.findings import add_changes, finding_message, name_objects
 from podlaw.messages.misspelt_limits import misspelt_limits
 from podlaw.messages.namespace_inputs import answering, has_namespace_rules
+from podlaw.messages.nearest_version import add_notice, version_for
 from podlaw.messages.node_objects import NodeObjects
 from podlaw.messages.request import admission_inputs, engine_request, to_proto_fields
 from podlaw.messages.request_builder import unchecked_inputs
@@ -35,6 +36,8 @@ def evaluate(
     :func:`podlaw.messages.status.status_of` converts the errors that this raises.
     """
     policy = answering(policy, message.question)
+    if message.allow_nearest_kubernetes:
+        return _on_nearest_version(message, policy, is_cancelled, memory)
     is_short = ON_NODE in message.facets
     has_node = is_short or message.HasField("node")
     if has_node:
@@ -67,6 +70,20 @@ def _evaluated(
         return _response(message, request, policy, is_cancelled)
     except RequestError as error:
         raise to_proto_fields(error) from None
+
+
+def _on_nearest_version(
+    message: pb.EvaluateRequest, policy: Policy, is_cancelled: IsCancelled | None, memory: Memory | None
+) -> pb.EvaluateResponse:
+    """Return the response for the version of the request or, with a warning, for the nearest one."""
+    exact = pb.EvaluateRequest()
+    exact.CopyFrom(message)
+    exact.kubernetes, notice = version_for(message, policy.minors)
+    exact.allow_nearest_kubernetes = False
+    response = evaluate(exact, policy, is_cancelled, memory)
+    if notice:
+        add_notice(response, notice)
+    return response
 
 
 def _response(
@@ -134,6 +151,7 @@ def _with_node(
     """Return the verdict of admission, and everything that the state of the node allows."""
     from podlaw.analysis.node_report import survey
     from podlaw.messages.node_report import add_answers, check_assumed_usage, node_messages
+    from podlaw.messages.threshold_check import check_thresholds
 
     inputs = admission_inputs(request.inputs)
     admission = replace(request, inputs={name: inputs[name] for name in inputs if name not in message.node.memories})
@@ -148,6 +166,9 @@ def _with_node(
     if not is_short:
         add_answers(response, answers, message)
     pod, report = node_messages(answers)
+    if pod is not None and pod.usage_thresholds:
+        copies = (other for other in report.pods if other.about == pod.about)
+        check_thresholds((pod, *copies), policy, arrival, request.kubernetes, is_cancelled)
     if not is_short:
         response.node_report.CopyFrom(report)
     if pod is not None:

@@ -4,6 +4,7 @@ from collections.abc import Callable, Collection
 from typing import Final
 
 from podlaw.engine import FieldViolation, Policy
+from podlaw.engine.inspection import questions
 from podlaw.manifests.reasons import INVALID, TOO_MANY
 from podlaw.v1 import policy_pb2 as pb
 
@@ -26,6 +27,17 @@ def known_facets(policy: Policy) -> tuple[str, ...]:
     return (*PARTS, *policy.conclusions)
 
 
+def internal_facets(policy: Policy) -> tuple[str, ...]:
+    """Return the conclusions that only internal questions answer with."""
+    asked = [question for question, _ in questions(policy)]
+    internal = {name for question in asked if question.is_internal for name in question.answers}
+    for part in policy.parts.values():
+        if all(question.is_internal for question, _ in questions(part)):
+            internal.update(part.conclusions - policy.outline.fact_schema.conclusions.keys())
+    internal.difference_update(*(question.answers for question in asked if not question.is_internal))
+    return tuple(name for name in policy.conclusions if name in internal)
+
+
 def check_facets(message: pb.EvaluateRequest, policy: Policy, errors: list[FieldViolation]) -> None:
     """Add errors for facets that are unknown or too many."""
     facets = message.facets[:]  # a slice is faster to loop over
@@ -35,7 +47,9 @@ def check_facets(message: pb.EvaluateRequest, policy: Policy, errors: list[Field
         return
     for number, facet in enumerate(facets):
         if facet not in PARTS and facet not in policy.conclusions:
-            text = f"{facet[:60]!r} is not known; known facets: {', '.join(known_facets(policy))}"
+            internal = internal_facets(policy)
+            known = ", ".join(name for name in known_facets(policy) if name not in internal)
+            text = f"{facet[:60]!r} is not known; known facets: {known}"
             errors.append(FieldViolation(f"facets[{number}]", text, INVALID))
         elif facet == ON_NODE and (message.question or not message.HasField("pod")):
             errors.append(FieldViolation(f"facets[{number}]", f"{ON_NODE!r} needs a pod, and no question", INVALID))

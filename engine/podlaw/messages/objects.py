@@ -20,6 +20,8 @@ _KINDS: Final = {
 """The kinds of the typed forms, by field name."""
 
 
+_USE_MANIFESTS: Final = "for a Deployment, another workload or a list, call EvaluateManifests"
+
 _SMALL: Final = 4096
 
 _VERSIONS: Final = {"PriorityClass": "scheduling.k8s.io/v1", "RuntimeClass": "node.k8s.io/v1"}
@@ -75,9 +77,11 @@ def _checked(
     for key, wanted in (("kind", kind), ("apiVersion", _VERSIONS.get(kind, "v1"))) if kind else ():
         found = value.get(key, wanted)
         if found != wanted:
-            errors.append(
-                FieldViolation(f"{path}.{key}", f"is {str(found)[:60]!r} where {wanted!r} is wanted", INVALID)
-            )
+            text = f"is {str(found)[:60]!r} where {wanted!r} is wanted"
+            if (path, key) == ("pod", "kind") and found not in _KINDS.values():
+                errors.append(FieldViolation("pod.kind", f"{text}; {_USE_MANIFESTS}", INVALID))
+                break
+            errors.append(FieldViolation(f"{path}.{key}", text, INVALID))
     return value
 
 

@@ -10,6 +10,7 @@ _DETAILS: Final = ("rule", "comparisons", "object", "stage", "type")
 def shorten(verdict: pb.Verdict, *, keeps_details: bool) -> None:
     """Remove repetitions, the terms of sums and, unless ``keeps_details``, how each finding came about."""
     verdict.ClearField("order")
+    verdict.ClearField("has_namespace_rules")
     on_node = verdict.on_node
     if verdict.HasField("on_node"):
         on_node.ClearField("findings")
@@ -22,6 +23,6 @@ def shorten(verdict: pb.Verdict, *, keeps_details: bool) -> None:
             on_node.ClearField("storage")
     for finding in () if keeps_details else verdict.findings:
         for name in _DETAILS:
-            finding.ClearField(name)  # type: ignore[arg-type]
+            finding.ClearField(name)
         if not finding.changes:  # with changes, it has their risk
             finding.ClearField("explanation")

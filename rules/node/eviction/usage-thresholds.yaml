@@ -3,7 +3,8 @@ ruleset: usage-thresholds
 version: 0.1.0
 about: >-
   How much the Pod of the request can use before the kubelet evicts it first, if the other Pods keep their usage.
-  It must then come before its rival: the first other Pod of the order that is not protected.
+  It must then come before its rival: the first other Pod of the order that is not protected. `usageToPass` solves the
+  keys of ranking.yaml for the usage; if other rules change the order, podlaw tries each threshold before it reports it.
 rules:
 - name: the Pod and its rival
   source: eviction.synchronize
@@ -105,7 +106,7 @@ define:
       else if contest.resource = "pids" then message "from {least} process IDs"
       else if contest.resource = "inodes" then message "from {least} inodes" else message "above {inBytes(least - 1)}")
       + message ", before {rival.name}"
-      + (if contest.limit is present and least > contest.limit then message ", but its limit is {inBytes(contest.limit)}" else "")
+      + (if contest.limit is present and least > contest.limit then message "; its own limit is {inBytes(contest.limit)}" else "")
   limitOfPod:
     about: The limit of the whole Pod on a resource.
     given: {pod: Pod, name: text}

@@ -6,12 +6,13 @@ from collections.abc import Iterable, Iterator
 from podlaw.answers.answer import Answer
 from podlaw.answers.node_room import TOGETHER, new_pod_count
 from podlaw.cli.output.style import Style
+from podlaw.manifests.json_path import text_at
 from podlaw.manifests.names import counted
 from podlaw.v1 import policy_pb2 as pb
 
 
 def on_node_lines(answers: Iterable[Answer], style: Style, detail: int) -> Iterator[str]:
-    """Yield how many Pods fit where; with ``detail``, what each container gets there."""
+    """Yield how many Pods fit where, and the first rank of each new one; with ``detail``, all that they get there."""
     placed = [
         (answer, answer.verdict.on_node)
         for answer in answers
@@ -20,6 +21,9 @@ def on_node_lines(answers: Iterable[Answer], style: Style, detail: int) -> Itera
     if not detail:
         for fit, count in Counter(_fit(answer, pod) for answer, pod in placed).items():
             yield from style.paragraph(f"{counted(count, 'Pod')}: {fit}", 0, 2)
+        for answer, pod in placed:
+            if not text_at(answer.subject.value, "spec", "nodeName") and (first := next(_eviction(pod), "")):
+                yield from style.paragraph(f"{answer.label}: {first}", 0, 2)
         return
     for answer, pod in placed:
         yield from style.paragraph(f"{answer.label}: {_fit(answer, pod)}", 0, 2)
@@ -32,6 +36,21 @@ def on_node_lines(answers: Iterable[Answer], style: Style, detail: int) -> Itera
             yield from style.paragraph(f"{container.name}: OOM score {score}, {files}", 2, 2)
         if pod.storage.budget:
             yield from style.paragraph(f"Local storage of the whole Pod: at most {pod.storage.budget}", 2, 2)
+        for text in _eviction(pod):
+            yield from style.paragraph(text, 2, 2)
+
+
+def _eviction(pod: pb.PodOnNode) -> Iterator[str]:
+    """Yield the ranks of a Pod and, for resources without one, its thresholds; signals that agree share a text."""
+    texts = {
+        (one.resource, one.reason): f"eviction rank {one.rank} of {one.pod_count} for {one.resource}: {one.reason}"
+        for one in pod.ranks
+    }
+    ranked = {rank.resource for rank in pod.ranks}
+    for one in pod.usage_thresholds:
+        if one.resource not in ranked and one.can_be_first != pb.DECISION_UNKNOWN:
+            texts[one.resource, one.reason] = f"eviction order for {one.resource}: {one.reason}"
+    yield from texts.values()
 
 
 def _fit(answer: Answer, pod: pb.PodOnNode) -> str:

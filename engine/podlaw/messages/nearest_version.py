@@ -1,0 +1,39 @@
+"""Chooses the rules for a cluster whose version they do not cover."""
+
+import re
+from collections.abc import Sequence
+from typing import Final
+
+from podlaw.engine.questions import VERSION
+from podlaw.v1 import policy_pb2 as pb
+
+NEAREST_VERSION: Final = "kubernetes/nearest-version"
+"""The name of the warning that another version has answered."""
+
+_MINOR: Final = re.compile(r"v?(\d{1,4})\.(\d{1,4})")
+
+
+def nearest_version(version: str, minors: Sequence[str]) -> tuple[str, str]:
+    """Return the version to evaluate with, and a notice if it is not that of the cluster."""
+    own, known = _number(version), {_number(minor): minor for minor in minors}
+    if not own or not known or own in known:
+        return version, ""
+    nearest = known[min(known, key=lambda number: (abs(number - own), number))]
+    return nearest, f"the rules do not cover Kubernetes {version}: answers are for {nearest}, and may differ"
+
+
+def version_for(request: pb.EvaluateRequest | pb.EvaluateManifestsRequest, minors: Sequence[str]) -> tuple[str, str]:
+    """Like :func:`nearest_version`, if the request allows it; a text that is no version stays, and is an error."""
+    match = VERSION.fullmatch(request.kubernetes.strip()) if request.allow_nearest_kubernetes else None
+    return nearest_version(match[1], minors) if match else (request.kubernetes, "")
+
+
+def add_notice(response: pb.EvaluateResponse, notice: str) -> None:
+    """Add the warning that another version has answered: to the verdict, or else to the report on the node."""
+    findings = (response.verdict if response.HasField("verdict") else response.node_report).findings
+    findings.add(name=NEAREST_VERSION, severity=pb.SEVERITY_WARNING, field="kubernetes", summary=notice, message=notice)
+
+
+def _number(version: str) -> int:
+    match = _MINOR.match(version)
+    return int(match[1]) * 10_000 + int(match[2]) if match else 0
