@@ -2,7 +2,8 @@
 
 Each checkout answers in a process of its own, with its rules and the packages of its `.venv` (run `make install`
 there), but both on this Python. They take turns of a few milliseconds, so other load affects both alike. Requests ask
-for values and patch, and there is no response cache. The first third is a warm-up.
+for values and patch, or in `w5-all` for all facets. `w5-decision` asks for the decision alone, or in a checkout without
+that facet, for the class alone. There is no response cache, but nodes are kept. The first third is a warm-up.
 
     python -m bench.checkouts FOLDER [--pods N] [WORKLOAD ...]
 
@@ -22,6 +23,7 @@ from contextlib import contextmanager
 from itertools import islice
 from pathlib import Path
 
+from bench import pod_on_node
 from bench.peers.fleets import distinct, replicas
 from bench.workloads import NAMES, ROOT, grown, request_of, workload
 from podlaw.v1 import policy_pb2 as pb
@@ -29,27 +31,44 @@ from podlaw.v1 import policy_pb2 as pb
 Answer = Callable[[list[bytes]], tuple[float, list[bytes]]]
 """Returns the CPU seconds that some requests take, and their responses."""
 
-WORKLOADS = (*NAMES, "w4", "w5", "100x2")
+FLEETS = {"w4": ("values", "jsonPatch"), "w5": ("values", "jsonPatch"), "w5-all": (), "w5-decision": ("decision",)}
+"""The facets of each workload that is a fleet."""
+NODES = {
+    "known-node": {"is_known": True},
+    "known-node-signal": {"is_known": True, "signal": "memory.available"},
+    "new-node": {"is_known": False},
+    "whole-report": {"is_known": True, "only_pod": False},
+}
+WORKLOADS = (*NAMES, *FLEETS, "100x2", *NODES)
 TURNS = 300
+NODE_CALLS = 45
 
 _WORKER = """
 import gc, pathlib, pickle, site, sys, time
 site.addsitedir(sys.argv[1])
 try:
     from podlaw.engine import Policy
-    from podlaw.messages.evaluation import evaluate
+    from podlaw.messages.evaluation import Memory, evaluate
+    from podlaw.messages.facets import PARTS
 except ModuleNotFoundError:  # release 0.1.0
     from engine import Policy
-    from messages.evaluation import evaluate
+    from messages.evaluation import Memory, evaluate
+    from messages.facets import PARTS
 from podlaw.v1.policy_pb2 import EvaluateRequest
 
 policy = Policy.load(pathlib.Path("rules"))
 next(policy.compile())
 gc.freeze()
+gc.set_threshold(10_000)
+memory = Memory(16 << 20)
 while sys.stdin.buffer.peek():
     requests = pickle.load(sys.stdin.buffer)
+    kept = memory if EvaluateRequest.FromString(requests[0]).HasField("node") else None
+    if "decision" not in PARTS:
+        requests = [data.replace(b"\\x08decision", b"\\x08qosClass") for data in requests]
     start = time.process_time()
-    responses = [evaluate(EvaluateRequest.FromString(data), policy).SerializeToString() for data in requests]
+    messages = map(EvaluateRequest.FromString, requests)
+    responses = [evaluate(message, policy, None, kept).SerializeToString() for message in messages]
     pickle.dump((time.process_time() - start, responses), sys.stdout.buffer)
     sys.stdout.flush()
 """
@@ -80,8 +99,10 @@ def requests_of(name: str, pods: int) -> list[bytes]:
     if name not in WORKLOADS:
         with Path(name).open("rb") as lines:
             return [request_of(json.loads(line)) for line in islice(lines, pods)]
-    if name in ("w4", "w5"):
-        return [request_of(item) for item in (replicas if name == "w4" else distinct)(pods)]
+    if name in FLEETS:
+        return [request_of(item, FLEETS[name]) for item in (replicas if name == "w4" else distinct)(pods)]
+    if name in NODES:
+        return list(islice(pod_on_node.requests(110, **NODES[name]), NODE_CALLS))
     item = workload(name) if name in NAMES else grown(100, 2)
     return [request_of(item)] * max(30, pods // 2 // len(item["pod"]["spec"]["containers"]))
 
@@ -90,7 +111,8 @@ def decision(response: bytes) -> object:
     """Return what all versions must agree on."""
     verdict = pb.EvaluateResponse.FromString(response).verdict
     rejections = [finding.message for finding in verdict.findings if finding.reported]
-    return verdict.allowed, rejections, {value.path: value.value for value in verdict.values}
+    ranks = {rank.signal: rank.rank for rank in verdict.on_node.ranks}
+    return verdict.allowed, rejections, ranks, {value.path: value.value for value in verdict.values}
 
 
 def microseconds(workers: Sequence[Answer], requests: list[bytes]) -> list[float]:
@@ -122,10 +144,10 @@ def main() -> None:
     write = sys.stdout.write
     with worker(ROOT) as ours, worker(options.folder) as theirs:
         write(f"Python {platform.python_version()} ({platform.python_compiler()}), microseconds of CPU time\n")
-        write(f"{'workload':<10}{'here':>8}{'there':>8}{'speed-up':>10}\n")
+        write(f"{'workload':<18}{'here':>8}{'there':>8}{'speed-up':>10}\n")
         for name in options.workloads or WORKLOADS:
             here, there = microseconds((ours, theirs), requests_of(name, max(TURNS, options.pods)))
-            write(f"{Path(name).name:<10}{here:>8.0f}{there:>8.0f}{there / here:>10.2f}\n")
+            write(f"{Path(name).name:<18}{here:>8.0f}{there:>8.0f}{there / here:>10.2f}\n")
 
 
 if __name__ == "__main__":

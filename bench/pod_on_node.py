@@ -1,48 +1,74 @@
-"""Measures Evaluate(Pod, LimitRanges, NodeState) on a full node: the whole report, and the answer about the Pod alone.
+"""Measures Evaluate(Pod, LimitRanges, NodeState), from the bytes of a request to those of its response.
 
 python -m bench.pod_on_node
 """
 
 import json
 import sys
+import time
+from collections.abc import Iterator
+from itertools import count, islice
+from statistics import median
 
-from bench.nodes import REPORTED, least, node
+from bench.nodes import node
 from podlaw.api import load_rules, node_state
 from podlaw.messages.evaluation import evaluate
+from podlaw.messages.response_cache import Memory
 from podlaw.v1 import policy_pb2 as pb
 
-NODE = {"status": {"capacity": {"cpu": "128", "memory": "256Gi", "ephemeral-storage": "2Ti", "pods": "110"}}}
+CAPACITY = {"cpu": "128", "memory": "256Gi", "ephemeral-storage": "2Ti", "pods": "110"}
 LIMIT_RANGE = {"metadata": {"name": "bounds"}, "spec": {"limits": [{"type": "Container", "default": {"cpu": "1"}}]}}
+SIZES = (30, 110)
+CALLS = 30
+REMEMBERED = 16 << 20
+"""What a worker keeps by default."""
 
 
-def request(only_pod: bool) -> bytes:
-    """Return a request about the last Pod of a full node."""
-    given = node(REPORTED)
-    pod = given["nodePods"].pop()
-    for container in pod["spec"]["containers"]:
-        container["image"] = "app"
-    state = node_state(NODE, given["nodePods"], given["summary"])
-    state.only_pod = only_pod
-    subject, limit_range = (pb.KubernetesObject(text=json.dumps(value)) for value in (pod, LIMIT_RANGE))
-    return pb.EvaluateRequest(pod=subject, limit_ranges=[limit_range], node=state).SerializeToString()
+def requests(size: int, *, is_known: bool, only_pod: bool = True, signal: str = "") -> Iterator[bytes]:
+    """Yield requests about a node with so many Pods, each with another Pod and another summary.
+
+    On a known node, every third request replaces one of the other Pods. On a new one, all are different.
+    """
+    neighbours = node(size)["nodePods"]
+    for number in count():
+        given = node(size, seed=number + 2)
+        *others, pod = given["nodePods"]
+        if number % 3 == 0 and others:
+            neighbours[number % len(others)] = others[number % len(others)]
+        for container in pod["spec"]["containers"]:
+            container["image"] = "app"
+        described = {"metadata": {"name": "known" if is_known else f"new-{number}"}, "status": {"capacity": CAPACITY}}
+        state = node_state(described, neighbours[:-1] if is_known else others, given["summary"])
+        state.only_pod, state.signal = only_pod, signal
+        subject, limit_range = (pb.KubernetesObject(text=json.dumps(value)) for value in (pod, LIMIT_RANGE))
+        yield pb.EvaluateRequest(pod=subject, limit_ranges=[limit_range], node=state).SerializeToString()
 
 
-def answer(data: bytes) -> bytes:
+def answer(data: bytes, memory: Memory | None) -> bytes:
     """Return the response, as a worker of the server does."""
-    return evaluate(pb.EvaluateRequest.FromString(data), load_rules()).SerializeToString()
+    return evaluate(pb.EvaluateRequest.FromString(data), load_rules(), None, memory).SerializeToString()
+
+
+def milliseconds(asked: Iterator[bytes]) -> float:
+    """Return the median CPU time of a call; exit if it has no ranks."""
+    memory, times = Memory(REMEMBERED), []
+    for data in islice(asked, CALLS):
+        start = time.process_time()
+        response = answer(data, memory)
+        times.append(time.process_time() - start)
+        if not pb.EvaluateResponse.FromString(response).verdict.on_node.ranks:
+            raise SystemExit("the Pod must get ranks")
+    return median(times) * 1000
 
 
 def main() -> None:
-    """Print CPU time and size of both responses, and their ratios."""
-    whole, alone = request(only_pod=False), request(only_pod=True)
-    large, small = answer(whole), answer(alone)
-    first, second = (pb.EvaluateResponse.FromString(data).verdict.on_node for data in (large, small))
-    if first != second or not first.ranks:
-        raise SystemExit("both requests must give the Pod the same answer, with ranks")
-    slow, fast = least(lambda: answer(whole)), least(lambda: answer(alone))
-    sys.stdout.write(f"whole report {slow:6.0f} ms {len(large):8} bytes\n")
-    sys.stdout.write(f"only_pod     {fast:6.0f} ms {len(small):8} bytes\n")
-    sys.stdout.write(f"ratio        {fast / slow:6.2f}    {len(small) / len(large):8.2f}\n")
+    """Print a table."""
+    kinds = {"one signal": {"signal": "memory.available"}, "all signals": {}, "whole report": {"only_pod": False}}
+    sys.stdout.write(f"{'milliseconds':<20}{''.join(f'{title:>14}' for title in kinds)}\n")
+    for size in SIZES:
+        for title, is_known in (("known", True), ("new", False)):
+            cells = (milliseconds(requests(size, is_known=is_known, **options)) for options in kinds.values())
+            sys.stdout.write(f"{f'{size} Pods, {title}':<20}{''.join(f'{cell:>14.1f}' for cell in cells)}\n")
 
 
 if __name__ == "__main__":

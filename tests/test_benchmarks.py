@@ -36,10 +36,10 @@ def test_the_benchmark_of_nodes_runs(monkeypatch, capsys):
 
 
 def test_the_benchmark_of_a_pod_on_a_node_runs(monkeypatch, capsys):
-    monkeypatch.setattr(pod_on_node, "REPORTED", 3)
-    monkeypatch.setattr(pod_on_node, "least", lambda ask: len(ask()))
-    pod_on_node.main()  # exits if only_pod changes the answer
-    assert "ratio" in capsys.readouterr().out
+    monkeypatch.setattr(pod_on_node, "SIZES", (3,))
+    monkeypatch.setattr(pod_on_node, "CALLS", 1)
+    pod_on_node.main()  # exits if the Pod gets no ranks
+    assert "3 Pods, new" in capsys.readouterr().out
 
 
 def test_the_benchmark_of_quantities_runs(monkeypatch, capsys):

@@ -1,19 +1,20 @@
 """An evaluation does not become more expensive unnoticed. Its cost is a count, so the machine does not matter."""
 
-import json
 import sys
-from itertools import count
+from itertools import count, islice
 
 import pytest
 
-from bench.workloads import workload
+from bench.pod_on_node import REMEMBERED, requests
+from bench.workloads import request_of, workload
 from podlaw.engine import Policy
 from podlaw.engine.runtime.fact_reader import WARM_UP
 from podlaw.messages.evaluation import evaluate
+from podlaw.messages.response_cache import Memory
 from podlaw.v1 import policy_pb2 as pb
 from tests.places import ROOT
 
-STEPS = {"w1": 2600, "w2": 5250, "w3": 33_000}
+STEPS = {"w1": 2600, "w2": 5250, "w3": 33_000, "w2 decision": 3400, "known node": 45_000, "new node": 75_000}
 """Calls and executed lines from the bytes of a request to those of its response, on Python 3.11."""
 TOLERANCE = 0.1
 
@@ -35,17 +36,38 @@ def steps(function):
     return next(counter)
 
 
-@pytest.mark.parametrize("name", STEPS)
-def test_the_cost_of_an_evaluation(name):
-    policy, inputs = Policy.load(ROOT / "rules"), workload(name)
-    pod, *limit_ranges = ({"manifest": json.dumps(value).encode()} for value in (inputs["pod"], *inputs["limitRanges"]))
-    data = pb.EvaluateRequest(pod=pod, limit_ranges=limit_ranges, facets=["values", "jsonPatch"]).SerializeToString()
+def assert_cost(cost, name):
+    assert cost <= STEPS[name] * (1 + TOLERANCE), f"{cost} steps: make the change cheaper, or raise STEPS and say why"
+    assert cost >= STEPS[name] * (1 - TOLERANCE), f"{cost} steps: lower STEPS to keep the gain"
+
+
+@pytest.fixture(scope="module")
+def policy():
+    """No other test has warmed this one up."""
+    return Policy.load(ROOT / "rules")
+
+
+@pytest.mark.parametrize("name", ["w1", "w2", "w3", "w2 decision"])
+def test_the_cost_of_an_evaluation(policy, name):
+    item, *facets = name.split()
+    data = request_of(workload(item), facets or ("values", "jsonPatch"))
 
     def respond():
         return evaluate(pb.EvaluateRequest.FromString(data), policy).SerializeToString()
 
     for _ in range(WARM_UP + 1):
         respond()
-    cost = min(steps(respond) for _ in range(3))  # a cache may fill up and start again
-    assert cost <= STEPS[name] * (1 + TOLERANCE), f"{cost} steps: make the change cheaper, or raise STEPS and say why"
-    assert cost >= STEPS[name] * (1 - TOLERANCE), f"{cost} steps: lower STEPS to keep the gain"
+    assert_cost(min(steps(respond) for _ in range(3)), name)  # a cache may fill up and start again
+
+
+@pytest.mark.parametrize("name", ["known node", "new node"])
+def test_the_cost_of_a_pod_on_a_node(policy, name):
+    asked, memory = requests(30, is_known=name == "known node", signal="memory.available"), Memory(REMEMBERED)
+
+    def cost():
+        message = pb.EvaluateRequest.FromString(next(asked))
+        return steps(lambda: evaluate(message, policy, None, memory).SerializeToString())
+
+    for data in islice(asked, WARM_UP + 1):
+        evaluate(pb.EvaluateRequest.FromString(data), policy, None, memory)
+    assert_cost(min(cost() for _ in range(3)), name)

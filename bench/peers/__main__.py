@@ -14,11 +14,14 @@ import subprocess
 import sys
 import sysconfig
 import tempfile
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import ExitStack, nullcontext
+from itertools import islice, product
 from pathlib import Path
 from statistics import median
 from typing import NamedTuple
 
+from bench import pod_on_node
 from bench.peers.fleets import Item, distinct, replicas
 from bench.peers.services import FOLDER, Cerbos, Opa, Podlaw, Service
 from bench.workloads import NAMES, ROOT, workload
@@ -26,6 +29,9 @@ from bench.workloads import NAMES, ROOT, workload
 BATCH = 50
 CHECKED = 300
 """How many Pods of a fleet all services must agree on."""
+
+NODE_REQUESTS = 200
+"""A worker keeps far fewer nodes, so a new one is new again when its turn comes back."""
 
 PEER_PODS = 3000
 """The peers cache no answers, so they can get the same Pods again."""
@@ -38,12 +44,15 @@ class Scenario(NamedTuple):
     workload: str
     callers: int
     size: int
+    facets: Sequence[str] = Podlaw.facets
 
 
 SCENARIOS = (
     Scenario("w5, 1 caller", "w5", 1, 1),
     Scenario("w5, 50 callers", "w5", 50, 1),
     Scenario("w5, batches", "w5", 4, BATCH),
+    Scenario("w5, decision alone, 50 callers", "w5", 50, 1, ("decision",)),
+    Scenario("w5, decision alone, batches", "w5", 4, BATCH, ("decision",)),
     Scenario("w4, 50 callers", "w4", 50, 1),
     Scenario("w4, batches", "w4", 4, BATCH),
 )
@@ -99,7 +108,24 @@ def measure(service: Service, scenario: Scenario, folder: Path, seconds: float) 
 def write_requests(service: Service, items: list[Item], size: int, folder: Path) -> None:
     """Write the file that the load generator reads."""
     requests = map(service.request, batches(items if isinstance(service, Podlaw) else items[:PEER_PODS], size))
-    (folder / service.name).write_bytes(b"".join(len(request).to_bytes(4) + request for request in requests))
+    (folder / service.name).write_bytes(framed(requests))
+
+
+def framed(requests: Iterable[bytes]) -> bytes:
+    """Return requests as the load generator reads them."""
+    return b"".join(len(request).to_bytes(4) + request for request in requests)
+
+
+def measure_nodes(
+    podlaw: Podlaw, folder: Path, seconds: float, rounds: int
+) -> Iterator[tuple[str, list[list[tuple[float, float]]]]]:
+    """Yield the rows for one caller who asks about a Pod on a node, which no peer can answer."""
+    with podlaw.run():
+        for size, is_known in product(pod_on_node.SIZES, (True, False)):
+            requests = pod_on_node.requests(size, is_known=is_known, signal="memory.available")
+            (folder / podlaw.name).write_bytes(framed(islice(requests, NODE_REQUESTS)))
+            scenario = Scenario(f"{'known' if is_known else 'new'} node of {size} Pods, 1 caller", "node", 1, 1)
+            yield scenario.title, [[measure(podlaw, scenario, folder, seconds)] for _ in range(rounds)]
 
 
 def cells(rounds: list[list[tuple[float, float]]]) -> list[str]:
@@ -147,6 +173,7 @@ def main() -> None:
         print_row("", *titles, *(f"podlaw / {peer.name}" for peer in peers))
         print_row(*["---"] * 2 * len(services))
         for scenario in SCENARIOS:
+            podlaw.facets = scenario.facets
             for service in services:
                 write_requests(service, fleets[scenario.workload], scenario.size, folder)
             with podlaw.run() if scenario.workload == "w4" else nullcontext():
@@ -157,6 +184,8 @@ def main() -> None:
                     for _ in range(options.rounds)
                 ]
             print_row(scenario.title, *cells(rounds))
+        for title, rounds in measure_nodes(podlaw, folder, options.seconds, options.rounds):
+            print_row(title, *cells(rounds), *["-"] * 2 * len(peers))
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@ import subprocess
 import urllib.request
 from abc import ABC, abstractmethod
 from collections import Counter
+from collections.abc import Sequence
 from contextlib import AbstractContextManager
 from functools import cached_property
 from importlib.metadata import version
@@ -65,6 +66,7 @@ class Podlaw(Service):
     """Gets JSON manifests over gRPC, and returns findings, values and a patch."""
 
     name = "podlaw"
+    facets: Sequence[str] = ("values", "jsonPatch", "qosClass")
 
     def version(self) -> str:
         """Return the installed version."""
@@ -80,9 +82,7 @@ class Podlaw(Service):
 
     def request(self, items: list[Item]) -> bytes:
         """Return a serialized message."""
-        requests = [pb.EvaluateRequest.FromString(request_of(item)) for item in items]
-        for request in requests:
-            request.facets.append("qosClass")
+        requests = [pb.EvaluateRequest.FromString(request_of(item, self.facets)) for item in items]
         return (pb.BatchEvaluateRequest(requests=requests) if len(items) > 1 else requests[0]).SerializeToString()
 
     def decide(self, items: list[Item]) -> list[Decision]:

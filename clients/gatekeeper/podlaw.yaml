@@ -43,6 +43,7 @@ spec:
           "user": object.filter(input.review.userInfo, ["username", "groups"]),
           # Whole minutes, so that Gatekeeper can cache the answer.
           "time": time.format([time.now_ns(), "UTC", "2006-01-02T15:04:00Z"]),
+          "facets": ["decision"],
         })
       }
 

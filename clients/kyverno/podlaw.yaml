@@ -37,6 +37,7 @@ spec:
         - {key: limitRanges, value: "{{ limitRanges }}"}
         - {key: namespace, value: {manifest: "{{ base64_encode(to_string(podNamespace)) }}"}}
         - {key: time, value: "{{ time_now_utc() }}"}
+        - {key: facets, value: [decision]}
     validate:
       failureAction: Enforce
       message: "{{ join('; ', podlaw.verdict.findings[?severity == 'SEVERITY_REFUSED'].summary) || podlaw.reason }}"

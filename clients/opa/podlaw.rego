@@ -22,6 +22,7 @@ podlaw := http.send({
 		"namespace": pod_namespace,
 		"user": object.filter(input.request.userInfo, ["username", "groups"]),
 		"time": time.format(time.now_ns()),
+		"facets": ["decision"],
 	},
 	"timeout": "5s",
 	"raise_error": false,

@@ -6,8 +6,12 @@ import subprocess
 import sys
 from types import SimpleNamespace
 
+import pytest
+from google.protobuf.json_format import MessageToDict
 from prometheus_client.parser import text_string_to_metric_families
 
+from bench.pod_on_node import requests
+from podlaw.v1 import policy_pb2 as pb
 from tests.places import SMALL_RULES
 from tests.serving import environment, serving, wait_until
 from tests.web.asking import REFUSED, call, get
@@ -60,6 +64,17 @@ def test_the_rules_are_named(server):
     (line,) = server.log("serving")
     labels = ("digest", line["policyDigest"]), ("version", line["policyVersion"])
     assert metrics(server)["podlaw_policy_info", *labels] == 1
+
+
+@pytest.mark.long
+def test_what_is_kept_of_nodes_is_measured_and_dropped_on_a_reload():
+    request = MessageToDict(pb.EvaluateRequest.FromString(next(requests(5, is_known=True))))
+    with serving("--default-seconds", 30, "--http", "127.0.0.1:0") as running:
+        running.wait_for("prepared")
+        assert call(running.url, "Evaluate", request).status == 200
+        assert 0 < metrics(running)["podlaw_remembered_node_bytes",] < 1 << 20
+        running.process.send_signal(signal.SIGHUP)
+        wait_until(lambda: metrics(running)["podlaw_remembered_node_bytes",] == 0)
 
 
 def test_reloads_and_restarts_are_counted():

@@ -177,7 +177,6 @@ class Worker(asyncio.Protocol):
     """
 
     def __init__(self, on_free: "Callable[[Worker], None]") -> None:
-        """Take what to call when it is free."""
         self.current = True
         """Whether it has the latest rules."""
         self.caller = ""
@@ -187,6 +186,8 @@ class Worker(asyncio.Protocol):
         self.busy_since = 0.0
         self.deadline = 0.0
         self.pid = 0
+        self.node_bytes = 0
+        """About how much it keeps of nodes."""
         self.ready = False
         """Whether it has started, and has not ended."""
         self.connecting: asyncio.Task[Any] | None = None  # kept here, because the event loop does not keep it
@@ -246,7 +247,7 @@ class Worker(asyncio.Protocol):
 
     def _take(self, message: Any) -> None:
         if self.pid:
-            answers, self.ready = message
+            answers, self.ready, self.node_bytes = message
             if not self.ready and self._transport is not None:  # the process became too large, and ends now
                 self._closed = True
                 self._transport.close()

@@ -1,0 +1,81 @@
+"""The facet ``decision`` gives the decision and the patch of a full answer, and nothing else."""
+
+import json
+
+import pytest
+
+from bench.peers.fleets import distinct
+from bench.workloads import request_of, workload
+from podlaw.engine import RequestError
+from podlaw.messages.evaluation import evaluate
+from podlaw.messages.response_cache import Memory
+from podlaw.v1 import policy_pb2 as pb
+from tests.language.small import load
+
+
+def asked(item, *facets):
+    return pb.EvaluateRequest.FromString(request_of(item, facets))
+
+
+@pytest.mark.parametrize("pods", [60, pytest.param(2000, marks=pytest.mark.long)])
+def test_it_is_the_decision_of_the_full_answer(policy, pods):
+    memory, outcomes, left_out = Memory(1 << 20), set(), 0
+    for item in (workload("w3"), *distinct(pods)):
+        full = evaluate(asked(item, "jsonPatch"), policy, None, memory)
+        alone = evaluate(asked(item, "decision", "jsonPatch"), policy, None, memory)
+        reported = [finding for finding in full.verdict.findings if finding.reported]
+        left_out += len(full.verdict.findings) - len(reported)
+        del full.verdict.findings[:]
+        full.verdict.findings.extend(reported)
+        full.verdict.digest = ""
+        assert alone == full
+        outcomes.add(alone.outcome)
+    assert (outcomes, left_out > 0) == ({pb.ADMISSION_ADMITTED, pb.ADMISSION_REJECTED}, True)
+
+
+FACTS = """
+inputs: {pod: {type: Pod, about: A Pod.}}
+notes: {remarks: {type: list of Remark, about: Remarks.}}
+conclusions: {%s: {type: text, about: A result.}}
+kinds:
+  Pod: {about: A Pod., fields: {name: {type: text, path: metadata.name, about: Its name.}}}
+  Remark: {about: A remark., fields: {text: {type: text, about: Its text.}}}
+"""
+POD = {"text": json.dumps({"metadata": {"name": "web"}})}
+
+
+def test_what_leads_to_a_denial_still_runs(tmp_path):
+    rules = [
+        {"name": "first", "note": {"remarks": {"text": "pod.name"}}},
+        {"name": "second", "when": "remarks is not empty", "conclude": {"result": "pod.name"}},
+        {
+            "name": "third",
+            "first": [{"when": 'pod.name = "db"', "warn": "w"}, {"when": "result is present", "deny": "no"}],
+        },
+    ]
+    policy = load(tmp_path, FACTS % "result", f"rules: {json.dumps(rules)}")
+    assert evaluate(pb.EvaluateRequest(pod=POD, facets=["decision"]), policy).outcome == pb.ADMISSION_REJECTED
+
+
+def test_a_conclusion_of_that_name_keeps_its_facet(tmp_path):
+    policy = load(tmp_path, FACTS % "decision", "rules: [{name: own, conclude: {decision: pod.name}}]")
+    verdict = evaluate(pb.EvaluateRequest(pod=POD, facets=["decision"]), policy).verdict
+    assert verdict.conclusions.more["decision"].text == "web"
+
+
+def test_limits_that_are_misspelt_are_no_admission(policy):
+    item = workload("w1")
+    item["limitRanges"][0]["spec"]["limits"][0]["maxx"] = {"cpu": "1m"}
+    assert evaluate(asked(item, "decision"), policy).outcome == pb.ADMISSION_NOT_CHECKED
+
+
+@pytest.mark.parametrize(
+    ("field", "more"),
+    [("facets[1]", {"facets": ["qosClass"]}), ("advice", {"advice": True}), ("node", {"node": {"signal": "a"}})],
+)
+def test_what_it_would_leave_out_is_an_error(policy, field, more):
+    request = asked(workload("w1"), "decision")
+    request.MergeFrom(pb.EvaluateRequest(**more))
+    with pytest.raises(RequestError) as raised:
+        evaluate(request, policy)
+    assert [violation.field for violation in raised.value.violations] == [field]
