@@ -435,7 +435,8 @@ type EvaluateRequest struct {
 	// The parts of the answer to return besides the decision. Default: all. They do not change the digest.
 	// "onNode" is the short answer about a pod: the outcome, the findings and Verdict.on_node, which has the resources with
 	// all defaults. It works without a node, too. Add "values" for the origin of each value, or "object" for the whole pod.
-	// DescribePolicy lists the others.
+	// "decision" is the decision alone, the fastest request: the outcome and the rejections that Kubernetes reports. It has
+	// no digest and no warnings of rules, and goes only with "jsonPatch" and "object". DescribePolicy lists the others.
 	Facets []string `protobuf:"bytes,10,rep,name=facets,proto3" json:"facets,omitempty"`
 	// The Kubernetes version, such as "1.35", "v1.35" or "1.35.4"; only the minor version counts. Default: the
 	// default of the policy. The verdict names it. An unknown version is an error that lists the known ones.
@@ -4423,7 +4424,8 @@ type Verdict struct {
 	// mutating webhook. "[]" if there are none; "" if the request is about neither. A quantity that is only written
 	// differently is not a change, and unknown fields of a typed message are not included.
 	JsonPatch string `protobuf:"bytes,12,opt,name=json_patch,json=jsonPatch,proto3" json:"json_patch,omitempty"`
-	// SHA-256 in hexadecimal, to compare answers. It does not depend on facets, trace and advice. It covers a JSON object,
+	// SHA-256 in hexadecimal, to compare answers. Empty for the facet "decision"; else it does not depend on
+	// facets, trace and advice. It covers a JSON object,
 	// in UTF-8, with sorted keys and without blanks, with these keys: allowed, stage, code, findings (for each of them the
 	// list [name, "refused" or "warning", field, message]; without order/random and kubernetes/nearest-version), values (the
 	// values by path), conclusions (by name; numbers and booleans as text), kubernetes, policyDigest.
