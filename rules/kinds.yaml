@@ -251,6 +251,21 @@ harmless:
 - kafka.strimzi.io/KafkaTopic
 - keda.sh/ScaledObject
 - skaffold/*
+# Definitions: Pods come from the runs that refer to them.
+- tekton.dev/*Task
+- tekton.dev/Pipeline
+- tekton.dev/StepAction
+- triggers.tekton.dev/TriggerTemplate
+- argoproj.io/*WorkflowTemplate
+- argoproj.io/*AnalysisTemplate
+- shipwright.io/*BuildStrategy
+- trainer.kubeflow.org/*TrainingRuntime
+- serving.kserve.io/*ServingRuntime
+# Settings of local programs.
+- k3d.io/*
+- kind.x-k8s.io/*
+- eksctl.io/*
+- kubeadm.k8s.io/*
 
 # What a variable such as ${NAME} means in a Pod, claim, LimitRange or ResourceQuota, by the key that it stands under.
 variables:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: apply
-version: 0.2.0
+version: 0.3.0
 about: What the API server rejects when the objects are applied in order.
 
 rules:
@@ -177,7 +177,7 @@ rules:
       message "`kubectl apply` rejects this {object.kind}: "
       + message "it needs {amountOf(demand.applied, key)} {resourceOf(key)}, but ResourceQuota {quotaOf(key)} allows {amountOf(hard, key)}"
       + (if amountOf(demand.usedBefore, key) > 0 then message ", with {amountOf(demand.usedBefore, key)} in use by then" else "")
-      + ". " + raiseQuota(demand.exceededAtOnce, larger(restNeed, demand.usedBefore + demand.applied))
+      + ". " + makeRoom(object, demand.exceededAtOnce, larger(restNeed, demand.usedBefore + demand.applied))
     subject: quotaOf(key)
     resource: resourceOf(key)
     atLeast: restNeed[key]

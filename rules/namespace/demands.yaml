@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: demands
-version: 0.1.1
+version: 0.2.0
 about: What each object needs of the ResourceQuotas, with all that its controller creates.
 
 rules:
@@ -264,6 +264,53 @@ rules:
     concludes:
       quotaNeeds:
       - {quota: q, resource: count/jobs.batch, hard: 9, atRest: 1, duringUpdates: 5, atFullScale: 1, peak: 5}
+  - about: a Deployment that starts paused gets no Pods
+    given: {hard: {cpu: 1}, template: {copies: 4}, spec: {paused: true}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, hard: 1, atRest: 0, duringUpdates: 0, atFullScale: 0, peak: 0}
+  - about: a stored one still scales
+    given: {object: {metadata: {name: web, uid: a}}, template: {}, spec: {paused: true, strategy: {type: Recreate}}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1, raiseTo: 1}
+  - given: {hard: {cpu: 1}, object: {kind: Job}, template: {copies: 4}, spec: {managedBy: kueue.x-k8s.io/multikueue}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, hard: 1, atRest: 0, duringUpdates: 0, atFullScale: 0, peak: 0}
+  - given: {object: {kind: Job}, template: {}, spec: {managedBy: kubernetes.io/job-controller}}
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1, raiseTo: 1}
+  - about: the Jobs of a JobSet add up, unless one waits until another is complete
+    given:
+      object:
+        kind: JobSet
+        byKind:
+          JobSet:
+            spec:
+              replicatedJobs:
+              - {name: a}
+              - {name: b, dependsOn: [{name: a, status: Ready}]}
+              - {name: c, dependsOn: [{name: b, status: Ready}]}
+        templates: [{copies: 4, quotaUsage: {q/cpu: 1}}, {copies: 2, quotaUsage: {q/cpu: 1}}, {copies: 8, quotaUsage: {q/cpu: 1}}]
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 14, duringUpdates: 14, atFullScale: 14, peak: 14, raiseTo: 14}
+  - given:
+      object:
+        kind: JobSet
+        byKind:
+          JobSet:
+            spec:
+              replicatedJobs:
+              - {name: a}
+              - {name: b, dependsOn: [{name: a, status: Complete}]}
+              - {name: c, dependsOn: [{name: b, status: Complete}]}
+        templates: [{copies: 4, quotaUsage: {q/cpu: 1}}, {copies: 2, quotaUsage: {q/cpu: 1}}, {copies: 8, quotaUsage: {q/cpu: 1}}]
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 8, duringUpdates: 8, atFullScale: 8, peak: 8, raiseTo: 8}
   - about: what is suspended needs nothing
     given: {hard: {count/jobs.batch: 9}, object: {kind: CronJob}, template: {copies: 0}}
     concludes:
@@ -414,11 +461,15 @@ define:
     about: On how many nodes a DaemonSet runs, if that is known.
     given: {object: Object}
     is: object.existing.desiredNodes otherwise nodeCount
+  isIdle:
+    about: Whether a workload gets no Pods, because it is a Deployment that starts paused, or a Job of another controller.
+    given: {object: Object}
+    is: object.isPaused and object.existing is absent or object.manager not in ["", "kubernetes.io/job-controller"]
   copiesOf:
     about: How many copies of a template exist at rest.
     given: {object: Object, template: Template}
     is: >-
-      if object.kind = "DaemonSet" then object.nodes otherwise 1
+      if object.isIdle then 0 else if object.kind = "DaemonSet" then object.nodes otherwise 1
       else if object.autoscaler is present then smaller(larger(template.copies, object.autoscaler.least), object.autoscaler.most)
       else template.copies
   created:
@@ -453,7 +504,23 @@ define:
   replicasUsage:
     about: What all Pods of a workload need, with their claims.
     given: {object: Object}
-    is: sum of usageOfCopies(template, copiesOf(object, template)) for template in object.created
+    is: >-
+      if object.replicatedJobs is empty or size(object.replicatedJobs) != size(object.created)
+      then (sum of usageOfCopies(template, copiesOf(object, template)) for template in object.created)
+      else max of (sum of usageOfCopies(template, copiesOf(object, template)) for template in object.created for other in object.replicatedJobs
+      where other.position = template.position and not waitsFor(object, job, other) and not waitsFor(object, other, job))
+      for job in object.replicatedJobs
+  followsDirectly:
+    about: Whether a group of a JobSet starts only when another one that it names is complete.
+    given: {job: ReplicatedJob, earlier: ReplicatedJob}
+    is: any dependency in job.dependencies where dependency.name = earlier.name and dependency.state = "Complete"
+  waitsFor:
+    about: The same, or through all groups between them.
+    given: {object: Object, job: ReplicatedJob, earlier: ReplicatedJob}
+    is: >-
+      followsDirectly(job, earlier) or job.position > earlier.position
+      and (no later in object.replicatedJobs where later.position > earlier.position and later.position <= job.position
+      and (no previous in before(object.replicatedJobs, later) where previous.position >= earlier.position and followsDirectly(later, previous)))
   controlledUsage:
     about: What a number of the ReplicaSets, ControllerRevisions or Jobs of a workload need.
     given: {object: Object, number: int64}

@@ -62,6 +62,9 @@ kinds:
       scaledJob: {type: optional ScaledJob, path: byKind.ScaledJob.spec, about: The spec of a ScaledJob.}
       rayScales: {type: boolean, path: byKind.RayCluster.spec.enableInTreeAutoscaling, about: Whether a RayCluster adds workers itself.}
       updateMode: {type: text, path: byKind.VerticalPodAutoscaler.spec.updatePolicy.updateMode, about: Off if a VerticalPodAutoscaler only recommends.}
+      isPaused: {type: boolean, path: spec.paused, about: Whether a Deployment is paused.}
+      manager: {type: text, path: spec.managedBy, about: "The controller of a Job, if it names one."}
+      replicatedJobs: {type: list of ReplicatedJob, path: byKind.JobSet.spec.replicatedJobs, about: The groups of a JobSet.}
       currentReplicas: {type: int64, path: status.replicas, about: How many Pods a workload has.}
       currentNodes: {type: int64, path: status.currentNumberScheduled, about: How many Pods a DaemonSet has.}
       desiredNodes: {type: optional int64, path: status.desiredNumberScheduled, about: How many it wants.}
@@ -152,7 +155,27 @@ kinds:
       copies: {type: int64, path: copies, about: How many of it the workload asks for.}
       quotaUsage: {type: quantities, path: quotaUsage, about: "What it adds to the ResourceQuotas, by key."}
       rejection: {type: text, path: rejection, about: The name of the finding that rejects it. Empty if it is admitted.}
+      defaults: {type: list of Default, path: defaults, about: The amounts that LimitRanges have filled in.}
       errors: {type: list of Error, path: errors, about: Why it would be rejected without LimitRanges.}
+  Default:
+    about: An amount that a container has from a LimitRange.
+    fields:
+      field: {type: text, path: path, about: Its path in the Pod.}
+      container: {type: text, path: container, about: The name of the container.}
+      side: {type: text, path: list, about: "`requests` or `limits`."}
+      resource: {type: text, path: resource, about: The resource.}
+      amount: {type: quantity, path: amount, about: The amount.}
+      limitRange: {type: text, path: limitRange, about: The name of the LimitRange.}
+  ReplicatedJob:
+    about: A group of Jobs in a JobSet.
+    fields:
+      name: {type: text, path: name, about: Its name.}
+      dependencies: {type: list of Dependency, path: dependsOn, about: The groups that it waits for.}
+  Dependency:
+    about: What a group of Jobs waits for.
+    fields:
+      name: {type: text, path: name, about: The other group.}
+      state: {type: text, path: status, about: Ready or Complete.}
   Container:
     about: A container.
     fields:

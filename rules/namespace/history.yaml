@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: history
-version: 0.1.0
+version: 0.2.0
 about: Finished Jobs, their Pods and old revisions count until they are deleted.
 for each: {object: objects, demand: demands where demand.object = object}
 explain:
@@ -88,14 +88,36 @@ define:
     about: How many old ReplicaSets or ControllerRevisions a workload keeps.
     given: {object: Object}
     is: object.revisionHistoryLimit otherwise 10
+  isAmong:
+    about: Whether a part of a schedule, such as 5, 8-17 or */15, includes a minute or an hour.
+    given: {number: int64, part: text}
+    is: >-
+      any range in [upTo(part + "/", "/")] where any least in [wholeNumber(upTo(range + "-", "-")) otherwise 0]
+      where number >= least and ((number - least) mod (wholeNumber(after(part, "/")) otherwise 1) otherwise 0) = 0
+      and number <= (wholeNumber(after(range, "-")) otherwise (if matches(part, "[0-9]+") then least else number))
+  timesOf:
+    about: The minutes or hours that a field of a schedule names.
+    given: {field: text, period: int64}
+    is: >-
+      list of 10 * tens + ones for tens in [0, 1, 2, 3, 4, 5] for ones in [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]
+      where 10 * tens + ones < period and (any part in split(field, ",") where isAmong(10 * tens + ones, part))
+  leastGap:
+    about: The least distance between two such times, also into the next period.
+    given: {times: list of int64, period: int64}
+    is: (min of (if later > time then later - time else later + period - time) for time in times for later in times) otherwise 1
+  intervalOf:
+    about: The seconds between the runs at some minutes of some hours.
+    given: {minutes: list of int64, hourGap: int64}
+    is: 60 * leastGap(minutes, 60 * hourGap)
   interval:
     about: A number of seconds that lies between any two runs of a schedule.
     given: {schedule: text}
     is: >-
-      if matches(schedule, "[0-9]+ +[0-9]+ .*|@(daily|midnight|weekly|monthly|yearly|annually)") then 86400
-      else if matches(schedule, "[0-9]+ .*|@hourly") then 3600
-      else if matches(schedule, "[*]/([2-6]|10|12|15|20|30) .*") then 60 * value(quantity(after(upTo(schedule, " "), "/")))
-      else 60
+      if startsWith(schedule, "@every ") then larger((duration(after(schedule, " ")) otherwise 0) div 1000000000, 1)
+      else if schedule = "@hourly" then 3600 else if startsWith(schedule, "@") then 86400
+      else if not matches(schedule, "[-0-9*/,]+ +[-0-9*/,?]+ .*") then 60
+      else intervalOf(timesOf(upTo(schedule, " "), 60),
+      leastGap(timesOf(item(list of field for field in split(schedule, " ") where field is not empty, 1) otherwise "*", 24), 24))
   historyLimit:
     about: How many finished Jobs a CronJob keeps if they do not expire.
     given: {object: Object}

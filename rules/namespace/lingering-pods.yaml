@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: lingering-pods
-version: 0.1.0
+version: 0.2.0
 about: Pods that still count when their successors start. How long they run is unknown, so these rules go by their settings.
 for each: {object: objects, demand: demands where demand.object = object}
 explain:
@@ -22,6 +22,55 @@ rules:
     concurrencyPolicy: Forbid, which delays or skips such a run
   examples:
   - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "*/30 * * * *"}}
+    warns:
+    - >-
+      a run can start before the previous one ends, and two runs need 2 cpu, but ResourceQuota q allows 1. Raise cpu of quota q to 2, or
+      set concurrencyPolicy: Forbid, which delays or skips such a run
+  - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "0 */6 * * *", jobTemplate: {spec: {activeDeadlineSeconds: 21600}}}}
+    silent: true
+  - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "0 */6 * * *", jobTemplate: {spec: {activeDeadlineSeconds: 21601}}}}
+    warns:
+    - >-
+      a run can start before the previous one ends, and two runs need 2 cpu, but ResourceQuota q allows 1. Raise cpu of quota q to 2, or
+      set concurrencyPolicy: Forbid, which delays or skips such a run
+  - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "10,40,55 * * * *", jobTemplate: {spec: {activeDeadlineSeconds: 900}}}}
+    silent: true
+  - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "10,40,55 * * * *", jobTemplate: {spec: {activeDeadlineSeconds: 901}}}}
+    warns:
+    - >-
+      a run can start before the previous one ends, and two runs need 2 cpu, but ResourceQuota q allows 1. Raise cpu of quota q to 2, or
+      set concurrencyPolicy: Forbid, which delays or skips such a run
+  - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "5,50 8-9 * * *", jobTemplate: {spec: {activeDeadlineSeconds: 900}}}}
+    silent: true
+  - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "5,50 8-9 * * *", jobTemplate: {spec: {activeDeadlineSeconds: 901}}}}
+    warns:
+    - >-
+      a run can start before the previous one ends, and two runs need 2 cpu, but ResourceQuota q allows 1. Raise cpu of quota q to 2, or
+      set concurrencyPolicy: Forbid, which delays or skips such a run
+  - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "5,50 8,10 * * *", jobTemplate: {spec: {activeDeadlineSeconds: 2700}}}}
+    silent: true
+  - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "5,50 8,10 * * *", jobTemplate: {spec: {activeDeadlineSeconds: 2701}}}}
+    warns:
+    - >-
+      a run can start before the previous one ends, and two runs need 2 cpu, but ResourceQuota q allows 1. Raise cpu of quota q to 2, or
+      set concurrencyPolicy: Forbid, which delays or skips such a run
+  - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "0  1-23/11 * * *", jobTemplate: {spec: {activeDeadlineSeconds: 7200}}}}
+    silent: true
+  - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "0  1-23/11 * * *", jobTemplate: {spec: {activeDeadlineSeconds: 7201}}}}
+    warns:
+    - >-
+      a run can start before the previous one ends, and two runs need 2 cpu, but ResourceQuota q allows 1. Raise cpu of quota q to 2, or
+      set concurrencyPolicy: Forbid, which delays or skips such a run
+  - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "20/25 * * * *", jobTemplate: {spec: {activeDeadlineSeconds: 1500}}}}
+    silent: true
+  - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "20/25 * * * *", jobTemplate: {spec: {activeDeadlineSeconds: 1501}}}}
+    warns:
+    - >-
+      a run can start before the previous one ends, and two runs need 2 cpu, but ResourceQuota q allows 1. Raise cpu of quota q to 2, or
+      set concurrencyPolicy: Forbid, which delays or skips such a run
+  - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "@every 12h", jobTemplate: {spec: {activeDeadlineSeconds: 43200}}}}
+    silent: true
+  - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "@every 12h", jobTemplate: {spec: {activeDeadlineSeconds: 43201}}}}
     warns:
     - >-
       a run can start before the previous one ends, and two runs need 2 cpu, but ResourceQuota q allows 1. Raise cpu of quota q to 2, or
@@ -80,7 +129,6 @@ define:
     given: {object: Object}
     is: >-
       object.schedule is not empty and object.concurrency not in ["Forbid", "Replace"]
-      and interval(object.schedule) is present
       and (wholeNumber(object.jobSettings.deadline) otherwise 3600) > interval(object.schedule)
   gracePeriod:
     about: How long the Pods of a workload may take to terminate, if its template says so.

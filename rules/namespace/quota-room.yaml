@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-room
-version: 0.1.2
+version: 0.2.0
 about: Whether the ResourceQuotas have room for all replicas, and for all objects together.
 for each: {object: objects, demand: demands where demand.object = object}
 explain:
@@ -16,8 +16,46 @@ rules:
     need: larger(restNeed, duringHook(demand, restNeed))
     short: exceededBy(demand.atRest, need)
   when: short is not empty and (any template in object.templates where template.rejection = "quota-limits/exceeded")
-  warn: "the namespace needs {shortage(short, need)}. {raiseQuota(short, need)}"
+  warn: "the namespace needs {shortage(short, need)}. {makeRoom(object, short, need)}"
   examples:
+  - about: a default is most of the amount
+    given:
+      hard: {limits.cpu: 2}
+      object: {kind: Job}
+      template:
+        quotaUsage: {q/limits.cpu: 5}
+        rejection: quota-limits/exceeded
+        defaults:
+        - {container: other, list: requests, resource: cpu, amount: 5, limitRange: sizes}
+        - {container: other, list: limits, resource: memory, amount: 5, limitRange: sizes}
+        - {container: app, list: limits, resource: cpu, amount: 3, limitRange: sizes}
+    warns:
+    - >-
+      the namespace needs 5 limits.cpu, but ResourceQuota q allows 2. Container app has no cpu limit of its own: LimitRange sizes
+      adds 3. Set what it needs, or raise limits.cpu of quota q to 5
+  - given:
+      hard: {cpu: 2}
+      object: {kind: Job}
+      template:
+        quotaUsage: {q/cpu: 4}
+        rejection: quota-limits/exceeded
+        defaults: [{path: "spec.initContainers[0]", container: init, list: requests, resource: cpu, amount: 4, limitRange: sizes}]
+    warns:
+    - >-
+      the namespace needs 4 cpu, but ResourceQuota q allows 2. Container init has no cpu request of its own: LimitRange sizes adds 4.
+      Set what it needs, or raise cpu of quota q to 4
+  - about: these defaults play no part, or only a small one
+    given:
+      hard: {cpu: 2}
+      object: {kind: Job}
+      template:
+        quotaUsage: {q/cpu: 4}
+        rejection: quota-limits/exceeded
+        defaults:
+        - {path: "spec.initContainers[0]", container: init, list: requests, resource: cpu, amount: 3, limitRange: sizes}
+        - {container: app, list: requests, resource: cpu, amount: 2, limitRange: sizes}
+        - {container: app, list: limits, resource: cpu, amount: 4, limitRange: sizes}
+    warns: ["the namespace needs 4 cpu, but ResourceQuota q allows 2. Raise cpu of quota q to 4"]
   - given: {hard: {cpu: 2}, template: {copies: 3, quotaUsage: {q/cpu: 3}, rejection: quota-limits/exceeded}}
     warns: ["the namespace needs 9 cpu, but ResourceQuota q allows 2. Raise cpu of quota q to 9 (12 covers all updates and scaling)"]
   - given: {hard: {cpu: 2}, template: {copies: 3, rejection: limit-range/maximum}}
@@ -36,7 +74,7 @@ rules:
     room: >-
       message "ResourceQuota {quotaOf(tightest)} has room for {demand.roomAlone} of {demand.replicas} replicas{demand.unlessClaimsExist}"
   when: demand.isRunning and demand.isShortAlone and tightest is not empty
-  warn: "{room}. {raiseQuota(short, need)}{demand.fewerReplicas}"
+  warn: "{room}. {makeRoom(object, short, need)}{demand.fewerReplicas}"
   explain: {shortage: room}
   examples:
   - given: {hard: {cpu: 5}, template: {copies: 6}}
@@ -74,7 +112,7 @@ rules:
   when: demand.isRunning and not demand.isShortAlone and short is not empty
   warn: >-
     all objects together need {shortage(short, usedAtRest)}, so what is created last is rejected.
-    {raiseQuota(short, need)}{demand.fewerReplicas}
+    {makeRoom(object, short, need)}{demand.fewerReplicas}
   examples:
   - given:
       hard: {cpu: 2}
@@ -154,19 +192,22 @@ rules:
     warns: ["with this Helm hook, the namespace needs 2 cpu, but ResourceQuota q allows 1. Raise cpu of quota q to 2"]
 
 - name: nodes
+  about: Room for 50 nodes or more is taken to be enough.
   let:
     need: restNeed
     room: roomIn(demand.perReplica, usedAtRest, 1)
     short: exceededBy(demand.perReplica, usedAtRest + multipliedBy(demand.perReplica, room))
-  when: object.kind = "DaemonSet" and object.nodes is absent and demand.hasAllPods and short is not empty
+  when: object.kind = "DaemonSet" and object.nodes is absent and demand.hasAllPods and short is not empty and room < 50
   warn: >-
     ResourceQuota {quotaOf(firstOf(short))} has room for its Pods on {numberOf(room, "node")}, and the number of nodes is not known.
     `podlaw quota --nodes N` shows what N nodes need
   examples:
-  - given: {hard: {cpu: 3}, object: {kind: DaemonSet}, template: {}}
+  - given: {hard: {cpu: 50}, object: {kind: DaemonSet}, template: {}}
+    silent: true
+  - given: {hard: {cpu: 49}, object: {kind: DaemonSet}, template: {}}
     warns:
     - >-
-      ResourceQuota q has room for its Pods on 3 nodes, and the number of nodes is not known. `podlaw quota --nodes N` shows what N
+      ResourceQuota q has room for its Pods on 49 nodes, and the number of nodes is not known. `podlaw quota --nodes N` shows what N
       nodes need
   - given: {hard: {cpu: 3}, object: {kind: DaemonSet}, template: {}, nodeCount: 3}
     silent: true
@@ -238,10 +279,34 @@ define:
   raiseQuota:
     about: The advice to raise some keys to what is needed.
     given: {short: list of text, need: quantities}
+    is: '"Raise " + raises(short, need)'
+  raises:
+    about: The keys and the amounts of that advice.
+    given: {short: list of text, need: quantities}
     is: >-
-      "Raise " + join(list of message "{resourceOf(key)} of quota {quotaOf(key)} to {amountOf(need, key)}"
+      join(list of message "{resourceOf(key)} of quota {quotaOf(key)} to {amountOf(need, key)}"
       + (if amountOf(peakNeed, key) > amountOf(need, key) then message " ({amountOf(peakNeed, key)} covers all updates and scaling)" else "")
       for key in short, " and ")
+  defaultsIn:
+    about: The defaults that count under a key. That of an init container counts only if it sets the amount of the Pod.
+    given: {template: Template, key: text}
+    is: >-
+      list of filled for filled in template.defaults
+      where resourceOf(key) in [filled.side + "." + filled.resource, if filled.side = "requests" then filled.resource else ""]
+      and (not startsWith(filled.field, "spec.initContainers") or filled.amount >= amountOf(template.quotaUsage, key))
+  mainDefaults:
+    about: The same for an object, if they are most of the amount of a Pod.
+    given: {object: Object, key: text}
+    is: >-
+      list of filled for template in object.templates for filled in defaultsIn(template, key)
+      where (sum of other.amount + other.amount for other in defaultsIn(template, key)) > amountOf(template.quotaUsage, key)
+  makeRoom:
+    about: The advice to raise some keys; before it, the default that fills the first, if there is one.
+    given: {object: Object, short: list of text, need: quantities}
+    is: >-
+      (item(list of message "Container {filled.container} has no {filled.resource} " + withoutEnd(filled.side, "s")
+      + message " of its own: LimitRange {filled.limitRange} adds {filled.amount}. Set what it needs, or raise "
+      for filled in mainDefaults(object, firstOf(short)), 0) otherwise "Raise ") + raises(short, need)
   updatable:
     about: A number of replicas that fits into some room together with the extra Pods of an update.
     given: {object: Object, room: int64}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-requirements
-version: 0.1.0
+version: 0.2.0
 about: >-
   If a ResourceQuota limits cpu or memory, every container must set them. Nothing is admitted before a controller has
   counted what the namespace uses. Only the first ResourceQuota with a violation is reported.
@@ -17,6 +17,7 @@ rules:
     summary: >-
       message "ResourceQuota {usage.quota.name} requires amounts that are missing: "
       + join(list of message "{resourceOf(one)} {sideOf(one)} (" + join(containersWithout(pod, one), ", ") + ")" for one in usage.missing, ", ")
+      + ". Set them, or add a LimitRange with defaults, which also covers containers that you cannot edit"
     subject: firstMissing(pod, usage).name
     resource: resourceOf(firstName(usage.missing))
     at: entry((firstMissing(pod, usage).path otherwise "") + ".resources." + sideOf(firstName(usage.missing)) + "s", resourceOf(firstName(usage.missing)))

@@ -801,7 +801,9 @@ type EvaluatedTemplate struct {
 	// The name of the first finding that rejects it; "" if it is admitted.
 	Rejection string `protobuf:"bytes,6,opt,name=rejection,proto3" json:"rejection,omitempty"`
 	// The findings that reject it without LimitRanges.
-	Errors        []*Finding `protobuf:"bytes,7,rep,name=errors,proto3" json:"errors,omitempty"`
+	Errors []*Finding `protobuf:"bytes,7,rep,name=errors,proto3" json:"errors,omitempty"`
+	// The amounts that a LimitRange has filled in.
+	Defaults      []*Value `protobuf:"bytes,8,rep,name=defaults,proto3" json:"defaults,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -881,6 +883,13 @@ func (x *EvaluatedTemplate) GetRejection() string {
 func (x *EvaluatedTemplate) GetErrors() []*Finding {
 	if x != nil {
 		return x.Errors
+	}
+	return nil
+}
+
+func (x *EvaluatedTemplate) GetDefaults() []*Value {
+	if x != nil {
+		return x.Defaults
 	}
 	return nil
 }
@@ -6409,7 +6418,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x06object\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x06object\x12:\n" +
 	"\ttemplates\x18\x02 \x03(\v2\x1c.podlaw.v1.EvaluatedTemplateR\ttemplates\x122\n" +
 	"\x06stored\x18\x03 \x01(\v2\x1a.podlaw.v1.NamespaceObjectR\x06stored\x12#\n" +
-	"\runknown_usage\x18\x04 \x01(\bR\funknownUsage\"\xd4\x04\n" +
+	"\runknown_usage\x18\x04 \x01(\bR\funknownUsage\"\x82\x05\n" +
 	"\x11EvaluatedTemplate\x123\n" +
 	"\x06object\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x06object\x12\x16\n" +
 	"\x06copies\x18\x02 \x01(\rR\x06copies\x12P\n" +
@@ -6419,7 +6428,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\vquota_usage\x18\x05 \x03(\v2,.podlaw.v1.EvaluatedTemplate.QuotaUsageEntryR\n" +
 	"quotaUsage\x12\x1c\n" +
 	"\trejection\x18\x06 \x01(\tR\trejection\x12*\n" +
-	"\x06errors\x18\a \x03(\v2\x12.podlaw.v1.FindingR\x06errors\x1a>\n" +
+	"\x06errors\x18\a \x03(\v2\x12.podlaw.v1.FindingR\x06errors\x12,\n" +
+	"\bdefaults\x18\b \x03(\v2\x10.podlaw.v1.ValueR\bdefaults\x1a>\n" +
 	"\x10PodRequestsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a<\n" +
@@ -7128,139 +7138,140 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	68,  // 19: podlaw.v1.EvaluatedTemplate.pod_limits:type_name -> podlaw.v1.EvaluatedTemplate.PodLimitsEntry
 	69,  // 20: podlaw.v1.EvaluatedTemplate.quota_usage:type_name -> podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
 	50,  // 21: podlaw.v1.EvaluatedTemplate.errors:type_name -> podlaw.v1.Finding
-	86,  // 22: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
-	87,  // 23: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
-	88,  // 24: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
-	89,  // 25: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
-	10,  // 26: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
-	10,  // 27: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
-	70,  // 28: podlaw.v1.NodeState.assumed_usage:type_name -> podlaw.v1.NodeState.AssumedUsageEntry
-	12,  // 29: podlaw.v1.NodeState.disk_info:type_name -> podlaw.v1.DiskInfo
-	71,  // 30: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
-	2,   // 31: podlaw.v1.EvaluateResponse.outcome:type_name -> podlaw.v1.Admission
-	46,  // 32: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
-	44,  // 33: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
-	25,  // 34: podlaw.v1.EvaluateResponse.answers:type_name -> podlaw.v1.Answer
-	26,  // 35: podlaw.v1.EvaluateResponse.node_report:type_name -> podlaw.v1.NodeReport
-	46,  // 36: podlaw.v1.EvaluateResponse.after_changes:type_name -> podlaw.v1.Verdict
-	46,  // 37: podlaw.v1.EvaluateResponse.without_cuts:type_name -> podlaw.v1.Verdict
-	6,   // 38: podlaw.v1.BatchEvaluateRequest.requests:type_name -> podlaw.v1.EvaluateRequest
-	10,  // 39: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	16,  // 40: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
-	13,  // 41: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
-	90,  // 42: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
-	18,  // 43: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
-	1,   // 44: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
-	11,  // 45: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
-	21,  // 46: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
-	72,  // 47: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
-	26,  // 48: podlaw.v1.EvaluateManifestsResponse.node_report:type_name -> podlaw.v1.NodeReport
-	2,   // 49: podlaw.v1.EvaluateManifestsResponse.outcome:type_name -> podlaw.v1.Admission
-	20,  // 50: podlaw.v1.EvaluateManifestsResponse.not_checked:type_name -> podlaw.v1.Notice
-	20,  // 51: podlaw.v1.EvaluateManifestsResponse.warnings:type_name -> podlaw.v1.Notice
-	54,  // 52: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
-	54,  // 53: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
-	46,  // 54: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
-	44,  // 55: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
-	24,  // 56: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
-	25,  // 57: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
-	22,  // 58: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
-	2,   // 59: podlaw.v1.ObjectAnswer.outcome:type_name -> podlaw.v1.Admission
-	23,  // 60: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
-	47,  // 61: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
-	54,  // 62: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
-	46,  // 63: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
-	29,  // 64: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
-	50,  // 65: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
-	27,  // 66: podlaw.v1.NodeReport.pressures:type_name -> podlaw.v1.Pressure
-	28,  // 67: podlaw.v1.Pressure.pods:type_name -> podlaw.v1.Consumer
-	28,  // 68: podlaw.v1.Pressure.outside_pods:type_name -> podlaw.v1.Consumer
-	28,  // 69: podlaw.v1.Consumer.parts:type_name -> podlaw.v1.Consumer
-	52,  // 70: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
-	33,  // 71: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
-	73,  // 72: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
-	74,  // 73: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
-	34,  // 74: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
-	37,  // 75: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	36,  // 76: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
-	75,  // 77: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
-	38,  // 78: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
-	42,  // 79: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
-	43,  // 80: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
-	50,  // 81: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
-	32,  // 82: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
-	29,  // 83: podlaw.v1.PodOnNode.after_fix:type_name -> podlaw.v1.PodOnNode
-	31,  // 84: podlaw.v1.PodOnNode.remarks:type_name -> podlaw.v1.Remark
-	30,  // 85: podlaw.v1.PodOnNode.usage_thresholds:type_name -> podlaw.v1.UsageThreshold
-	3,   // 86: podlaw.v1.UsageThreshold.can_be_first:type_name -> podlaw.v1.Decision
-	3,   // 87: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
-	35,  // 88: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
-	37,  // 89: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	76,  // 90: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
-	77,  // 91: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
-	39,  // 92: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
-	40,  // 93: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
-	39,  // 94: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
-	41,  // 95: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
-	3,   // 96: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
-	45,  // 97: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
-	50,  // 98: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
-	56,  // 99: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
-	57,  // 100: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
-	50,  // 101: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
-	56,  // 102: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
-	57,  // 103: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
-	10,  // 104: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
-	59,  // 105: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
-	10,  // 106: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
-	10,  // 107: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	60,  // 108: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
-	29,  // 109: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
-	78,  // 110: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
-	4,   // 111: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
-	47,  // 112: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
-	49,  // 113: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
-	48,  // 114: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
-	52,  // 115: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
-	53,  // 116: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
-	54,  // 117: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
-	51,  // 118: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
-	54,  // 119: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
-	5,   // 120: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
-	47,  // 121: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
-	55,  // 122: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
-	54,  // 123: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
-	55,  // 124: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
-	79,  // 125: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
-	80,  // 126: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
-	81,  // 127: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	82,  // 128: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	83,  // 129: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
-	84,  // 130: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
-	47,  // 131: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
-	85,  // 132: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
-	48,  // 133: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
-	47,  // 134: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
-	49,  // 135: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
-	48,  // 136: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
-	63,  // 137: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
-	64,  // 138: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
-	65,  // 139: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
-	66,  // 140: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
-	58,  // 141: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
-	6,   // 142: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
-	14,  // 143: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
-	17,  // 144: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
-	61,  // 145: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
-	13,  // 146: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
-	15,  // 147: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
-	19,  // 148: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
-	62,  // 149: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
-	146, // [146:150] is the sub-list for method output_type
-	142, // [142:146] is the sub-list for method input_type
-	142, // [142:142] is the sub-list for extension type_name
-	142, // [142:142] is the sub-list for extension extendee
-	0,   // [0:142] is the sub-list for field type_name
+	56,  // 22: podlaw.v1.EvaluatedTemplate.defaults:type_name -> podlaw.v1.Value
+	86,  // 23: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
+	87,  // 24: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
+	88,  // 25: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
+	89,  // 26: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
+	10,  // 27: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
+	10,  // 28: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
+	70,  // 29: podlaw.v1.NodeState.assumed_usage:type_name -> podlaw.v1.NodeState.AssumedUsageEntry
+	12,  // 30: podlaw.v1.NodeState.disk_info:type_name -> podlaw.v1.DiskInfo
+	71,  // 31: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
+	2,   // 32: podlaw.v1.EvaluateResponse.outcome:type_name -> podlaw.v1.Admission
+	46,  // 33: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
+	44,  // 34: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
+	25,  // 35: podlaw.v1.EvaluateResponse.answers:type_name -> podlaw.v1.Answer
+	26,  // 36: podlaw.v1.EvaluateResponse.node_report:type_name -> podlaw.v1.NodeReport
+	46,  // 37: podlaw.v1.EvaluateResponse.after_changes:type_name -> podlaw.v1.Verdict
+	46,  // 38: podlaw.v1.EvaluateResponse.without_cuts:type_name -> podlaw.v1.Verdict
+	6,   // 39: podlaw.v1.BatchEvaluateRequest.requests:type_name -> podlaw.v1.EvaluateRequest
+	10,  // 40: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	16,  // 41: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
+	13,  // 42: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
+	90,  // 43: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
+	18,  // 44: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
+	1,   // 45: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
+	11,  // 46: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
+	21,  // 47: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
+	72,  // 48: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	26,  // 49: podlaw.v1.EvaluateManifestsResponse.node_report:type_name -> podlaw.v1.NodeReport
+	2,   // 50: podlaw.v1.EvaluateManifestsResponse.outcome:type_name -> podlaw.v1.Admission
+	20,  // 51: podlaw.v1.EvaluateManifestsResponse.not_checked:type_name -> podlaw.v1.Notice
+	20,  // 52: podlaw.v1.EvaluateManifestsResponse.warnings:type_name -> podlaw.v1.Notice
+	54,  // 53: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
+	54,  // 54: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
+	46,  // 55: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
+	44,  // 56: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
+	24,  // 57: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
+	25,  // 58: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
+	22,  // 59: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
+	2,   // 60: podlaw.v1.ObjectAnswer.outcome:type_name -> podlaw.v1.Admission
+	23,  // 61: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
+	47,  // 62: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
+	54,  // 63: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
+	46,  // 64: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
+	29,  // 65: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
+	50,  // 66: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
+	27,  // 67: podlaw.v1.NodeReport.pressures:type_name -> podlaw.v1.Pressure
+	28,  // 68: podlaw.v1.Pressure.pods:type_name -> podlaw.v1.Consumer
+	28,  // 69: podlaw.v1.Pressure.outside_pods:type_name -> podlaw.v1.Consumer
+	28,  // 70: podlaw.v1.Consumer.parts:type_name -> podlaw.v1.Consumer
+	52,  // 71: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
+	33,  // 72: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
+	73,  // 73: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
+	74,  // 74: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
+	34,  // 75: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
+	37,  // 76: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	36,  // 77: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
+	75,  // 78: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
+	38,  // 79: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
+	42,  // 80: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
+	43,  // 81: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
+	50,  // 82: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
+	32,  // 83: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
+	29,  // 84: podlaw.v1.PodOnNode.after_fix:type_name -> podlaw.v1.PodOnNode
+	31,  // 85: podlaw.v1.PodOnNode.remarks:type_name -> podlaw.v1.Remark
+	30,  // 86: podlaw.v1.PodOnNode.usage_thresholds:type_name -> podlaw.v1.UsageThreshold
+	3,   // 87: podlaw.v1.UsageThreshold.can_be_first:type_name -> podlaw.v1.Decision
+	3,   // 88: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
+	35,  // 89: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
+	37,  // 90: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	76,  // 91: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
+	77,  // 92: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
+	39,  // 93: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
+	40,  // 94: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
+	39,  // 95: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
+	41,  // 96: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
+	3,   // 97: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
+	45,  // 98: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
+	50,  // 99: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
+	56,  // 100: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
+	57,  // 101: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
+	50,  // 102: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
+	56,  // 103: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
+	57,  // 104: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
+	10,  // 105: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
+	59,  // 106: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
+	10,  // 107: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
+	10,  // 108: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	60,  // 109: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
+	29,  // 110: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
+	78,  // 111: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
+	4,   // 112: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
+	47,  // 113: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
+	49,  // 114: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
+	48,  // 115: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
+	52,  // 116: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
+	53,  // 117: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
+	54,  // 118: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
+	51,  // 119: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
+	54,  // 120: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
+	5,   // 121: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
+	47,  // 122: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
+	55,  // 123: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
+	54,  // 124: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
+	55,  // 125: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
+	79,  // 126: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
+	80,  // 127: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
+	81,  // 128: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	82,  // 129: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	83,  // 130: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
+	84,  // 131: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
+	47,  // 132: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
+	85,  // 133: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
+	48,  // 134: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
+	47,  // 135: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
+	49,  // 136: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
+	48,  // 137: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
+	63,  // 138: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
+	64,  // 139: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
+	65,  // 140: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
+	66,  // 141: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
+	58,  // 142: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
+	6,   // 143: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
+	14,  // 144: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
+	17,  // 145: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
+	61,  // 146: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
+	13,  // 147: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
+	15,  // 148: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
+	19,  // 149: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
+	62,  // 150: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
+	147, // [147:151] is the sub-list for method output_type
+	143, // [143:147] is the sub-list for method input_type
+	143, // [143:143] is the sub-list for extension type_name
+	143, // [143:143] is the sub-list for extension extendee
+	0,   // [0:143] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_v1_policy_proto_init() }

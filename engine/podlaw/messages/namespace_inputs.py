@@ -57,5 +57,16 @@ def _template(sent: pb.EvaluatedTemplate, path: str, errors: list[FieldViolation
         "podLimits": dict(sent.pod_limits),
         "quotaUsage": dict(sent.quota_usage),
         "rejection": sent.rejection,
+        "defaults": [
+            {
+                "path": value.path,
+                "container": value.subject,
+                "list": value.list,
+                "resource": value.resource,
+                "amount": value.value,
+                "limitRange": value.origin.source_name,
+            }
+            for value in sent.defaults
+        ],
         "errors": [{"stage": error.stage, "field": error.field, "message": error.message} for error in sent.errors],
     }

@@ -137,7 +137,7 @@ class NamespaceObject(_message.Message):
     def __init__(self, object: _Optional[_Union[KubernetesObject, _Mapping]] = ..., templates: _Optional[_Iterable[_Union[EvaluatedTemplate, _Mapping]]] = ..., stored: _Optional[_Union[NamespaceObject, _Mapping]] = ..., unknown_usage: bool = ...) -> None: ...
 
 class EvaluatedTemplate(_message.Message):
-    __slots__ = ("object", "copies", "pod_requests", "pod_limits", "quota_usage", "rejection", "errors")
+    __slots__ = ("object", "copies", "pod_requests", "pod_limits", "quota_usage", "rejection", "errors", "defaults")
     class PodRequestsEntry(_message.Message):
         __slots__ = ("key", "value")
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -166,6 +166,7 @@ class EvaluatedTemplate(_message.Message):
     QUOTA_USAGE_FIELD_NUMBER: _ClassVar[int]
     REJECTION_FIELD_NUMBER: _ClassVar[int]
     ERRORS_FIELD_NUMBER: _ClassVar[int]
+    DEFAULTS_FIELD_NUMBER: _ClassVar[int]
     object: KubernetesObject
     copies: int
     pod_requests: _containers.ScalarMap[str, str]
@@ -173,7 +174,8 @@ class EvaluatedTemplate(_message.Message):
     quota_usage: _containers.ScalarMap[str, str]
     rejection: str
     errors: _containers.RepeatedCompositeFieldContainer[Finding]
-    def __init__(self, object: _Optional[_Union[KubernetesObject, _Mapping]] = ..., copies: _Optional[int] = ..., pod_requests: _Optional[_Mapping[str, str]] = ..., pod_limits: _Optional[_Mapping[str, str]] = ..., quota_usage: _Optional[_Mapping[str, str]] = ..., rejection: _Optional[str] = ..., errors: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ...) -> None: ...
+    defaults: _containers.RepeatedCompositeFieldContainer[Value]
+    def __init__(self, object: _Optional[_Union[KubernetesObject, _Mapping]] = ..., copies: _Optional[int] = ..., pod_requests: _Optional[_Mapping[str, str]] = ..., pod_limits: _Optional[_Mapping[str, str]] = ..., quota_usage: _Optional[_Mapping[str, str]] = ..., rejection: _Optional[str] = ..., errors: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., defaults: _Optional[_Iterable[_Union[Value, _Mapping]]] = ...) -> None: ...
 
 class User(_message.Message):
     __slots__ = ("username", "groups")
