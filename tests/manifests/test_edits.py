@@ -40,7 +40,8 @@ def after(text, *changes):
     [
         (["0.limits.cpu=400m"], "cpu: 900m  # much", "cpu: 400m  # much"),
         (["0.requests.memory=2Gi"], 'memory: "1Gi"', 'memory: "2Gi"'),
-        (["0.limits.cpu="], "        cpu: 900m  # much\n", ""),
+        (["0.limits.cpu="], "cpu: 900m  # much", "# much"),
+        (["0.limits.memory="], "        memory: 1Gi\n", ""),
         (["0.requests.cpu="], "cpu: 100m, ", ""),
         (["0.requests.memory="], ', memory: "1Gi"', ""),
         (["0.limits.gpu=1"], "# much\n", "# much\n        gpu: 1\n"),
@@ -62,6 +63,27 @@ def test_json_stays_json():
     assert after(JSON, "0.limits.cpu=1", "0.requests.cpu=1") == JSON.replace('"2"', '"1"').replace(
         '{"limits"', '{"requests": {"cpu": "1"}, "limits"'
     )
+
+
+def test_a_number_in_json_gets_quotes_with_a_unit():
+    assert after(JSON, "0.limits.memory=5Mi") == JSON.replace("5", '"5Mi"')
+
+
+@pytest.mark.parametrize(
+    ("before", "result"),
+    [
+        ("resources: {limits: {cpu: &a !!str 1}}", "resources: {limits: {cpu: &a !!str 2}}"),
+        ("resources: null # none", "resources: {limits: {cpu: 2}} # none"),
+        ("resources: {limits: ~}", "resources: {limits: {cpu: 2}}"),
+        ("resources:\n      limits:\n        cpu:", "resources:\n      limits:\n        cpu: 2"),
+        ("args:\n    - a", "resources:\n      limits:\n        cpu: 2\n    args:\n    - a"),
+        ("name: a\n\n      b", "resources:\n      limits:\n        cpu: 2\n    name: a\n\n      b"),
+        ("resources: &r # c\n      a: b", "resources: &r # c\n      a: b\n      limits:\n        cpu: 2"),
+        ("resources: {\n      a: b\n    }", "resources: {\n      limits: {cpu: 2},\n      a: b\n    }"),
+    ],
+)
+def test_other_ways_to_write_a_container(before, result):
+    assert after(f"spec:\n  containers:\n  - {before}\n", "0.limits.cpu=2") == f"spec:\n  containers:\n  - {result}\n"
 
 
 def test_no_edit_if_other_fields_use_the_same_text():

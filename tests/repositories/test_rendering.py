@@ -61,7 +61,7 @@ def test_one_line_for_each_overlay(repository, tmp_path, monkeypatch, program):
     ("kustomization", "patch", "place"),
     [
         (f"{PATCHES}path: more.yaml", OPERATION, ("prod/more.yaml", 3)),
-        (f"{PATCHES}patch: |\n{textwrap.indent(OPERATION, '    ')}", "", ("prod/kustomization.yaml", 3)),
+        (f"{PATCHES}patch: |\n{textwrap.indent(OPERATION, '    ')}", "", ("prod/kustomization.yaml", 7)),
         (OVERLAYS["prod/kustomization.yaml"], limit_range("1Mi"), ("base/all.yaml", 6 + MEMORY_LINE)),
     ],
 )

@@ -48,6 +48,11 @@ def show(
         from podlaw.cli.output.formats import formatted
 
         sys.stdout.write(formatted(options.output, found, documents, is_strict=is_strict))
+    return status_of(found, documents, is_strict=is_strict)
+
+
+def status_of(found: Sequence[Answer], documents: Documents, *, is_strict: bool) -> int:
+    """Return the exit status of a whole run."""
     return 2 if documents.errors else exit_status(found) or int(is_strict and not is_clean(found, documents))
 
 

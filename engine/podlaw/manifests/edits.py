@@ -15,8 +15,15 @@ Changes = Mapping[FieldPath, str]
 """New texts by the path of their fields; "" removes a field."""
 
 _SCALAR: Final = re.compile(r"""(?P<quote>["'])[^"']*(?P=quote)|[^\s,\[\]{}"'&*!|>#]+""")
-_BEHIND: Final = re.compile(r"[ \t]*,[ \t]*")
-_BEFORE: Final = re.compile(r"(,\s*)?$")
+_BEHIND: Final = re.compile(r"[ \t]*,\s*")
+_BEFORE: Final = re.compile(r"(,\s*)?\Z")
+_PROPERTIES: Final = re.compile(r"(?:[&!]\S*(?:\s+#.*)*\s+)*")
+"""An anchor and a tag, with the blanks and comments up to the content."""
+_NULL: Final = re.compile(r"(?:null|Null|NULL|~)(?=[\s,}]|$)")
+_ONE_LINE: Final = re.compile(r"[^\n:]+: +[^\s#&!|>].*\n")
+_NEXT_INDENT: Final = re.compile(r"(?:[ \t]*(?:#.*)?\r?\n)*( *)")
+_OWN_LINE: Final = re.compile(r"[ \t]*\r?\n([ \t]*)(?=[^\s}])")
+_JSON: Final = re.compile(r'\s*[{\[][\s{\[]*"')
 _REST: Final = re.compile(r"[ \t]*(#.*)?(\r?\n|$)")
 
 
@@ -89,16 +96,17 @@ class _Editor:
         self._text = text
         self._places = places
         self._starts = _line_starts(text)
-        self._is_json = text.lstrip().startswith("{") and '"' in text[:100]
+        self._is_json = bool(_JSON.match(text))
 
     def edits(self, changes: Changes) -> tuple[Edit, ...]:
         """Return the edits for the changes of one object."""
-        found = []
+        found: list[Edit] = []
         added: dict[FieldPath, dict[str, Any]] = defaultdict(dict)
         for path, new in changes.items():
             place = self._places[path]
             if place.path != path:
-                _add(added[place.path], path[len(place.path) :], new)
+                if new:
+                    _add(added[place.path], path[len(place.path) :], new)
             elif new:
                 found.append(self._replaced(place, new))
             else:
@@ -112,47 +120,67 @@ class _Editor:
         line = self._text.count("\n", 0, begin) + 1
         return Edit(line, begin - self._starts[line - 1] + 1, end - begin, text)
 
-    def _end(self, place: Found) -> int:
+    def _begin(self, place: Found) -> int:
+        """Return the index of a value, after its anchor and tag."""
         begin = self._index(place.value)
+        properties = _PROPERTIES.match(self._text, begin)
+        return properties.end() if properties else begin
+
+    def _end(self, place: Found) -> int:
+        begin = self._begin(place)
         scalar = _SCALAR.match(self._text, begin)
         return scalar.end() if scalar else begin
 
     def _replaced(self, place: Found, new: str) -> Edit:
+        begin = self._begin(place)
+        if self._text.startswith(("'", '"'), begin):
+            new = f"{self._text[begin]}{new}{self._text[begin]}"
+        elif self._is_json and not new.isdigit():
+            new = json.dumps(new)
+        return self._edit(begin, self._end(place), f" {new}" if self._is_empty(place) else new)
+
+    def _is_empty(self, place: Found) -> bool:
+        """Whether nothing follows the key of a field."""
         begin = self._index(place.value)
-        quote = self._text[begin] if self._text[begin] in "\"'" else ""
-        return self._edit(begin, self._end(place), f"{quote}{new}{quote}")
+        return self._text[begin - 1 : begin] == ":" and _REST.match(self._text, begin) is not None
 
     def _removed(self, place: Found) -> Edit:
         """Remove an entry with its comma, or its line."""
         begin, end = self._index(place.key), self._end(place)
         line = self._starts[place.key.line - 1]
         rest = _REST.match(self._text, end)
-        if rest and not self._text[line:begin].strip():
-            return self._edit(line, rest.end(), "")
+        if rest and not self._text[line:begin].strip() and not self._is_json:
+            return self._edit(begin, rest.start(1), "") if rest[1] else self._edit(line, rest.end(), "")
         if comma := _BEHIND.match(self._text, end):
             return self._edit(begin, comma.end(), "")
-        before = _BEFORE.search(self._text, line, begin)
+        before = _BEFORE.search(self._text, max(self._text.rfind(",", 0, begin), 0), begin)
         return self._edit(before.start() if before else begin, end, "")
 
     def _added(self, path: FieldPath, entries: Mapping[str, Any]) -> Edit:
         """Add entries to the mapping at a path."""
         place = next(one for one in self._places.values() if one.path == path)
-        begin = self._index(place.value)
-        flow = ", ".join(f"{self._key(key)}: {self._flow(entry)}" for key, entry in entries.items())
+        begin = self._begin(place)
+        pairs = [f"{self._key(key)}: {self._flow(entry)}" for key, entry in entries.items()]
+        flow = ", ".join(pairs)
         if self._text.startswith("{", begin):
+            if own_line := _OWN_LINE.match(self._text, begin + 1):
+                return self._edit(own_line.end(), own_line.end(), "".join(f"{pair},\n{own_line[1]}" for pair in pairs))
             is_empty = self._text[begin + 1 :].lstrip().startswith("}")
             return self._edit(begin + 1, begin + 1, flow if is_empty else f"{flow}, ")
-        if place.key != place.value and _REST.match(self._text, begin):  # nothing is there
+        if self._is_empty(place):
             return self._edit(begin, begin, f" {{{flow}}}")
-        return self._added_lines(begin, _block(entries, " " * (place.value.column - 1)))
+        if null := _NULL.match(self._text, begin):
+            return self._edit(begin, null.end(), f"{{{flow}}}")
+        return self._added_lines(begin, entries)
 
-    def _added_lines(self, begin: int, lines: str) -> Edit:
+    def _added_lines(self, begin: int, entries: Mapping[str, Any]) -> Edit:
         """Add lines to a mapping that begins at an index: after its first line, such as the name of a container."""
         indent = begin - self._text.rfind("\n", 0, begin) - 1
-        end = self._text.find("\n", begin) + 1
-        next_line = self._text[end : end + indent + 1]
-        if end and not (next_line.isspace() and len(next_line) > indent):
-            return self._edit(end, end, lines)
+        lines = _block(entries, " " * indent)
+        first = _ONE_LINE.match(self._text, begin)
+        following = first and _NEXT_INDENT.match(self._text, first.end())
+        if following and len(following[1]) <= indent:
+            return self._edit(following.start(), following.start(), lines)
         return self._edit(begin, begin, f"{lines[indent:]}{' ' * indent}")
 
     def _key(self, key: str) -> str:
@@ -169,8 +197,7 @@ def _add(entries: dict[str, Any], path: FieldPath, new: str) -> None:
     *parents, last = map(str, path)
     for step in parents:
         entries = entries.setdefault(step, {})
-    if new:
-        entries[last] = new
+    entries[last] = new
 
 
 def _block(entries: Mapping[str, Any], indent: str) -> str:

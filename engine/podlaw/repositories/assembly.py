@@ -63,6 +63,10 @@ class Assembly:
         self._files = Files(is_relative=not (names and Path(names[0]).is_absolute()))
         self._discovery = Discovery(settings, self._files)
         self._renderer = Renderer(self._discovery, names)
+        if settings.draft:
+            from podlaw.repositories.draft_rendering import DraftRenderer
+
+            self._renderer = DraftRenderer(self._discovery, names, settings.draft)
         self._changes = Changes(settings, names)
         self._renderings: list[Content] = []
         self._unrendered = Documents()
@@ -207,7 +211,7 @@ class Assembly:
             elif source.origin and _is_definition(source):
                 reader.documents.skipped[_DEFINITION] += 1
             else:
-                reader.source(source)
+                reader.source(self._settings.draft.source(source) if self._settings.draft else source)
         reader.documents.unit, reader.documents.ignored = unit, self._settings.ignored
         return reader.documents
 

@@ -43,12 +43,12 @@ class Job(NamedTuple):
 class Renderer:
     """Renders jobs. They may read the current folder, the named ones, and the Git repositories around them."""
 
-    def __init__(self, discovery: Discovery, names: Sequence[str]) -> None:
-        """Take the discovery, for its settings and files, and the paths that the user named."""
+    def __init__(self, discovery: Discovery, names: Sequence[str], roots: Sequence[Path] = ()) -> None:
+        """Take the discovery, for its settings and files, the paths that the user named, and other roots."""
         self._settings = discovery.settings
         self._files = discovery.files
         self._cancelled = Event()
-        named = [real(name) for name in (".", *names, str(self._settings.file.parent))]
+        named = [*roots] or [real(name) for name in (".", *names, str(self._settings.file.parent))]
         self._roots = [working_tree(path) or path for path in named]
         self._capabilities = cache(partial(capabilities, self._settings))
         if not self._settings.allow_remote:  # else Helm fetches the published chart

@@ -12,6 +12,7 @@ from podlaw.manifests.decoder import ManifestError, decode_all
 from podlaw.manifests.kinds import Kinds
 from podlaw.manifests.misspellings import DUPLICATE_KEY
 from podlaw.manifests.notices import Notice
+from podlaw.repositories.drafts import Draft
 from podlaw.repositories.settings_error import SettingsError
 
 FILE: Final = "podlaw.yaml"
@@ -100,6 +101,7 @@ class Settings:
     render: bool = True
     allow_remote: bool = False
     changed: tuple[str, ...] = ()
+    draft: Draft | None = field(default=None, kw_only=True)
     kinds: Kinds | None = None
     warnings: tuple[Notice, ...] = ()
     rules: Path | None = None

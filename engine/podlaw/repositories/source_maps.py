@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from functools import cache, cached_property, partial
 from itertools import takewhile
@@ -12,8 +12,8 @@ from typing import Any, Final, NamedTuple
 from podlaw.manifests.decoder import ManifestError, manifest_errors, text_of
 from podlaw.manifests.documents import FILE
 from podlaw.manifests.json_path import at, text_at
-from podlaw.manifests.positions import FieldPath, locate
-from podlaw.manifests.subjects import Source
+from podlaw.manifests.positions import FieldPath, literal_block, locate
+from podlaw.manifests.subjects import Source, Written
 from podlaw.repositories.chart_values import ChartValues, ValuesFile
 from podlaw.repositories.charts import CHART, dependencies, local_folder
 from podlaw.repositories.files import Files, documents_in, listed, real
@@ -30,6 +30,9 @@ _NAME: Final = re.compile(rb"^metadata:.*\n(?: .*\n)*?  name:[ \"']*([^\s\"']+)"
 _TEMPLATE: Final = re.compile(rb"# Source: [^/\n]*/(.+)")
 _ORIGIN: Final = re.compile(rb"^    config\.kubernetes\.io/origin: \|\n((?:      .*\n)+)", re.MULTILINE)
 _NO_ANNOTATIONS: Final = re.compile(rb"^  annotations:\n(?!   )", re.MULTILINE)
+_AMOUNT_KEYS: Final = 2
+"""The keys of an amount below `resources`: its list and its resource."""
+_OWN_NAME: Final = ("metadata", "name")
 
 
 def _matched(pattern: re.Pattern[bytes], text: bytes) -> str:
@@ -81,23 +84,45 @@ def _sections(file: Path) -> dict[str, dict[str, list[_Section]]]:
     return sections
 
 
-def _position(file: Path, path: FieldPath) -> tuple[int, int]:
-    return locate(Files.data(file), [path], FILE)[path].key
+def _location(files: Files, written: Written) -> Location:
+    data, path = Files.data(written.file), written.path
+    if written.inner and (block := literal_block(data, path, FILE)):
+        with suppress(ManifestError):
+            line, column = locate(block[1].encode(), [written.inner], FILE)[written.inner].key
+            return files.label(written.file), block[0] + line - 1, column
+    return files.label(written.file), *locate(data, [path], FILE)[path].key
+
+
+def _or_beside(trace: Callable[[FieldPath], Written | None], rendered: Any, path: FieldPath) -> Written | None:
+    """Trace a field. A missing amount belongs beside the others of its container, above all those of its resource."""
+    if at(rendered, path) is not None:
+        return trace(path)
+    holder = at(rendered, path[:-2]) if len(path) > _AMOUNT_KEYS else None
+    lists = holder.items() if isinstance(holder, dict) else ()
+    others = [(side, name) for side, amounts in lists if isinstance(amounts, dict) for name in amounts]
+    for keys in [()] if holder == {} else sorted(others, key=lambda keys: keys[1] != path[-1]):
+        written = trace((*path[:-2], *keys))
+        steps = (written.inner or written.path) if written else ()
+        if written and steps[len(steps) - len(keys) :] == keys:
+            steps = (*steps[: len(steps) - len(keys)], *path[-2:])
+            return written._replace(inner=steps) if written.inner else written._replace(path=steps)
+    return None
 
 
 class _SourceMap:
     def __init__(self, files: Files) -> None:
         self._files = files
         self._sections = cache(_sections)
-        self._position = cache(_position)
+        self._location = cache(partial(_location, files))
 
-    def _section(self, file: Path, text: bytes) -> _Section | None:
+    def _section(self, file: Path, text: bytes, name: str | None = None) -> _Section | None:
         """Return the document of a file that a rendered object comes from; its name may have a prefix or suffix."""
-        sections, name = self._sections(file), _matched(_NAME, text)
+        sections, rendered = self._sections(file), _matched(_NAME, text) if name is None else name
         by_name = sections.get(kind_of(text)) or sections.get("") or {}
-        if name not in by_name:
-            name = max((other for other in by_name if other in name or len(by_name) == 1), key=len, default="")
-        return by_name[name][0] if len(by_name.get(name, ())) == 1 else None
+        written = rendered
+        if rendered not in by_name:
+            written = max((other for other in by_name if other in rendered or len(by_name) == 1), key=len, default="")
+        return by_name[written][0] if len(by_name.get(written, ())) == 1 else None
 
 
 class ChartMap(_SourceMap):
@@ -114,7 +139,8 @@ class ChartMap(_SourceMap):
         for text in filter(bytes.strip, _SEPARATOR.split(output)):
             if _TEMPLATE.match(text):
                 file, layers = self._template(chart, Path(_matched(_TEMPLATE, text)).parts, self._values)
-            yield Source(self._files.label(file), text, origin=partial(self._locate, file, layers, text))
+            origin, written = partial(self._locate, file, layers, text), partial(self._written, file, layers, text)
+            yield Source(self._files.label(file), text, origin=origin, written=written)
 
     def _template(self, chart: Path, steps: Sequence[str], above: list[ValuesFile]) -> tuple[Path, list[ValuesFile]]:
         """Return the file of a template and its values; for one in an archive, the chart that depends on it."""
@@ -135,13 +161,24 @@ class ChartMap(_SourceMap):
         return file if self._files.data(file) else chart / CHART, layers
 
     def _locate(self, file: Path, layers: Sequence[ValuesFile], text: bytes, path: FieldPath) -> Location:
-        section = self._section(file, text) if file.name != CHART else None
-        line, column, depth = self._nearest_key(section, text, path) if section else (1, 1, 0)
         if path[1:]:
-            template = section.value_at(line) if section and depth else None
-            if setting := ChartValues(self._files, layers).setting(template, _value(text), path[1:], depth):
-                return self._files.label(setting.file), *self._position(setting.file, (0, *setting.path))
+            written = self._written(file, layers, text, path) or self._setting(file, layers, text, path[1:])
+            if written:
+                return self._location(written)
+        section = self._section(file, text) if file.name != CHART else None
+        line, column, _ = self._nearest_key(section, text, path) if section else (1, 1, 0)
         return self._files.label(file), line, column
+
+    def _written(self, file: Path, layers: Sequence[ValuesFile], text: bytes, path: FieldPath) -> Written | None:
+        return _or_beside(partial(self._setting, file, layers, text), _value(text), path[1:])
+
+    def _setting(self, file: Path, layers: Sequence[ValuesFile], text: bytes, path: FieldPath) -> Written | None:
+        """Return the value that sets a field, or else the nearest one above it."""
+        section = self._section(file, text) if file.name != CHART else None
+        line, _, depth = self._nearest_key(section, text, (0, *path)) if section else (1, 1, 0)
+        template = section.value_at(line) if section and depth else None
+        setting = ChartValues(self._files, layers).setting(template, _value(text), path, depth)
+        return Written(setting.file, (0, *setting.path)) if setting else None
 
     @staticmethod
     def _nearest_key(section: _Section, text: bytes, path: FieldPath) -> tuple[int, int, int]:
@@ -174,6 +211,20 @@ class _Patch(NamedTuple):
     file: Path
     path: FieldPath
 
+    @property
+    def new_name(self) -> str:
+        """The name that it gives to its objects; "" if it names none."""
+        operations = (step for step in listed(self.value) if text_at(step, "path") == f"/{'/'.join(_OWN_NAME)}")
+        return next((text_at(step, "value") for step in operations), "") or text_at(self.value, *_OWN_NAME)
+
+    def written(self, rendered: Any, path: FieldPath) -> Written | None:
+        """Return where it sets a field to its rendered value, if it does."""
+        if not (steps := _setting(self.value, rendered, path)):
+            return None
+        if self.path[1:]:
+            return Written(self.file, self.path, (0, *steps))
+        return Written(self.file, (*self.path, *steps))
+
 
 class KustomizationMap(_SourceMap):
     """Traces the output of Kustomize to the last patch that sets a field, else to the resource."""
@@ -191,7 +242,8 @@ class KustomizationMap(_SourceMap):
             file = real(folder / name)
             file = file if name and file.is_file() else self._parts[0].file
             text = _NO_ANNOTATIONS.sub(b"", _ORIGIN.sub(b"", annotated))
-            yield Source(self._files.label(file), text, origin=partial(self._locate, file, text))
+            locator, written = partial(self._locate, file, text), partial(self._written, file, text)
+            yield Source(self._files.label(file), text, origin=locator, written=written)
 
     @cached_property
     def _patches(self) -> list[_Patch]:
@@ -208,25 +260,62 @@ class KustomizationMap(_SourceMap):
                     value, target = document.value, at(entry, ("target",))
                     name = text_at(target, "name") if target else text_at(value, "metadata", "name")
                     kind = text_at(target or value, "kind")
-                    path: FieldPath = (number,) if in_file else (0, key, index)
+                    inline: FieldPath = (0, key, index) if isinstance(entry, str) else (0, key, index, "patch")
+                    path = (number,) if in_file else inline
                     yield _Patch(value, kind, name, file if in_file else part.file, path)
 
+    def _names(self, file: Path, text: bytes) -> list[str]:
+        """Return the name of a rendered object, and those that it had before patches renamed it."""
+        names = [_matched(_NAME, text)]
+        if names[0] not in self._sections(file).get(kind_of(text), ()):
+            for patch in self._patches:
+                is_renaming = patch.new_name not in ("", patch.name) and patch.kind in ("", kind_of(text))
+                if is_renaming and patch.name and patch.new_name in names[-1]:
+                    names.append(patch.name)
+        return names
+
+    def _original(self, file: Path, text: bytes) -> _Section | None:
+        return next(filter(None, (self._section(file, text, name) for name in reversed(self._names(file, text)))), None)
+
     def _locate(self, file: Path, text: bytes, path: FieldPath) -> Location:
-        label, section = self._files.label(file), self._section(file, text)
+        if path[1:] and (written := self._patched(file, text, path[1:])):
+            return self._location(written)
+        label, section = self._files.label(file), self._original(file, text)
         if not path[1:]:
             return label, section.start if section else 1, 1
-        rendered, original = _value(text), section and _value(section.text)
-        name, first_name = (text_at(value, "metadata", "name") for value in (rendered, original))
-        for patch in self._patches:
-            is_named = not patch.name or "*" in patch.name or (first_name in patch.name and patch.name in name)
-            if is_named and patch.kind in ("", kind_of(text)) and (steps := _setting(patch.value, rendered, path[1:])):
-                inside = patch.path if patch.path[1:] else (*patch.path, *steps)
-                return self._files.label(patch.file), *self._position(patch.file, inside)
-        if section is None or original is None:
+        if section is None or (original := _value(section.text)) is None:
             return label, 1, 1
-        inside = (0, *_translated(path[1:], rendered, original))
+        inside = (0, *_translated(path[1:], _value(text), original))
         line, column = locate(section.text, [inside], FILE)[inside].key
         return label, section.line + line - 1, column
+
+    def _written(self, file: Path, text: bytes, path: FieldPath) -> Written | None:
+        if written := self._patched(file, text, path[1:]):
+            return written
+        documents = self._files.documents(file)
+        section = self._original(file, text)
+        numbers = (number for number, document in enumerate(documents) if section and document.line >= section.line)
+        if (number := next(numbers, None)) is None or text_at(documents[number].value, "kind") != kind_of(text):
+            return None
+        steps = _translated(path[1:], _value(text), documents[number].value)
+        return Written(file, (number, *steps)) if len(steps) == len(path[1:]) else None
+
+    def _patched(self, file: Path, text: bytes, path: FieldPath) -> Written | None:
+        """Return where the last patch sets a field of an object; None if no patch does."""
+        rendered, section, names = _value(text), self._original(file, text), self._names(file, text)
+        first_name = text_at(section and _value(section.text), *_OWN_NAME)
+
+        def selects(patch: _Patch) -> bool:
+            has_affixes = first_name in patch.name and patch.name in names[-1]
+            is_named = not patch.name or "*" in patch.name or has_affixes or {*names} & {*patch.name.split("|")}
+            return bool(is_named) and patch.kind in ("", kind_of(text))
+
+        def trace(field: FieldPath) -> Written | None:
+            return next(
+                filter(None, (patch.written(rendered, field) for patch in filter(selects, self._patches))), None
+            )
+
+        return _or_beside(trace, rendered, path)
 
 
 def _translated(path: FieldPath, rendered: Any, written: Any) -> FieldPath:
@@ -254,7 +343,8 @@ def _setting(patch: Any, rendered: Any, path: FieldPath) -> FieldPath:
     for index, operation in enumerate(listed(patch)):
         target = text_at(operation, "path").split("/")[1:]
         steps: FieldPath = (index, "value", *path[len(target) :])
-        if target == pointer[: len(target)] and at(patch, steps) == wanted:
+        is_above = len(target) <= len(pointer) and all(a in (b, "-") for a, b in zip(target, pointer, strict=False))
+        if target and is_above and at(patch, steps) == wanted:
             return steps
     steps = _translated(path, rendered, patch)
     return steps if at(patch, steps) == wanted else ()

@@ -15,6 +15,9 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "-v", "--verbose", action="count", default=0, help="also show rules, Kubernetes' messages and admitted objects"
     )
+    fixing = parser.add_mutually_exclusive_group()
+    fixing.add_argument("--fix", action="store_true", help="write the safe fixes into the files")
+    fixing.add_argument("--diff", action="store_true", help="show what --fix would write")
     parser.add_argument("--allow-empty", action="store_true", help="do not fail if there is nothing to evaluate")
     parser.add_argument("--changed", action="store_true", help="only evaluate what the CHANGED files affect")
     parser.add_argument("changed_files", metavar="CHANGED", nargs="*", help="the files for --changed")
@@ -44,6 +47,7 @@ COMMAND: Final = Command(
     add_arguments,
     (
         "podlaw evaluate -f deployment.yaml limits.yaml",
+        "podlaw evaluate -f . --fix",
         "podlaw evaluate -f . -o github",
         "kustomize build . | podlaw evaluate -f -",
     ),

@@ -1,0 +1,80 @@
+"""``podlaw evaluate --fix`` and ``--diff``."""
+
+import argparse
+import sys
+import tempfile
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+
+from podlaw.answers.answer import Ask
+from podlaw.answers.pipeline import answers
+from podlaw.cli.evaluation import checked, client_for, status_of
+from podlaw.cli.output.fix_text import diff_text, plan_lines
+from podlaw.cli.output.style import Style
+from podlaw.cli.project import settings_for
+from podlaw.fixing.files import WritableFiles
+from podlaw.fixing.plans import Plan, Planner
+from podlaw.fixing.review import Run
+from podlaw.manifests.documents import Documents
+from podlaw.repositories.drafts import Draft
+from podlaw.repositories.reading import read
+from podlaw.repositories.settings import Settings
+from podlaw.repositories.settings_error import SettingsError
+from podlaw.v1 import policy_pb2 as pb
+
+
+def show_diff(options: argparse.Namespace) -> int:
+    """Print the safe fixes as a diff; return the exit status for the files as they are."""
+    if options.output != "text":
+        raise SettingsError("--diff prints a diff: leave out -o")
+    plan, files = _plan(options, settings_for(options))
+    if checked(plan.before.documents, options) is None:
+        return 2
+    sys.stdout.write(diff_text(plan, files))
+    sys.stdout.flush()
+    lines = plan_lines(plan, files, Style.of(sys.stderr), options.verbose, is_saved=False)
+    sys.stderr.write("".join(f"{line}\n" for line in lines))
+    return status_of(list(plan.before.answers.values()), plan.before.documents, is_strict=options.strict)
+
+
+def fixed(options: argparse.Namespace) -> Documents | None:
+    """Write the safe fixes and say so; return what is in the files then, as :func:`readable` does."""
+    settings = settings_for(options)
+    plan, files = _plan(options, settings)
+    files.save(plan.draft.files)
+    stream = sys.stdout if options.output == "text" else sys.stderr
+    if lines := list(plan_lines(plan, files, Style.of(stream), options.verbose, is_saved=True)):
+        stream.write("".join(f"{line}\n" for line in (*lines, "")))
+    return checked(read(options.filename, options.namespace, replace(settings, draft=plan.draft.saved)), options)
+
+
+def _plan(options: argparse.Namespace, settings: Settings) -> tuple[Plan, WritableFiles]:
+    for name in options.filename:
+        if name == "-" or (Path(name).exists() and not (Path(name).is_file() or Path(name).is_dir())):
+            what = "standard input" if name == "-" else name
+            raise SettingsError(f"--fix and --diff work on files: save {what} to a file, and name that with -f")
+    files = WritableFiles(options.filename, settings)
+    with client_for(options) as client, tempfile.TemporaryDirectory(prefix="podlaw-") as folder:
+        run = partial(_run, options, _remembering(client.ask))
+        whole = partial(run, replace(settings, changed=())) if settings.changed else None
+        return Planner(files, Path(folder), partial(run, settings), whole).plan(), files
+
+
+def _run(options: argparse.Namespace, ask: Ask, settings: Settings, draft: Draft) -> Run:
+    documents = read(options.filename, options.namespace, replace(settings, draft=draft))
+    wanted = pb.EvaluateRequest(advice=True, kubernetes=documents.kubernetes)
+    return Run(documents, answers(documents, wanted, ask))
+
+
+def _remembering(ask: Ask) -> Ask:
+    """Return a function that asks each question once: a change leaves most objects as they are."""
+    responses: dict[bytes, bytes] = {}
+
+    def remembered(request: pb.EvaluateRequest) -> pb.EvaluateResponse:
+        key = request.SerializeToString(deterministic=True)
+        if key not in responses:
+            responses[key] = ask(request).SerializeToString()
+        return pb.EvaluateResponse.FromString(responses[key])
+
+    return remembered
