@@ -17,6 +17,7 @@ rules:
   - {given: {first: {}, statistics: {podRef: {name: web, namespace: default}}}, silent: true}
   - {given: {first: {metadata: {name: web}}, statistics: {podRef: {name: web, uid: u}}}, silent: true}
   - {given: {first: {metadata: {uid: u, annotations: {kubernetes.io/config.mirror: web}}}, statistics: {}}, silent: true}
+  - {given: {first: {podlaw: {presence: running}}, statistics: {}, assumedUsage: {memory: "1"}}, silent: true}
 
 - name: missing
   source: eviction.cachedStatsFunc

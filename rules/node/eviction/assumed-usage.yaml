@@ -42,11 +42,11 @@ rules:
       containers: "[assumedFiles]"
       volumes: "[]"
       memoryBlock: absent
-      memory: assumedAmount("memory") otherwise 0
+      memory: assumedOrZero("memory")
       measuredMemory: assumedAmount("memory")
-      storage: assumedAmount("ephemeral-storage") otherwise 0
+      storage: assumedOrZero("ephemeral-storage")
       measuredStorage: assumedAmount("ephemeral-storage")
-      processes: assumedAmount("pids") otherwise 0
+      processes: assumedOrZero("pids")
       measuredProcesses: assumedAmount("pids")
   examples:
   - {given: {summary: {}, assumedUsage: {memory: "1"}}, concludes: {}}
@@ -84,16 +84,20 @@ define:
     about: The assumed usage of a resource in bytes, inodes or processes.
     given: {name: text}
     is: value(quantity(assumedUsage[name]))
+  assumedOrZero:
+    about: The same, but 0 if it is left out, as the kubelet counts a missing figure.
+    given: {name: text}
+    is: assumedAmount(name) otherwise 0
   assumedFiles:
     about: >-
       The assumed files, as those of a container without a name. Nothing says where they are, so they count in full on
       each file system that Pods write to.
     is: >-
       ContainerStats(name: "", memory: absent, measuredLogs: absent, measuredLogsInodes: absent,
-      measuredRootfs: assumedAmount("ephemeral-storage"), rootfsBytes: assumedAmount("ephemeral-storage") otherwise 0,
-      measuredRootfsInodes: assumedAmount("inodes"), rootfsInodes: assumedAmount("inodes") otherwise 0,
-      logsBytes: if layout = "images" then assumedAmount("ephemeral-storage") otherwise 0 else 0,
-      logsInodes: if layout = "images" then assumedAmount("inodes") otherwise 0 else 0)
+      measuredRootfs: assumedAmount("ephemeral-storage"), rootfsBytes: assumedOrZero("ephemeral-storage"),
+      measuredRootfsInodes: assumedAmount("inodes"), rootfsInodes: assumedOrZero("inodes"),
+      logsBytes: if layout = "images" then assumedOrZero("ephemeral-storage") else 0,
+      logsInodes: if layout = "images" then assumedOrZero("inodes") else 0)
   dependsOnUsage:
     about: Whether Pods use what a signal measures. They write nothing to a file system that has only images.
     given: {name: text}
@@ -131,6 +135,6 @@ define:
     is: >-
       if any limit in (list of container.limits["ephemeral-storage"] otherwise 0 for container in pod.watched)
       + (list of volume.emptyDir.sizeLimit otherwise 0 for volume in pod.volumes)
-      where limit > 0 and plain(value(limit)) < (assumedAmount("ephemeral-storage") otherwise 0)
+      where limit > 0 and plain(value(limit)) < assumedOrZero("ephemeral-storage")
       then [Unknown(part: "eviction", input: "assumedUsage[ephemeral-storage]",
       reason: "is above the limit of a container or volume, and does not say where the files are")] else []

@@ -17,6 +17,9 @@ rules:
     concludes: {missingUsage: [{index: 0, unknown: [{part: storage, input: "summary.pods[0].ephemeral-storage", reason: is missing}]}]}
   - {question: outlook, given: {first: {}, second: {}, statistics: {ephemeral-storage: {usedBytes: 0}}}, silent: true}
   - {question: outlook, given: {first: {}, statistics: {}, onlyPod: true}, silent: true}
+  - question: outlook
+    given: {first: {podlaw: {presence: new}}, summary: {}, assumedUsage: {memory: "1"}, signal: memory.available}
+    concludes: {missingUsage: [{index: 0, unknown: [{part: storage, input: "assumedUsage[ephemeral-storage]", reason: is missing}]}]}
 
 - name: node
   source: podlaw
@@ -66,6 +69,9 @@ rules:
   - {question: outlook, given: {first: {}, statistics: {volume: [{usedBytes: 0}]}, signal: nodefs.available}, silent: true}
   - {question: outlook, given: {first: {}, statistics: {containers: [{}, {rootfs: {inodesUsed: 0}}]}, signal: nodefs.inodesFree}, silent: true}
   - {question: outlook, given: {first: {}, statistics: {containers: [{logs: {inodesUsed: 0}}]}, signal: nodefs.inodesFree}, silent: true}
+  - question: outlook
+    given: {first: {podlaw: {presence: new}}, second: {}, statistics: {podRef: {uid: api}, memory: {workingSetBytes: 1}}, assumedUsage: {ephemeral-storage: "1"}, signal: memory.available, onlyPod: true}
+    concludes: {missingUsage: [{index: 0, unknown: [{part: ranks, input: "assumedUsage[memory]", reason: is missing}]}]}
 
 tables:
   figureOf:

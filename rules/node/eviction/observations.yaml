@@ -78,6 +78,34 @@ rules:
   - about: nor if the kubelet does not start
     given: {at: 0s, settings: {evictionHard: {pid.available: "0"}}, measured: {rlimit: {maxpid: 10, curproc: 2}}}
     silent: true
+  - about: the assumed usage of a Pod counts instead of its measured usage; nothing is left below 0
+    given:
+      at: 0s
+      first: {podlaw: {presence: running}}
+      assumedUsage: {memory: "30", pids: "4", ephemeral-storage: "50", inodes: "200"}
+      statistics: {memory: {workingSetBytes: 10}, process_stats: {process_count: 1}, containers: [{logs: {usedBytes: 5, inodesUsed: 7}}]}
+      measured:
+        memory: {availableBytes: 100, workingSetBytes: 0}
+        rlimit: {maxpid: 100, curproc: 0}
+        fs: {availableBytes: 100, capacityBytes: 100, inodesFree: 100, inodes: 100}
+    concludes:
+      observations:
+        memory.available: {signal: memory.available, available: 80, capacity: 100, time: ""}
+        pid.available: {signal: pid.available, available: 97, capacity: 100, time: ""}
+        nodefs.available: {signal: nodefs.available, available: 55, capacity: 100, time: ""}
+        nodefs.inodesFree: {signal: nodefs.inodesFree, available: 0, capacity: 100, time: ""}
+  - about: a new Pod adds all of its usage; signals of other resources stay as they are
+    given:
+      at: 0s
+      first: {podlaw: {presence: new}}
+      assumedUsage: {pids: "4"}
+      measured: {rlimit: {maxpid: 100, curproc: 0}, memory: {availableBytes: 100, workingSetBytes: 0}}
+    concludes:
+      observations:
+        memory.available: {signal: memory.available, available: 100, capacity: 100, time: ""}
+        pid.available: {signal: pid.available, available: 96, capacity: 100, time: ""}
+  - given: {at: 0s, first: {podlaw: {presence: new}}, assumedUsage: {memory: "4"}, measured: {rlimit: {maxpid: 10, curproc: 12}}}
+    concludes: {observations: {pid.available: {signal: pid.available, available: -2, capacity: 10, time: ""}}}
 
 - name: what was observed
   source: eviction.thresholdsUpdatedStats

@@ -108,6 +108,62 @@ rules:
     given: {first: {}, statistics: {memory: {workingSetBytes: 20992}}, signal: memory.available}
     concludes:
       ranks: [{index: 0, signals: [memory.available], rank: 1, podCount: 1, criterion: none, resource: memory, request: 0, priority: 0, usage: 20992, reason: uses 20.5Ki and requests nothing}]
+  - question: outlook
+    given: {first: {podlaw: {presence: new}}, summary: {}, assumedUsage: {ephemeral-storage: "5"}, signal: nodefs.available}
+    concludes:
+      ranks:
+      - {index: 0, signals: [nodefs.available], rank: 1, podCount: 1, criterion: none, resource: ephemeral-storage, request: 0, priority: 0, usage: 5, isAssumed: true,
+         reason: is assumed to use 5 bytes and requests nothing}
+  - question: outlook
+    given: {first: {podlaw: {presence: new}}, summary: {}, assumedUsage: {ephemeral-storage: "5"}, signal: nodefs.available, diskInfo: {hasDedicatedImageFs: true}}
+    concludes:
+      ranks:
+      - {index: 0, signals: [nodefs.available], rank: 1, podCount: 1, criterion: none, resource: ephemeral-storage, request: 0, priority: 0, usage: 5, isAssumed: true,
+         reason: is assumed to use 5 bytes and requests nothing}
+  - question: outlook
+    given: {first: {podlaw: {presence: new}}, summary: {}, assumedUsage: {inodes: "5"}, signal: nodefs.inodesFree}
+    concludes:
+      ranks:
+      - {index: 0, signals: [nodefs.inodesFree], rank: 1, podCount: 1, criterion: none, resource: inodes, request: 0, priority: 0, usage: 5, isAssumed: true,
+         reason: is assumed to use 5 inodes}
+  - question: outlook
+    given: {first: {podlaw: {presence: new}}, summary: {}, assumedUsage: {inodes: "5"}, signal: nodefs.inodesFree, diskInfo: {hasDedicatedImageFs: true}}
+    concludes:
+      ranks:
+      - {index: 0, signals: [nodefs.inodesFree], rank: 1, podCount: 1, criterion: none, resource: inodes, request: 0, priority: 0, usage: 5, isAssumed: true,
+         reason: is assumed to use 5 inodes}
+  - about: there is no rank for a resource that the assumed usage leaves out
+    question: outlook
+    given: {first: {podlaw: {presence: new}}, second: {}, statistics: {podRef: {uid: api}, memory: {workingSetBytes: 1}}, assumedUsage: {pids: "1"}, signal: memory.available, onlyPod: true}
+    silent: true
+  - about: in the order of the other Pods, bytes that are not assumed count as 0
+    question: outlook
+    given:
+      first: {podlaw: {presence: new}}
+      second: {}
+      statistics: {podRef: {uid: api}, containers: [{logs: {usedBytes: 0}}]}
+      assumedUsage: {pids: "1"}
+      signal: nodefs.available
+    concludes:
+      ranks:
+      - {index: 1, signals: [nodefs.available], rank: 2, podCount: 2, criterion: none, resource: ephemeral-storage, request: 0, priority: 0, usage: 0, isAssumed: true,
+         reason: "uses 0 bytes and requests nothing; after web, which ranks the same, so either may go first"}
+  - about: in the order of the other Pods, inodes that are not assumed count as 0
+    question: outlook
+    given:
+      first: {podlaw: {presence: new}}
+      second: {}
+      statistics: {podRef: {uid: api}, containers: [{logs: {inodesUsed: 0}}]}
+      assumedUsage: {pids: "1"}
+      signal: nodefs.inodesFree
+    concludes:
+      ranks:
+      - {index: 1, signals: [nodefs.inodesFree], rank: 2, podCount: 2, criterion: none, resource: inodes, request: 0, priority: 0, usage: 0, isAssumed: true,
+         reason: "uses 0 inodes; after web, which ranks the same, so either may go first"}
+  - about: there is none if only the assumed usage has a figure
+    question: outlook
+    given: {first: {podlaw: {presence: new}}, second: {}, summary: {}, assumedUsage: {pids: "1"}, signal: pid.available}
+    silent: true
 
 - name: eviction of a Pod
   source: eviction.synchronize
@@ -262,6 +318,69 @@ rules:
           usageTerms: [{part: volume v, amount: 1, isCounted: true, because: an emptyDir on disk}]
           checks: [{check: emptyDir, part: volume v, most: 1, used: 1, left: 0, isOver: false, toChange: ""}]
         unknown: [{part: nodePressure, input: summary.node, reason: has no measurements of the node}]
+  - question: outlook
+    given:
+      first: {podlaw: {presence: new}, spec: {containers: [{name: app}], volumes: [{name: v, emptyDir: {sizeLimit: 1}}, {name: w}]}}
+      summary: {}
+      assumedUsage: {ephemeral-storage: "1"}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {evicted: false, message: it exceeds no limit on local storage; node pressure is not checked, isProtected: false, isAssumed: true}
+        storage: {used: 1, checks: []}
+        unknown: [{part: nodePressure, input: summary.node, reason: has no measurements of the node}]
+  - question: outlook
+    given:
+      first: {podlaw: {presence: new}, spec: {containers: [{name: app}], volumes: [{name: v, emptyDir: {sizeLimit: 1}}, {name: w}]}}
+      summary: {}
+      assumedUsage: {ephemeral-storage: "2"}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {isProtected: false, isAssumed: true}
+        storage: {used: 2, checks: []}
+        unknown: [{part: eviction, input: "assumedUsage[ephemeral-storage]", reason: "is above the limit of a container or volume, and does not say where the files are"},
+          {part: nodePressure, input: summary.node, reason: has no measurements of the node}]
+  - question: outlook
+    given:
+      first: {podlaw: {presence: new}, spec: {containers: [{name: app}], volumes: [{name: w}]}}
+      summary: {}
+      assumedUsage: {ephemeral-storage: "2"}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {evicted: false, message: it exceeds no limit on local storage; node pressure is not checked, isProtected: false, isAssumed: true}
+        storage: {used: 2, checks: []}
+        unknown: [{part: nodePressure, input: summary.node, reason: has no measurements of the node}]
+  - question: outlook
+    given:
+      first: {podlaw: {presence: new}, spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}, {name: log, resources: {limits: {ephemeral-storage: 2}}}]}}
+      summary: {}
+      assumedUsage: {ephemeral-storage: "2"}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {isProtected: false, isAssumed: true}
+        storage: {used: 2, checks: [{check: pod, part: the Pod, most: 3, used: 2, left: 1, isOver: false, toChange: ""}]}
+        unknown: [{part: eviction, input: "assumedUsage[ephemeral-storage]", reason: "is above the limit of a container or volume, and does not say where the files are"},
+          {part: nodePressure, input: summary.node, reason: has no measurements of the node}]
+  - about: under pressure for a resource that the assumed usage leaves out
+    question: outlook
+    given:
+      at: 0s
+      fillIn: true
+      measured: {memory: {availableBytes: 1024, workingSetBytes: 1}}
+      first: {podlaw: {presence: new}}
+      second: {}
+      statistics: {podRef: {uid: api}, memory: {workingSetBytes: 1}}
+      assumedUsage: {pids: "1"}
+      onlyPod: true
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {isProtected: false, isAssumed: true}
+        storage: {checks: []}
+        unknown: [{part: eviction, input: "assumedUsage[memory]", reason: is missing}]
 
 define:
   isAskedAbout:
