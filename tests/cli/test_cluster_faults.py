@@ -65,7 +65,7 @@ def test_house_rules_are_not_the_words_of_kubernetes(podlaw, cluster):
 
 def test_explain_lists_a_house_denial(podlaw, tmp_path):
     (tmp_path / "web.json").write_text(json.dumps(deployment("web")))
-    out = podlaw("explain", "-f", tmp_path / "web.json", "--rules", "examples/house").out
+    out = podlaw("explain", "-v", "-f", tmp_path / "web.json", "--rules", "examples/house").out
     assert "[house-rules/image-tag]" in out
     assert "Kubernetes:" not in out
 

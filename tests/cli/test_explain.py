@@ -1,17 +1,83 @@
 """``podlaw explain``: what the manifest contains, what was added by whom, what was checked, and the result."""
 
 import json
+import re
 
 import pytest
+
+from tests.places import ROOT
 
 BOUNDS = "examples/limit-range.yaml"
 
 
-def explained(podlaw, *files, status):
+TRAP = """\
+✗ Pod telemetry-ingest/request-above-default-limit
+  examples/request-above-default-limit.yaml:3
+  container app
+                    written  copied  added  checked
+    cpu request     350m                    ✗ must be at most 300m
+    cpu limit                        300m   ✓ 50m to 1500m, at most 4 times the
+                                              request
+    memory request                   384Mi  ✓ 64Mi to 768Mi
+    memory limit                     512Mi  ✓ 64Mi to 768Mi
+"""
+
+
+def explained(podlaw, *files, status, flags=("-v",)):
     """Return the explanation with its lines joined, as it is without a width."""
-    ran = podlaw("explain", "-f", *files)
+    ran = podlaw("explain", *flags, "-f", *files)
     assert (ran.status, ran.err) == (status, "")
     return " ".join(ran.out.split())
+
+
+def test_each_amount_has_its_origin_and_its_check_then_come_class_and_verdict(podlaw):
+    out = podlaw("explain", "-f", BOUNDS, "examples/request-above-default-limit.yaml").out
+    assert TRAP in out
+    parts = (
+        "Added from `default` of LimitRange container-defaults: cpu limit, memory limit",
+        "QoS class Burstable: cpu or memory is set, but container app has a cpu request of 350m and a limit of 300m",
+        "Rejected Container app requests 350m cpu, more than its limit of 300m",
+        "Fix: limits.cpu: 350m",
+    )
+    places = [" ".join(out.split()).index(part) for part in parts]
+    assert places == sorted(places)
+
+
+@pytest.mark.parametrize("file", sorted(file.name for file in (ROOT / "examples").glob("*.yaml")))
+def test_one_container_takes_at_most_50_lines_in_the_units_of_people(podlaw, file):
+    lines = podlaw("explain", "-f", *{BOUNDS, f"examples/{file}"}).out.splitlines()
+    assert 0 < len(lines) <= 50
+    assert max(map(len, lines)) <= 80
+    assert not re.search(r"\d{5}", "".join(lines))
+
+
+def test_amounts_that_are_copied_missing_or_totals(podlaw, tmp_path):
+    limits = "[{type: Pod, maxLimitRequestRatio: {cpu: 1500m}, max: {memory: 1Gi}}]"
+    containers = "[{name: app, image: i, resources: {limits: {cpu: 2}}}]"
+    (tmp_path / "m.yaml").write_text(
+        f"kind: LimitRange\nmetadata: {{name: pods}}\nspec: {{limits: {limits}}}\n---\n"
+        "kind: Pod\nmetadata: {name: a}\n"
+        f"spec: {{initContainers: {containers}, containers: [{{name: b, image: i}}]}}\n"
+    )
+    text = explained(podlaw, tmp_path, status=1, flags=())
+    assert "init container app written copied added checked cpu request 2 ✓ cpu limit 2 ✓" in text
+    assert "Copied from the limit: cpu request" in text
+    assert "together total checked cpu limit 2 ✓ at most 1.5 times the request memory limit ✗ must be set" in text
+
+
+def test_a_default_is_traced_to_the_field_that_someone_wrote(podlaw, tmp_path):
+    (tmp_path / "m.yaml").write_text(
+        "kind: LimitRange\nmetadata: {name: most}\nspec: {limits: [{type: Container, max: {cpu: 2}}]}\n---\n"
+        "kind: Pod\nmetadata: {name: a}\nspec: {containers: [{name: app, image: i}]}\n"
+    )
+    text = explained(podlaw, tmp_path, status=0, flags=())
+    assert "Added from `max` of LimitRange most: cpu request, cpu limit" in text
+
+
+def test_no_amount_of_an_object_that_is_not_checked_has_a_tick(podlaw, tmp_path):
+    (tmp_path / "broken.yaml").write_text("kind: LimitRange\nspec: [\n")
+    out = podlaw("explain", "-f", tmp_path, "examples/only-limits.yaml").out
+    assert ("✓" in out, "600m                    ?" in out, "  Not checked\n" in out) == (False, True, True)
 
 
 def test_a_pod_that_is_refused(podlaw):

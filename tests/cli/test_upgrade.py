@@ -69,7 +69,7 @@ def test_equal_requests_and_limits_are_both_reported(podlaw, tmp_path):
     _, _, changes = told(podlaw, "--from", "1.35", "--to", "1.37", "-f", tmp_path)
     assert changes["a", "podRequests"] == ("cpu 1", "cpu 500m")
     assert "podLimits" not in {what for _, what in changes}
-    ran = podlaw("explain", "-f", EXAMPLE.parent / "at-the-maximum.yaml")
+    ran = podlaw("explain", "-v", "-f", EXAMPLE.parent / "at-the-maximum.yaml")
     assert "podRequests: memory 768Mi" in ran.out
     assert "podLimits: memory 768Mi" in ran.out
 

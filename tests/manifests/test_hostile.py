@@ -127,13 +127,13 @@ def test_giant_and_odd_quantities(podlaw, tmp_path, written, status):
 def test_a_quantity_of_json_is_its_literal(podlaw, tmp_path):
     for literal, shown in ((b"1e3", "1e3"), (b"1.0e3", "1e3"), (b"1000", "1k"), (b"0.1", "100m"), (b'"010"', "010")):
         ran, _ = asked(podlaw, tmp_path, JSON_POD % literal, ".json", "explain")
-        assert f"    app: limits cpu {shown}\n" in ran.out
+        assert f"cpu limit {shown} " in " ".join(ran.out.split())
 
 
 def test_a_quantity_of_yaml_is_what_the_converter_makes_of_it(podlaw, tmp_path):
     for literal, shown in ((b"1e3", "1k"), (b"010", "8"), (b"1_000", "1k"), (b"0.1", "100m"), (b"1.10", "1100m")):
         ran, _ = asked(podlaw, tmp_path, POD % literal, command="explain")
-        assert f"    app: limits cpu {shown}\n" in ran.out
+        assert f"cpu limit {shown} " in " ".join(ran.out.split())
 
 
 def test_damaged_manifests(podlaw, tmp_path):

@@ -11,12 +11,13 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
     options.manifests(parser)
     options.strict(parser)
+    parser.add_argument("-v", "--verbose", action="count", default=0, help="show every check and rule that took effect")
     options.output(parser, "text", "json", "yaml")
 
 
 COMMAND: Final = Command(
     "explain",
-    "show every step: values, defaults, checks, rules",
+    "show how each request and limit is set and checked",
     add_arguments,
     (
         "podlaw explain -f pod.yaml limits.yaml",

@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from podlaw.authoring import unused
+from podlaw.authoring.lost_findings import unreported_rules
 from podlaw.engine.checker import reachability
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.compiler import lower_policy
@@ -46,7 +47,7 @@ class IncrementalCheck:
         found: set[Problem] = set()
         for name, part in {"": tree, **tree.parts}.items():
             found.update(part.problems, self._in_part(name, part) if part.facts_are_sound else ())
-        return sorted(found)
+        return sorted(found or unreported_rules(tree))
 
     def unused(self, tree: PolicyTree) -> list[Problem]:
         """Return the unused declarations of an extension; in a copy of all rules, finding them takes too long."""
