@@ -219,8 +219,8 @@ kinds:
       resizePolicies: {type: list of ResizePolicy, path: resizePolicy, about: Its resize policies.}
       requestList: {type: optional AmountList, path: resources.requests, about: "Its requests, present even if the list is empty."}
       limitList: {type: optional AmountList, path: resources.limits, about: "Its limits, present even if the list is empty."}
-      writtenRequests: {type: quantities, path: resources.requests, about: "Its requests as written, before rounding."}
-      writtenLimits: {type: quantities, path: resources.limits, about: "Its limits as written, before rounding."}
+      writtenRequests: {type: quantities, path: resources.requests, about: "Its requests as their author wrote them, before any default and before rounding."}
+      writtenLimits: {type: quantities, path: resources.limits, about: "Its limits as their author wrote them, before any default and before rounding."}
       requests: {type: quantities, path: resources.requests, reading: rounded to milli, reported: true, about: "Its requests, by resource."}
       limits: {type: quantities, path: resources.limits, reading: rounded to milli, reported: true, about: "Its limits, by resource."}
       mounts: {type: list of Mount, path: volumeMounts, about: The volumes that it mounts.}

@@ -176,8 +176,13 @@ def effect(dice, scope):
     explain = {"observed": text, "bound": expression(dice, dice.choice(["?q", "?t", "N", "Q"]), scope, 1)}
     subject = scope["I"][0]
     conclusion = dice.choice([{"motto": text}, {f"totals[{subject}.name]": amount}])
-    changes = [
+    settings = [
         {"fill": f'{subject}.sizes["y"]', "with": amount},
+        *({"overwrite": f'{subject}.sizes["y"]', "with": f"({amount}) {share}"} for share in ("* 0.9", "/ 7")),
+        *({"remove": f'{subject}.sizes["{key}"]'} for key in "xy"),
+    ]
+    changes = [
+        settings[len(amount + text) % len(settings)],
         {"note": {"marks": {"target": subject, "label": text}}},
         {"conclude": conclusion, "keep": dice.choice(["first", "last"])},
     ]

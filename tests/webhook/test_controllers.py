@@ -242,6 +242,24 @@ def test_from_init_to_the_stored_pod(cluster, tmp_path):
         assert other not in json.dumps(pods)
 
 
+def test_removed_and_overwritten_amounts_are_stored(cluster, tmp_path):
+    """Kubernetes sets the default limit of a LimitRange again after a removal, and then calls the webhook again."""
+    house = tmp_path / "house"
+    assert main(["rules", "init", str(house), "--only", "no-cpu-limits", "request-share"]) == 0
+    edit(house / "policy.yaml", "applied: false", "applied: true")
+    limits = {"limits": [{"type": "Container", "default": {"cpu": "2"}, "defaultRequest": {"cpu": "50m"}}]}
+    with cluster.running("--rules", house, mutating=True):
+        for name, ranges in (("unbounded", []), ("defaulted", [manifest("LimitRange", "r", spec=limits)])):
+            cluster.namespace(name, *ranges)
+            for written in ({"cpu": "1", "memory": "1Gi"}, {"cpu": "1"}, {}):
+                pod = manifest("Pod", "web", spec={"containers": [container(**written)]})
+                words = "apply", "-n", name, "-f", "-", "--dry-run=server", "-o", "json"
+                stored = json.loads(cluster.server.kubectl(*words, stdin=json.dumps(pod)).stdout)
+                verdict = Policy.load(house).evaluate(Request({"pod": pod, "limitRanges": ranges}))
+                assert amounts(stored) == amounts(verdict.objects["pod"]), (name, written)
+                assert "cpu" not in stored["spec"]["containers"][0]["resources"].get("limits", {})
+
+
 def ship(cluster, folder, volume):
     """Store a folder as the manual says, and do the kubelet's part."""
     words = "create configmap podlaw-rules -n podlaw --dry-run=client -o yaml"

@@ -376,6 +376,8 @@ const (
 	OriginKind_ORIGIN_KIND_COPIED OriginKind = 2
 	// Taken from another object, such as a LimitRange.
 	OriginKind_ORIGIN_KIND_FILLED OriginKind = 3
+	// A rule removed the value. Only in `Verdict.removed`.
+	OriginKind_ORIGIN_KIND_REMOVED OriginKind = 4
 )
 
 // Enum value maps for OriginKind.
@@ -385,12 +387,14 @@ var (
 		1: "ORIGIN_KIND_DECLARED",
 		2: "ORIGIN_KIND_COPIED",
 		3: "ORIGIN_KIND_FILLED",
+		4: "ORIGIN_KIND_REMOVED",
 	}
 	OriginKind_value = map[string]int32{
 		"ORIGIN_KIND_UNSPECIFIED": 0,
 		"ORIGIN_KIND_DECLARED":    1,
 		"ORIGIN_KIND_COPIED":      2,
 		"ORIGIN_KIND_FILLED":      3,
+		"ORIGIN_KIND_REMOVED":     4,
 	}
 )
 
@@ -4449,8 +4453,10 @@ type Verdict struct {
 	// Whether the policy has house rules about whole namespaces. This verdict does not apply them: the question
 	// "workloads" and EvaluateManifests do.
 	HasNamespaceRules bool `protobuf:"varint,30,opt,name=has_namespace_rules,json=hasNamespaceRules,proto3" json:"has_namespace_rules,omitempty"`
-	unknownFields     protoimpl.UnknownFields
-	sizeCache         protoimpl.SizeCache
+	// The resource values that house rules have removed, each with its last amount. Part of the facet "values".
+	Removed       []*Value `protobuf:"bytes,31,rep,name=removed,proto3" json:"removed,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Verdict) Reset() {
@@ -4621,6 +4627,13 @@ func (x *Verdict) GetHasNamespaceRules() bool {
 		return x.HasNamespaceRules
 	}
 	return false
+}
+
+func (x *Verdict) GetRemoved() []*Value {
+	if x != nil {
+		return x.Removed
+	}
+	return nil
 }
 
 // A rule and its place.
@@ -6776,7 +6789,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\vconclusions\x18\a \x01(\v2\x16.podlaw.v1.ConclusionsR\vconclusions\x12\x1f\n" +
 	"\vother_first\x18\b \x01(\bR\n" +
 	"otherFirst\x12\x16\n" +
-	"\x06orders\x18\t \x01(\x05R\x06orders\"\xbc\x06\n" +
+	"\x06orders\x18\t \x01(\x05R\x06orders\"\xe8\x06\n" +
 	"\aVerdict\x12\x18\n" +
 	"\aallowed\x18\x01 \x01(\bR\aallowed\x12\x14\n" +
 	"\x05stage\x18\x02 \x01(\tR\x05stage\x12\x12\n" +
@@ -6801,7 +6814,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x06digest\x18\v \x01(\tR\x06digest\x12\x14\n" +
 	"\x05order\x18\x12 \x03(\tR\x05order\x12-\n" +
 	"\aon_node\x18\x13 \x01(\v2\x14.podlaw.v1.PodOnNodeR\x06onNode\x12.\n" +
-	"\x13has_namespace_rules\x18\x1e \x01(\bR\x11hasNamespaceRules\"\xd5\x01\n" +
+	"\x13has_namespace_rules\x18\x1e \x01(\bR\x11hasNamespaceRules\x12*\n" +
+	"\aremoved\x18\x1f \x03(\v2\x10.podlaw.v1.ValueR\aremoved\"\xd5\x01\n" +
 	"\rRuleReference\x12\x18\n" +
 	"\aruleset\x18\x01 \x01(\tR\aruleset\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\tR\aversion\x12\x12\n" +
@@ -6994,13 +7008,14 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\bSeverity\x12\x18\n" +
 	"\x14SEVERITY_UNSPECIFIED\x10\x00\x12\x14\n" +
 	"\x10SEVERITY_REFUSED\x10\x01\x12\x14\n" +
-	"\x10SEVERITY_WARNING\x10\x02*s\n" +
+	"\x10SEVERITY_WARNING\x10\x02*\x8c\x01\n" +
 	"\n" +
 	"OriginKind\x12\x1b\n" +
 	"\x17ORIGIN_KIND_UNSPECIFIED\x10\x00\x12\x18\n" +
 	"\x14ORIGIN_KIND_DECLARED\x10\x01\x12\x16\n" +
 	"\x12ORIGIN_KIND_COPIED\x10\x02\x12\x16\n" +
-	"\x12ORIGIN_KIND_FILLED\x10\x032\xdf\x02\n" +
+	"\x12ORIGIN_KIND_FILLED\x10\x03\x12\x17\n" +
+	"\x13ORIGIN_KIND_REMOVED\x10\x042\xdf\x02\n" +
 	"\rPolicyService\x12C\n" +
 	"\bEvaluate\x12\x1a.podlaw.v1.EvaluateRequest\x1a\x1b.podlaw.v1.EvaluateResponse\x12R\n" +
 	"\rBatchEvaluate\x12\x1f.podlaw.v1.BatchEvaluateRequest\x1a .podlaw.v1.BatchEvaluateResponse\x12^\n" +
@@ -7227,51 +7242,52 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	10,  // 108: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
 	60,  // 109: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
 	29,  // 110: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
-	78,  // 111: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
-	4,   // 112: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
-	47,  // 113: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
-	49,  // 114: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
-	48,  // 115: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
-	52,  // 116: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
-	53,  // 117: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
-	54,  // 118: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
-	51,  // 119: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
-	54,  // 120: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
-	5,   // 121: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
-	47,  // 122: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
-	55,  // 123: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
-	54,  // 124: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
-	55,  // 125: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
-	79,  // 126: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
-	80,  // 127: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
-	81,  // 128: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	82,  // 129: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	83,  // 130: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
-	84,  // 131: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
-	47,  // 132: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
-	85,  // 133: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
-	48,  // 134: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
-	47,  // 135: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
-	49,  // 136: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
-	48,  // 137: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
-	63,  // 138: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
-	64,  // 139: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
-	65,  // 140: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
-	66,  // 141: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
-	58,  // 142: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
-	6,   // 143: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
-	14,  // 144: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
-	17,  // 145: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
-	61,  // 146: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
-	13,  // 147: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
-	15,  // 148: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
-	19,  // 149: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
-	62,  // 150: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
-	147, // [147:151] is the sub-list for method output_type
-	143, // [143:147] is the sub-list for method input_type
-	143, // [143:143] is the sub-list for extension type_name
-	143, // [143:143] is the sub-list for extension extendee
-	0,   // [0:143] is the sub-list for field type_name
+	56,  // 111: podlaw.v1.Verdict.removed:type_name -> podlaw.v1.Value
+	78,  // 112: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
+	4,   // 113: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
+	47,  // 114: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
+	49,  // 115: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
+	48,  // 116: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
+	52,  // 117: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
+	53,  // 118: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
+	54,  // 119: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
+	51,  // 120: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
+	54,  // 121: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
+	5,   // 122: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
+	47,  // 123: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
+	55,  // 124: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
+	54,  // 125: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
+	55,  // 126: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
+	79,  // 127: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
+	80,  // 128: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
+	81,  // 129: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	82,  // 130: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	83,  // 131: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
+	84,  // 132: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
+	47,  // 133: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
+	85,  // 134: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
+	48,  // 135: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
+	47,  // 136: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
+	49,  // 137: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
+	48,  // 138: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
+	63,  // 139: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
+	64,  // 140: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
+	65,  // 141: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
+	66,  // 142: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
+	58,  // 143: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
+	6,   // 144: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
+	14,  // 145: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
+	17,  // 146: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
+	61,  // 147: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
+	13,  // 148: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
+	15,  // 149: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
+	19,  // 150: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
+	62,  // 151: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
+	148, // [148:152] is the sub-list for method output_type
+	144, // [144:148] is the sub-list for method input_type
+	144, // [144:144] is the sub-list for extension type_name
+	144, // [144:144] is the sub-list for extension extendee
+	0,   // [0:144] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_v1_policy_proto_init() }

@@ -81,6 +81,8 @@ def statements(verdict: Verdict) -> Iterator[Statement]:
         yield Statement("warning", finding.summary, finding.summary, finding.rule)
     for value in verdict.values:
         yield Statement("value", value.path, value.value, value.origin.rule)
+    for value in verdict.removed:
+        yield Statement("value", value.path, "removed", value.origin.rule)
     for name, conclusion in verdict.conclusions.items():
         if text := _text(conclusion):
             yield Statement("conclusion", name, text)

@@ -9,6 +9,7 @@ from podlaw.v1 import policy_pb2 as pb
 QUOTA_NEEDED: Final = "quotaNeeded"
 ALTERNATIVE_QUOTA_NEEDED: Final = "alternativeQuotaNeeded"
 RISK: Final = "risk"
+_CAUSE: Final = "houseValues"
 _ALTERNATIVE: Final = "alternative"
 """The keys of the notes in ``Explanation.more``."""
 
@@ -16,6 +17,7 @@ _ALTERNATIVE: Final = "alternative"
 def add_notes(finding: pb.Finding, fix: Fix) -> None:
     """Add the notes on a fix to a finding."""
     notes = {
+        _CAUSE: "; ".join(fix.causes),
         RISK: "; ".join(fix.risks),
         _ALTERNATIVE: ", and ".join(fix.alternatives),
         ALTERNATIVE_QUOTA_NEEDED: ", and ".join(fix.alternative_quota_needs),
@@ -41,6 +43,7 @@ def fix_lines(changes: str, findings: Iterable[pb.Finding]) -> list[str]:
     notes = {key: text for finding in findings for key, text in finding.explanation.more.items()}
     label = "Risky alternative" if _ALTERNATIVE in notes else "Risky change" if RISK in notes else "Fix"
     lines = (
+        ("Cause", notes.get(_CAUSE)),
         ("Fix", notes.get(_ALTERNATIVE)),
         ("Quota", notes.get(ALTERNATIVE_QUOTA_NEEDED)),
         (label, changes),

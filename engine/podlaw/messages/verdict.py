@@ -33,6 +33,8 @@ def verdict_message(verdict: Verdict, asked_message: pb.EvaluateRequest, into: p
     message.order.extend(next(iter(verdict.order.values()), ()))
     if wants("values"):
         _add_values(message, verdict.values)
+        if verdict.removed:
+            message.removed.extend(_add_values(pb.Verdict(), verdict.removed).values)
     if verdict.checks:
         message.checks.extend(map(_check, verdict.checks))
     if verdict.trace and asked_message.trace == pb.TRACE_LEVEL_FIRINGS:

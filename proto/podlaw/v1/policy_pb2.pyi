@@ -46,6 +46,7 @@ class OriginKind(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
     ORIGIN_KIND_DECLARED: _ClassVar[OriginKind]
     ORIGIN_KIND_COPIED: _ClassVar[OriginKind]
     ORIGIN_KIND_FILLED: _ClassVar[OriginKind]
+    ORIGIN_KIND_REMOVED: _ClassVar[OriginKind]
 OPERATION_UNSPECIFIED: Operation
 OPERATION_CREATE: Operation
 OPERATION_UPDATE: Operation
@@ -67,6 +68,7 @@ ORIGIN_KIND_UNSPECIFIED: OriginKind
 ORIGIN_KIND_DECLARED: OriginKind
 ORIGIN_KIND_COPIED: OriginKind
 ORIGIN_KIND_FILLED: OriginKind
+ORIGIN_KIND_REMOVED: OriginKind
 
 class EvaluateRequest(_message.Message):
     __slots__ = ("pod", "limit_ranges", "node", "facets", "kubernetes", "allow_nearest_kubernetes", "advice", "trace", "policy", "persistent_volume_claim", "operation", "subresource", "old_object", "namespace", "time", "user", "owner", "priority_class", "runtime_class", "resource_quotas", "question", "orders", "max_answer_bytes", "objects", "node_count", "advice_verdicts")
@@ -828,7 +830,7 @@ class Outcome(_message.Message):
     def __init__(self, order: _Optional[_Iterable[str]] = ..., allowed: bool = ..., stage: _Optional[str] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., findings_left_out: _Optional[int] = ..., values: _Optional[_Iterable[_Union[Value, _Mapping]]] = ..., conclusions: _Optional[_Union[Conclusions, _Mapping]] = ..., other_first: bool = ..., orders: _Optional[int] = ...) -> None: ...
 
 class Verdict(_message.Message):
-    __slots__ = ("allowed", "stage", "code", "findings", "findings_left_out", "values", "conclusions", "kubernetes", "policy_version", "policy_digest", "pod", "trace", "persistent_volume_claim", "limit_ranges", "checks", "json_patch", "digest", "order", "on_node", "has_namespace_rules")
+    __slots__ = ("allowed", "stage", "code", "findings", "findings_left_out", "values", "conclusions", "kubernetes", "policy_version", "policy_digest", "pod", "trace", "persistent_volume_claim", "limit_ranges", "checks", "json_patch", "digest", "order", "on_node", "has_namespace_rules", "removed")
     ALLOWED_FIELD_NUMBER: _ClassVar[int]
     STAGE_FIELD_NUMBER: _ClassVar[int]
     CODE_FIELD_NUMBER: _ClassVar[int]
@@ -849,6 +851,7 @@ class Verdict(_message.Message):
     ORDER_FIELD_NUMBER: _ClassVar[int]
     ON_NODE_FIELD_NUMBER: _ClassVar[int]
     HAS_NAMESPACE_RULES_FIELD_NUMBER: _ClassVar[int]
+    REMOVED_FIELD_NUMBER: _ClassVar[int]
     allowed: bool
     stage: str
     code: int
@@ -869,7 +872,8 @@ class Verdict(_message.Message):
     order: _containers.RepeatedScalarFieldContainer[str]
     on_node: PodOnNode
     has_namespace_rules: bool
-    def __init__(self, allowed: bool = ..., stage: _Optional[str] = ..., code: _Optional[int] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., findings_left_out: _Optional[int] = ..., values: _Optional[_Iterable[_Union[Value, _Mapping]]] = ..., conclusions: _Optional[_Union[Conclusions, _Mapping]] = ..., kubernetes: _Optional[str] = ..., policy_version: _Optional[str] = ..., policy_digest: _Optional[str] = ..., pod: _Optional[_Union[KubernetesObject, _Mapping]] = ..., trace: _Optional[_Iterable[_Union[Firing, _Mapping]]] = ..., persistent_volume_claim: _Optional[_Union[KubernetesObject, _Mapping]] = ..., limit_ranges: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., checks: _Optional[_Iterable[_Union[Check, _Mapping]]] = ..., json_patch: _Optional[str] = ..., digest: _Optional[str] = ..., order: _Optional[_Iterable[str]] = ..., on_node: _Optional[_Union[PodOnNode, _Mapping]] = ..., has_namespace_rules: bool = ...) -> None: ...
+    removed: _containers.RepeatedCompositeFieldContainer[Value]
+    def __init__(self, allowed: bool = ..., stage: _Optional[str] = ..., code: _Optional[int] = ..., findings: _Optional[_Iterable[_Union[Finding, _Mapping]]] = ..., findings_left_out: _Optional[int] = ..., values: _Optional[_Iterable[_Union[Value, _Mapping]]] = ..., conclusions: _Optional[_Union[Conclusions, _Mapping]] = ..., kubernetes: _Optional[str] = ..., policy_version: _Optional[str] = ..., policy_digest: _Optional[str] = ..., pod: _Optional[_Union[KubernetesObject, _Mapping]] = ..., trace: _Optional[_Iterable[_Union[Firing, _Mapping]]] = ..., persistent_volume_claim: _Optional[_Union[KubernetesObject, _Mapping]] = ..., limit_ranges: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., checks: _Optional[_Iterable[_Union[Check, _Mapping]]] = ..., json_patch: _Optional[str] = ..., digest: _Optional[str] = ..., order: _Optional[_Iterable[str]] = ..., on_node: _Optional[_Union[PodOnNode, _Mapping]] = ..., has_namespace_rules: bool = ..., removed: _Optional[_Iterable[_Union[Value, _Mapping]]] = ...) -> None: ...
 
 class RuleReference(_message.Message):
     __slots__ = ("ruleset", "version", "rule", "case", "file", "line", "since", "until", "house")

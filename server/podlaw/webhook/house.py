@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
-from typing import Final
+from typing import Any, Final
 
 from podlaw.cluster.errors import ClusterError
 from podlaw.engine.house_defaults import ASSUMED, BREAKS_HOUSE_RULE
@@ -14,6 +14,7 @@ from podlaw.manifests.json_path import at, changed, steps_of
 from podlaw.manifests.subjects import POD, Owner, Subject
 from podlaw.manifests.workloads import subjects_of
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.webhook.as_written import without_copied_requests
 from podlaw.webhook.evaluation import Evaluation, NoAnswerError, findings_of
 from podlaw.webhook.messages import AdmissionResponse, Review, controller_of
 from podlaw.webhook.view import View, state_of
@@ -28,7 +29,7 @@ async def house_answer(evaluation: Evaluation, view: View, *, can_deny: bool) ->
     """Deny a Pod that breaks house rules, or warn. Its workload is read first, as rules may depend on it."""
     review = evaluation.review
     pod = Subject(POD, review.value, "", review.namespace)
-    broken = await _broken_rules(evaluation, view, replace(pod, owner=await _workload_of(review, view)))
+    broken = await _broken_rules(evaluation, view, replace(pod, owner=(await _workload_of(review, view))[0]))
     return response_with((rejection_text(pod, finding) for finding in broken), is_denied=can_deny and bool(broken))
 
 
@@ -53,9 +54,9 @@ def _house_denials(verdict: pb.Verdict | None) -> Iterator[pb.Finding]:
             yield pb.Finding(name=finding.name, rule=finding.rule, summary=denial)
 
 
-async def _workload_of(review: Review, view: View) -> Owner | None:
-    """Return the topmost workload of a Pod that can be read in time."""
-    owner, value = None, review.value
+async def _workload_of(review: Review, view: View) -> tuple[Owner | None, Any]:
+    """Return the topmost workload of a Pod that can be read in time, and the manifest of its own controller."""
+    owner, controller, value = None, None, review.value
     with suppress(TimeoutError, ClusterError):
         async with asyncio.timeout(_OWNER_SECONDS):
             for _ in range(_OWNER_LEVELS):
@@ -64,8 +65,9 @@ async def _workload_of(review: Review, view: View) -> Owner | None:
                 value = await view.stored(reference["kind"], reference["name"], review.namespace)
                 if not value or value["metadata"].get("uid") != reference.get("uid"):
                     break
+                controller = controller or value
                 owner = next(subjects_of(Subject(reference["kind"], value, "", review.namespace))).owner
-    return owner
+    return owner, controller
 
 
 async def house_defaults(evaluation: Evaluation, view: View) -> AdmissionResponse:
@@ -75,15 +77,22 @@ async def house_defaults(evaluation: Evaluation, view: View) -> AdmissionRespons
     """
     review = evaluation.review
     state = state_of(view.limits(review.namespace), review.namespace)
-    pod = Subject(POD, review.value, "", review.namespace, owner=await _workload_of(review, view))
+    owner, controller = await _workload_of(review, view)
+    written, copies = without_copied_requests(review.value, controller)
+    pod = Subject(POD, written, "", review.namespace, owner=owner)
     (verdict,) = filter(None, await evaluation.verdicts([(pod, state)], ["jsonPatch"]))
     steps = json.loads(verdict.json_patch or "[]")
+    steps += [{"op": "remove", "path": path} for path in sorted(copies.keys() - {step["path"] for step in steps})]
+    steps = [step for step in steps if step["op"] != "add" or copies.get(step["path"]) != step["value"]]
     patch = [step for step in steps if not step["path"].startswith(("/status", "/spec/resources"))]
     pod_level = given = at(review.value, ("spec", "resources"))
     for value in verdict.values:
         rule = value.origin.rule  # only a house value can need rounding
         if value.path.startswith("spec.resources") and (rule.house or rule.rule.endswith("is rounded")):
             pod_level = changed(pod_level, steps_of(value.path)[2:], value.value)
+    for value in verdict.removed:
+        if value.path.startswith("spec.resources"):
+            pod_level = changed(pod_level, steps_of(value.path)[2:], None)
     if pod_level != given:
         patch.append({"op": "add", "path": "/spec/resources", "value": pod_level})
     return AdmissionResponse(patch=json.dumps(patch) if patch else "")

@@ -6,7 +6,7 @@ rules:
   for each:
     container: pod.containers
     resource: keys of container.limits
-  when: container.limits[resource] * 2 > 1
+  when: container.limits[resource] * 2Gi > 1
   deny: no
   examples:
   - given: {pod: {metadata: {name: web}}}

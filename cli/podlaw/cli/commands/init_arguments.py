@@ -25,7 +25,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         nargs="+",
         type=options.text,
         default=[],
-        help="only these rules (default: all that set no values)",
+        help="only these rules (default: all that set no values); no-cpu-limits and request-share come only this way",
     )
     parser.add_argument(
         "--with-defaults", action="store_true", help="also the rules that set values; they need a mutating webhook"

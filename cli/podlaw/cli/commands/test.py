@@ -20,7 +20,7 @@ from podlaw.manifests.names import counted
 
 
 def run(options: argparse.Namespace) -> int:
-    """Print failures and counts; return 1 if a test or example fails, else 0.
+    """Print failures and counts; return 1 if a test or example fails, 2 if there is nothing to run, else 0.
 
     With ``--coverage``, also return 1 if the coverage is below ``--least``.
     """
@@ -46,6 +46,15 @@ def run(options: argparse.Namespace) -> int:
         f"{len(results) - len(failed)} passed, {len(failed)} failed" + (f"; {wrong}\n" if examples else "\n")
     )
     status = 1 if failed or examples else 0
+    if not results and not examples:
+        tree = policy.rules.tree
+        rules = (rule for part in (tree, *tree.parts.values()) for rule in part.rules() if part.is_own(rule.place.file))
+        count = sum(len(rule.examples) for rule in rules)
+        ran = f"only the {counted(count, 'example')} of the rules ran" if count else "nothing ran"
+        sys.stdout.write(
+            f"no tests found, so {ran}: add a file with `tests: NAME` and `cases:` (see rules/README.md)\n"
+        )
+        status = 2 if options.tests or not count else 0
     if not options.coverage:
         return status
     ask_all(policy, cases)

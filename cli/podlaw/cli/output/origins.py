@@ -16,6 +16,8 @@ def origin_text(origin: pb.Origin) -> str:
             text = f"filled by rule `{origin.rule.rule}`"
         case pb.ORIGIN_KIND_FILLED:
             text = f"filled by {_object(origin)} {_field(origin.source)}"
+        case pb.ORIGIN_KIND_REMOVED:
+            text = f"removed by rule `{origin.rule.rule}`"
         case _:
             return "declared"
     if origin.HasField("earlier") and origin.earlier.source:

@@ -7,6 +7,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
 
+from podlaw.analysis.fixes.house_values import house_causes, is_overruled
 from podlaw.analysis.fixes.search import Search
 from podlaw.analysis.fixes.trials import Amount, Amounts, Trials, direction, path_of, text_at
 from podlaw.engine.policy import Policy
@@ -53,6 +54,8 @@ class Fix:
     without_cuts: Verdict | None = field(default=None, repr=False, compare=False)
     steps: tuple[Step, ...] = field(default=(), repr=False, compare=False)
     """The alternatives as data."""
+    causes: tuple[str, ...] = ()
+    """The house rules that have set or removed the amounts that the rejections are about, each as a sentence."""
 
 
 def find_fix(policy: Policy, request: Request, verdict: Verdict, is_cancelled: Callable[[], bool] | None = None) -> Fix:
@@ -71,6 +74,10 @@ def find_fix(policy: Policy, request: Request, verdict: Verdict, is_cancelled: C
     trials = Trials(policy, request, judged, verdict, is_cancelled)
     if any(text and quantity_of(text) is None for text in trials.mended.values()):
         return no_fix
+    return replace(_found(trials, no_fix), causes=house_causes(trials))
+
+
+def _found(trials: Trials, no_fix: Fix) -> Fix:
     search = Search(trials)
     changes = search.run()
     if changes is None:
@@ -150,6 +157,8 @@ def _fix(trials: Trials, changes: Amounts, advice: Mapping[str, Any]) -> Fix:
     if not widenings or advice.get("isUnavoidable"):
         return fix
     harmless = _without_cuts(trials, changes)
+    if not all(step.root for step in widenings) and is_overruled(trials, harmless):
+        return fix
     has_quotas = trials.request.inputs.get("resourceQuotas")
     needs = _texts(_advice(trials, harmless), "quotaNeeds") if has_quotas else ()
     return _with_alternative(fix, trials, harmless, widenings, needs)

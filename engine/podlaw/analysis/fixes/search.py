@@ -8,6 +8,7 @@ from operator import attrgetter
 from typing import Final
 
 from podlaw.analysis.fixes.candidates import MAX_OWNERS, dictated, options
+from podlaw.analysis.fixes.shallow_cuts import shallowest
 from podlaw.analysis.fixes.trials import Amount, Amounts, Trials, direction
 from podlaw.engine.values.functions import quantity_of
 from podlaw.engine.values.quantity import parse
@@ -50,6 +51,7 @@ class Search:
         """Take the object; amounts of ``scarce`` resources are raised only if no cut helps."""
         self.conflict: tuple[Finding, ...] = ()
         self._trials, self._scarce = trials, scarce
+        self._lacks_bound = False  # whether a house rule has rejected an amount without saying which one passes
         self._left = min(MAX_EVALUATIONS, MAX_READ // max(len(trials.lists), 1))
         self._rejected = {trials.group(finding)[0] for finding in self._rejections({})}
         self._bounds: dict[object, dict[str, Finding]] = {}
@@ -63,7 +65,10 @@ class Search:
             changes = self._solve(min(rejections, key=self._is_total), changes)
         if changes is None and not self.conflict:
             changes = self._exhaustive()
-        return None if changes is None else self._needed(changes)
+        if changes is None:
+            return None
+        changes = self._needed(changes)
+        return shallowest(self._trials, changes) if self._lacks_bound else changes
 
     def _solve(self, first: Finding, start: Amounts) -> Amounts | None:
         """Return the cheapest changes that solve the findings of a container and resource, and cause no others."""
@@ -163,7 +168,9 @@ class Search:
         return {amount: text for amount, text in changes.items() if text != self._trials.written(amount)}
 
     def _rejections(self, changes: Amounts) -> list[Finding]:
-        return self._trials.rejections(self._trials.verdict(changes))
+        rejections = self._trials.rejections(self._trials.verdict(changes))
+        self._lacks_bound |= any(finding.rule.house and "atMost" not in finding.explanation for finding in rejections)
+        return rejections
 
     def _are_related(self, first: Finding, second: Finding) -> bool:
         """Whether solving one finding can cause another: not if they are about different containers or resources."""

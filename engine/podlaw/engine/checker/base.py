@@ -14,7 +14,21 @@ from podlaw.engine.syntax.expression_tree import Tree
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.rule_tree import Definition
 from podlaw.engine.syntax.tables import Table
-from podlaw.engine.syntax.types import BOOL, EXACT, FLOAT64, INT64, NOTHING, NUMBER, QUANTITY, TEXT, Type, fits, list_of
+from podlaw.engine.syntax.types import (
+    BOOL,
+    EXACT,
+    FLOAT64,
+    INT64,
+    NOTHING,
+    NUMBER,
+    QUANTITIES,
+    QUANTITY,
+    TEXT,
+    Type,
+    entry_of,
+    fits,
+    list_of,
+)
 from podlaw.engine.values.quantity import parse as parse_quantity
 
 
@@ -85,6 +99,9 @@ class CheckerBase(ABC):
 
         After an error in a condition, it is not known what that condition tests: ``unsure`` is then above 0.
         """
+        if term.tree.form == "absent" and not self.unsure:
+            hint = "write a value; to test for absence, write `x is absent`"
+            raise fail(term.tree, "`absent` cannot stand here", hint)
         if term.optional and not self.unsure:
             default = "[]" if term.type.of else _DEFAULTS.get(term.type, "...")
             hint = f"test `{term.tree} is present` first, or write `{term.tree} otherwise {default}`"
@@ -95,7 +112,8 @@ class CheckerBase(ABC):
         """Return the term converted to the wanted type; reject one that does not fit."""
         term = _as_map(term, wanted)
         if not fits(term.type, wanted):
-            raise fail(term.tree, f"`{term.tree}` is {article(term.type)}, but {article(wanted)} belongs here")
+            hint = conversion_hint(term, wanted)
+            raise fail(term.tree, f"`{term.tree}` is {article(term.type)}, but {article(wanted)} belongs here", hint)
         return coerce(term, wanted) if term.type != wanted else term
 
     def alike(self, tree: Tree, left: Term, right: Term) -> tuple[Term, Term]:
@@ -115,6 +133,22 @@ class CheckerBase(ABC):
         return left, right
 
 
+def conversion_hint(term: Term, wanted: Type) -> str:
+    """Return what to write to get a value of the wanted type from a term."""
+    if (term.type, wanted) == (TEXT, QUANTITY) and term.operation == "constant":
+        return f"write an amount without quotes: `{term.data}`"
+    if wanted.of is not None and fits(term.type, wanted.of):
+        return f"write `[{term.tree}]`"
+    if term.type.of is not None and wanted.of is None:
+        return f"name its elements with `for each`, or write `item({term.tree}, 0)`"
+    if entry_of(term.type) == wanted:
+        return f'name one entry, such as `{term.tree}["{"memory" if wanted == QUANTITY else "name"}"]`'
+    if term.type.kind and not wanted.kind:
+        return f"write one of its fields, such as `{term.tree}.name`"
+    general = _FROM_ANY.get(wanted, f"write {article(wanted)}")
+    return _CASTS.get((term.type, wanted), general).format(term.tree)
+
+
 def _as_map(term: Term, wanted: Type) -> Term:
     """Return `{}` as a map of the wanted type."""
     return replace(term, type=wanted) if term.operation == "nothing" and wanted.entry else term
@@ -128,21 +162,44 @@ def _alike_hint(word: str, left: Type, right: Type) -> str:
     if right.of == left and word in ("=", "!="):
         return "write `in` or `not in`"
     if TEXT in both and QUANTITY in both:
-        return "write an amount without quotes: `8Gi`"
+        return "write an amount without quotes: `8Gi`; `quantity(...)` reads one from a text"
     if TEXT in both and word == "+":
         return "write `text(...)` of what is not a text"
     if TEXT in both and any(type_.kind for type_ in both):
         return "compare a field of it, such as its name"
-    return ""
+    if TEXT in both and both & {NUMBER, INT64, BOOL}:
+        return 'write a text in quotes, such as `"1"` or `"true"`, and other values without'
+    if any(entry_of(type_) in both for type_ in both):
+        return 'name one entry, as in `container.limits["memory"]`'
+    return "write two values of one type"
 
 
 _DEFAULTS = {TEXT: '""', BOOL: "false", QUANTITY: "0", INT64: "0", EXACT: "0"}
 """What an absent value can count as, as a hint shows it."""
+_FROM_ANY = {
+    TEXT: "write `text({0})`",
+    BOOL: "compare it with something",
+    QUANTITY: "write an amount, such as `1Gi`",
+    QUANTITIES: "write amounts by resource, such as `container.limits`",
+}
+_CASTS = {
+    (EXACT, QUANTITY): "compute with the quantity itself, as in `limit / 2` or `limit * 0.9`, or write `1Mi * ({0})`",
+    (FLOAT64, QUANTITY): "compute with the quantity itself, as in `limit / 2` or `limit * 0.9`",
+    (INT64, QUANTITY): "multiply a quantity by it, as in `1Mi * ({0})`, or write `decimalQuantity({0})`",
+    (TEXT, QUANTITY): "write `quantity({0})`, which is absent if the text is none",
+    (QUANTITY, INT64): "write `value({0})`, or `milliValue({0})` for thousandths",
+    (QUANTITY, EXACT): "write `amount({0})`",
+    (QUANTITY, FLOAT64): "write `float64(value({0}))`",
+    (INT64, FLOAT64): "write `float64({0})`",
+    (INT64, EXACT): "write `exact({0})`",
+    (FLOAT64, INT64): "write `int64({0})`",
+}
+"""By the type that a value has and the one that is wanted, what to write."""
 _CONVERSIONS = {
     frozenset((QUANTITY, INT64)): (
         "compare quantities with quantities, or take `value(...)` or `milliValue(...)` of the quantity"
     ),
-    frozenset((QUANTITY, EXACT)): "take `amount(...)` of the quantity",
+    frozenset((QUANTITY, EXACT)): "take `amount(...)` of the quantity, or compute without `amount`: `limit * 0.9`",
     frozenset((INT64, FLOAT64)): "write `float64(...)` of the int64",
     frozenset((INT64, EXACT)): "write `exact(...)` of the int64",
 }

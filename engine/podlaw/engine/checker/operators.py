@@ -40,6 +40,8 @@ class Operators(CheckerBase):
         left, right = self.terms(tree.parts, scope)
         if tree.word == "otherwise":
             return self._otherwise(tree, left, right)
+        if tree.word in ("*", "/") and QUANTITY in (left.type, right.type):
+            return self._scaled(tree, left, right)
         left, right = self.alike(tree, left, right)
         allowed = {
             "+": (INT64, FLOAT64, EXACT, QUANTITY, QUANTITIES, TEXT, NUMBER),
@@ -58,10 +60,31 @@ class Operators(CheckerBase):
         divides = no_zero and not (right.operation == "constant" and right.data not in ("0", 0))
         return Term("binary", left.type, left.optional or right.optional or divides, tree, (left, right), tree.word)
 
+    def _scaled(self, tree: Tree, left: Term, right: Term) -> Term:
+        """Return a quantity times or divided by a number; the quantity is the first part."""
+        amount, number = (right, left) if tree.word == "*" and left.type != QUANTITY else (left, right)
+        number = coerce(number, EXACT) if number.type == NUMBER else number
+        if amount.type != QUANTITY or number.type not in (INT64, EXACT):
+            if tree.word == "/" and right.type == QUANTITY:
+                dividend = f"amount({left.tree})" if left.type == QUANTITY else left.tree
+                hint = f"for the ratio, write `{dividend} / amount({right.tree})`, which is absent where that is 0"
+            elif number.type == QUANTITY:
+                hint = f"write a number without a unit, such as `0.5`, or `amount({number.tree})`"
+            else:
+                hint = "write a number such as `0.5`, an int64 or an exact"
+            verb = "multiplied" if tree.word == "*" else "divided"
+            kind = "a number" if amount.type == NUMBER else article(amount.type)
+            raise fail(tree, f"{kind} cannot be {verb} by {article(number.type)}", hint, at_name=True)
+        may_be_zero = tree.word == "/" and not (number.operation == "constant" and number.data)
+        optional = amount.optional or number.optional or may_be_zero
+        return Term("binary", QUANTITY, optional, tree, (amount, number), tree.word)
+
     @staticmethod
     def _arithmetic_hint(word: str, left: Type) -> str:
-        if word == "/" and left == QUANTITY:
-            return "divide exactly by `amount(a) / amount(b)`, which is absent where b is 0"
+        if word == "div" and left == QUANTITY:
+            return "write `/`, as in `limit / 2`"
+        if word == "/" and left == NUMBER:
+            return "write the result, such as `0.5`, or multiply first: `limit * 2 / 3`"
         if word == "/":
             return "say how Kubernetes divides: `float64(a) / float64(b)`, `a div b`, or `exact(a) / exact(b)`"
         return "say what is computed with: `value(...)`, `milliValue(...)`, `float64(...)` or `amount(...)`"

@@ -162,7 +162,7 @@ class _SetReader:
         top = self.reader.mapping(node)
         expected = tuple((key.value, value) for key, value in top.entries if key.value not in EXAMPLE_KEYS)
         if not expected:
-            hint = "add `denies:`, `fills:`, `concludes:`, `refuses:` or `silent: true`"
+            hint = "add `denies:`, `fills:`, `removes:`, `concludes:`, `refuses:` or `silent: true`"
             self.reader.problem(node.place, "the example expects nothing", hint)
         about, *options = (self.reader.text(top.get(key)) for key in EXAMPLE_KEYS if key != "given")
         return Example(about, self.reader.mapping(top.get("given")), expected, node.place, *options)

@@ -22,6 +22,7 @@ WORDS = {
     "number": "a number",
     "boolean": "true or false",
 }
+_SHAPES = {list: "a list", dict: "keys with values"}
 
 
 def _whole(_: Any, pattern: str, instance: Any, __: Any) -> Iterator[ValidationError]:
@@ -113,7 +114,21 @@ def _missing(error: Any, node: Node, title: str) -> Iterator[Problem]:
 def _type(error: Any, node: Node, title: str) -> Iterator[Problem]:
     wanted = error.validator_value
     words = [WORDS[word] for word in ([wanted] if isinstance(wanted, str) else wanted[:1])]
-    yield node.place.problem(f"{title} must be {words[0]}", str(error.schema.get("description", "")))
+    hint = str(error.schema.get("description", ""))
+    if error.schema.get("title") in ("a source", "an expression") and isinstance(error.instance, list | dict):
+        yield node.place.problem(
+            f"YAML reads this as {_SHAPES[type(error.instance)]}, but {title} belongs here", _quoting(error.instance)
+        )
+    else:
+        yield node.place.problem(f"{title} must be {words[0]}", hint)
+
+
+def _quoting(value: Any) -> str:
+    """Return how to write an expression that YAML has taken for a list or a mapping."""
+    if isinstance(value, list) and all(isinstance(item, str) and re.fullmatch(r"[\w./-]+", item) for item in value):
+        items = (f'"{item}"' if re.fullmatch(r"[A-Za-z][\w-]*|.*/.*", item) else item for item in value)
+        return f"put it in quotes: `'[{', '.join(items)}]'`"
+    return "put the whole expression in single quotes, or after `>-` on the next line"
 
 
 def _enum(error: Any, node: Node, title: str) -> Iterator[Problem]:
@@ -151,7 +166,9 @@ def _alternatives(error: Any, root: Node, node: Node) -> Iterator[Problem]:
         if all(e.validator != "type" or e.absolute_path != error.absolute_path for e in inner)
     ]
     if not meant:
-        yield node.place.problem(f"{_title(error)} must be a text, or keys with values")
+        yield node.place.problem(
+            f"{_title(error)} must be a text, or keys with values", "put a text in quotes if it starts with `[`"
+        )
         return
     for inner in meant[0]:
         yield from _problems_of(inner, root)

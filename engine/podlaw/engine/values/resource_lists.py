@@ -12,10 +12,11 @@ def times(amounts: Quantities, factor: int) -> Quantities:
     """Return each quantity multiplied by a factor, in its own notation; no quantities for a factor of 0."""
     if factor == 1:
         return amounts
-    return {name: _product(amount, factor) for name, amount in amounts.items() if factor}
+    return {name: product(amount, factor) for name, amount in amounts.items() if factor}
 
 
-def _product(amount: Quantity, factor: int) -> Quantity:
+def product(amount: Quantity, factor: int) -> Quantity:
+    """Return a multiple of a quantity, in its notation."""
     mantissa = amount.mantissa * factor
     is_big = amount.is_big or not fits_int64(mantissa)
     return Quantity(ParsedQuantity(mantissa, amount.exponent, amount.scale, is_big, amount.notation, ""))

@@ -1,0 +1,82 @@
+"""Takes back as much of a cut as possible, for rules that do not say which amount passes."""
+
+from collections import defaultdict
+from collections.abc import Callable
+from fractions import Fraction
+from math import ceil, floor
+from typing import Final
+
+from podlaw.analysis.fixes.notation import in_units_of
+from podlaw.analysis.fixes.trials import Amount, Amounts, Trials, direction, path_of
+from podlaw.engine.values.functions import quantity_of
+from podlaw.engine.values.quantity import Quantity, parse
+from podlaw.engine.values.resource_lists import product
+from podlaw.engine.values.scaling import THREE_DIGITS, scaled, units_of
+
+MAX_SINGLE: Final = 8
+"""The most cuts that are also tried one by one."""
+_MAX_HALVINGS: Final = 20
+_MAX_STEPS: Final = 40
+
+
+def shallowest(trials: Trials, changes: Amounts) -> Amounts | None:
+    """Return the changes with each cut as small as it can be; None if there are too many to find that out.
+
+    Equal cuts move together, as a request and its limit must; then each moves alone. The search is a bisection, so it
+    assumes that the amounts that pass have no gaps.
+    """
+    groups: dict[object, list[Amount]] = defaultdict(list)
+    for amount, text in changes.items():
+        if direction(trials.effective(amount), text) in ("lower", "remove"):
+            groups[amount[1], quantity_of(text)].append(amount)
+    if len(groups) > MAX_SINGLE:
+        return None
+    singles = [[amount] for group in groups.values() for amount in group]
+    for group in (*groups.values(), *(singles if 1 < len(singles) <= MAX_SINGLE else ())):
+        changes = _raised(trials, changes, [amount for amount in group if amount in changes])
+    return changes
+
+
+def _raised(trials: Trials, changes: Amounts, group: list[Amount]) -> Amounts:
+    """Return the changes with some amounts at the highest common value that passes; none exceeds its old value."""
+    if not group:
+        return changes
+    before = {amount: parse(trials.effective(amount)) for amount in group}
+
+    def at(level: Quantity) -> Amounts:
+        kept = {amount: text for amount, text in changes.items() if amount not in before}
+        cut = (amount for amount in group if level < before[amount])
+        return kept | {amount: in_units_of(level.text, [trials.effective(amount)]) for amount in cut}
+
+    def passes(level: Quantity) -> bool:
+        return not trials.rejections(trials.verdict(at(level)))
+
+    top = max(before.values())
+    if passes(top):
+        return at(top)
+    values = {value.path: value.value for value in trials.verdict(changes).values}
+    present = quantity_of(changes[group[0]] or values.get(path_of(group[0]), ""))
+    halves = (scaled(top, Fraction(1, 2**times)) for times in range(1, _MAX_HALVINGS))
+    low = present if present is not None else next(filter(passes, halves), None)
+    if low is None or low >= top:
+        return changes
+    best = _highest(low, top, passes)
+    return changes if best == present else at(best)
+
+
+def _highest(low: Quantity, top: Quantity, passes: Callable[[Quantity], bool]) -> Quantity:
+    """Return the highest amount below ``top`` that passes, in its units; ``low`` passes, and ``top`` does not."""
+    high = top.exact
+    for unit in units_of(top):
+        passing, failing = floor(low.exact / unit.exact), ceil(high / unit.exact)
+        for _ in range(_MAX_STEPS):
+            if failing - passing <= 1:
+                break
+            middle = (passing + failing) // 2
+            if passes(level := product(unit, middle)):
+                passing, low = middle, level
+            else:
+                failing, high = middle, level.exact
+        if passing >= THREE_DIGITS:
+            break
+    return low

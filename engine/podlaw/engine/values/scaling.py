@@ -1,0 +1,35 @@
+"""Multiplies and divides a quantity by a number; the result is an amount that its author could have written."""
+
+from fractions import Fraction
+from math import ceil
+from typing import Final
+
+from podlaw.engine.values.quantity import Notation, Quantity, parse
+from podlaw.engine.values.resource_lists import product
+
+_BINARY: Final = tuple(parse(f"1{suffix}") for suffix in ("Ei", "Pi", "Ti", "Gi", "Mi", "Ki", ""))
+_DECIMAL: Final = tuple(parse(f"1{suffix}") for suffix in ("E", "P", "T", "G", "M", "k", "", "m"))
+THREE_DIGITS: Final = 100
+"""From this number of units on, rounding to whole ones changes an amount by less than 1 %."""
+
+
+def units_of(amount: Quantity) -> tuple[Quantity, ...]:
+    """Return the largest unit of its notation in which an amount is whole, and all smaller units."""
+    units = _BINARY if amount.notation is Notation.BINARY else _DECIMAL
+    return units[next((at for at, unit in enumerate(units) if amount.exact % unit.exact == 0), -1) :]
+
+
+def scaled(amount: Quantity, factor: int | Fraction | Quantity) -> Quantity:
+    """Return a product in the first of :func:`units_of` in which it is whole or has three digits, rounded up."""
+    number = factor.exact if isinstance(factor, Quantity) else factor
+    if number.denominator == 1:
+        return product(amount, int(number))
+    exact, units = amount.exact * number, units_of(amount)
+    fitting = (unit for unit in units if exact % unit.exact == 0 or abs(exact) >= THREE_DIGITS * unit.exact)
+    unit = next(fitting, units[-1])
+    return product(unit, ceil(abs(exact) / unit.exact) * (-1 if exact < 0 else 1))
+
+
+def divided(amount: Quantity, divisor: int | Fraction) -> Quantity | None:
+    """Return a quotient, rounded as a product is; absent for a zero divisor."""
+    return scaled(amount, 1 / Fraction(divisor)) if divisor else None

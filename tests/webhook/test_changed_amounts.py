@@ -1,0 +1,65 @@
+"""The starter rules that remove and overwrite amounts, in the mutating webhook."""
+
+import asyncio
+import json
+
+import jsonpatch
+import pytest
+
+from podlaw.cli.main import main
+from podlaw.engine import Policy
+from podlaw.webhook.messages import read_review
+from podlaw.webhook.reviewer import Reviewer
+from tests.serving import DEADLINE
+from tests.webhook.asking import changed
+from tests.webhook.in_process import Calls, View
+
+LIMITS = {"cpu": "1", "memory": "1Gi"}
+HALVED = {"limits": {"memory": "1Gi"}, "requests": {"cpu": "500m", "memory": "512Mi"}}
+WHOLE = {"limits": {"memory": "1Gi"}, "requests": LIMITS}
+
+
+def spec(**resources):
+    return {"containers": [{"name": "app", "image": "app:1", "resources": resources}]}
+
+
+@pytest.fixture(scope="module")
+def house(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("amounts") / "house"
+    assert main(["rules", "init", str(folder), "--only", "no-cpu-limits", "request-share"]) == 0
+    return folder
+
+
+def applied(**resources):
+    return {"kubectl.kubernetes.io/last-applied-configuration": json.dumps({"spec": spec(**resources)})}
+
+
+class WithController(View):
+    async def stored(self, *_):
+        template = {"spec": spec(limits=LIMITS)}
+        return {"apiVersion": "apps/v1", "metadata": {"name": "web", "uid": "1"}, "spec": {"template": template}}
+
+
+OWNER = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web", "uid": "1", "controller": True}
+
+
+@pytest.mark.parametrize(
+    ("metadata", "wanted"),
+    [
+        ({"ownerReferences": [OWNER]}, HALVED),
+        ({"annotations": applied(limits=LIMITS)}, HALVED),
+        ({"annotations": applied(limits=LIMITS, requests=LIMITS)}, WHOLE),
+        ({}, WHOLE),
+    ],
+)
+def test_only_copied_requests_are_halved(house, metadata, wanted):
+    review = changed("Pod bare", spec=spec(limits=LIMITS, requests={**LIMITS}), metadata={"name": "web", **metadata})
+    reviewer = Reviewer(WithController(), Calls(Policy.load(house)), DEADLINE)
+    patch = asyncio.run(reviewer.defaults(read_review(json.dumps(review).encode()))).patch
+    assert jsonpatch.apply_patch(review["request"]["object"], patch)["spec"] == spec(**wanted)
+
+
+def test_their_examples_hold(podlaw, house):
+    assert podlaw("rules", "check", house).out.startswith("2 rules in 2 rule sets: all are sound")
+    ran = podlaw("rules", "test", house)
+    assert (ran.status, "no tests found, so only the 5 examples" in ran.out) == (0, True)
