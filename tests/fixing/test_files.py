@@ -160,10 +160,14 @@ def test_an_accident_leaves_all_files_whole(repository, monkeypatch, accident):
     assert contents() == {name: text.encode() for name, text in {**FILES, "b.yaml": other}.items()}
 
 
-def test_standard_input_cannot_be_fixed(repository):
-    ran = repository(FILES, "--fix", "-f", "app.yaml", "-")
+@pytest.mark.parametrize(
+    ("arguments", "error"),
+    [(["-f", ".", "-"], "save standard input to a file"), (["--no-render"], "leave out --no-render")],
+)
+def test_input_that_cannot_be_checked_again(repository, arguments, error):
+    ran = repository(FILES, "--fix", *arguments)
     assert (ran.status, Path("app.yaml").read_text()) == (2, app())
-    assert "save standard input to a file" in ran.err
+    assert error in ran.err
 
 
 def test_the_hook_fixes_only_what_changed(repository):

@@ -54,6 +54,8 @@ def _plan(options: argparse.Namespace, settings: Settings) -> tuple[Plan, Writab
         if name == "-" or (Path(name).exists() and not (Path(name).is_file() or Path(name).is_dir())):
             what = "standard input" if name == "-" else name
             raise SettingsError(f"--fix and --diff work on files: save {what} to a file, and name that with -f")
+    if not settings.render:
+        raise SettingsError("--fix and --diff render the input to check each change: leave out --no-render")
     files = WritableFiles(options.filename, settings)
     with client_for(options) as client, tempfile.TemporaryDirectory(prefix="podlaw-") as folder:
         run = partial(_run, options, _remembering(client.ask))

@@ -6,6 +6,7 @@ import shutil
 import stat
 import tempfile
 from collections.abc import Mapping, Sequence
+from functools import cache
 from pathlib import Path
 from typing import Final
 
@@ -15,8 +16,8 @@ from podlaw.repositories.discovery import MARKERS
 from podlaw.repositories.files import Files, real
 from podlaw.repositories.settings import Settings
 
-_GENERATED: Final = re.compile(r"\A(?:(?:---|#.*|\s*)\r?\n){0,10}?#.*(?:DO NOT EDIT|@generated)", re.IGNORECASE)
-_SIGNED: Final = re.compile(r'^(?:sops|\s*"sops"):', re.MULTILINE)
+_GENERATED: Final = re.compile(r"\A(?:(?:---|#.*+|[ \t]*+)\r?\n){0,10}?#.*(?:DO NOT EDIT|@generated)", re.IGNORECASE)
+_SIGNED: Final = re.compile(r'^(?:sops|[ \t]*"sops"):', re.MULTILINE)
 
 
 class WritableFiles:
@@ -27,6 +28,7 @@ class WritableFiles:
         self._named = {path.parent if path.name in MARKERS else path for path in map(real, names)}
         self._settings = settings
         self._originals: dict[Path, bytes] = {}
+        self.obstacle = cache(self._obstacle)
         self.label = Files(is_relative=not Path(names[0]).is_absolute()).label
 
     def original(self, file: Path) -> bytes:
@@ -35,7 +37,7 @@ class WritableFiles:
             self._originals[file] = Files.data(file)
         return self._originals[file]
 
-    def obstacle(self, file: Path) -> str:
+    def _obstacle(self, file: Path) -> str:
         """Return why a file, given by its real path, must stay as it is; "" if it may be changed."""
         status, text = file.stat(), text_of(self.original(file), FILE)
         paths = [file, *file.parents]

@@ -60,7 +60,7 @@ class Planner:
         is_whole = self._evaluate == self._selected
         state = self._evaluate(self._draft) if not is_whole and self._proposals(plan) else current
         while untried := self._proposals(plan):
-            tried = self._try(_compatible(untried), untried, state)
+            tried = self._try(self._writable(_compatible(untried)), untried, state)
             if tried is not state:
                 state, plan.draft = tried, self._draft
                 plan.after = state if is_whole else self._selected(self._draft)
@@ -84,8 +84,21 @@ class Planner:
                     proposals[proposal].append(key)
         return proposals
 
+    def _writable(self, group: Sequence[Proposal]) -> list[Proposal]:
+        """Return the proposals that can be written; finding the others needs no evaluation."""
+        try:
+            with_proposals(self._draft.files, group, self._files)
+        except RewriteError as error:
+            if len(group) > 1:
+                return [*self._writable(group[: len(group) // 2]), *self._writable(group[len(group) // 2 :])]
+            self._failures[group[0]] = str(error)
+            return []
+        return list(group)
+
     def _try(self, group: Sequence[Proposal], objects: Mapping[Proposal, list[Key]], state: Run) -> Run:
         """Add a group of proposals to the draft, or those of them that do no harm; return the answers after that."""
+        if not group:
+            return state
         try:
             draft = replace(self._draft, files=with_proposals(self._draft.files, group, self._files))
             after = self._evaluate(draft)

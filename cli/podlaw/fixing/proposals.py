@@ -9,7 +9,7 @@ from podlaw.answers.answer import Answer
 from podlaw.fixing.files import WritableFiles
 from podlaw.manifests.json_path import at, steps_of
 from podlaw.manifests.positions import FieldPath
-from podlaw.manifests.rewriting import RewriteError, rewritten, value_at
+from podlaw.manifests.rewriting import rewritten, value_at
 from podlaw.manifests.subjects import Written
 from podlaw.messages.fix_notes import is_risky
 from podlaw.repositories.drafts import Draft
@@ -46,10 +46,6 @@ def proposal_for(answer: Answer, draft: Draft, files: WritableFiles) -> Proposal
     proposal = frozenset(_field_changes(answer, draft, files))
     if len({change.written for change in proposal}) < len(proposal):
         raise NoProposal("one value sets several of its amounts, which need different changes")
-    try:
-        with_proposals(draft.files, [proposal], files)
-    except RewriteError as error:
-        raise NoProposal(str(error)) from None
     return proposal
 
 
@@ -81,7 +77,7 @@ def _unrendered_user(file: Path, draft: Draft, files: WritableFiles) -> str:
 def with_proposals(
     contents: Mapping[Path, bytes], proposals: Iterable[Proposal], files: WritableFiles
 ) -> dict[Path, bytes]:
-    """Return the contents of changed files after further changes; raise :class:`RewriteError`."""
+    """Return the contents of changed files after further changes; raise a ``RewriteError``."""
     by_file: dict[Path, dict[tuple[FieldPath, FieldPath], str]] = defaultdict(dict)
     for written, after in sorted({change for proposal in proposals for change in proposal}):
         by_file[written.file][written.path, written.inner] = after

@@ -4,6 +4,7 @@ import codecs
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
+from functools import lru_cache
 from typing import Any, Final
 
 from podlaw.manifests.decoder import ManifestError, decode_all, text_of
@@ -27,8 +28,13 @@ class RewriteError(Exception):
 
 def value_at(data: bytes, path: FieldPath, inner: FieldPath = ()) -> Any:
     """Return the value of a field of a file, or of YAML in one of its texts; raise :class:`ManifestError`."""
-    value = at([document.value for document in decode_all(data, FILE)], path)
+    value = at(_values(data), path)
     return value_at(str(value).encode(), inner) if inner else value
+
+
+@lru_cache(8)
+def _values(data: bytes) -> list[Any]:
+    return [document.value for document in decode_all(data, FILE)]
 
 
 def rewritten(data: bytes, changes: FileChanges) -> bytes:
