@@ -145,6 +145,34 @@ def test_a_logged_node_gives_the_answers_of_kubernetes(podlaw, policy, file, nam
     assert ran.status == 0, ran.out
 
 
+def test_warnings_that_a_replay_would_not_get_are_not_logged(podlaw, policy, file):
+    newer = call(DEFAULTED["input"], kubernetes="1.99")
+    newer.allow_nearest_kubernetes = True
+    decision = call(STATEMENTS["statement/limit-range/max-alone-becomes-limit-and-request"]["input"], "decision")
+    decision.ClearField("node")
+    assert podlaw("cases", "replay", file(*log(policy, newer, decision))).out.startswith("2 requests replayed, 0 ")
+
+
+def test_a_summary_among_the_manifests_gives_ranks(podlaw, tmp_path):
+    given = RANKED["input"]
+    objects = [given["node"], given["summary"], given["pod"], *given["nodePods"]]
+    files = [tmp_path / f"{number}.json" for number in range(len(objects))]
+    for path, value in zip(files, objects, strict=True):
+        path.write_text(json.dumps(value))
+    case = json.loads(podlaw("cases", "record", "-f", *files).out.splitlines()[0])
+    assert differences("evictionOrder", RANKED["expect"]["evictionOrder"], case["expect"]["evictionOrder"], {}) == []
+
+
+def test_a_question_about_a_pod_among_others_is_logged(podlaw, policy, file):
+    messages = call(RANKED["input"]), call(RANKED["input"])
+    messages[0].question, messages[1].question = "ranking", "localStorage"
+    cases = log(policy, *messages)
+    assert [f"shop/{name}" for name in cases[0]["expect"]["ranking"]] == RANKED["expect"]["evictionOrder"][
+        "memory.available"
+    ]
+    assert podlaw("cases", "replay", file(*cases)).out.startswith("2 requests replayed, 0 ")
+
+
 def test_a_node_above_the_limit(podlaw, policy, file, monkeypatch):
     monkeypatch.setattr(logged, "MAX_NODE_BYTES", 500)
     small, large = log(policy, call(DEFAULTED["input"]), call(RANKED["input"]))
