@@ -34,6 +34,13 @@ def test_other_objects_and_lines_are_other_causes(repository):
     assert headings(ran)[:2] == ["✗ Deployment default/a a.yaml:1", "✗ Deployment default/b b.yaml:1"]
 
 
+def test_many_causes_are_all_listed_in_a_short_form(repository):
+    files = {f"{number}.yaml": app(f"requests: {{memory: {number + 1}Mi}}", f"web-{number}") for number in range(21)}
+    ran = repository(files | {"big.yaml": deployment(), "limits.yaml": minimum(more=", max: {memory: 1Gi}")})
+    assert (ran.out.count("Fix:"), "Risky" in ran.out) == (22, False)
+    assert headings(ran)[0] == "✗ Deployment default/web-0 0.yaml:14"
+
+
 def test_copies_of_an_object_are_one_cause(repository):
     ran = repository({f"{site}/app.yaml": app() for site in "abc"} | {"limits.yaml": minimum()})
     assert headings(ran)[0] == "✗ Deployment default/web (a) and 2 more a/app.yaml:1"

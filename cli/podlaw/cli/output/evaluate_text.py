@@ -33,6 +33,7 @@ MAX_WARNED: Final = 10
 MAX_LINES: Final = 140
 """Without `-v`, the lists after the rejections are shortened to fit a report into about this many lines."""
 
+_MAX_REJECTION_LINES: Final = 100
 _MAX_SKIPPED: Final = 8
 _RESOURCES: Final = re.compile(r"(?P<holder>.*?)\.?resources\.(?P<list>requests|limits)\[(?P<resource>.+)\]")
 
@@ -114,8 +115,12 @@ def _rejections(answers: Sequence[Answer], style: Style, detail: int) -> Iterato
             for text in answer.error_texts:
                 yield from style.paragraph(text, 2)
     rejected = [answer for answer in answers if answer.refused]
-    for first, *others in [[answer] for answer in rejected] if detail else rejection_groups(rejected):
-        yield from _refused(first, style, detail, others)
+    groups = [[answer] for answer in rejected] if detail else rejection_groups(rejected)
+    lines = [line for first, *others in groups for line in _refused(first, style, detail, others)]
+    if height(lines) > _MAX_REJECTION_LINES and not detail and all(answer.orders is None for answer in rejected):
+        lines = [line for group in groups for line in _brief(group, style)]
+        lines += style.paragraph("These entries are shortened: -v has all places, alternatives and quotas.", 0)
+    yield from lines
     yield from _accepted_by_apply(rejected, style)
 
 
@@ -140,6 +145,31 @@ def finding_lines(answer: Answer, style: Style, detail: int) -> list[str]:
 
 def _refused(answer: Answer, style: Style, detail: int, others: Sequence[Answer] = ()) -> Iterator[str]:
     yield style.heading("refused", answer.label + and_more(len(others)), answer.subject.place)
+    yield from _cause_lines(answer, style, detail)
+    yield from _place_lines(answer, answer.findings, style)
+    yield from _fix(answer, style)
+    if answer.subject.owner is not None and answer.subject.owner.replicas == 0:
+        yield from style.paragraph("It needs no Pods at the moment: spec.replicas is 0", 2)
+    yield from order_lines(answer, style)
+    yield from _other_lines(answer, others, style)
+    yield ""
+
+
+def _brief(group: Sequence[Answer], style: Style) -> Iterator[str]:
+    """Yield the cause of a group, the line to change, and the fix without its alternative."""
+    answer = group[0]
+    first, *others = dict.fromkeys(line for member in group for line in lines_of(member)) or [answer.subject.place]
+    yield style.heading("refused", answer.title + and_more(len(group) - 1), first)
+    yield from _cause_lines(answer, style, 0)
+    fixes = fix_lines(fix_text(answer, answer.findings), answer.findings)
+    for line in fixes[:1] if any(finding.alternative_steps for finding in answer.findings) else fixes:
+        yield from style.paragraph(line, 2, 5 if line.startswith("Fix") else 2)
+    if len({lines_of(member) for member in group}) > 1:
+        yield f"  The same in {counted(len({*others} - {*lines_of(answer)}), 'more line')}"
+    yield ""
+
+
+def _cause_lines(answer: Answer, style: Style, detail: int) -> Iterator[str]:
     causes = answer.refusals if detail else causes_of(answer)
     warnings = list(answer.warnings)
     seen: set[str] = set()
@@ -154,13 +184,6 @@ def _refused(answer: Answer, style: Style, detail: int, others: Sequence[Answer]
             yield from _details(finding, style)
     for finding in warnings:
         yield from style.paragraph(f"Also: {finding.summary}", 2)
-    yield from _place_lines(answer, answer.findings, style)
-    yield from _fix(answer, style)
-    if answer.subject.owner is not None and answer.subject.owner.replicas == 0:
-        yield from style.paragraph("It needs no Pods at the moment: spec.replicas is 0", 2)
-    yield from order_lines(answer, style)
-    yield from _other_lines(answer, others, style)
-    yield ""
 
 
 def _place_lines(answer: Answer, findings: Sequence[pb.Finding], style: Style) -> Iterator[str]:
