@@ -28,7 +28,8 @@ def objects(count: int) -> Iterator[dict[str, Any]]:
     for number in range(count):
         name, requests = f"app{number}", {"cpu": "100m", "memory": f"{64 + number}Mi"}
         pod = {"containers": [{"name": "app", "image": "app:1", "resources": {"requests": requests}}]}
-        yield named("apps/v1", "Deployment", name, {"replicas": 2, "template": {"spec": pod}})
+        template, selector = {"metadata": {"labels": {"app": name}}, "spec": pod}, {"matchLabels": {"app": name}}
+        yield named("apps/v1", "Deployment", name, {"replicas": 2, "selector": selector, "template": template})
         yield named("v1", "Service", name, {"ports": [{"port": 80}]})
         if number % 3 == 0:
             scaling = {"scaleTargetRef": {"kind": "Deployment", "name": name}, "maxReplicas": 5}

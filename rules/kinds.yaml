@@ -90,6 +90,8 @@ kinds:
   apiVersions: [argoproj.io/v1alpha1]
   source: argoproj/argo-rollouts 1.10, RolloutSpec
   templateReference: spec.workloadRef
+  settings: [template, replicas, selector, strategy, minReadySeconds, revisionHistoryLimit, paused, progressDeadlineSeconds,
+    progressDeadlineAbort, restartAt, analysis, rollbackWindow]
   pods:
   - {template: spec.template, replicas: spec.replicas, existing: status.replicas}
 
@@ -97,6 +99,8 @@ kinds:
   apiVersions: [apps.openshift.io/v1, v1]
   source: openshift/api, apps/v1.DeploymentConfigSpec
   adds: deployer and hook Pods
+  settings: [template, replicas, selector, triggers, minReadySeconds, revisionHistoryLimit, test, paused, strategy.type,
+    strategy.rollingParams, strategy.recreateParams, strategy.customParams, strategy.activeDeadlineSeconds]
   pods:
   - template: spec.template
     replicas: spec.replicas
@@ -107,6 +111,7 @@ kinds:
   apiVersions: [serving.knative.dev/v1]
   source: knative/serving 0.51, RevisionSpec
   adds: the queue-proxy container, the default resources of Knative, and more Pods unless max-scale is set
+  settings: [template, traffic]
   pods:
   - template: spec.template
     minReplicas:
@@ -117,6 +122,8 @@ kinds:
 - kind: ScaledJob
   apiVersions: [keda.sh/v1alpha1]
   source: kedacore/keda 2.21, ScaledJobSpec
+  settings: [jobTargetRef, minReplicaCount, maxReplicaCount, triggers, pollingInterval, successfulJobsHistoryLimit,
+    failedJobsHistoryLimit, envSourceContainerName, rollout, rolloutStrategy, scalingStrategy]
   pods:
   - template: spec.jobTargetRef.template
     minReplicas: spec.minReplicaCount
@@ -127,6 +134,7 @@ kinds:
 - kind: JobSet
   apiVersions: [jobset.x-k8s.io/v1alpha2]
   source: kubernetes-sigs/jobset 0.13, JobSetSpec
+  settings: [replicatedJobs, suspend, network, successPolicy, failurePolicy, startupPolicy, coordinator, managedBy, ttlSecondsAfterFinished]
   suspend: spec.suspend
   endConditions: [Completed, Failed]
   immutable: [spec.replicatedJobs]
@@ -143,6 +151,12 @@ kinds:
   apiVersions: [ray.io/v1, ray.io/v1alpha1]
   source: ray-project/kuberay 1.8, RayClusterSpec
   adds: the wait-gcs-ready and autoscaler containers
+  settings: [rayVersion, suspend, managedBy, enableInTreeAutoscaling, autoscalerOptions.idleTimeoutSeconds, autoscalerOptions.upscalingMode,
+    autoscalerOptions.version, autoscalerOptions.imagePullPolicy, autoscalerOptions.env, autoscalerOptions.envFrom, headServiceAnnotations,
+    headGroupSpec.template, headGroupSpec.rayStartParams, headGroupSpec.serviceType, headGroupSpec.headService, headGroupSpec.enableIngress,
+    workerGroupSpecs.groupName, workerGroupSpecs.template, workerGroupSpecs.rayStartParams, workerGroupSpecs.replicas,
+    workerGroupSpecs.minReplicas, workerGroupSpecs.maxReplicas, workerGroupSpecs.numOfHosts, workerGroupSpecs.suspend,
+    workerGroupSpecs.scaleStrategy, workerGroupSpecs.idleTimeoutSeconds]
   suspend: spec.suspend
   pods:
   - {name: head, template: spec.headGroupSpec.template}
@@ -194,6 +208,28 @@ classes:
   latest: metadata.creationTimestamp
   whenAbsent: [spec.storageClassName, "metadata.annotations[volume.beta.kubernetes.io/storage-class]"]
   quotaWords: {spec.hard: [.storageclass.]}
+
+# The types of the fields that podlaw reads in built-in objects, besides those that the rules about Pods and claims read. The API
+# server cannot decode an object with another type. [] stands for each item of a list.
+types:
+  int32: [spec.replicas, spec.minReadySeconds, spec.revisionHistoryLimit, spec.progressDeadlineSeconds, spec.ordinals.start,
+    spec.updateStrategy.rollingUpdate.partition, spec.parallelism, spec.completions, spec.backoffLimit, spec.ttlSecondsAfterFinished,
+    spec.jobTemplate.spec.parallelism, spec.jobTemplate.spec.completions, spec.jobTemplate.spec.backoffLimit,
+    spec.jobTemplate.spec.ttlSecondsAfterFinished, spec.successfulJobsHistoryLimit, spec.failedJobsHistoryLimit, spec.minReplicas,
+    spec.maxReplicas, "spec.metrics[].resource.target.averageUtilization",
+    "spec.metrics[].containerResource.target.averageUtilization", "spec.ports[].nodePort"]
+  int64: [spec.activeDeadlineSeconds, spec.jobTemplate.spec.activeDeadlineSeconds, spec.terminationGracePeriodSeconds,
+    spec.template.spec.terminationGracePeriodSeconds, spec.jobTemplate.spec.template.spec.terminationGracePeriodSeconds]
+  int32 or string: [spec.strategy.rollingUpdate.maxSurge, spec.strategy.rollingUpdate.maxUnavailable,
+    spec.updateStrategy.rollingUpdate.maxSurge, spec.updateStrategy.rollingUpdate.maxUnavailable]
+  boolean: [spec.suspend, spec.paused, spec.allocateLoadBalancerNodePorts]
+  string: [metadata.name, spec.strategy.type, spec.updateStrategy.type, spec.podManagementPolicy, spec.serviceName, spec.completionMode,
+    spec.managedBy, spec.jobTemplate.spec.completionMode, spec.schedule, spec.concurrencyPolicy, spec.type, spec.scaleTargetRef.kind,
+    spec.scaleTargetRef.name, "spec.metrics[].resource.name", "spec.metrics[].containerResource.name",
+    "spec.metrics[].containerResource.container", "spec.selector.matchExpressions[].key", "spec.selector.matchExpressions[].operator",
+    "spec.selector.matchExpressions[].values[]"]
+  map of strings: [metadata.labels, metadata.annotations, spec.selector.matchLabels, spec.template.metadata.labels,
+    spec.template.metadata.annotations, spec.jobTemplate.spec.template.metadata.labels, spec.jobTemplate.spec.template.metadata.annotations]
 
 # Any other object seems to create Pods if it has one of these fields, at any depth.
 podFields: [containers, container, podTemplate, podSpec, jobTemplate, image, imageName, replicas, instances, chart,

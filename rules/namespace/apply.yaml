@@ -126,7 +126,7 @@ rules:
   - given: {spec: {minReadySeconds: 600, progressDeadlineSeconds: $DEADLINE}}
     silent: true
   - given: {rollingUpdate: {maxSurge: 2.5%}}
-    denies: ["spec.strategy.rollingUpdate.maxSurge: must be a whole number or percentage, and not negative"]
+    denies: ["spec.strategy.rollingUpdate.maxSurge: must be a whole number without quotes or a percentage, and not negative"]
   - given: {rollingUpdate: {maxSurge: 200%, maxUnavailable: 101%}}
     denies: ["spec.strategy.rollingUpdate.maxUnavailable: must not be greater than 100%"]
   - given: {rollingUpdate: {maxUnavailable: 100%}}
@@ -156,11 +156,200 @@ rules:
   - given: {spec: {selector: {matchLabels: {app: a, team: $TEAM}}, template: {metadata: {labels: {app: a, team: b}}}}}
     silent: true
   - given: {spec: {selector: {matchLabels: {app: a}}}}
-    silent: true
+    denies: ["spec.template.metadata.labels: `selector` does not match template `labels`"]
   - given: {object: {}, autoscaler: {maxReplicas: 0}}
     denies: ["spec.maxReplicas: must be greater than 0"]
   - given: {object: {}, autoscaler: {minReplicas: -1, maxReplicas: 1}}
     denies: ["spec.minReplicas: must be greater than or equal to 0"]
+  - given: {spec: {strategy: {type: Recreate, rollingUpdate: {}}}}
+    denies: ["spec.strategy.rollingUpdate: may not be specified when strategy `type` is 'Recreate'"]
+  - given: {rollingUpdate: {maxSurge: "1"}}
+    denies: ["spec.strategy.rollingUpdate.maxSurge: must be a whole number without quotes or a percentage, and not negative"]
+  - given: {rollingUpdate: {maxSurge: $SURGE}}
+    silent: true
+  - given: {object: {kind: StatefulSet}, spec: {podManagementPolicy: parallel}}
+    denies: ["spec.podManagementPolicy: must be OrderedReady or Parallel"]
+  - given: {object: {kind: StatefulSet}, spec: {updateStrategy: {type: Recreate}}}
+    denies: ["spec.updateStrategy.type: must be RollingUpdate or OnDelete"]
+  - given: {object: {kind: StatefulSet}, spec: {updateStrategy: {type: OnDelete, rollingUpdate: {}}}}
+    denies: ["spec.updateStrategy.rollingUpdate: only allowed for updateStrategy 'RollingUpdate'"]
+  - given: {object: {kind: StatefulSet}, spec: {updateStrategy: {type: OnDelete}, serviceName: web}}
+    silent: true
+  - given: {object: {kind: StatefulSet}, spec: {updateStrategy: {rollingUpdate: {partition: -1}}}}
+    denies: ["spec.updateStrategy.rollingUpdate.partition: must be greater than or equal to 0"]
+  - given: {object: {kind: StatefulSet}, spec: {ordinals: {start: -1}}}
+    denies: ["spec.ordinals.start: must be greater than or equal to 0"]
+  - given: {object: {kind: StatefulSet}, spec: {serviceName: Web}}
+    denies: ["spec.serviceName: must be a DNS label"]
+  - given: {object: {kind: StatefulSet, metadata: {name: a.b}}}
+    denies: ["metadata.name: must not contain dots"]
+  - given: {object: {kind: Job}, spec: {completionMode: indexed}}
+    denies: ["spec.completionMode: must be NonIndexed or Indexed"]
+  - given: {object: {kind: Job}, spec: {completionMode: Indexed, parallelism: 2}}
+    denies: ["spec.completions: is required when completion mode is Indexed"]
+  - given: {object: {kind: Job}, spec: {completionMode: Indexed}}
+    silent: true
+  - given: {object: {kind: Job}, spec: {parallelism: 2}}
+    silent: true
+  - given: {object: {kind: Job}, spec: {completionMode: Indexed, parallelism: 100000, completions: 1}}
+    silent: true
+  - given: {object: {kind: Job}, spec: {completionMode: Indexed, parallelism: 100001, completions: 1}}
+    denies: ["spec.parallelism: must be at most 100000 when completion mode is Indexed"]
+  - given: {object: {kind: CronJob}, spec: {jobTemplate: {spec: {completionMode: Indexed}}}}
+    denies: ["spec.jobTemplate.spec.completions: is required when completion mode is Indexed"]
+  - given: {object: {apiVersion: batch/v1, kind: Job}}
+    denies: ["the restartPolicy of its template: must be OnFailure or Never"]
+  - given: {object: {apiVersion: batch/v1, kind: Job}, spec: {template: {spec: {restartPolicy: Never}}}}
+    silent: true
+  - given: {object: {apiVersion: batch/v1, kind: CronJob}}
+    denies: ["spec.schedule: must be five fields of cron, or a word such as @daily"]
+  - given: {object: {kind: CronJob}, spec: {schedule: "TZ=UTC 0 0 * * *"}}
+    denies: ["spec.schedule: cannot use TZ or CRON_TZ: use spec.timeZone"]
+  - given: {object: {kind: CronJob}, spec: {schedule: "0-59/5 0-23 1-31 1-12 0-6"}}
+    silent: true
+  - given: {object: {kind: CronJob}, spec: {schedule: "*/5  1,2 ? JAN-dec sun-sat"}}
+    silent: true
+  - given: {object: {kind: CronJob}, spec: {schedule: "0 0 * 12-dec 6-sat"}}
+    silent: true
+  - given: {object: {kind: CronJob}, spec: {schedule: "@daily"}}
+    silent: true
+  - given: {object: {kind: CronJob}, spec: {schedule: "@every 90m"}}
+    silent: true
+  - given: {object: {kind: CronJob}, spec: {schedule: "$SCHEDULE"}}
+    silent: true
+  - given: {object: {kind: CronJob}, spec: {schedule: "0\t0 * * *"}}
+    silent: true
+  - given: {object: {kind: CronJob}, spec: {schedule: "60 * * * *"}}
+    denies: ["spec.schedule: must be five fields of cron, or a word such as @daily"]
+  - given: {object: {kind: CronJob}, spec: {schedule: "* 24 * * *"}}
+    denies: ["spec.schedule: must be five fields of cron, or a word such as @daily"]
+  - given: {object: {kind: CronJob}, spec: {schedule: "* * 0 * *"}}
+    denies: ["spec.schedule: must be five fields of cron, or a word such as @daily"]
+  - given: {object: {kind: CronJob}, spec: {schedule: "* * 32 * *"}}
+    denies: ["spec.schedule: must be five fields of cron, or a word such as @daily"]
+  - given: {object: {kind: CronJob}, spec: {schedule: "* * * 0 *"}}
+    denies: ["spec.schedule: must be five fields of cron, or a word such as @daily"]
+  - given: {object: {kind: CronJob}, spec: {schedule: "* * * 13 *"}}
+    denies: ["spec.schedule: must be five fields of cron, or a word such as @daily"]
+  - given: {object: {kind: CronJob}, spec: {schedule: "* * * * 7"}}
+    denies: ["spec.schedule: must be five fields of cron, or a word such as @daily"]
+  - given: {object: {kind: CronJob}, spec: {schedule: "* * * * sat-sun"}}
+    denies: ["spec.schedule: must be five fields of cron, or a word such as @daily"]
+  - given: {object: {kind: CronJob}, spec: {schedule: "* * * * abc"}}
+    denies: ["spec.schedule: must be five fields of cron, or a word such as @daily"]
+  - given: {object: {kind: CronJob}, spec: {schedule: "1/0 * * * *"}}
+    denies: ["spec.schedule: must be five fields of cron, or a word such as @daily"]
+  - given: {object: {kind: CronJob}, spec: {schedule: "* * * *"}}
+    denies: ["spec.schedule: must be five fields of cron, or a word such as @daily"]
+  - given: {object: {kind: CronJob}, spec: {schedule: "@every day"}}
+    denies: ["spec.schedule: must be five fields of cron, or a word such as @daily"]
+  - given: {object: {kind: CronJob}, spec: {schedule: "every 1h"}}
+    denies: ["spec.schedule: must be five fields of cron, or a word such as @daily"]
+  - given: {object: {}, second: {apiVersion: autoscaling/v2}, autoscaler: {}}
+    denies: ["spec.maxReplicas: must be greater than 0"]
+  - given: {object: {}, autoscaler: {maxReplicas: 1}}
+    silent: true
+  - given: {object: {}, autoscaler: {minReplicas: 0, metrics: [{type: External}]}}
+    kubernetes: "1.36"
+    denies: ["spec.minReplicas: must be greater than or equal to 1"]
+  - given: {object: {}, autoscaler: {minReplicas: 0, metrics: [{type: External}]}}
+    kubernetes: "1.37"
+    silent: true
+  - given: {object: {}, autoscaler: {minReplicas: 0, metrics: [{type: Pods}]}}
+    kubernetes: "1.37"
+    denies: ["spec.minReplicas: may only be 0 with an Object or External metric"]
+  - given: {object: {}, second: {metadata: {uid: a, name: Old}}, autoscaler: {minReplicas: 0}}
+    silent: true
+  - given: {object: {}, autoscaler: {scaleTargetRef: {name: web}}}
+    denies: ["spec.scaleTargetRef: must have a kind and a name"]
+  - given: {object: {}, autoscaler: {metrics: [{type: Resource}]}}
+    denies: ["spec.metrics[0]: must have the resource that its type names, and one target above 0"]
+  - given: {object: {}, autoscaler: {metrics: [{type: Resource, resource: {name: cpu}}]}}
+    denies: ["spec.metrics[0]: must have the resource that its type names, and one target above 0"]
+  - given: {object: {}, autoscaler: {metrics: [{type: Resource, resource: {target: {averageValue: 1}}}]}}
+    denies: ["spec.metrics[0]: must have the resource that its type names, and one target above 0"]
+  - given: {object: {}, autoscaler: {metrics: [{type: Resource, resource: {name: cpu, target: {averageUtilization: 0}}}]}}
+    denies: ["spec.metrics[0]: must have the resource that its type names, and one target above 0"]
+  - given: {object: {}, autoscaler: {metrics: [{type: Resource, resource: {name: cpu, target: {averageUtilization: 1, averageValue: 1}}}]}}
+    denies: ["spec.metrics[0]: must have the resource that its type names, and one target above 0"]
+  - given: {object: {}, autoscaler: {metrics: [{type: Resource, resource: {name: cpu, target: {averageUtilization: 1}}}]}}
+    silent: true
+  - given: {object: {}, autoscaler: {metrics: [{type: ContainerResource, containerResource: {name: cpu, target: {averageValue: 1}}}]}}
+    denies: ["spec.metrics[0]: must have the resource that its type names, and one target above 0"]
+  - given: {object: {}, autoscaler: {metrics: [{type: ContainerResource, containerResource: {name: cpu, container: app}}]}}
+    denies: ["spec.metrics[0]: must have the resource that its type names, and one target above 0"]
+  - given: {object: {}, autoscaler: {metrics: [{type: ContainerResource, containerResource: {name: cpu, container: app, target: {averageValue: 1}}}]}}
+    silent: true
+  - given: {object: {kind: Service}, spec: {type: Nodeport}}
+    denies: ["spec.type: must be ClusterIP or NodePort or LoadBalancer or ExternalName"]
+  - given: {object: {apiVersion: apps/v1}}
+    denies: ["spec.selector: is required, and must not be empty"]
+  - given: {object: {apiVersion: argoproj.io/v1alpha1, kind: Job}}
+    silent: true
+  - given: {object: {apiVersion: v1, kind: ReplicationController}, spec: {template: {metadata: {labels: {a: b}}}}}
+    silent: true
+  - given: {object: {kind: ReplicationController, byKind: {ReplicationController: {spec: {selector: {a: b}}}}}}
+    denies: ["spec.template.metadata.labels: `selector` does not match template `labels`"]
+  - given: {object: {apiVersion: apps/v1}, spec: {selector: {matchExpressions: [{key: a, operator: In, values: [b]}, {key: a, operator: NotIn, values: [c]}, {key: c, operator: NotIn, values: [c]}]}, template: {metadata: {labels: {a: b}}}}}
+    silent: true
+  - given: {spec: {selector: {matchExpressions: [{key: a, operator: Exists}, {key: c, operator: DoesNotExist}]}, template: {metadata: {labels: {a: b}}}}}
+    silent: true
+  - given: {spec: {selector: {matchExpressions: [{key: a, operator: In, values: [c]}]}, template: {metadata: {labels: {a: b}}}}}
+    denies: ["spec.template.metadata.labels: `selector` does not match template `labels`"]
+  - given: {spec: {selector: {matchExpressions: [{key: a, operator: NotIn, values: [b]}]}, template: {metadata: {labels: {a: b}}}}}
+    denies: ["spec.template.metadata.labels: `selector` does not match template `labels`"]
+  - given: {spec: {selector: {matchExpressions: [{key: c, operator: Exists}]}, template: {metadata: {labels: {a: b}}}}}
+    denies: ["spec.template.metadata.labels: `selector` does not match template `labels`"]
+  - given: {spec: {selector: {matchExpressions: [{key: c, operator: notIn, values: [b]}]}, template: {metadata: {labels: {a: b}}}}}
+    denies: ["spec.template.metadata.labels: `selector` does not match template `labels`"]
+  - given: {object: {metadata: {name: Web}}}
+    denies: ["metadata.name: must be a DNS name in lower case, of at most 253 characters"]
+  - given: {object: {metadata: {name: Web}}, template: {rejection: invalid}}
+    silent: true
+  - given: {object: {metadata: {name: $NAME, labels: {a: $VALUE}}}}
+    silent: true
+  - given: {object: {kind: CronJob, metadata: {name: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa}}}
+    silent: true
+  - given: {object: {kind: CronJob, metadata: {name: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa}}}
+    denies: ["metadata.name: must be a DNS name in lower case, of at most 52 characters"]
+  - given: {object: {kind: ReplicaSet, metadata: {name: A}}}
+    denies: ["metadata.name: must be a DNS name in lower case, of at most 253 characters"]
+  - given: {object: {kind: ReplicationController, metadata: {name: A}}}
+    denies: ["metadata.name: must be a DNS name in lower case, of at most 253 characters"]
+  - given: {object: {kind: DaemonSet, metadata: {name: A}}}
+    denies: ["metadata.name: must be a DNS name in lower case, of at most 253 characters"]
+  - given: {object: {kind: HorizontalPodAutoscaler, metadata: {name: A}, spec: {scaleTargetRef: {kind: a, name: a}}}}
+    denies: ["metadata.name: must be a DNS name in lower case, of at most 253 characters"]
+  - given: {object: {kind: StatefulSet, metadata: {name: A}}}
+    denies: ["metadata.name: must be a DNS name in lower case, of at most 63 characters"]
+  - given: {object: {kind: Job, metadata: {name: A}}}
+    denies: ["metadata.name: must be a DNS name in lower case, of at most 63 characters"]
+  - given: {object: {kind: Job}, spec: {managedBy: kueue}}
+    denies: ["spec.managedBy: must be a path with a domain, such as acme.io/foo"]
+  - given: {object: {apiVersion: v1, kind: Service}, spec: {type: NodePort}}
+    denies: ["spec.ports: is required"]
+  - given: {object: {apiVersion: v1, kind: Service}}
+    silent: true
+  - given: {object: {kind: Service}, spec: {type: NodePort}}
+    silent: true
+  - given: {object: {apiVersion: v1, kind: Service}, spec: {type: NodePort, ports: [{}, {nodePort: 65535}]}}
+    silent: true
+  - given: {object: {kind: Service}, spec: {ports: [{nodePort: -1}]}}
+    denies: ["spec.ports: a nodePort must be between 1 and 65535"]
+  - given: {object: {kind: Service}, spec: {ports: [{nodePort: 65536}]}}
+    denies: ["spec.ports: a nodePort must be between 1 and 65535"]
+  - given: {spec: {template: {spec: {restartPolicy: never}}}}
+    silent: true
+  - given: {object: {}, second: {apiVersion: autoscaling/v2, metadata: {}}, autoscaler: {maxReplicas: 1}}
+    denies: ["metadata.name: is required"]
+  - given: {object: {metadata: {annotations: {a b: c}}}}
+    denies: ["a b is not a valid key of an annotation"]
+  - given: {podMetadata: {annotations: {a/b/c: d, Example.com/a: b, $KEY: c}}}
+    denies: ["a/b/c is not a valid key of an annotation"]
+  - given: {object: {metadata: {labels: {version: 1+2}}}}
+    denies: ["metadata.labels: version=1+2 is not a valid label, of at most 63 letters and digits with -_. between them"]
+  - given: {spec: {template: {metadata: {labels: {a b: c}}}}}
+    denies: ["the labels of its template: a b=c is not a valid label, of at most 63 letters and digits with -_. between them"]
 
 - name: exceeded quota
   source: resourcequota.CheckRequest
@@ -281,93 +470,6 @@ define:
       + (sum of writtenRequests(init, original.initContainers) for init in pod.initContainers where init.restartPolicy = "Always"),
       max of (sum of writtenRequests(other, original.initContainers) for other in pod.initContainers
       where other.position <= init.position and (other = init or other.restartPolicy = "Always")) for init in pod.initContainers)
-  daemonSteps:
-    about: The maxSurge and maxUnavailable of a DaemonSet with rolling updates.
-    given: {object: Object}
-    is: >-
-      if object.kind != "DaemonSet" or object.updateStrategy.type = "OnDelete" then ""
-      else object.maxSurge + " " + (object.updateStrategy.maxUnavailable otherwise "1")
-  settingError:
-    about: Why the settings for updates or scaling are invalid or contradict each other, or empty.
-    given: {object: Object}
-    is: >-
-      if object.strategy.type = "Recreate" and (object.strategy.maxSurge is present or object.strategy.maxUnavailable is present)
-      then "spec.strategy.rollingUpdate: may not be specified when strategy `type` is 'Recreate'"
-      else if matches(object.daemonSteps, "[1-9][0-9]*%? [1-9][0-9]*%?")
-      then "spec.updateStrategy.rollingUpdate.maxSurge: may not be set when maxUnavailable is non-zero"
-      else if matches(object.daemonSteps, "0%? 0%?") then "spec.updateStrategy.rollingUpdate.maxUnavailable: cannot be 0 when maxSurge is 0"
-      else if object.maxReplicas is present and object.maxReplicas < 1 then "spec.maxReplicas: must be greater than 0"
-      else if object.minReplicas is present and object.maxReplicas is present and object.minReplicas > object.maxReplicas
-      then "spec.maxReplicas: must be greater than or equal to `minReplicas`"
-      else firstOf(object.negativeNumbers + object.updateErrors + object.podErrors)
-  wholeNumber:
-    about: The number in a setting. Absent if it is not set, or a variable.
-    given: {setting: text}
-    is: value(quantity(setting))
-  ifNegative:
-    about: The error for a negative setting.
-    given: {field: text, setting: text}
-    is: 'if matches(setting, "-[1-9][0-9]*") then [field + ": must be greater than or equal to 0"] else []'
-  unlessAmong:
-    about: The error for a word that a setting does not take. A variable or a placeholder in capitals is no word.
-    given: {field: text, setting: text, words: list of text}
-    is: >-
-      if matches(setting, "[A-Z]?[a-z][A-Za-z]*") and setting not in words then [field + ": must be " + join(words, " or ")] else []
-  negativeInJob:
-    about: The errors for the negative settings of a Job.
-    given: {prefix: text, job: JobSettings}
-    is: >-
-      ifNegative(prefix + "parallelism", job.parallelism) + ifNegative(prefix + "completions", job.completions)
-      + ifNegative(prefix + "backoffLimit", job.backoffLimit) + ifNegative(prefix + "activeDeadlineSeconds", job.deadline)
-      + ifNegative(prefix + "ttlSecondsAfterFinished", job.lifetime)
-  negativeNumbers:
-    about: The same for any workload or autoscaler. A StatefulSet may have a negative revisionHistoryLimit.
-    given: {object: Object}
-    is: >-
-      if object.kind = "Job" then negativeInJob("spec.", object.ownSettings)
-      else if object.kind = "CronJob" then negativeInJob("spec.jobTemplate.spec.", object.jobSettings)
-      + ifNegative("spec.successfulJobsHistoryLimit", text(object.successfulJobsKept) otherwise "")
-      + ifNegative("spec.failedJobsHistoryLimit", text(object.failedJobsKept) otherwise "")
-      else ifNegative("spec.replicas", object.writtenReplicas) + ifNegative("spec.minReadySeconds", object.minReady)
-      + ifNegative("spec.minReplicas", text(object.minReplicas) otherwise "")
-      + (if object.kind = "StatefulSet" then ifNegative("spec.updateStrategy.rollingUpdate.partition", object.updateStrategy.partition)
-      else ifNegative("spec.revisionHistoryLimit", text(object.revisionHistoryLimit) otherwise ""))
-  stepErrors:
-    about: The error for a maxSurge or maxUnavailable. Only the maxSurge of a Deployment may exceed 100%.
-    given: {field: text, setting: text}
-    is: >-
-      if matches(setting, "-[1-9][0-9]*%?|[0-9]*[.][0-9]+%") then [field + ": must be a whole number or percentage, and not negative"]
-      else if matches(setting, "[1-9][0-9][0-9]+%") and setting != "100%" and field != "spec.strategy.rollingUpdate.maxSurge"
-      then [field + ": must not be greater than 100%"] else []
-  strategyErrors:
-    about: The errors of a strategy that is RollingUpdate, or of one other type.
-    given: {field: text, strategy: Strategy, otherType: text}
-    is: >-
-      if strategy.type = otherType then [] else unlessAmong(field + ".type", strategy.type, ["RollingUpdate", otherType])
-      + stepErrors(field + ".rollingUpdate.maxSurge", strategy.maxSurge otherwise "")
-      + stepErrors(field + ".rollingUpdate.maxUnavailable", strategy.maxUnavailable otherwise "")
-  updateErrors:
-    about: The errors in how a workload replaces its Pods.
-    given: {object: Object}
-    is: >-
-      if object.kind = "Deployment" then strategyErrors("spec.strategy", object.strategy, "Recreate")
-      + (if object.deadlineSeconds is present and object.deadlineSeconds <= (wholeNumber(object.minReady) otherwise 0)
-      then ["spec.progressDeadlineSeconds: must be greater than minReadySeconds"] else [])
-      else if object.kind = "DaemonSet" then strategyErrors("spec.updateStrategy", object.updateStrategy, "OnDelete")
-      else unlessAmong("spec.concurrencyPolicy", object.concurrency, ["Allow", "Forbid", "Replace"])
-  deadlineSeconds:
-    about: The progress deadline of a Deployment. Absent for a variable.
-    given: {object: Object}
-    is: wholeNumber(if object.progressDeadline is empty then "600" else object.progressDeadline)
-  podErrors:
-    about: The errors for a template that its controller cannot use, although its Pod is valid.
-    given: {object: Object}
-    is: >-
-      unlessAmong("the restartPolicy of its template", object.written.restartPolicy,
-      if object.kind in ["Job", "CronJob"] then ["OnFailure", "Never"] else ["Always"])
-      + (list of "spec.template.metadata.labels: `selector` does not match template `labels`" for key in keys of object.selectedLabels
-      where object.podLabels is not empty and (object.podLabels[key] otherwise "") != object.selectedLabels[key]
-      and matches(key + object.selectedLabels[key] + (object.podLabels[key] otherwise ""), "[^${]*"))
   cannotProgress:
     about: Whether a Deployment may neither add nor remove a Pod.
     given: {object: Object}

@@ -116,6 +116,15 @@ rules:
     concludes:
       quotaNeeds:
       - {quota: "", resource: persistentvolumeclaims, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1, raiseTo: 1}
+  - about: the ordinals start at 5
+    given:
+      object: {kind: StatefulSet}
+      template: {copies: 2, object: {kind: PersistentVolumeClaim, metadata: {name: data-web-5}}, quotaUsage: {}}
+      second: {kind: PersistentVolumeClaim, metadata: {name: data-web-4}}
+      third: {kind: PersistentVolumeClaim, metadata: {name: data-web-5}}
+    concludes:
+      quotaNeeds:
+      - {quota: "", resource: persistentvolumeclaims, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1, raiseTo: 1}
   - given: {object: {kind: PersistentVolumeClaim}}
     silent: true
 
@@ -500,7 +509,11 @@ define:
     given: {template: Template, copies: int64}
     is: >-
       multipliedBy(template.usage, copies - (count of claim in numberedClaims where claim.stem = stemOf(template.name)
-      and claim.ordinal < copies and template.kind = "PersistentVolumeClaim"))
+      and claim.ordinal >= template.ordinal and claim.ordinal - template.ordinal < copies and template.kind = "PersistentVolumeClaim"))
+  ordinal:
+    about: The number in the name of the first claim of a StatefulSet, which is its ordinals.start.
+    given: {template: Template}
+    is: value(quantity(lastPart(template.name))) otherwise 0
   replicasUsage:
     about: What all Pods of a workload need, with their claims.
     given: {object: Object}

@@ -24,6 +24,7 @@ kinds:
       apiVersion: {type: text, path: apiVersion, about: Its API group and version.}
       kind: {type: text, path: kind, about: Its kind.}
       name: {type: text, path: metadata.name, about: Its name.}
+      namePrefix: {type: text, path: metadata.generateName, about: The beginning of a random name.}
       uid: {type: text, path: metadata.uid, about: Not empty if it is stored in a cluster.}
       labels: {type: map of text, path: metadata.labels, about: Its labels.}
       annotations: {type: map of text, path: metadata.annotations, about: Its annotations.}
@@ -40,6 +41,12 @@ kinds:
       minReady: {type: text, path: spec.minReadySeconds, reading: number or text, about: How long a new Pod must be ready.}
       progressDeadline: {type: text, path: spec.progressDeadlineSeconds, reading: number or text, about: How long a step of an update may take.}
       selectedLabels: {type: map of text, path: spec.selector.matchLabels, about: The labels that its Pods must have.}
+      requirements: {type: list of Requirement, path: spec.selector.matchExpressions, about: The same as expressions.}
+      controllerSelector: {type: map of text, path: byKind.ReplicationController.spec.selector, about: The same for a ReplicationController.}
+      jobPodLabels: {type: map of text, path: spec.jobTemplate.spec.template.metadata.labels, about: The labels of the template of a CronJob.}
+      podManagement: {type: text, path: spec.podManagementPolicy, about: Whether a StatefulSet starts its Pods in order.}
+      firstOrdinal: {type: text, path: spec.ordinals.start, reading: number or text, about: The number of its first Pod.}
+      serviceName: {type: text, path: spec.serviceName, about: Its headless Service.}
       podLabels: {type: map of text, path: spec.template.metadata.labels, about: The labels of its template.}
       ownSettings: {type: JobSettings, path: spec, about: The numbers of a Job.}
       jobSettings: {type: JobSettings, path: spec.jobTemplate.spec, about: The same for a CronJob.}
@@ -61,6 +68,11 @@ kinds:
       keda: {type: optional ScaledObject, path: byKind.ScaledObject.spec, about: The spec of a ScaledObject.}
       scaledJob: {type: optional ScaledJob, path: byKind.ScaledJob.spec, about: The spec of a ScaledJob.}
       rayScales: {type: boolean, path: byKind.RayCluster.spec.enableInTreeAutoscaling, about: Whether a RayCluster adds workers itself.}
+      resized: {type: Reference, path: byKind.VerticalPodAutoscaler.spec.targetRef, about: What a VerticalPodAutoscaler resizes.}
+      containerPolicies:
+        type: list of ContainerPolicy
+        path: byKind.VerticalPodAutoscaler.spec.resourcePolicy.containerPolicies
+        about: Its bounds.
       updateMode: {type: text, path: byKind.VerticalPodAutoscaler.spec.updatePolicy.updateMode, about: Off if a VerticalPodAutoscaler only recommends.}
       isPaused: {type: boolean, path: spec.paused, about: Whether a Deployment is paused.}
       manager: {type: text, path: spec.managedBy, about: "The controller of a Job, if it names one."}
@@ -78,6 +90,28 @@ kinds:
       backoffLimit: {type: text, path: backoffLimit, reading: number or text, about: How many may fail.}
       deadline: {type: text, path: activeDeadlineSeconds, reading: number or text, about: How long it may run.}
       lifetime: {type: text, path: ttlSecondsAfterFinished, reading: number or text, about: How long it is kept.}
+      manager: {type: optional text, path: managedBy, about: The controller that runs it.}
+      completionMode: {type: optional text, path: completionMode, about: Indexed if each Pod has a number.}
+  Requirement:
+    about: An expression of a selector.
+    fields:
+      key: {type: text, path: key, about: The label.}
+      operator: {type: text, path: operator, about: "In, NotIn, Exists or DoesNotExist."}
+      values: {type: list of text, path: values, about: The values for the first two.}
+  ContainerPolicy:
+    about: What a VerticalPodAutoscaler may do with a container.
+    fields:
+      container: {type: text, path: containerName, about: "The container, or * for all others."}
+      mode: {type: text, path: mode, about: Off if it is left alone.}
+      least: {type: quantities, path: minAllowed, about: The lowest requests.}
+      most: {type: quantities, path: maxAllowed, about: The highest requests.}
+      resources: {type: optional list of text, path: controlledResources, about: "What is changed; by default, cpu and memory."}
+      values: {type: text, path: controlledValues, about: RequestsOnly if limits stay.}
+  Steps:
+    about: The steps of a rolling update as they are written. A string has its quotes.
+    fields:
+      surge: {type: text, path: maxSurge, reading: with quotes, about: How many extra Pods there may be.}
+      unavailable: {type: text, path: maxUnavailable, reading: with quotes, about: How many may be missing.}
   WrittenPod:
     about: What a template sets itself.
     fields:
@@ -100,6 +134,7 @@ kinds:
       type: {type: text, path: type, about: "RollingUpdate, Recreate or OnDelete."}
       maxSurge: {type: optional text, path: rollingUpdate.maxSurge, reading: number or text, about: How many extra Pods there may be.}
       maxUnavailable: {type: optional text, path: rollingUpdate.maxUnavailable, reading: number or text, about: How many may be missing.}
+      steps: {type: optional Steps, path: rollingUpdate, about: The same as it is written.}
       partition: {type: text, path: rollingUpdate.partition, reading: number or text, about: How many Pods of a StatefulSet stay old.}
   Port:
     about: A port of a Service.
@@ -108,6 +143,9 @@ kinds:
   Metric:
     about: A metric of a HorizontalPodAutoscaler.
     fields:
+      type: {type: text, path: type, about: "Where it comes from, such as Resource."}
+      podTarget: {type: list of text, path: resource.target, reading: names, about: The fields of the target for the whole Pod.}
+      containerTarget: {type: list of text, path: containerResource.target, reading: names, about: Those of the target for one container.}
       ofPod: {type: optional ResourceMetric, path: resource, about: A resource of the whole Pod.}
       ofContainer: {type: optional ResourceMetric, path: containerResource, about: A resource of one container.}
   ResourceMetric:
@@ -220,6 +258,8 @@ kinds:
       type: {type: text, path: type, about: What it limits.}
       minimums: {type: list of text, path: min, reading: names, about: The resources with a minimum.}
       maximums: {type: list of text, path: max, reading: names, about: The resources with a maximum.}
+      least: {type: quantities, path: min, about: The minimums.}
+      most: {type: quantities, path: max, about: The maximums.}
       ratios: {type: list of text, path: maxLimitRequestRatio, reading: names, about: The resources with a maximum ratio.}
   Autoscaler:
     about: What scales a workload.

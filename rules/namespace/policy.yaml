@@ -21,7 +21,7 @@ stages:
 - stage: apply
   about: What the API server rejects at once, in the order of the input.
   code: 403
-  rulesets: [apply]
+  rulesets: [apply, workload-settings]
 - stage: controllers
   about: What runs short later, or depends on timing.
-  rulesets: [quota-room, rolling-updates, autoscalers, references, history, lingering-pods, quota-keys, uncounted, sidecars, unknown-usage]
+  rulesets: [quota-room, rolling-updates, autoscalers, vertical-autoscalers, references, history, lingering-pods, quota-keys, uncounted, sidecars, unknown-usage]

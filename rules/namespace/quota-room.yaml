@@ -180,13 +180,13 @@ rules:
     given:
       hard: {count/jobs.batch: 1}
       object: {apiVersion: batch/v1, kind: Job, metadata: {name: a, annotations: {helm.sh/hook: pre-install}}}
-      second: {apiVersion: batch/v1, kind: Job}
+      second: {apiVersion: batch/v1, kind: Job, spec: {template: {spec: {restartPolicy: Never}}}}
     warns:
     - "with this Helm hook, the namespace needs 2 count/jobs.batch, but ResourceQuota q allows 1. Raise count/jobs.batch of quota q to 2"
   - given:
       hard: {count/jobs.batch: 1}
       object: {apiVersion: batch/v1, kind: Job, metadata: {name: a, annotations: {helm.sh/hook: pre-install}}, spec: {ttlSecondsAfterFinished: 0}}
-      second: {apiVersion: batch/v1, kind: Job}
+      second: {apiVersion: batch/v1, kind: Job, spec: {template: {spec: {restartPolicy: Never}}}}
     silent: true
   - given: {hard: {cpu: 1}, object: {kind: Job, metadata: {name: a, annotations: {helm.sh/hook: pre-install}}}, template: {copies: 2}}
     warns: ["with this Helm hook, the namespace needs 2 cpu, but ResourceQuota q allows 1. Raise cpu of quota q to 2"]

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: unknown-usage
-version: 0.1.0
+version: 0.2.0
 about: Objects whose room depends on Pods or containers that no manifest shows. They count as not checked.
 for each: {object: objects}
 
@@ -61,6 +61,40 @@ rules:
   - given: {podSpec: {}}
     silent: true
 
+- name: Ray containers
+  about: KubeRay adds an init container to each worker, and with autoscaling a container to the head.
+  source: KubeRay, common.DefaultWorkerPodTemplate, common.BuildAutoscalerContainer
+  for each: {object: objects where object.kind = "RayCluster", range: limitRanges}
+  let:
+    hasWorkers: size(object.templates) > 1
+  first:
+  - when: object.rayScales and (any bounds in range.items where bounds.type = "Pod" or excludes(bounds, 500m, 512Mi))
+    warn: "KubeRay adds the container autoscaler, with 500m cpu and 512Mi, which LimitRange {range.name} may reject"
+  - when: hasWorkers and (any bounds in range.items where bounds.type = "Container" and excludes(bounds, 200m, 256Mi))
+    warn: "KubeRay adds the init container wait-gcs-ready, with 200m cpu and 256Mi, which LimitRange {range.name} may reject"
+  explain: {notChecked: '"containers"'}
+  examples:
+  - given:
+      object: {kind: RayCluster, byKind: {RayCluster: {spec: {enableInTreeAutoscaling: true}}}}
+      limitRanges.0.spec: {limits: [{type: Container, max: {memory: 511Mi}}]}
+    warns: ["KubeRay adds the container autoscaler, with 500m cpu and 512Mi, which LimitRange bounds may reject"]
+  - given:
+      object: {kind: RayCluster, byKind: {RayCluster: {spec: {enableInTreeAutoscaling: true}}}}
+      limitRanges.0.spec: {limits: [{type: Pod}]}
+    warns: ["KubeRay adds the container autoscaler, with 500m cpu and 512Mi, which LimitRange bounds may reject"]
+  - given:
+      object: {kind: RayCluster, byKind: {RayCluster: {spec: {enableInTreeAutoscaling: true}}}, templates: [{}]}
+      limitRanges.0.spec: {limits: [{type: Container, min: {cpu: 500m, memory: 512Mi}, max: {cpu: 500m, memory: 512Mi}}]}
+    silent: true
+  - given: {object: {kind: RayCluster, templates: [{}, {}]}, limitRanges.0.spec: {limits: [{type: Container, min: {cpu: 201m}}]}}
+    warns: ["KubeRay adds the init container wait-gcs-ready, with 200m cpu and 256Mi, which LimitRange bounds may reject"]
+  - given:
+      object: {kind: RayCluster, templates: [{}, {}]}
+      limitRanges.0.spec: {limits: [{type: Pod, min: {cpu: 1}}, {type: Container, min: {cpu: 200m, memory: 256Mi}, max: {cpu: 200m, memory: 256Mi}}]}
+    silent: true
+  - given: {object: {templates: [{}, {}]}, limitRanges.0.spec: {limits: [{type: Container, min: {cpu: 1}}]}}
+    silent: true
+
 - name: deployer
   source: OpenShift, apps/v1.DeploymentStrategy.Resources
   let: {key: object.limitedKey}
@@ -101,6 +135,15 @@ rules:
     silent: true
 
 define:
+  excludes:
+    about: Whether an amount of cpu or one of memory is outside of bounds.
+    given: {bounds: LimitRangeItem, cpu: quantity, memory: quantity}
+    is: >-
+      any resource in ["cpu", "memory"] where isOutside(bounds, resource, if resource = "cpu" then cpu else memory)
+  isOutside:
+    about: The same for one resource.
+    given: {bounds: LimitRangeItem, resource: text, wanted: quantity}
+    is: wanted < (bounds.least[resource] otherwise wanted) or wanted > (bounds.most[resource] otherwise wanted)
   limitedKey:
     about: The first key under which the Pods or claims of an object need room, now or to be replaced.
     given: {object: Object}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: pod-structure
-version: 0.3.0
+version: 0.4.0
 about: API validation of fields around the resources of a Pod, such as names and images.
 on: [CREATE, UPDATE, UPDATE/resize]
 
@@ -194,6 +194,32 @@ rules:
   - given: {container: {}, volume: {emptyDir: {sizeLimit: -1}}}
     denies: [SizeLimit field must be a valid resource quantity]
   - given: {container: {}, volume: {emptyDir: {sizeLimit: 1Gi}}}
+    silent: true
+
+- name: restart policy
+  source: validation.validateRestartPolicy
+  on: [CREATE]
+  when: pod.restartPolicy not in ["", "Always", "OnFailure", "Never"]
+  deny: {field: spec.restartPolicy, type: FieldValueNotSupported, detail: 'supported values: "Always", "OnFailure", "Never"'}
+  examples:
+  - given: {container: {}, pod.spec.restartPolicy: never}
+    denies: ['supported values: "Always", "OnFailure", "Never"']
+  - given: {container: {}, pod.spec.restartPolicy: Never}
+    silent: true
+
+- name: deadline
+  source: validation.ValidatePodSpec
+  on: [CREATE]
+  when: pod.activeDeadline is present and (pod.activeDeadline < 1 or pod.activeDeadline > 2147483647)
+  deny: {field: spec.activeDeadlineSeconds, type: FieldValueInvalid, detail: "must be between 1 and 2147483647, inclusive"}
+  examples:
+  - given: {container: {}, pod.spec.activeDeadlineSeconds: 0}
+    denies: ["must be between 1 and 2147483647, inclusive"]
+  - given: {container: {}, pod.spec.activeDeadlineSeconds: 2147483648}
+    denies: ["must be between 1 and 2147483647, inclusive"]
+  - given: {container: {}, pod.spec.activeDeadlineSeconds: 1}
+    silent: true
+  - given: {container: {}, pod.spec.activeDeadlineSeconds: 2147483647}
     silent: true
 
 define:

@@ -14,7 +14,8 @@ WORKLOAD = """---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: %s}
-spec: {replicas: 2, template: {spec: {containers: [{name: app, image: a, resources: {limits: {memory: %s}}}]}}}
+spec: {replicas: 2, template: {spec: {containers: [{name: app, image: a, resources: {limits: {memory: %s}}}]},
+  metadata: {labels: {a: b}}}, selector: {matchLabels: {a: b}}}
 """
 
 

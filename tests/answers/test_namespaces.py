@@ -9,6 +9,7 @@ from podlaw.answers.namespace_request import namespace_object
 from podlaw.answers.response import evaluate_manifests
 from podlaw.v1 import policy_pb2 as pb
 from tests.places import ROOT
+from tests.workloads import whole
 
 SITUATIONS = ROOT / "tests/situations/namespaces"
 
@@ -23,7 +24,7 @@ def quota(hard, **spec):
 
 def deployment(resources, name="web", **spec):
     pod = {"containers": [{"name": "app", "image": "app:1", "resources": resources}]}
-    return named("Deployment", name, {"template": {"spec": pod}, **spec}, "apps/v1")
+    return whole(named("Deployment", name, {"template": {"spec": pod}, **spec}, "apps/v1"))
 
 
 def defaults(limits):
@@ -33,7 +34,7 @@ def defaults(limits):
 @pytest.fixture
 def run(podlaw, tmp_path):
     def running(command, *objects):
-        (tmp_path / "all.yaml").write_text(yaml.safe_dump_all(objects))
+        (tmp_path / "all.yaml").write_text(yaml.safe_dump_all(map(whole, objects)))
         return podlaw(*command.split(), "-f", tmp_path / "all.yaml")
 
     return running
@@ -107,14 +108,14 @@ def test_apply_validates_a_template_without_defaults(run, resources, default, is
 def test_a_malformed_object_does_not_hide_the_others(run):
     custom = named("Widget", "w", {"ports": 80, "type": [], "strategy": "fast"}, "example.com/v1")
     ran = run("evaluate", quota({"pods": 1}), named("Service", "front", {"ports": 80}), custom, deployment({}))
-    assert "? Service default/front" in ran.out
-    assert "not checked: spec.ports" in ran.out
+    assert "✗ Service default/front" in ran.out
+    assert "spec.ports must be a list" in " ".join(ran.out.split())
     assert "? Widget" not in ran.out
     assert "will be stuck" in ran.out
 
 
 def test_without_a_quota_other_objects_do_not_matter(run):
-    assert run("evaluate --strict", named("Service", "front", {"ports": 80}), deployment({})).status == 0
+    assert run("evaluate --strict", named("Service", "front", {"type": "None"}), deployment({})).status == 0
 
 
 def test_an_object_with_an_empty_label_counts(run):

@@ -17,7 +17,9 @@ kind: Deployment
 metadata: {name: web}
 spec:
   replicas: 6
-  template: {spec: {containers: [{name: app, image: "a:1", resources: {requests: {cpu: 1}, limits: {cpu: 1}}}]}}
+  template: {spec: {containers: [{name: app, image: "a:1", resources: {requests: {cpu: 1}, limits: {cpu: 1}}}]},
+    metadata: {labels: {a: b}}}
+  selector: {matchLabels: {a: b}}
 """
 USED = QUOTA.replace("---", "status: {hard: {requests.cpu: 4}, used: {requests.cpu: 3500m}}\n---")
 
@@ -103,7 +105,10 @@ DAEMON_SET = DEPLOYMENT.replace("Deployment", "DaemonSet").replace("  replicas: 
     [
         DEPLOYMENT + "status: {replicas: 6}\n",
         DAEMON_SET + "status: {desiredNumberScheduled: 2, currentNumberScheduled: 2}\n",
-        DAEMON_SET.replace("DaemonSet", "Job").replace("apps/", "batch/") + "status: {active: 1}\n",
+        DAEMON_SET.replace("DaemonSet", "Job")
+        .replace("apps/", "batch/")
+        .replace("{cont", "{restartPolicy: Never, cont")
+        + "status: {active: 1}\n",
         POD,
     ],
 )

@@ -92,7 +92,7 @@ CASES = [
     ("quota-room/replicas", lambda n: [quota({"cpu": 2}), quota({"cpu": 2}), deployment(ONE_CPU, replicas=n)], 3, 1),
     ("replaces the one", lambda cpu: [defaults({"cpu": cpu}), defaults({"cpu": 1}), WEB], 2, 1),
     ("✗", lambda n: [quota({"cpu": n}) | {"status": {"hard": {"cpu": 2 - n}, "used": {"cpu": 0}}}, WEB], 0, 2),
-    ("not checked", lambda count: [quota({"cpu": 2}), deployment(ONE_CPU, replicas=count)], "REPLICAS", 1),
+    ("not checked", lambda count: [quota({"cpu": 2}), deployment(ONE_CPU, replicas=count)], "$REPLICAS", 1),
     ("missing-request", lambda cpu: [deployment({"requests": {"cpu": cpu}}), autoscaler()], 0, 1),
     ("missing-request", lambda name: [WEB, scaled_object(type=name, metricType="Utilization")], "memory", "cpu"),
     ("references/missing-target", scaling, "Deployment/wbe", "Deployment/web"),

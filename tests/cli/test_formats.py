@@ -26,6 +26,8 @@ spec:
         resources:
           limits:
             cpu: 3
+    metadata: {labels: {a: b}}
+  selector: {matchLabels: {a: b}}
 """
 LIMIT = "Deployment default/web: the cpu limit of container app is 3, but LimitRange wrong allows at most 1"
 

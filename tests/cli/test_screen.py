@@ -13,6 +13,8 @@ spec:
       - name: app
         image: a
         resources: {{requests: {{cpu: {cpu}, memory: 1Gi}}, limits: {{cpu: 1, memory: 1Gi}}}}
+    metadata: {{labels: {{a: b}}}}
+  selector: {{matchLabels: {{a: b}}}}
 """
 
 

@@ -24,6 +24,7 @@ from tests.cli.recorded_cluster import recorded_cluster
 from tests.golden import golden
 from tests.places import CASES, ROOT, RULES
 from tests.serving import DEADLINE, blocks_interrupts, children, wait_until
+from tests.workloads import whole
 
 NODE = ROOT / "examples" / "node"
 WEB = {"kind": "Deployment", "name": "web", "controller": True}
@@ -137,12 +138,8 @@ def test_what_is_not_asked_about(audit):
 
 def deployment(replicas, resources):
     template = {"spec": {"containers": [{"name": "app", "image": "a", "resources": resources}]}}
-    return {
-        "apiVersion": "apps/v1",
-        "kind": "Deployment",
-        "metadata": {"name": "web", "namespace": "shop"},
-        "spec": {"replicas": replicas, "template": template},
-    }
+    metadata, spec = {"name": "web", "namespace": "shop"}, {"replicas": replicas, "template": template}
+    return whole({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": metadata, "spec": spec})
 
 
 def test_a_workload_counts_as_its_pods(audit):

@@ -13,7 +13,8 @@ QUOTA = "apiVersion: v1\nkind: ResourceQuota\nmetadata: {name: budget}\nspec:\n 
 DEPLOYMENT = """apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web}
-spec: {replicas: 1, template: {spec: {containers: [{name: app, image: app, resources: {limits: {cpu: 1}}}]}}}
+spec: {replicas: 1, template: {spec: {containers: [{name: app, image: app, resources: {limits: {cpu: 1}}}]},
+  metadata: {labels: {a: b}}}, selector: {matchLabels: {a: b}}}
 """
 ADMITTED, NOT_CHECKED, REJECTED = (0, 0), (0, 1), (1, 1)
 
@@ -55,7 +56,7 @@ def test_variables_are_unknown(podlaw, tmp_path, documents, statuses):
         (DEPLOYMENT, "Deployment", "Deploymnt", 2, "mean Deployment"),
         (DEPLOYMENT, "kind", "Kind", 1, "`kind` is missing"),
         (DEPLOYMENT, "apps/v1", "v1", 1, "use apiVersion: apps/v1"),
-        (DEPLOYMENT, "apps/v1", "extensions/v1beta1", 1, "in 1.16"),
+        (DEPLOYMENT, "apps/v1", "apps/v2", 1, "does not exist"),
         (LIMITS, "LimitRange", "LimitRanges", 2, "mean LimitRange"),
         (LIMITS, "Lim", "\uff2c\uff49\uff4d", 2, "mean LimitRange"),
         (LIMITS, "max", "maximum", 4, 'mean "max"'),

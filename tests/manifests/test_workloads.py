@@ -6,6 +6,7 @@ import pytest
 import yaml
 
 from podlaw.repositories.reading import read
+from tests.workloads import whole
 
 TEMPLATE = {
     "metadata": {"name": "ignored", "labels": {"app": "a"}},
@@ -30,7 +31,7 @@ def cron_job(name="web", **spec):
 
 def answered(podlaw, tmp_path, *documents, status=0, arguments=()):
     file = tmp_path / "m.yaml"
-    file.write_text(yaml.safe_dump_all(documents))
+    file.write_text(yaml.safe_dump_all(map(whole, documents)))
     ran = podlaw("evaluate", "-f", file, "--output", "json", *arguments)
     assert (ran.status, ran.err) == (status, "")
     return json.loads(ran.out)
@@ -40,7 +41,6 @@ def answered(podlaw, tmp_path, *documents, status=0, arguments=()):
     ("document", "name"),
     [
         (workload("Deployment", "apps/v1"), "web-xxxxxxxxxx-"),
-        (workload("Deployment", "extensions/v1beta1"), "web-xxxxxxxxxx-"),
         (workload("ReplicaSet", "apps/v1"), "web-"),
         (workload("ReplicaSet", "apps/v1", LONG), LONG),
         (workload("DaemonSet", "apps/v1"), "web-"),
@@ -51,7 +51,7 @@ def answered(podlaw, tmp_path, *documents, status=0, arguments=()):
         (workload("Job", "batch/v1", completionMode="Indexed"), "web-0-"),
         (workload("Job", "batch/v1", "b" * 63, completionMode="Indexed"), "b" * 55 + "-0-"),
         (cron_job(), "web-00000000-"),
-        (cron_job(completionMode="Indexed"), "web-00000000-0-"),
+        (cron_job(completionMode="Indexed", completions=1), "web-00000000-0-"),
     ],
     ids=lambda value: f"{value['kind']}-{value['metadata']['name'][:5]}" if isinstance(value, dict) else value[:20],
 )
@@ -87,7 +87,7 @@ def test_the_pod_of_each_kind(podlaw, tmp_path, document, name):
             },
         ),
         (
-            cron_job(completionMode="Indexed"),
+            cron_job(completionMode="Indexed", completions=1),
             "batch/v1 Job web-00000000",
             {
                 "batch.kubernetes.io/controller-uid": "00000000-0000-0000-0000-000000000000",

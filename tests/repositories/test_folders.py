@@ -8,7 +8,8 @@ DEPLOYMENT = """\
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web}
-spec: {template: {spec: {containers: [{name: app, image: a}]}}}
+spec: {template: {spec: {containers: [{name: app, image: a}]}, metadata: {labels: {a: b}}},
+  selector: {matchLabels: {a: b}}}
 """
 PATCH = DEPLOYMENT.replace("image: a", "resources: {limits: {cpu: 1}}")
 JSON_PATCH = "- {op: replace, path: /spec/replicas, value: 2}\n"

@@ -5,12 +5,15 @@ import re
 from collections import defaultdict
 from collections.abc import Callable, Collection, Container, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Final
+from itertools import islice
+from typing import Any, Final
 
 from podlaw.answers.namespace_request import evaluated_template, namespace_object, namespace_request
 from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.state import EVERYWHERE, ClusterState, is_surrounding
 from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, QUOTA, Subject
+from podlaw.manifests.undecodable import undecodable
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
@@ -40,6 +43,7 @@ class Member:
     positions: list[int] = field(default_factory=list)
     findings: list[pb.Finding] = field(default_factory=list)
     gap: str = ""
+    is_undecodable: bool = False
 
 
 class Namespaces:
@@ -70,6 +74,11 @@ class Namespaces:
 
     def _add(self, subject: Subject) -> Member:
         member = Member(subject)
+        for name, path, text in islice(undecodable(subject, shipped_kinds()), 1) if subject.source else ():
+            summary = f"`kubectl apply` itself rejects this {subject.kind}: {text}"
+            finding = pb.Finding(name=name, summary=summary, message=text, field=path, stage=APPLY, reported=True)
+            finding.severity, member.is_undecodable = pb.SEVERITY_REFUSED, True
+            _attach(finding, member)
         self.members[subject.namespace].append(member)
         self._by_name[subject.namespace, subject.kind, subject.name, subject.place].append(member)
         return member
@@ -98,14 +107,15 @@ class Namespaces:
         self._validates = not after_fixes
         relevant = {subject.namespace for subject, _ in self._evaluated if subject.owner or subject.kind == CLAIM}
         for name in after_fixes or self.names:
-            if self._has_house_rules or name in relevant or self._state.limits_in(name, QUOTA):
+            has_autoscaler = any(map(_target, self.members[name]))
+            if self._has_house_rules or name in relevant or has_autoscaler or self._state.limits_in(name, QUOTA):
                 self.check(name)
         return (member for members in self.members.values() for member in members if member.findings or member.gap)
 
     def check(self, namespace: str) -> list[dict[str, str]]:
         """Ask about one namespace, and return the quota that it needs. Malformed objects are left out, with a gap."""
         quotas = self._state.limits_in(namespace, QUOTA)
-        members = self.members[namespace][:]
+        members = [member for member in self.members[namespace] if not member.is_undecodable]
         if not quotas and not self._has_house_rules:
             members = _relevant_without_quotas(members)
         if not members:
@@ -207,9 +217,14 @@ def _stand_in(subject: Subject) -> pb.NamespaceObject:
     return sent
 
 
+def _target(member: Member) -> Any:
+    """Return the reference of an autoscaler to its workload."""
+    return at(member.subject.value, ("spec", "scaleTargetRef")) or at(member.subject.value, ("spec", "targetRef"))
+
+
 def _relevant_without_quotas(members: Sequence[Member]) -> list[Member]:
     """Return the objects that are evaluated, the autoscalers, and their targets."""
-    references = [at(member.subject.value, ("spec", "scaleTargetRef")) for member in members]
+    references = list(map(_target, members))
     targets = {(text_at(reference, "kind"), text_at(reference, "name")) for reference in references if reference}
     return [
         member

@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
-from functools import cache, lru_cache
+from functools import cache, lru_cache, reduce
 from pathlib import Path
 from typing import Any
 
@@ -57,6 +57,8 @@ class Kinds:
         self.built_in = {kind.name: kind for kind in kinds if kind.is_built_in}
         roles = (entry for table in self.tables for entry in table.get("variables", {}).items())
         self.variable_roles: dict[str, str] = {key: role for role, keys in roles for key in keys}
+        types = (entry for table in self.tables for entry in table.get("types", {}).items())
+        self.field_types = _tree((path, name) for name, paths in types for path in paths)
         self.classes: dict[str, Any] = {entry["kind"]: entry for entry in self._joined("classes")}
         self._pod_fields = {steps_of(path) for path in self._joined("podFields")}
         self._limit_fields = {steps_of(path) for path in self._joined("limitFields")}
@@ -100,6 +102,15 @@ class Kinds:
         if _matches(name, value, self._create_pods):
             return True
         return any(path[0] in inner and at(inner, path) for inner in _mappings(value) for path in self._pod_fields)
+
+
+def _tree(leaves: Iterable[tuple[str, str]]) -> dict[str, Any]:
+    """Return values under the steps of their paths; "" is the step to the items of a list."""
+    tree: dict[str, Any] = {}
+    for path, leaf in leaves:
+        *parents, last = path.replace("[]", ".").split(".")
+        reduce(lambda node, step: node.setdefault(step, {}), parents, tree)[last] = leaf
+    return tree
 
 
 def _numbers(version: str) -> list[int]:

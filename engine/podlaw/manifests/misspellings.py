@@ -46,7 +46,8 @@ def misspelt_kind(name: str, value: dict[str, Any], kinds: Kinds) -> Misspelling
 def misspellings(kind: Kind, value: dict[str, Any]) -> Iterator[Misspelling]:
     """Yield the warnings about an object of a known kind."""
     version = text_at(value, "apiVersion")
-    is_wrong = version not in kind.api_versions if kind.is_built_in else version in kind.entry.get("removed", ())
+    is_removed = version in kind.entry.get("removed", ())  # for a built-in kind, that is a rejection
+    is_wrong = version not in kind.api_versions and not is_removed if kind.is_built_in else is_removed
     if version and is_wrong:
         yield _wrong_version(kind, version)
     yield from _unknown_fields(value, kind.entry.get("fields"), ())

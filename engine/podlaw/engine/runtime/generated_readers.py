@@ -154,7 +154,7 @@ class GeneratedReaders:
             yield f"for item in {value}: facts.append(inner(item, root, f'{{at}}[{{n}}]', n, top)); n += 1"
         elif "names" in field.reading:
             yield f"{target} = _names({'v0' if _is_own_names(field) else value})"
-        elif type_ == TEXT:
+        elif type_ == TEXT and "with quotes" not in field.reading:
             yield f"{target} = {value} if type({value}) is str and {value}.isascii() else {careful}"
         elif type_ == INT64:
             yield f"{target} = {value} if type({value}) is int and 0 <= {value} < {2**63} else {careful}"

@@ -1,0 +1,274 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: workload-settings
+version: 0.1.0
+about: >-
+  How the API server validates the fields of workloads and autoscalers that podlaw reads. Each definition returns error messages,
+  for the rule `invalid setting` of apply.yaml. A value with a variable is valid.
+
+define:
+  settingError:
+    about: The first error in the settings of an object, or empty.
+    given: {object: Object}
+    is: >-
+      firstOf(if object.kind = "HorizontalPodAutoscaler" then object.autoscalerErrors + object.metadataErrors
+      else if object.kind = "Service" then object.serviceErrors
+      else if not object.isBuiltIn or longestName[object.kind] = 0 then []
+      else object.kindErrors + object.selectorErrors + object.restartErrors + object.metadataErrors)
+  kindErrors:
+    about: The errors in the settings that depend on the kind of a workload.
+    given: {object: Object}
+    is: >-
+      if object.kind = "Job" then jobErrors("spec.", object.ownSettings, object.ownSettings.parallelism is empty)
+      else if object.kind = "CronJob" then object.cronErrors + jobErrors("spec.jobTemplate.spec.", object.jobSettings, false)
+      else ifNegative("spec.replicas", object.writtenReplicas) + ifNegative("spec.minReadySeconds", object.minReady)
+      + (if object.kind = "StatefulSet" then object.statefulErrors
+      else ifNegative("spec.revisionHistoryLimit", text(object.revisionHistoryLimit) otherwise "")
+      + (if object.kind = "Deployment" then object.deploymentErrors else object.daemonErrors))
+
+  error:
+    about: A message about a field, if a condition holds.
+    given: {holds: boolean, field: text, detail: text}
+    is: 'if holds then [field + ": " + detail] else []'
+  isLiteral:
+    about: Whether a text has no variable.
+    given: {setting: text}
+    is: matches(setting, "[^${]*")
+  isWholeManifest:
+    about: Whether an object must have all required fields. One without an API version only stands for a manifest.
+    given: {object: Object}
+    is: object.apiVersion is not empty
+  wholeNumber:
+    about: The number in a setting. Absent if it is not set, or a variable.
+    given: {setting: text}
+    is: value(quantity(setting))
+  ifNegative:
+    about: The error for a negative setting.
+    given: {field: text, setting: text}
+    is: error(startsWith(setting, "-"), field, "must be greater than or equal to 0")
+  unlessAmong:
+    about: The error for a word that a setting does not take.
+    given: {field: text, setting: text, words: list of text}
+    is: error(setting is not empty and isLiteral(setting) and setting not in words, field, "must be " + join(words, " or "))
+
+  stepErrors:
+    about: The errors of a maxSurge or maxUnavailable. Only the maxSurge of a Deployment may exceed 100%.
+    given: {field: text, setting: text}
+    is: >-
+      error(isLiteral(setting) and not matches(setting, "[0-9]*|\"[0-9]+%\""), field,
+      "must be a whole number without quotes or a percentage, and not negative")
+      + error(matches(setting, "\"0*[1-9][0-9][0-9]+%\"") and not matches(setting, "\"0*100%\"")
+      and field != "spec.strategy.rollingUpdate.maxSurge", field, "must not be greater than 100%")
+  strategyErrors:
+    about: The errors of a strategy that is RollingUpdate, or of one other type.
+    given: {field: text, strategy: Strategy, otherType: text}
+    is: >-
+      if strategy.type = otherType then [] else unlessAmong(field + ".type", strategy.type, ["RollingUpdate", otherType])
+      + stepErrors(field + ".rollingUpdate.maxSurge", strategy.steps.surge otherwise "")
+      + stepErrors(field + ".rollingUpdate.maxUnavailable", strategy.steps.unavailable otherwise "")
+  deploymentErrors:
+    about: The errors in how a Deployment replaces its Pods (apps/validation.ValidateDeploymentSpec).
+    given: {object: Object}
+    is: >-
+      error(object.strategy.type = "Recreate" and object.strategy.steps is present, "spec.strategy.rollingUpdate",
+      "may not be specified when strategy `type` is 'Recreate'")
+      + strategyErrors("spec.strategy", object.strategy, "Recreate")
+      + error(object.deadlineSeconds is present and object.deadlineSeconds <= (wholeNumber(object.minReady) otherwise 0),
+      "spec.progressDeadlineSeconds", "must be greater than minReadySeconds")
+  deadlineSeconds:
+    about: The progress deadline of a Deployment. Absent for a variable.
+    given: {object: Object}
+    is: wholeNumber(if object.progressDeadline is empty then "600" else object.progressDeadline)
+  daemonSteps:
+    about: The maxSurge and maxUnavailable of a DaemonSet with rolling updates.
+    given: {object: Object}
+    is: if object.updateStrategy.type = "OnDelete" then "" else object.maxSurge + " " + (object.updateStrategy.maxUnavailable otherwise "1")
+  daemonErrors:
+    about: The errors in how a DaemonSet does (ValidateDaemonSetUpdateStrategy).
+    given: {object: Object}
+    is: >-
+      strategyErrors("spec.updateStrategy", object.updateStrategy, "OnDelete")
+      + error(matches(object.daemonSteps, "0*[1-9][0-9]*%? 0*[1-9][0-9]*%?"), "spec.updateStrategy.rollingUpdate.maxSurge",
+      "may not be set when maxUnavailable is non-zero")
+      + error(matches(object.daemonSteps, "0+%? 0+%?"), "spec.updateStrategy.rollingUpdate.maxUnavailable", "cannot be 0 when maxSurge is 0")
+  statefulErrors:
+    about: The errors of a StatefulSet (ValidateStatefulSetSpec). It may have a negative revisionHistoryLimit.
+    given: {object: Object}
+    is: >-
+      unlessAmong("spec.podManagementPolicy", object.podManagement, ["OrderedReady", "Parallel"])
+      + unlessAmong("spec.updateStrategy.type", object.updateStrategy.type, ["RollingUpdate", "OnDelete"])
+      + error(object.updateStrategy.type = "OnDelete" and object.updateStrategy.steps is present, "spec.updateStrategy.rollingUpdate",
+      "only allowed for updateStrategy 'RollingUpdate'")
+      + ifNegative("spec.updateStrategy.rollingUpdate.partition", object.updateStrategy.partition)
+      + ifNegative("spec.ordinals.start", object.firstOrdinal)
+      + error(not matches(object.serviceName, "([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)?|.*[${].*"), "spec.serviceName", "must be a DNS label")
+      + error(contains(object.name, "."), "metadata.name", "must not contain dots")
+
+  jobErrors:
+    about: The errors of a Job (batch/validation.validateJobSpec). Only a Job without parallelism gets default completions.
+    given: {prefix: text, job: JobSettings, hasDefault: boolean}
+    is: >-
+      ifNegative(prefix + "parallelism", job.parallelism) + ifNegative(prefix + "completions", job.completions)
+      + ifNegative(prefix + "backoffLimit", job.backoffLimit) + ifNegative(prefix + "activeDeadlineSeconds", job.deadline)
+      + ifNegative(prefix + "ttlSecondsAfterFinished", job.lifetime)
+      + error(not matches(job.completionMode otherwise "Indexed", "(Non)?Indexed|.*[${].*"), prefix + "completionMode", "must be NonIndexed or Indexed")
+      + error(not matches(job.manager otherwise "$", "[a-z0-9.-]+/\\S+|.*[${].*"), prefix + "managedBy", "must be a path with a domain, such as acme.io/foo")
+      + (if (job.completionMode otherwise "") != "Indexed" then []
+      else error(job.completions is empty and not hasDefault, prefix + "completions", "is required when completion mode is Indexed")
+      + error((wholeNumber(job.parallelism) otherwise 0) > 100000, prefix + "parallelism", "must be at most 100000 when completion mode is Indexed"))
+  cronErrors:
+    about: The errors of a CronJob (validateCronJobSpec). Only a stored one may have a time zone in its schedule.
+    given: {object: Object}
+    is: >-
+      unlessAmong("spec.concurrencyPolicy", object.concurrency, ["Allow", "Forbid", "Replace"])
+      + ifNegative("spec.successfulJobsHistoryLimit", text(object.successfulJobsKept) otherwise "")
+      + ifNegative("spec.failedJobsHistoryLimit", text(object.failedJobsKept) otherwise "")
+      + (if contains(object.schedule, "TZ=") then error(object.existing is absent, "spec.schedule", "cannot use TZ or CRON_TZ: use spec.timeZone")
+      else error((object.isWholeManifest or object.schedule is not empty) and isLiteral(object.schedule) and not isSchedule(object.schedule),
+      "spec.schedule", "must be five fields of cron, or a word such as @daily"))
+  isSchedule:
+    about: Whether a text is a schedule (robfig/cron.ParseStandard).
+    given: {schedule: text}
+    is: >-
+      matches(schedule, "@(yearly|annually|monthly|weekly|daily|midnight|hourly)")
+      or startsWith(schedule, "@every ") and duration(after(schedule, " ")) is present
+      or matches(schedule, "\\s*(\\S+\\s+){4}\\S+\\s*") and hasCronFields(list of part for part in split(schedule, " ") where part is not empty)
+  hasCronFields:
+    about: Whether the fields of a schedule are within their bounds. Fields with tabs between them are not told apart.
+    given: {fields: list of text}
+    is: >-
+      size(fields) != 5 or isCronField(item(fields, 0), 0, 59, "") and isCronField(item(fields, 1), 0, 23, "")
+      and isCronField(item(fields, 2), 1, 31, "") and isCronField(item(fields, 3), 1, 12, "jan feb mar apr may jun jul aug sep oct nov dec")
+      and isCronField(item(fields, 4), 0, 6, "sun mon tue wed thu fri sat")
+  isCronField:
+    about: Whether each part of a field is a value or an ascending range within bounds, perhaps with a step.
+    given: {field: optional text, least: int64, most: int64, names: text}
+    is: >-
+      every part in split(lowercased(field otherwise "?"), ",") where matches(part, "([*?](/0*[1-9][0-9]*)?)?")
+      or matches(part, "([0-9]+|[a-z]{3})(-([0-9]+|[a-z]{3}))?(/0*[1-9][0-9]*)?")
+      and least <= cronNumber(upTo(upTo(part, "/"), "-"), least, names)
+      and cronNumber(upTo(upTo(part, "/"), "-"), least, names) <= cronNumber(lastPart(upTo(part, "/")), least, names)
+      and cronNumber(lastPart(upTo(part, "/")), least, names) <= most
+  cronNumber:
+    about: The number of a value in a schedule. An unknown name gets one above all bounds.
+    given: {word: text, least: int64, names: text}
+    is: wholeNumber(word) otherwise (if contains(names, word) then least + size(split(upTo(names, word), " ")) - 1 else 99)
+
+  autoscalerErrors:
+    about: The errors of a HorizontalPodAutoscaler (autoscaling/validation.validateHorizontalPodAutoscalerSpec).
+    given: {object: Object}
+    is: >-
+      error((object.maxReplicas otherwise (if object.isWholeManifest then 0 else 1)) < 1, "spec.maxReplicas", "must be greater than 0")
+      + error(object.maxReplicas is present and (object.minReplicas otherwise 1) > object.maxReplicas, "spec.maxReplicas",
+      "must be greater than or equal to `minReplicas`")
+      + ifNegative("spec.minReplicas", text(object.minReplicas) otherwise "")
+      + error((object.minReplicas otherwise 1) = 0 and object.existing is absent and not object.mayScaleToZero, "spec.minReplicas", zeroRule)
+      + error(not matches(object.target.kind + "/" + object.target.name, "[^/%]+/[^/%]+"), "spec.scaleTargetRef", "must have a kind and a name")
+      + (list of message "spec.metrics[{metric.position}]: must have the resource that its type names, and one target above 0"
+      for metric in object.metrics where not metric.isValidMetric)
+  mayScaleToZero:
+    about: Whether an autoscaler may have a minimum of 0 (the feature HPAScaleToZero).
+    given: {object: Object}
+    versions:
+    - {until: "1.37", is: "false"}
+    - {since: "1.37", is: 'any metric in object.metrics where metric.type in ["Object", "External"]'}
+  zeroRule:
+    about: The error for that minimum.
+    versions:
+    - {until: "1.37", is: '"must be greater than or equal to 1"'}
+    - {since: "1.37", is: '"may only be 0 with an Object or External metric"'}
+  isValidMetric:
+    about: Whether a metric of resources is complete. One without a type only stands for a manifest.
+    given: {metric: Metric}
+    is: >-
+      if metric.type = "Resource" then metric.ofPod is present and hasOneTarget(metric.ofPod, metric.podTarget)
+      else metric.type != "ContainerResource" or metric.ofContainer is present and metric.ofContainer.container is not empty
+      and hasOneTarget(metric.ofContainer, metric.containerTarget)
+  hasOneTarget:
+    about: Whether a metric names its resource, and either a utilization or a value.
+    given: {metric: ResourceMetric, target: list of text}
+    is: >-
+      metric.name is not empty and (if metric.utilization is present then metric.utilization > 0 and "averageValue" not in target
+      else "averageValue" in target)
+
+  serviceErrors:
+    about: The errors in what decides the node ports of a Service (validation.ValidateService).
+    given: {object: Object}
+    is: >-
+      unlessAmong("spec.type", object.serviceType, ["ClusterIP", "NodePort", "LoadBalancer", "ExternalName"])
+      + error(object.isWholeManifest and object.serviceType in ["NodePort", "LoadBalancer"] and object.ports is empty, "spec.ports", "is required")
+      + error(any port in object.ports where port.nodePort < 0 or port.nodePort > 65535, "spec.ports", "a nodePort must be between 1 and 65535")
+
+  selector:
+    about: The labels that the Pods of a workload must have. Those of a ReplicationController default to its template's.
+    given: {object: Object}
+    is: >-
+      if object.kind != "ReplicationController" then object.selectedLabels
+      else if object.controllerSelector is empty then object.podLabels else object.controllerSelector
+  selectorErrors:
+    about: The errors for a selector that is missing, or does not select the Pods of its own template.
+    given: {object: Object}
+    is: >-
+      error(object.isWholeManifest and not endsWith(object.kind, "Job") and object.selector is empty and object.requirements is empty,
+      "spec.selector", "is required, and must not be empty")
+      + error((any key in keys of object.selector where not mayHave(object.podLabels, key, [object.selector[key]]))
+      or (any requirement in object.requirements where not meets(object.podLabels, requirement)),
+      "spec.template.metadata.labels", "`selector` does not match template `labels`")
+  mayHave:
+    about: Whether a label has one of some values, or may have once variables are replaced.
+    given: {labels: map of text, key: text, values: list of text}
+    is: labels[key] is present and labels[key] in values or not isLiteral(key + join(values, "") + (labels[key] otherwise ""))
+  meets:
+    about: Whether an expression is valid, and labels meet it.
+    given: {labels: map of text, requirement: Requirement}
+    is: >-
+      if requirement.values is empty then requirement.operator = (if labels[requirement.key] is present then "Exists" else "DoesNotExist")
+      else if requirement.operator = "In" then mayHave(labels, requirement.key, requirement.values)
+      else requirement.operator = "NotIn" and (labels[requirement.key] is absent or labels[requirement.key] not in requirement.values)
+  restartErrors:
+    about: The error for a restartPolicy that a controller cannot use, although it is valid for a Pod.
+    given: {object: Object}
+    is: >-
+      if object.written.restartPolicy not in ["", "Always", "OnFailure", "Never"] then [] else unlessAmong("the restartPolicy of its template",
+      if object.written.restartPolicy is empty and object.isWholeManifest then "Always" else object.written.restartPolicy,
+      if endsWith(object.kind, "Job") then ["OnFailure", "Never"] else ["Always"])
+  metadataErrors:
+    about: The errors in the name, labels and annotations. The rejection of a Pod reports a wrong name already.
+    given: {object: Object}
+    is: >-
+      error(isLiteral(object.name) and not object.hasRejectedTemplate and object.existing is absent
+      and (bytes(object.name) > longestName[object.kind] or not matches(object.name, "([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?")),
+      "metadata.name", message "must be a DNS name in lower case, of at most {longestName[object.kind]} characters")
+      + error(object.isWholeManifest and object.name + object.namePrefix is empty, "metadata.name", "is required")
+      + annotationErrors(object.annotations) + (list of problem for pod in object.created for problem in annotationErrors(pod.annotations))
+      + labelErrors("metadata.labels", object.labels)
+      + labelErrors("the labels of its template", object.podLabels) + labelErrors("the labels of its template", object.jobPodLabels)
+  isKey:
+    about: Whether a text can be the key of a label.
+    given: {key: text}
+    is: matches(key, "([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?")
+  annotationErrors:
+    about: The errors in the keys of annotations.
+    given: {annotations: map of text}
+    is: list of message "{key} is not a valid key of an annotation" for key in keys of annotations where isLiteral(key) and not isKey(lowercased(key))
+  labelErrors:
+    about: The errors in labels (meta/v1/validation.ValidateLabels).
+    given: {field: text, labels: map of text}
+    is: >-
+      list of message "{field}: {key}={labels[key]} is not a valid label, of at most 63 letters and digits with -_. between them"
+      for key in keys of labels where isLiteral(key + labels[key])
+      and not (isKey(key) and matches(labels[key], "([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?"))
+
+tables:
+  longestName:
+    by: [kind]
+    gives: int64
+    rows:
+      Deployment: 253
+      ReplicaSet: 253
+      ReplicationController: 253
+      DaemonSet: 253
+      HorizontalPodAutoscaler: 253
+      StatefulSet: 63
+      Job: 63
+      CronJob: 52
+    otherwise: 0

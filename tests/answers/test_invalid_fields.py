@@ -1,0 +1,47 @@
+"""What the API server cannot decode, and settings of custom workloads. tests/cluster compares more with a real one."""
+
+import json
+
+import pytest
+
+from tests.repositories.manifests import deployment
+
+RAY = {"headGroupSpec": {"template": {"spec": {"containers": [{"name": "app", "image": "ray"}]}}}}
+
+
+@pytest.fixture
+def evaluate(podlaw, tmp_path):
+    def run(text):
+        (tmp_path / "a.yaml").write_text(text)
+        ran = podlaw("evaluate", "--strict", "-f", str(tmp_path / "a.yaml"))
+        return ran.status, " ".join(ran.out.split())
+
+    return run
+
+
+@pytest.mark.parametrize(
+    ("field", "text"),
+    [
+        ('replicas: "3"', 'spec.replicas must be a whole number of 32 bits, not the string "3"'),
+        ("replicas: 1.5", "not 1.5"),
+        ("strategy: Recreate", "spec.strategy must be a mapping"),
+        ("replicas: 3.0", ""),
+        ("replicas: ${COUNT}", ""),
+    ],
+)
+def test_the_type_of_a_field(evaluate, field, text):
+    status, shown = evaluate(f"{deployment()}  {field}\n")
+    assert (status, text in shown, shown.startswith("✗")) == (int(bool(text)), True, bool(text)), shown
+
+
+@pytest.mark.parametrize(("version", "sign"), [("apps/v1beta2", "✗"), ("apps/v2", "?")])
+def test_a_wrong_api_version_is_no_admission(evaluate, version, sign):
+    _, shown = evaluate(deployment().replace("apps/v1", version))
+    assert (f"{sign} Deployment" in shown, "would be admitted" in shown) == (True, False)
+
+
+@pytest.mark.parametrize(("options", "status"), [({"resources": {"limits": {"cpu": 4}}}, 1), ({"version": "v2"}, 0)])
+def test_a_setting_that_is_not_applied(evaluate, options, status):
+    cluster = {"apiVersion": "ray.io/v1", "kind": "RayCluster", "metadata": {"name": "r"}}
+    ran, shown = evaluate(json.dumps(cluster | {"spec": RAY | {"autoscalerOptions": options}}))
+    assert (ran, "does not apply spec.autoscalerOptions.resources" in shown) == (status, bool(status))
