@@ -83,11 +83,14 @@ OBJECTS = [
     ("v1", "ReplicationController", {"template": TEMPLATE}, PODS | REPLICAS | {"spec.selector": ANY}),
     ("apps/v1", "DaemonSet", SELECTED, PODS | SELECTOR | HISTORY | {"spec.minReadySeconds": NUMBERS}),
     ("apps/v1", "DaemonSet", SELECTED, strategy("updateStrategy", "maxSurge", "maxUnavailable")),
-    ("apps/v1", "DaemonSet", SELECTED | {"updateStrategy": {"type": "OnDelete"}}, strategy("updateStrategy", "maxSurge")),
-    ("apps/v1", "StatefulSet", SELECTED, PODS | SELECTOR | REPLICAS | HISTORY | strategy("updateStrategy", "partition")),
+    ("apps/v1", "DaemonSet", SELECTED | {"updateStrategy": {"type": "OnDelete"}},
+        strategy("updateStrategy", "maxSurge")),
+    ("apps/v1", "StatefulSet", SELECTED, PODS | SELECTOR | REPLICAS | HISTORY
+        | strategy("updateStrategy", "partition")),
     ("apps/v1", "StatefulSet", SELECTED | {"updateStrategy": {"type": "OnDelete"}}, strategy("updateStrategy")),
     ("apps/v1", "StatefulSet", SELECTED | {"volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": CLAIM}]}, {
-        "spec.podManagementPolicy": [*ANY, "Parallel", "parallel"], "spec.ordinals.start": NUMBERS, "spec.serviceName": NAMES,
+        "spec.podManagementPolicy": [*ANY, "Parallel", "parallel"], "spec.ordinals.start": NUMBERS,
+        "spec.serviceName": NAMES,
         "spec.volumeClaimTemplates": ANY[:-1], "spec.volumeClaimTemplates[0].spec.resources.requests.storage": ANY}),
     ("batch/v1", "Job", JOB, PODS | below("spec", OF_JOB) | {"spec.suspend": ANY, "spec.managedBy": [*ANY, "a.io/b"]}),
     ("batch/v1", "Job", JOB | {"completionMode": "Indexed", "completions": 2, "parallelism": 2}, below("spec", OF_JOB)),
