@@ -197,6 +197,7 @@ kinds:
       mirror: {type: optional text, path: [patch, metadata, annotations, kubernetes.io/config.mirror], about: The UID of its static Pod.}
       priority: {type: optional int64, path: patch.spec.priority, about: Its priority.}
       qosClass: {type: optional text, path: patch.status.qosClass, about: Its QoS class.}
+      isDaemon: {type: optional boolean, path: patch.podlaw.isDaemon, about: Whether a DaemonSet creates it.}
   Room:
     about: One resource, as requested by a Pod and available on a node.
     fields:

@@ -36,6 +36,11 @@ notes:
   addedUsage: {type: list of AddedUsage, about: How the assumed usage changes the measurements of the node.}
   contests: {type: list of Contest, about: "For each order, what decides whether the Pod of the request goes first."}
   orders: {type: list of Order, about: The eviction orders.}
+  gauges: {type: list of Gauge, about: "Each observation with each of its thresholds, or else without one."}
+  forecasts: {type: list of Forecast, about: One for each group of signals that measure the same.}
+  reprieves: {type: list of Reprieve, about: The Pods that are evicted when a grace period is over.}
+  tiedVictims: {type: list of text, about: The Pods that share the first place for a signal under pressure.}
+  alreadyAdmitted: {type: list of text, about: "The name of the Pod of the request, if it has statistics."}
   ranked: {type: list of Ranked, about: The Pods of the node in the order of eviction.}
 
 conclusions:
@@ -50,6 +55,11 @@ conclusions:
   usageThresholds: {type: list of UsageThreshold, about: From which usage the Pod of the request is the first to go.}
   missingUsage: {type: list of UnknownOfPod, about: What stays unknown because the summary lacks figures.}
   outlooks: {type: list of Outlook, about: "For each Pod, whether the kubelet evicts it."}
+  shortages: {type: list of Shortage, about: "What is left of each resource, and who uses it."}
+  obstacle: {type: Obstacle, about: Why the node does not take the Pod of the request.}
+  conditionsOfNode: {type: list of text, about: The conditions of pressure in the status of the Node.}
+  evictedWith: {type: text, about: "The kubelet's message, if it has evicted the Pod."}
+  remarks: {type: list of Remark, about: Where the node differs from what the spec of the Pod suggests.}
   isFinished: {type: boolean, about: "Whether the Pod has finished. Finished Pods use nothing, and are neither ranked nor evicted."}
   podRequests: {type: quantities, about: The requests of the Pod.}
   podLimits: {type: quantities, about: The limits of the Pod.}
@@ -107,6 +117,11 @@ kinds:
       volumes: {type: list of Volume, path: spec.volumes, about: Its volumes.}
       qosClass: {type: text, path: status.qosClass, about: The QoS class in the status. Empty if there is none.}
       phase: {type: text, path: status.phase, about: "The phase - Pending, Running, Succeeded or Failed."}
+      generation: {type: int64, path: metadata.generation, about: "The number of its spec: 1 at first, and one more for each change."}
+      boundNode: {type: text, path: spec.nodeName, about: The node that it is bound to. Empty until it is scheduled.}
+      isDaemon: {type: boolean, path: podlaw.isDaemon, about: Set by podlaw for the Pod of a DaemonSet in the request.}
+      statusReason: {type: text, path: status.reason, about: "Why it is in its phase, such as Evicted."}
+      statusMessage: {type: text, path: status.message, about: The same in words.}
   Ranked:
     about: The position of a Pod in the ranking for a signal.
     fields:
@@ -268,6 +283,8 @@ kinds:
       restartPolicy: {type: text, path: restartPolicy, about: "`Always` makes an init container a sidecar."}
       requests: {type: quantities, path: resources.requests, about: "Its requests, by resource."}
       limits: {type: quantities, path: resources.limits, about: "Its limits, by resource."}
+      wantedRequests: {type: quantities, path: podlaw.requests, about: "Set by podlaw: the requests that a resize waits for."}
+      wantedLimits: {type: quantities, path: podlaw.limits, about: The same for limits.}
   PodCgroup:
     about: The cgroup values of a Pod, by file name. Absent values are not written.
     fields:
@@ -300,6 +317,8 @@ kinds:
     fields:
       requests: {type: quantities, path: requests, about: "The requests, by resource."}
       limits: {type: quantities, path: limits, about: "The limits, by resource."}
+      wantedRequests: {type: quantities, path: podlaw.requests, about: "Set by podlaw: the requests that a resize waits for."}
+      wantedLimits: {type: quantities, path: podlaw.limits, about: The same for limits.}
   Volume:
     about: A volume of a Pod.
     fields:
@@ -323,6 +342,75 @@ kinds:
       capacity: {type: quantities, path: status.capacity, about: "The capacity, by resource."}
       allocatableList: {type: optional AmountList, path: status.allocatable, about: "The allocatable resources, present even if the list is empty."}
       allocatable: {type: quantities, path: status.allocatable, about: "The allocatable resources, by name."}
+      conditions: {type: list of NodeCondition, path: status.conditions, about: The conditions that it reports.}
+      taints: {type: list of Taint, path: spec.taints, about: Its taints.}
+  NodeCondition:
+    about: A condition in the status of a Node.
+    fields:
+      type: {type: text, path: type, about: "Its type, such as MemoryPressure."}
+      status: {type: text, path: status, about: "True, False or Unknown."}
+  Taint:
+    about: A taint of a Node.
+    fields:
+      key: {type: text, path: key, about: Its key.}
+      effect: {type: text, path: effect, about: "Its effect, such as NoSchedule."}
+  Obstacle:
+    about: Why a node under pressure does not take a new Pod.
+    fields:
+      reason: {type: text, about: The words of Kubernetes.}
+      by: {type: text, words: [kubelet, scheduler], about: Who keeps the Pod away.}
+      cause: {type: text, about: "The conditions, or the taint."}
+  Remark:
+    about: A difference between a node and what the spec of a Pod suggests.
+    fields:
+      kind: {type: text, words: [pendingResize, keptAfterResize, pageRounding], about: Its kind.}
+      part: {type: text, about: "The container or volume, or the Pod."}
+      text: {type: text, about: The remark in plain English.}
+      bytes: {type: optional int64, about: "The value of the kernel, in whole pages."}
+  Gauge:
+    about: An observation beside a threshold of its signal.
+    fields:
+      seen: {type: Observation, about: The observation.}
+      threshold: {type: optional Threshold, about: The threshold.}
+      measure: {type: text, about: What the signal measures. Signals with the same measure share an eviction order.}
+      minimum: {type: optional int64, about: The amount that must stay free.}
+      toFree: {type: optional exact, about: "What the kubelet has to free, with the minimum reclaim. Absent unless the threshold is crossed."}
+      isDue: {type: boolean, about: "Whether the threshold is crossed, and its grace period is over."}
+  Forecast:
+    about: What the kubelet will do about a resource if usage stays as it is.
+    fields:
+      gauge: {type: Gauge, about: The observation and the threshold that matter most.}
+      places: {type: list of Ranked, about: The eviction order. Empty if the Pods are not ranked for the signal.}
+      lastToGo: {type: optional Ranked, about: "The Pod whose eviction frees enough, after those before it."}
+  Reprieve:
+    about: A Pod that a soft threshold evicts when its grace period is over.
+    fields:
+      index: {type: int64, about: The position of the Pod in nodePods.}
+      outcome: {type: text, about: "What happens to it, in plain English."}
+  Shortage:
+    about: What is left of a resource, and who uses it.
+    fields:
+      signal: {type: text, about: "The signal whose threshold is crossed, or else closest."}
+      signals: {type: list of text, about: All signals with the same eviction order.}
+      resource: {type: text, about: The resource.}
+      title: {type: text, about: What people call it.}
+      state: {type: text, words: [evicting, reclaiming, waiting, reported, none], about: What the kubelet does about it.}
+      available: {type: optional int64, about: The available amount.}
+      capacity: {type: optional int64, about: The capacity.}
+      threshold: {type: optional int64, about: The amount that must stay free.}
+      isAssumed: {type: boolean, about: Whether the threshold is a default that podlaw filled in.}
+      summary: {type: text, about: The same in plain English.}
+      pods: {type: list of Consumer, about: "The Pods with a measured usage, in the order of eviction."}
+      outsidePods: {type: optional Consumer, about: What is used outside Pods.}
+      advice: {type: list of text, about: What to do.}
+  Consumer:
+    about: Something that uses a resource of a node.
+    fields:
+      name: {type: text, about: Its name.}
+      pod: {type: optional text, about: "For a Pod, its namespace and name."}
+      usage: {type: int64, about: "The bytes, inodes or processes."}
+      parts: {type: list of Consumer, about: Its measured parts.}
+      isNeeded: {type: optional boolean, about: "For a Pod, whether the kubelet has to evict it to end the pressure."}
   KubeletConfig:
     about: The configuration of a kubelet.
     fields:
@@ -379,6 +467,7 @@ kinds:
       inodesFree: {type: optional int64, path: inodesFree, unit: files, reading: unsigned, about: The free inodes.}
       inodes: {type: optional int64, path: inodes, unit: files, reading: unsigned, about: All inodes.}
       time: {type: text, path: time, about: The time of the measurement.}
+      used: {type: optional int64, path: usedBytes, unit: bytes, reading: unsigned, about: "The bytes in use; of the image file system, those of images."}
   ProcessLimit:
     about: Process statistics of the node.
     fields:

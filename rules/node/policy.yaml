@@ -111,9 +111,15 @@ questions:
 - question: outlook
   internal: true
   about: For each Pod, whether the kubelet evicts it, and its rank for each signal with the reason.
-  stages: [kubeletSettings, summaryOrigin, assumedUsage, statistics, evictionSettings, localStorage, nodePressure, everySignal, ranking, nodePressureEviction, evicted, outlook]
+  stages: [kubeletSettings, summaryOrigin, assumedUsage, statistics, evictionSettings, localStorage, nodePressure, everySignal, ranking, nodePressureEviction, evicted, outlook, newPod]
   needs: [nodePods, summary]
-  answers: [outlooks, missingUsage, ranks, usageThresholds, nodeConditions]
+  answers: [outlooks, missingUsage, ranks, usageThresholds, nodeConditions, shortages, obstacle]
+  in reports: false
+- question: newPod
+  about: Whether the conditions and taints of the Node keep the Pod of the request away. It needs no summary.
+  stages: [newPod]
+  needs: [node, nodePods]
+  answers: [obstacle, conditionsOfNode]
   in reports: false
 - question: assumedUsage
   internal: true
@@ -147,7 +153,7 @@ stages:
   rulesets: [oom-score]
 - stage: cgroup
   about: The kubelet and the container runtime set cgroup values.
-  rulesets: [cgroups, cgroup-files, memory-volumes-on-node]
+  rulesets: [cgroups, cgroup-files, memory-volumes-on-node, remarks]
 - stage: localStorageBudget
   about: What local storage is limited by, and what uses it.
   rulesets: [local-storage-budget]
@@ -186,7 +192,12 @@ stages:
 - stage: outlook
   about: What all this means for each Pod.
   questions only: true
-  rulesets: [outlook, missing-usage, usage-thresholds]
+  rulesets: [shortages, outlook, missing-usage, usage-thresholds]
+- stage: newPod
+  about: A node under pressure keeps new Pods away.
+  of: nodePods
+  questions only: true
+  rulesets: [new-pods]
 - stage: kubeletAdmission
   about: The kubelet decides which new Pods it admits.
   rulesets: [kubelet-admission]

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: totals
-version: 0.3.0
+version: 0.4.0
 about: >-
   The requests and limits of a stored Pod, as the kubelet sees them. The kubelet adds no defaults - a Pod from the API
   server already has them, and a Pod from a file gets none.
@@ -57,6 +57,15 @@ rules:
   - about: overhead is not added to a limit of 0
     given: {container: {limits: {cpu: 0}}, pod.spec: {overhead: {cpu: 1}}}
     concludes: {podLimits: {cpu: 0}}
+
+- name: evicted earlier
+  source: eviction.evictPod
+  when: pod.statusReason = "Evicted"
+  conclude: {evictedWith: 'withoutEnd(pod.statusMessage, " ")'}
+  examples:
+  - given: {container: {}, pod.status: {phase: Failed, reason: Evicted, message: "The node was low on resource: memory. "}}
+    concludes: {evictedWith: "The node was low on resource: memory."}
+  - {given: {container: {}, pod.status: {phase: Failed, reason: DeadlineExceeded}}, silent: true}
 
 define:
   requestsOfPod:

@@ -14,9 +14,9 @@ for each:
 rules:
 - name: request that waits
   source: allocation.updatePodFromAllocation
-  when: isWaiting(container.requests[resource], grantedRequest(other, container, resource))
+  when: container.requests[resource] is present and isWaiting(container.requests[resource], grantedRequest(other, container, resource))
   fill: container.wantedRequests[resource]
-  with: container.requests[resource] otherwise 0
+  with: container.requests[resource]
   examples:
   - question: placement
     given: {other: {requests: {cpu: 1, memory: 4Gi}}, otherContainerStatus: {allocatedResources: {cpu: 1, memory: 16Mi}, resources: {}}}
@@ -35,25 +35,29 @@ rules:
     silent: true
   - question: placement
     given:
-      other: {}
+      other: {requests: {cpu: 2}}
       otherContainerStatus: {resources: {requests: {cpu: 1}}}
       nodePods.0.podlaw: {presence: running}
       nodePods.0.status.conditions: [{type: PodResizePending}]
-    fills: {nodePods.0.spec.containers.0.podlaw.requests.cpu: 0}
+    fills: {nodePods.0.spec.containers.0.podlaw.requests.cpu: 2}
+  - about: the runtime reports a request that it derived from the pod-level limit
+    question: placement
+    given: {other: {requests: {memory: 1Mi}}, otherContainerStatus: {allocatedResources: {memory: 1Mi}, resources: {requests: {cpu: 1, memory: 1Mi}}}}
+    silent: true
 
 - name: limit that waits
   about: The status has no allocated limits, only those in force. Without a resize, a runtime may report them rounded.
   source: allocation.updatePodFromAllocation, kubelet.convertToAPIContainerStatuses
-  when: isWaiting(container.limits[resource], grantedLimit(other, container, resource))
+  when: container.limits[resource] is present and isWaiting(container.limits[resource], grantedLimit(other, container, resource))
   fill: container.wantedLimits[resource]
-  with: container.limits[resource] otherwise 0
+  with: container.limits[resource]
   examples:
   - question: placement
     given:
       other: {limits: {memory: 40Mi}}
       otherContainerStatus: {resources: {requests: {memory: 40Mi}, limits: {cpu: 1, memory: 64Mi}}}
       nodePods.0.status.conditions: [{type: PodResizeInProgress}]
-    fills: {nodePods.0.spec.containers.0.podlaw.limits.memory: 40Mi, nodePods.0.spec.containers.0.podlaw.limits.cpu: 0}
+    fills: {nodePods.0.spec.containers.0.podlaw.limits.memory: 40Mi}
   - question: placement
     given: {other: {limits: {memory: 300M}}, otherContainerStatus: {resources: {requests: {memory: 300M}, limits: {memory: 299999232}}}}
     silent: true
@@ -160,15 +164,18 @@ define:
       or (listed.presence not in ["new", "running"] and (any container in listed.allContainers where any name in ["cpu", "memory"]
       where isWaiting(container.requests[name], grantedRequest(listed, container, name)))))
   isWaiting:
-    about: Whether the node reports another amount than the spec has.
+    about: >-
+      Whether the node reports another amount than the spec has. A resize removes none, so one that only the status has
+      comes from the pod level.
     given: {wanted: optional quantity, granted: optional quantity}
-    is: granted is present and granted != (wanted otherwise 0)
+    is: granted is present and wanted is present and granted != wanted
   grantedRequest:
     about: The request that the node allocated to a container. Absent if the node reports no resources for it.
     given: {listed: Pod, container: Container, name: text}
     is: >-
       if lastStatus(listed, container).resources is present
-      then lastStatus(listed, container).allocated[name] otherwise (lastStatus(listed, container).requests[name] otherwise 0) else absent
+      then (if lastStatus(listed, container).allocated is empty then lastStatus(listed, container).requests[name]
+      else lastStatus(listed, container).allocated[name]) otherwise 0 else absent
   grantedLimit:
     about: The limit in force for a container. Absent if the node reports no resources for it.
     given: {listed: Pod, container: Container, name: text}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: placement
-version: 0.1.0
+version: 0.2.0
 about: >-
   How the Pod of the request and the Pods on the node reach the kubelet - each once, with the class and the priority
   that the API server stores.
@@ -14,7 +14,7 @@ rules:
       uid: if pod.uid is empty then twin.uid else absent,
       mirror: if (twin.mirrorAnnotation otherwise "") is empty then absent else twin.mirrorAnnotation,
       priority: pod.priority otherwise (if pod.priorityClassName is empty then twin.priority else pod.priorityOfClass),
-      qosClass: qosClass)
+      qosClass: qosClass, isDaemon: if (owner.kind otherwise "") = "DaemonSet" then true else absent)
   examples:
   - question: placement
     given: {container: {}}
@@ -28,6 +28,9 @@ rules:
   - question: placement
     given: {container: {}, pod.metadata: {uid: u}, pod.spec: {priorityClassName: high}, priorityClass: {metadata: {name: high}, value: 7}, nodePods: [{metadata: {name: api, uid: u}}]}
     concludes: {arrival: {index: 0, patch: {podlaw: {presence: running}, spec: {priority: 7}, status: {qosClass: BestEffort}}}}
+  - question: placement
+    given: {container: {}, owner: {kind: DaemonSet}}
+    concludes: {arrival: {patch: {podlaw: {presence: new, isDaemon: true}, status: {qosClass: BestEffort}}}}
   - about: the priority of another class says nothing
     question: placement
     given: {container: {}, pod.spec: {priorityClassName: high}, nodePods: [{metadata: {name: web, uid: u}, spec: {priority: 3}}]}
@@ -41,7 +44,7 @@ rules:
   for each: {other: nodePods}
   when: twin is present and twin.position = other.position and other.presence is empty
   conclude:
-    placements: 'Placement(index: other.position, presence: "replaced", uid: absent, mirror: absent, priority: absent, qosClass: absent)'
+    placements: 'Placement(index: other.position, presence: "replaced", uid: absent, mirror: absent, priority: absent, qosClass: absent, isDaemon: absent)'
   keep: each
   examples:
   - question: placement
@@ -56,7 +59,7 @@ rules:
   conclude:
     placements: >-
       Placement(index: other.position, presence: if other.original is present then "duplicate" else absent, uid: absent,
-      mirror: absent, priority: other.priorityOfClass, qosClass: absent)
+      mirror: absent, priority: other.priorityOfClass, qosClass: absent, isDaemon: absent)
   keep: each
   examples:
   - question: placement

@@ -64,6 +64,81 @@ def test_the_order_of_evictions(capture, signal):
     assert len(set(really)) == (5 if capture == "image-disk-ranking" else 6)
 
 
+def predicted(pod):
+    """Yield the values of a Pod as the node has them: part, file and value."""
+    rounded = {remark.part: remark.bytes for remark in pod.remarks if remark.kind == "pageRounding"}
+    cgroups = [("pod", "the Pod", pod.cgroup), *((c.name, f"container {c.name}", c.cgroup) for c in pod.containers)]
+    for part, title, cgroup in cgroups:
+        yield part, "memory.max", rounded.get(title, cgroup.memory_limit_bytes) or "max"
+        yield part, "cpu.max", cgroup.cpu_max.replace("no limit", "max 100000")
+        yield part, "cpu.weight", cgroup.cpu_weight
+    yield "pod", "tier", pod.qos.cgroup_tier
+    yield from ((container.name, "oom_score_adj", container.oom_score_adj) for container in pod.containers)
+    for name, size in pod.memory_volumes.items():
+        yield f"volume {name}", "size", rounded.get(f"volume {name}", int(parse(size).exact))
+
+
+NEWER_RUNC = ("new-runc", "app", "cpu.weight")
+"""Its runtime has the formula for weights that podlaw expects from 1.35."""
+
+
+@pytest.mark.parametrize(
+    ("capture", "kept"),
+    [
+        ("cgroups", set()),
+        ("resize", {("b", "app", "oom_score_adj"), ("c", "volume ram", "size")}),
+        (
+            "oom-then-resize",
+            {
+                *(("sidecar", container, "oom_score_adj") for container in ("app", "side")),
+                *((pod, "volume ram", "size") for pod in ("c", "nothing")),
+                ("b", "app", "oom_score_adj"),
+            },
+        ),
+    ],
+)
+def test_cgroups_scores_and_volumes(capture, kept):
+    """Only the values that a finished resize leaves unchanged differ, and podlaw says so."""
+    pods = pods_of(capture)
+    said = {(name, part, file): str(value) for name, pod in pods.items() for part, file, value in predicted(pod)}
+    parts = ((name, part, files) for name, pod in read(capture, "observed").items() for part, files in pod.items())
+    observed = {(name, part, file): value for name, part, files in parts for file, value in files.items()}
+    assert {key for key, value in observed.items() if said[key] != value} == {NEWER_RUNC, *kept}
+    for name, part, file in kept:
+        about = part if file == "size" else "the Pod"
+        assert ("keptAfterResize", about) in [(remark.kind, remark.part) for remark in pods[name].remarks]
+
+
+@pytest.mark.parametrize(
+    ("capture", "names"),
+    [("cgroups", set()), ("resize", {"new-runc", "sidecar"}), ("oom-then-resize", {"new-runc", "overhead"})],
+)
+def test_resizes_that_have_not_finished(capture, names):
+    pods = pods_of(capture).items()
+    assert {name for name, pod in pods if any(remark.kind == "pendingResize" for remark in pod.remarks)} == names
+
+
+def test_pods_that_a_soft_threshold_evicted_were_not_said_to_stay():
+    said = "it is evicted unless the pressure on memory.available ends within the grace period of 50s"
+    pods = pods_of("soft")
+    warned = {name for name, pod in pods.items() if pod.eviction.message == said}
+    assert warned == set(evicted("soft", "The node was low"))
+    assert {pods[name].eviction.evicted for name in warned} == {pb.DECISION_UNKNOWN}
+
+
+@pytest.mark.parametrize("without", ["summary", "conditions", "nothing"])
+@pytest.mark.parametrize(("name", "is_rejected"), [("a", True), ("b", False), ("critical", False)])
+def test_the_kubelet_rejects_new_pods_under_pressure(name, is_rejected, without):
+    node = read("soft", "node")
+    if without == "conditions":
+        del node["status"]["conditions"]
+    summary = None if without == "summary" else read("soft", "summary")
+    new = {"metadata": {"name": "new"}, "spec": stored_pod("soft", name)["spec"]}
+    fit = ask(node_state(node, [], summary, read("soft", "configz")), new).verdict.on_node.fit
+    reasons = [evicted("soft")["a"].removesuffix(". ")] if is_rejected else []
+    assert (fit.fits, list(fit.reasons)) == (pb.DECISION_NO if is_rejected else pb.DECISION_YES, reasons)
+
+
 def test_limits_on_local_storage():
     messages = {name: pod.eviction.message for name, pod in pods_of("storage").items() if pod.eviction.check}
     assert messages == {name: message for name, message in evicted("storage").items() if name != "one-limit"}

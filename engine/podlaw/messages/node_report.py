@@ -67,7 +67,10 @@ def node_messages(survey: NodeSurvey) -> tuple[pb.PodOnNode | None, pb.NodeRepor
         _add_answers(pod, answers[""] | answers[about], survey)
     outlook = _conclusions(answers[""].get("outlook"))
     _add_outlook(pods, outlook, survey)
-    report.conditions.extend(outlook.get("nodeConditions", ()))
+    fill_message(report, {"conditions": outlook.get("nodeConditions"), "pressures": outlook.get("shortages")})
+    obstacle = outlook.get("obstacle") or _conclusions(answers[""].get("newPod")).get("obstacle")
+    if obstacle and _SUBJECT in pods:
+        fill_message(pods[_SUBJECT].fit, {"fits": pb.DECISION_NO, "reasons": [obstacle["reason"]]})
     for about, finding in _findings(survey):
         if about in pods:
             finding.root = about
@@ -142,6 +145,7 @@ def _add_answers(pod: pb.PodOnNode, answers: Mapping[str, QuestionResult], surve
         "containers": containers,
         "memoryVolumes": known.get("emptyDirMemorySize"),
         "storage": known.get("localStorageBudget"),
+        "remarks": known.get("remarks"),
     }
     fill_message(pod, fields)
     _add_unknown(pod, known.get("unknown", ()))

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: every-signal
-version: 0.1.0
+version: 0.2.0
 about: Without a signal in the request, Pods are ranked for all. Signals that measure the same share one ranking.
 rules:
 - name: signals to rank for
@@ -10,6 +10,24 @@ rules:
   into: pressures
   examples:
   - {question: outlook, given: {first: {}, summary: {}}, concludes: {}}
+
+- name: signals under pressure
+  about: Their order says which Pods a soft threshold evicts, whatever the signal of the request.
+  source: eviction.thresholdsMet
+  for each: {threshold: inForce}
+  when: signal is present and threshold.isObserved
+  choose: threshold.signal
+  into: pressures
+  examples:
+  - question: outlook
+    given: {at: 0s, signal: memory.available, settings: {evictionHard: {pid.available: "5"}}, measured: {rlimit: {maxpid: 9, curproc: 8}}, first: {}}
+    concludes: {}
+  - question: outlook
+    given: {at: 0s, signal: memory.available, settings: {evictionHard: {pid.available: "5"}}, measured: {rlimit: {maxpid: 9, curproc: 1}}, first: {}}
+    silent: true
+  - question: outlook
+    given: {at: 0s, settings: {evictionHard: {pid.available: "5"}}, measured: {rlimit: {maxpid: 9, curproc: 8}}, first: {}}
+    silent: true
 
 define:
   askedSignals:

@@ -4,6 +4,28 @@ version: 0.3.0
 about: The findings about Pods that the kubelet evicts.
 for each: {pod: activePods}
 rules:
+- name: tie for the first place
+  about: The kubelet lists its Pods in a random order, so it can evict any of them.
+  source: eviction.synchronize, pod.GetPods
+  for each:
+    eviction: evictions
+    victim: ranked where victim.signal = eviction.signal and victim.name = eviction.pod
+    place: rivalsOf(victim)
+  when: size(rivalsOf(victim)) > 1
+  choose: place.name
+  into: tiedVictims
+  examples:
+  - given: {at: 0s, settings: {evictionHard: {pid.available: "5"}}, measured: {rlimit: {maxpid: 9, curproc: 8}}, first: {}, second: {}}
+    concludes: {}
+  - about: a protected Pod is no rival
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "5"}}
+      measured: {rlimit: {maxpid: 9, curproc: 8}}
+      first: {}
+      second: {metadata: {name: api, annotations: {kubernetes.io/config.source: file}}}
+    silent: true
+
 - name: local storage
   source: eviction.localStorageEviction
   let: {why: "localStorageMessage[pod.nameOnNode]"}
@@ -54,12 +76,18 @@ define:
       else if evictions is not empty and withoutPriority is present then priorityDoubts("eviction")
       else if unassumedEviction is present then [notAssumed(resourceOf[unassumedEviction.signal], "eviction")]
       else if unrankedEviction is present then [withoutFigures(resourceOf[unrankedEviction.signal], "eviction")]
+      else if pod.nameOnNode in tiedVictims
+      then [Unknown(part: "eviction", input: "summary", reason: "ranks " + join(tiedVictims, " and ") + " the same, so either may go first")]
       else if pod.underPressure is absent then pod.storageDoubts
       else if summaryAfterReclaim is absent and keys of nodeReclaim is not empty
       then [Unknown(part: "eviction", input: "summaryAfterReclaim", reason: "is missing: the kubelet first deletes unused containers and images, which may be enough")]
       else if (count of eviction in evictions where eviction.pod = pod.nameOnNode) < size(candidates)
       then [Unknown(part: "eviction", input: "summary", reason: "crosses several thresholds, and the kubelet picks one at random")]
       else []
+  rivalsOf:
+    about: The Pods that the kubelet can evict and that rank like a Pod, including itself.
+    given: {victim: Ranked}
+    is: list of place for place in ranked where place.signal = victim.signal and not place.pod.isProtected and decidingKey(victim, place) = "none"
   unrankedEviction:
     about: An eviction for a resource for which no Pod has a figure.
     is: first eviction in evictions where resourceOf[eviction.signal] in unmeasuredResources

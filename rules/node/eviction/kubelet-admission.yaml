@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: kubelet-admission
-version: 0.2.0
+version: 0.3.0
 about: Which Pods the kubelet admits while the node reports conditions.
 
 for each: {pod: activePods}
@@ -10,10 +10,7 @@ rules:
   source: eviction.Admit
   when: at is present and refusals is empty
   conclude:
-    admit[pod.nameOnNode]: >-
-      nodeConditions is empty or pod.isProtected
-      or ((every condition in nodeConditions where condition = "MemoryPressure")
-      and (pod.class != "BestEffort" or pod.toleratesMemoryPressure))
+    admit[pod.nameOnNode]: isAdmittedUnder(pod, nodeConditions)
   keep: last
   examples:
   - about: no condition
@@ -115,10 +112,20 @@ rules:
     silent: true
 
 define:
+  isAdmittedUnder:
+    about: Whether the kubelet admits a Pod while the node has these conditions.
+    given: {pod: Pod, conditions: list of text}
+    is: >-
+      conditions is empty or pod.isProtected
+      or ((every condition in conditions where condition = "MemoryPressure")
+      and (pod.class != "BestEffort" or pod.toleratesMemoryPressure))
   toleratesMemoryPressure:
     about: Whether a toleration matches the taint of the condition.
     given: {pod: Pod}
+    is: tolerates(pod, taintOf["MemoryPressure"])
+  tolerates:
+    about: Whether a Pod tolerates the taint of a condition. The controller of a DaemonSet adds such tolerations.
+    given: {pod: Pod, key: text}
     is: >-
-      any toleration in pod.tolerations where toleration.effect in ["", "NoSchedule"]
-      and toleration.key in ["", "node.kubernetes.io/memory-pressure"]
-      and (toleration.operator = "Exists" or (toleration.operator in ["", "Equal"] and toleration.value = ""))
+      pod.isDaemon or (any toleration in pod.tolerations where toleration.effect in ["", "NoSchedule"] and toleration.key in ["", key]
+      and (toleration.operator = "Exists" or (toleration.operator in ["", "Equal"] and toleration.value = "")))

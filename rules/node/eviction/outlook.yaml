@@ -174,17 +174,19 @@ rules:
       else localStorageCause[pod.nameOnNode] otherwise (if pod.underPressure is present then "nodePressure" else absent)
     isMeasured: pod.isActive and pod.statistics is present
     hasTotal: pod.statistics.measuredStorage is present
+    soft: if check is absent and isMeasured then (first one in reprieves where one.index = pod.position).outcome else absent
   conclude:
     outlooks: >-
-      Outlook(index: pod.position, evicted: if pod.evictionDoubts is empty then check is present else absent, check: check,
+      Outlook(index: pod.position, evicted: if pod.evictionDoubts is empty and soft is absent then check is present else absent, check: check,
       signal: if check is present then pod.underPressure.signal else absent, isProtected: pod.isProtected, isAssumed: assumptionMark,
       message: if check is present then localStorageMessage[pod.nameOnNode] otherwise pod.underPressure.message
-      else if pod.evictionDoubts is empty then pod.whyItStays else absent,
+      else if soft is present then "it is " + soft else if pod.evictionDoubts is empty then pod.whyItStays else absent,
       used: if isMeasured and hasTotal then binaryQuantity(storageOf(pod.statistics)) else absent,
       usageTerms: if isMeasured and not pod.hasAssumedUsage then usageTerms(pod) else absent,
       checks: if isMeasured and (kubeletConfig.isolation otherwise true)
       then (list of limit for limit in storageLimits(pod) where (if limit.check = "pod" then hasTotal else not pod.hasAssumedUsage)) else absent,
-      unknown: pod.evictionDoubts + (if isMeasured and check is absent and not pod.isProtected then pressureDoubts else [])
+      unknown: pod.evictionDoubts + (if soft is present then [Unknown(part: "eviction", input: "summary", reason: "crosses a soft threshold: " + soft)] else [])
+      + (if isMeasured and check is absent and not pod.isProtected then pressureDoubts else [])
       + (if pod.isActive then priorityDoubts("ranks") else if pod.isFinished then [] else [unmeasured("ranks")]))
   keep: each
   examples:
@@ -307,6 +309,46 @@ rules:
         eviction: {isProtected: false}
         storage: {used: 0, usageTerms: [], checks: [{check: pod, part: the Pod, most: 1, used: 0, left: 1, isOver: false, toChange: ""}]}
         unknown: [{part: eviction, input: "summary.pods[*].memory", reason: "is missing, so there is no order for memory"}]
+  - about: a soft threshold evicts the Pods that have to go, unless it ends
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionSoft: {pid.available: "5"}, evictionSoftGracePeriod: {pid.available: 50s}, localStorageCapacityIsolation: false}
+      measured: {rlimit: {maxpid: 9, curproc: 8}}
+      first: {}
+      second: {}
+      statistics: {process_stats: {process_count: 4}}
+      secondStatistics: {process_stats: {process_count: 3}}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {isProtected: false, message: it is evicted unless the pressure on pid.available ends within the grace period of 50s}
+        storage: {usageTerms: []}
+        unknown: [{part: eviction, input: summary, reason: "crosses a soft threshold: evicted unless the pressure on pid.available ends within the grace period of 50s"}]
+      - index: 1
+        eviction: {evicted: false, isProtected: false, message: "the kubelet does not limit local storage; the node is under pressure, so a later cycle may evict it"}
+        storage: {usageTerms: []}
+        unknown: []
+  - about: of two Pods that rank the same, either is evicted
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "5"}, localStorageCapacityIsolation: false}
+      measured: {rlimit: {maxpid: 9, curproc: 8}}
+      first: {}
+      second: {}
+      statistics: {process_stats: {process_count: 4}}
+      secondStatistics: {process_stats: {process_count: 4}}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {check: nodePressure, signal: pid.available, isProtected: false, message: "The node was low on resource: pids. Threshold quantity: 5, available: 1. "}
+        storage: {usageTerms: []}
+        unknown: [{part: eviction, input: summary, reason: "ranks web and api the same, so either may go first"}]
+      - index: 1
+        eviction: {isProtected: false}
+        storage: {usageTerms: []}
+        unknown: [{part: eviction, input: summary, reason: "ranks web and api the same, so either may go first"}]
   - about: the limit of a volume needs no total
     question: outlook
     given: {first: {spec: {volumes: [{name: v, emptyDir: {sizeLimit: 1}}]}}, statistics: {volume: [{name: v, usedBytes: 1}]}}

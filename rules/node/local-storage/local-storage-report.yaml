@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: local-storage-report
-version: 0.4.0
+version: 0.5.0
 about: >-
   The numbers behind the checks of local storage - the limit and the usage of each Pod as sums, the space that is
   left, and what to change.
@@ -243,4 +243,12 @@ define:
     given: {check: text, name: text, most: quantity, used: quantity}
     is: >-
       StorageLimit(check: check, part: name, most: most, used: used, left: most - used, isOver: used > most,
-      toChange: if used > most then message "{used - most} less in use, or a limit of at least {used}" else "")
+      toChange: if used > most then message "{roundedUp(used - most)} less in use, or a limit of at least {roundedUp(used)}" else "")
+  roundedUp:
+    about: Bytes, rounded up to whole Mi, or to whole Ki below 1Mi.
+    given: {size: quantity}
+    is: if size > 1Mi then inWhole(size, 1Mi) else inWhole(size, 1Ki)
+  inWhole:
+    about: Bytes, rounded up to a multiple of a unit. An amount too large for that stays as it is.
+    given: {size: quantity, unit: quantity}
+    is: if size > 1Ei then size else binaryQuantity(whole(amount(size) / amount(unit) otherwise 0) * value(unit))

@@ -28,7 +28,15 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         ("--steps", "for simulate: observations, each with `at` (such as 30s) and `summary`"),
     ):
         parser.add_argument(name, metavar="FILE", type=options.text, help=f"{what}; - for standard input")
-    parser.add_argument("--signal", metavar="SIGNAL", type=options.text, help="only the ranking for this signal")
+    parser.add_argument(
+        "--signal",
+        metavar="SIGNAL",
+        type=options.text,
+        help="explain every place in the eviction order for this signal",
+    )
+    parser.add_argument(
+        "-v", "--verbose", action="store_true", help="also show the tables of all Pods, containers and signals"
+    )
     parser.add_argument(
         "--layout",
         choices=tuple(options.LAYOUTS),
@@ -41,7 +49,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 COMMAND: Final = Command(
     "node",
-    "report on a node: storage limits, evictions, room",
+    "report on a node: pressure, evictions, room",
     add_arguments,
     (
         "podlaw node --node node.json --pods pods.json --summary summary.json",

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Final
 
 from google.protobuf.json_format import MessageToDict
 
@@ -15,6 +15,8 @@ from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.misspelt_limits import misspelt_limits
 from podlaw.messages.node_report import node_messages
 from podlaw.v1 import policy_pb2 as pb
+
+_UNDER_PRESSURE: Final = "new-pods/node-under-pressure"
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,6 +68,7 @@ def _new_pod(pod: Subject, inputs: Mapping[str, Any], surveyed: NodeSurvey, gap:
     on_node = node_messages(surveyed)[0] or pb.PodOnNode()
     admission = surveyed.admission
     remarks = [finding.summary for finding in admission.findings] if admission else []
+    remarks += (finding.summary for finding in on_node.findings if finding.name == _UNDER_PRESSURE)
     if pod.owner is not None and pod.owner.wanted > 1:
         remarks.append(f"the figures below are for one of its {pod.owner.wanted} Pods")
     is_rejected = admission is not None and not admission.allowed

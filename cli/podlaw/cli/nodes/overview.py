@@ -10,6 +10,7 @@ OF_PODS: Final = ("totals", "oomScore", "cgroup")
 
 _OF_NODE: Final = (
     "nodeConditions",
+    "conditionsOfNode",
     "configError",
     "filledIn",
     "thresholds",

@@ -1,20 +1,19 @@
 """Formats the report on a node as text."""
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, Final
 
+from podlaw.cli.nodes.cause_text import Causes
 from podlaw.cli.nodes.new_pods import NewPod
-from podlaw.cli.nodes.text import eviction_text, table, wrapped
+from podlaw.cli.nodes.outcomes import RECLAIMING, TIE_NOTE, order_of, outcome
+from podlaw.cli.nodes.text import IN_BYTES, eviction_text, pod_name, size, table, wrapped
 from podlaw.cli.output.style import Style
-from podlaw.engine.values.quantity import parse
 from podlaw.manifests.names import counted
 from podlaw.v1 import policy_pb2 as pb
 
-_UNITS: Final = ("", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei")
-_OUTCOMES: Final = {pb.DECISION_YES: "evicted", pb.DECISION_NO: "stays"}
 _EVICTION_PARTS: Final = {"eviction": "eviction", "nodePressure": "node pressure", "ranks": "a rank"}
-_IN_BYTES: Final = ("memory", "ephemeral-storage")
+_NOTES: Final = 3
 _OPTIONAL_FILES: Final = {
     "memory.high": "memory_high_bytes",
     "memory.low": "memory_low_bytes",
@@ -22,19 +21,30 @@ _OPTIONAL_FILES: Final = {
 }
 
 
-def report_text(overview: Mapping[str, Any], report: pb.NodeReport, new_pods: Sequence[NewPod], style: Style) -> str:
-    """Return the report as paragraphs."""
-    finished = {pod["name"] for pod in overview["pods"] if pod.get("isFinished")}
-    running = [pod for pod in report.pods if _name(pod) not in finished]
-    paragraphs = [
-        _heading(overview, report),
-        _pods(report.pods, finished, style),
-        _containers(running, style),
-        _ranks(running, overview["rankings"], style),
-        _reasons(running, next(iter(overview["rankings"]), "")),
-        *(_storage(pod) for pod in running),
-        *(_new_pod(pod, style) for pod in new_pods),
-    ]
+def report_text(  # noqa: PLR0913 - the first four were released
+    overview: Mapping[str, Any],
+    report: pb.NodeReport,
+    new_pods: Sequence[NewPod],
+    style: Style,
+    *,
+    signal: str = "",
+    is_verbose: bool = True,
+) -> str:
+    """Return the report as paragraphs: the cause first, and the next step last.
+
+    The tables of all Pods are left out unless ``is_verbose``, or the node has no measurements that could name a cause.
+    """
+    arrivals = [_new_pod(pod, style) for pod in new_pods]
+    if not report.pressures:
+        first = next(iter(overview["rankings"]), "")
+        paragraphs = [_reported(overview), *_tables(overview, report, first, style), *arrivals, _measure(overview)]
+    else:
+        causes = Causes(overview, report, signal, style)
+        is_about_new_pods = bool(new_pods) and causes.is_calm and not signal
+        details = _tables(overview, report, "", style) if is_verbose else [_notes(overview, report, causes)]
+        order = [] if is_about_new_pods else [causes.order()]
+        steps = [] if is_about_new_pods else [causes.next_steps()]
+        paragraphs = [*causes.causes(), *order, *details, *arrivals, *steps]
     return "\n".join(filter(None, (wrapped(lines, style) for lines in paragraphs)))
 
 
@@ -46,54 +56,104 @@ def remarks(overview: Mapping[str, Any], report: pb.NodeReport) -> Iterator[str]
         yield f"may be evicted for {eviction_text(eviction)}"
     for finding in report.findings:
         yield f"warning: {finding.summary}"
-    for pod in report.pods:
-        yield from (f"warning: {_name(pod)}: {finding.summary}" for finding in pod.findings if finding.rule.house)
-    doubts = (doubt for pod in report.pods for doubt in pod.unknown if doubt.part in _EVICTION_PARTS)
-    for (part, cause), count in Counter((doubt.part, f"{doubt.input} {doubt.reason}") for doubt in doubts).items():
+    yield from _doubts(report, _EVICTION_PARTS)
+    yield from _unanswered(overview)
+
+
+def status_line(overview: Mapping[str, Any]) -> str:
+    """Return the Kubernetes version and the conditions of the node."""
+    conditions = sorted({*overview.get("nodeConditions", ()), *overview.get("conditionsOfNode", ())})
+    none = "none" if "nodeConditions" in overview else "unknown"
+    return f"Kubernetes {overview['kubernetes']}; conditions: {', '.join(conditions) or none}"
+
+
+def _tables(overview: Mapping[str, Any], report: pb.NodeReport, signal: str, style: Style) -> list[Iterator[str]]:
+    """Return the paragraphs about all Pods; they explain the order for ``signal``, if there is one."""
+    ended = {pod["name"]: pod.get("evictedWith") for pod in overview["pods"] if pod.get("isFinished")}
+    running = [pod for pod in report.pods if pod_name(pod) not in ended]
+    return [
+        _heading(overview, report),
+        _pods(report, ended, style),
+        (f"  {name} was evicted: {message}" for name, message in ended.items() if message is not None),
+        _containers(running, style),
+        (f"  {pod_name(pod)}: {remark.text}" for pod in running for remark in pod.remarks),
+        _ranks(running, overview["rankings"], style),
+        _reasons(running, signal),
+        *(_storage(pod) for pod in running),
+    ]
+
+
+def _doubts(report: pb.NodeReport, parts: Collection[str]) -> Iterator[str]:
+    """Yield what is unknown about Pods. The result of deleting images is no input that could be added."""
+    is_reclaiming = any(pressure.state == RECLAIMING for pressure in report.pressures)
+    doubts = (
+        (doubt.part, f"{doubt.input} {doubt.reason}")
+        for pod in report.pods
+        for doubt in pod.unknown
+        if doubt.part in parts and not (is_reclaiming and doubt.input == "node.summaryAfterReclaim")
+    )
+    for (part, cause), count in Counter(doubts).items():
         yield f"{_EVICTION_PARTS[part]} is unknown for {counted(count, 'Pod')}: {cause}"
+
+
+def _unanswered(overview: Mapping[str, Any]) -> Iterator[str]:
     for gap in overview["refused"]:
         about = f" of {gap['about']}" if gap["about"] else ""
         yield f"not answered: {gap['question']}{about}: {'; '.join(gap['because'])}"
 
 
-def status_line(overview: Mapping[str, Any]) -> str:
-    """Return the Kubernetes version and the conditions of the node."""
-    conditions = ", ".join(overview.get("nodeConditions", ["unknown"])) or "none"
-    return f"Kubernetes {overview['kubernetes']}; conditions: {conditions}"
+def _notes(overview: Mapping[str, Any], report: pb.NodeReport, causes: Causes) -> Iterator[str]:
+    """Yield what the cause rests on, and the first gaps in the input."""
+    assumed = any(pressure.is_assumed for pressure in report.pressures)
+    if assumed:
+        yield "Assumed: the kubelet's default thresholds. --kubelet-config sets the real ones."
+    unmeasured = [pod for pod in report.pods if any(doubt.input == "node.summary.pods" for doubt in pod.unknown)]
+    if unmeasured:
+        yield f"Without statistics, and so first in the order: {counted(len(unmeasured), 'Pod')}."
+    parts = [
+        "nodePressure",
+        *(["eviction"] if causes.is_calm and not unmeasured else []),
+        *([] if causes.has_order else ["ranks"]),
+    ]
+    warnings = (f"warning: {finding.summary}" for finding in report.findings if finding.name != "statistics/missing")
+    gaps = [*_unanswered(overview), *_doubts(report, parts), *warnings]
+    yield from gaps[:_NOTES]
+    more = f"{counted(len(gaps) - _NOTES, 'more warning')} and " if len(gaps) > _NOTES else ""
+    yield f"{status_line(overview)}. -v shows {more}all Pods."
+
+
+def _reported(overview: Mapping[str, Any]) -> Iterator[str]:
+    if conditions := overview.get("conditionsOfNode"):
+        yield f"Node {overview['node']} reports {' and '.join(conditions)}."
+
+
+def _measure(overview: Mapping[str, Any]) -> Iterator[str]:
+    if overview.get("conditionsOfNode") and not overview.get("configError"):
+        yield "Next: To see who uses the node, pass the kubelet's /stats/summary with --summary."
 
 
 def _heading(overview: Mapping[str, Any], report: pb.NodeReport) -> Iterator[str]:
     yield f"node {overview['node'] or '(without a name)'}, {status_line(overview)}"
     if overview.get("filledIn"):
-        yield f"  defaults of the kubelet: {_amounts(overview['filledIn'])}"
+        yield f"  assumed settings, the defaults of the kubelet: {_amounts(overview['filledIn'])}"
     yield from (f"  {remark}" for remark in remarks(overview, report))
-
-
-def _name(pod: pb.PodOnNode) -> str:
-    return "/".join(filter(None, (pod.object.namespace, pod.object.name))) or pod.about
 
 
 def _amounts(amounts: Mapping[str, str]) -> str:
     return ", ".join(f"{name} {amount}" for name, amount in sorted(amounts.items())) or "-"
 
 
-def _size(amount: str | int) -> str:
-    """Return bytes in the largest unit that fits, with at most one decimal."""
-    count = int(parse(amount).exact) if isinstance(amount, str) else amount
-    power = max(count.bit_length() - 1, 0) // 10
-    if power >= len(_UNITS):
-        return str(amount)
-    return f"{count / 1024**power:.1f}".removesuffix(".0") + _UNITS[power]
-
-
-def _pods(pods: Sequence[pb.PodOnNode], finished: set[str], style: Style) -> Iterator[str]:
+def _pods(report: pb.NodeReport, ended: Mapping[str, str | None], style: Style) -> Iterator[str]:
     rows = [("pod", "outcome", "QoS class", "requests", "local storage")]
-    for pod in pods:
-        outcome = "finished" if _name(pod) in finished else _OUTCOMES.get(pod.eviction.evicted, "unknown")
-        budget = f" of {pod.storage.budget}" if pod.storage.budget else ", no limit"
-        storage = f"{_size(pod.storage.used) if pod.storage.used else '?'}{budget}"
-        rows.append((_name(pod), outcome, pod.qos.qos_class or "-", _amounts(pod.requests), storage))
-    if pods:
+    for pod in report.pods:
+        name = pod_name(pod)
+        if name in ended:
+            state, storage = "finished" if ended[name] is None else "was evicted", "-"
+        else:
+            budget = f" of {pod.storage.budget}" if pod.storage.budget else ", no limit"
+            state, storage = outcome(pod, report), f"{size(pod.storage.used) if pod.storage.used else '?'}{budget}"
+        rows.append((name, state, pod.qos.qos_class or "-", _amounts(pod.requests), storage))
+    if report.pods:
         yield from table(rows, style)
 
 
@@ -110,10 +170,10 @@ def _containers(pods: Sequence[pb.PodOnNode], style: Style, *, name_pods: bool =
         cgroup = container.cgroup
         rows.append(
             [
-                f"{_name(pod)} {container.name}" if name_pods else container.name,
+                f"{pod_name(pod)} {container.name}" if name_pods else container.name,
                 str(container.oom_score_adj) if container.HasField("oom_score_adj") else "unknown",
                 *(str(value or "unknown") for value in (cgroup.cpu_weight, cgroup.cpu_max, cgroup.memory_max)),
-                *(_size(count) if (count := getattr(cgroup, field)) else "-" for field in optional.values()),
+                *(size(count) if (count := getattr(cgroup, field)) else "-" for field in optional.values()),
             ]
         )
     if containers:
@@ -124,22 +184,27 @@ def _ranks(pods: Sequence[pb.PodOnNode], rankings: Mapping[str, Any], style: Sty
     """Yield the ranks of Pods by signal; signals with the same ranking share a column."""
     if not any(pod.ranks for pod in pods):
         return
-    ranks = [{rank.signal: str(rank.rank) for rank in pod.ranks} for pod in pods]
+    orders = {signal: order for signal in rankings if (order := order_of(pods, signal))}
     columns: dict[tuple[str, ...], list[str]] = {}
-    for signal in rankings:
-        if any(signal in by_signal for by_signal in ranks):
-            columns.setdefault(tuple(by_signal.get(signal, "-") for by_signal in ranks), []).append(signal)
+    for signal, order in orders.items():
+        labels = {place.pod.about or pod_name(place.pod): place.label.removesuffix(".") for place in order}
+        columns.setdefault(tuple(labels.get(pod.about or pod_name(pod), "-") for pod in pods), []).append(signal)
     marks = [f"[{number + 1}]" for number in range(len(columns))]
-    yield from table([("eviction rank", *marks), *zip(map(_name, pods), *columns, strict=True)], style)
+    yield from table([("eviction rank", *marks), *zip(map(pod_name, pods), *columns, strict=True)], style)
     for mark, signals in zip(marks, columns.values(), strict=True):
-        yield f"  {mark} {', '.join(signals)}; evicted first: {rankings[signals[0]].get('evicted') or 'none'}"
+        first = rankings[signals[0]].get("evicted") or "none"
+        evictable = [place for place in orders[signals[0]] if not place.pod.eviction.is_protected]
+        if len(tied := [place.pod.object.name for place in evictable if place.number == evictable[0].number]) > 1:
+            first = f"one of {', '.join(tied)}"
+        yield f"  {mark} {', '.join(signals)}; evicted first: {first}"
+    if any(place.is_tied for order in orders.values() for place in order):
+        yield f"  {TIE_NOTE}"
 
 
 def _reasons(pods: Sequence[pb.PodOnNode], signal: str) -> Iterator[str]:
-    places = sorted((rank.rank, _name(pod), rank.reason) for pod in pods for rank in pod.ranks if rank.signal == signal)
-    if places:
+    if places := order_of(pods, signal):
         yield f"eviction order for {signal} (--signal explains another):"
-    yield from (f"  {rank}. {name} {reason}" for rank, name, reason in places)
+    yield from (f"  {place.label} {pod_name(place.pod)} {place.rank.reason}" for place in places)
 
 
 def _storage(pod: pb.PodOnNode) -> Iterator[str]:
@@ -147,24 +212,24 @@ def _storage(pod: pb.PodOnNode) -> Iterator[str]:
     storage = pod.storage
     if pod.eviction.evicted != pb.DECISION_YES or pod.eviction.signal:
         return
-    yield f"{_name(pod)}: {pod.eviction.message}"
+    yield f"{pod_name(pod)}: {pod.eviction.message}"
     yield f"  limit {storage.budget or 'none'}:"
     yield from _terms(storage.budget_terms)
-    yield f"  uses {_size(storage.used) if storage.used else 'an unknown amount'}:"
+    yield f"  uses {size(storage.used) if storage.used else 'an unknown amount'}:"
     yield from _terms(storage.usage_terms)
     for check in storage.checks:
         change = f", too much. Needed: {check.to_change}" if check.is_over else ""
-        yield f"  {check.part} uses {_size(check.used)} of {check.limit}{change}"
+        yield f"  {check.part} uses {size(check.used)} of {check.limit}{change}"
 
 
 def _terms(terms: Sequence[pb.StorageTerm]) -> Iterator[str]:
     for term in terms:
-        yield f"    {term.part}: {_size(term.amount)} ({'' if term.is_counted else 'not counted, '}{term.reason})"
+        yield f"    {term.part}: {size(term.amount)} ({'' if term.is_counted else 'not counted, '}{term.reason})"
 
 
 def _room(row: pb.ResourceFit) -> list[str]:
     amounts = (row.requested, row.used, row.allocatable, row.free)
-    return [row.resource, *(map(_size, amounts) if row.resource in _IN_BYTES else amounts)]
+    return [row.resource, *(map(size, amounts) if row.resource in IN_BYTES else amounts)]
 
 
 def _new_pod(new_pod: NewPod, style: Style) -> Iterator[str]:
@@ -178,8 +243,9 @@ def _new_pod(new_pod: NewPod, style: Style) -> Iterator[str]:
     if pod.qos.reason:
         yield f"  QoS class {pod.qos.qos_class}, in cgroup {pod.qos.cgroup_tier}: {pod.qos.reason}"
     yield from _containers([pod], style, name_pods=False)
-    for volume, size in sorted(pod.memory_volumes.items()):
-        yield f"  volume {volume} holds {size} in memory"
+    for volume, held in sorted(pod.memory_volumes.items()):
+        yield f"  volume {volume} holds {held} in memory"
+    yield from (f"  {remark.text}" for remark in pod.remarks)
     if pod.storage.budget:
         yield f"  local storage of the whole Pod, at most {pod.storage.budget}:"
         yield from _terms(pod.storage.budget_terms)

@@ -1,0 +1,80 @@
+"""Puts the eviction order of a node, and what happens to each Pod, into a few words."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from podlaw.cli.nodes.text import pod_name
+from podlaw.v1 import policy_pb2 as pb
+
+NO_PRESSURE: Final = "none"
+EVICTING: Final = "evicting"
+RECLAIMING: Final = "reclaiming"
+TIE_NOTE: Final = "= a tie: any of these Pods can be the next"
+
+_WHEN_NEEDED: Final = {
+    EVICTING: "evicted next",
+    RECLAIMING: "likely evicted",
+    "waiting": "evicted after grace",
+}
+"""What happens to a Pod that has to go, by the state of the pressure; the most urgent state is first."""
+
+_STATES: Final = (*_WHEN_NEEDED, "reported", NO_PRESSURE)
+_NO_CRITERION: Final = "none"
+
+
+@dataclass(frozen=True, slots=True)
+class Place:
+    """A Pod in an eviction order. Pods that rank the same have the same ``number``."""
+
+    pod: pb.PodOnNode
+    rank: pb.EvictionRank
+    number: int
+    is_tied: bool
+
+    @property
+    def label(self) -> str:
+        """The number, marked if other Pods share it."""
+        return f"{self.number}{'=' if self.is_tied else '.'}"
+
+
+def order_of(pods: Sequence[pb.PodOnNode], signal: str) -> list[Place]:
+    """Return the Pods in the order of their eviction for a signal."""
+    ranked = [(pod, rank) for pod in pods for rank in pod.ranks if rank.signal == signal]
+    ranked.sort(key=lambda pair: pair[1].rank)
+    places: list[Place] = []
+    follows_tie = False
+    for pod, rank in ranked:
+        ties_with_next = rank.criterion == _NO_CRITERION and rank.rank < rank.pod_count
+        places.append(Place(pod, rank, places[-1].number if follows_tie else rank.rank, follows_tie or ties_with_next))
+        follows_tie = ties_with_next
+    return places
+
+
+def by_urgency(report: pb.NodeReport) -> list[pb.Pressure]:
+    """Return the pressures by their state; those without one by the share that is left above their threshold."""
+
+    def key(pressure: pb.Pressure) -> tuple[int, bool, float]:
+        state = _STATES.index(pressure.state) if pressure.state in _STATES else 0
+        room = (pressure.available - pressure.threshold) / max(pressure.capacity, 1)
+        return state, not pressure.HasField("threshold"), room if pressure.state == NO_PRESSURE else 0
+
+    return sorted(report.pressures, key=key)
+
+
+def outcome(pod: pb.PodOnNode, report: pb.NodeReport) -> str:
+    """Return what the kubelet does with a running Pod."""
+    if pod.eviction.evicted == pb.DECISION_YES:
+        return "evicted"
+    if pod.eviction.is_protected:
+        return "protected"
+    crossed = [pressure for pressure in by_urgency(report) if pressure.state in _WHEN_NEEDED]
+    for pressure in crossed:
+        if any(consumer.is_needed and consumer.pod == pod_name(pod) for consumer in pressure.pods):
+            is_tied = any(
+                place.is_tied and place.pod.about == pod.about for place in order_of(report.pods, pressure.signal)
+            )
+            return "may be evicted" if is_tied and pressure.state == EVICTING else _WHEN_NEEDED[pressure.state]
+    if pod.eviction.evicted != pb.DECISION_NO:
+        return "unknown"
+    return "at risk" if crossed or report.conditions else "stays"

@@ -1,0 +1,114 @@
+# yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: new-pods
+version: 0.1.0
+about: >-
+  A node under pressure keeps new Pods away twice - the kubelet rejects them, and the scheduler avoids the taints of the
+  conditions. A condition counts if the Node reports it, or the summary causes it.
+
+tables:
+  taintOf:
+    about: The taint that the control plane sets for a condition.
+    by: [condition]
+    gives: text
+    rows:
+      DiskPressure: node.kubernetes.io/disk-pressure
+      MemoryPressure: node.kubernetes.io/memory-pressure
+      PIDPressure: node.kubernetes.io/pid-pressure
+    otherwise: ""
+
+rules:
+- name: conditions of the Node
+  source: nodestatus.MemoryPressureCondition, DiskPressureCondition, PIDPressureCondition
+  when: reportedConditions is not empty
+  conclude: {conditionsOfNode: reportedConditions}
+  examples:
+  - {question: newPod, given: {first: {}, node.status: {conditions: [{type: DiskPressure, status: "True"}]}}, concludes: {conditionsOfNode: [DiskPressure]}}
+  - {question: newPod, given: {first: {}, node: {}}, silent: true}
+
+- name: Pod that runs
+  about: The summary shows that the kubelet has admitted it, even if it is not listed among the Pods of the node.
+  source: podlaw
+  for each: {pod: 'nodePods where pod.presence = "new"'}
+  when: pod.summaryEntry is present
+  choose: pod.name
+  into: alreadyAdmitted
+  examples:
+  - {question: newPod, given: {first: {podlaw: {presence: new}}, statistics: {}, node: {}}, concludes: {}}
+  - {question: newPod, given: {first: {podlaw: {presence: new}}, second: {}, summary: {pods: [{podRef: {uid: api}}]}, node: {}}, silent: true}
+
+- name: obstacle
+  about: Only the plugin PodTolerationRestriction, which is off by default, lets all but BestEffort Pods tolerate memory pressure.
+  source: eviction.Admit, tainttoleration.Filter
+  for each: {pod: 'nodePods where pod.presence = "new" and pod.phase in ["", "Pending"]'}
+  let:
+    conditions: sorted(distinct(nodeConditions + reportedConditions))
+    taint: first key in pressureTaints where not tolerates(pod, key)
+  when: alreadyAdmitted is empty
+  first:
+  - when: not isAdmittedUnder(pod, conditions)
+    conclude: {obstacle: 'Obstacle(reason: "The node had condition: [" + join(conditions, " ") + "]", by: "kubelet", cause: join(conditions, " and "))'}
+    keep: first
+  - when: taint is present and pod.boundNode is empty
+    conclude: {obstacle: 'Obstacle(reason: "node(s) had untolerated taint(s)", by: "scheduler", cause: taint)'}
+    keep: first
+  examples:
+  - question: newPod
+    given: {first: {podlaw: {presence: new}}, node.status: {conditions: [{type: MemoryPressure, status: "True"}]}}
+    concludes: {obstacle: {reason: "The node had condition: [MemoryPressure]", by: kubelet, cause: MemoryPressure}}
+  - question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "5"}}
+      measured: {rlimit: {maxpid: 9, curproc: 8}}
+      first: {podlaw: {presence: new}, status: {phase: Pending, qosClass: Guaranteed}}
+      node.status: {conditions: [{type: DiskPressure, status: "True"}, {type: PIDPressure, status: "True"}]}
+    concludes: {obstacle: {reason: "The node had condition: [DiskPressure PIDPressure]", by: kubelet, cause: DiskPressure and PIDPressure}}
+  - question: newPod
+    given: {first: {podlaw: {presence: new}}, node.spec: {taints: [{key: gpu, effect: NoSchedule}, {key: node.kubernetes.io/disk-pressure, effect: NoSchedule}]}}
+    concludes: {obstacle: {reason: node(s) had untolerated taint(s), by: scheduler, cause: node.kubernetes.io/disk-pressure}}
+  - question: newPod
+    given: {first: {podlaw: {presence: new}, spec: {nodeName: a}}, node.spec: {taints: [{key: node.kubernetes.io/disk-pressure, effect: NoSchedule}]}}
+    silent: true
+  - question: newPod
+    given: {first: {podlaw: {presence: new}}, node.spec: {taints: [{key: node.kubernetes.io/disk-pressure, effect: PreferNoSchedule}]}}
+    silent: true
+  - question: newPod
+    given: {first: {podlaw: {presence: new}}, statistics: {}, node.status: {conditions: [{type: DiskPressure, status: "True"}]}}
+    silent: true
+  - about: the controller of a DaemonSet adds tolerations
+    question: newPod
+    given:
+      first: {podlaw: {presence: new, isDaemon: true}}
+      node.spec: {taints: [{key: node.kubernetes.io/memory-pressure, effect: NoSchedule}]}
+      node.status: {conditions: [{type: MemoryPressure, status: "True"}]}
+    silent: true
+  - question: newPod
+    given: {first: {podlaw: {presence: new}, status: {phase: Running}}, second: {}, node.status: {conditions: [{type: DiskPressure, status: "True"}]}}
+    silent: true
+  - question: newPod
+    given: {first: {podlaw: {presence: new}}, node.status: {conditions: [{type: DiskPressure, status: "False"}, {type: Ready, status: "True"}]}}
+    silent: true
+
+- name: node under pressure
+  source: eviction.Admit, tainttoleration.Filter
+  for each: {pod: 'nodePods where pod.presence = "new"'}
+  when: obstacle is present
+  warn: "{obstacle.reason}"
+  explain:
+    summary: >-
+      (if obstacle.by = "kubelet" then message "the kubelet rejects the Pod while the node has {obstacle.cause}"
+      else message "the scheduler avoids the node while it has the taint {obstacle.cause}")
+      + ": end the pressure, or use another node"
+    subject: pod.name
+  examples:
+  - question: newPod
+    given: {first: {podlaw: {presence: new}}, second: {}, node.status: {conditions: [{type: MemoryPressure, status: "True"}]}}
+    warns: ["The node had condition: [MemoryPressure]"]
+  - {question: newPod, given: {first: {podlaw: {presence: new}}, node: {}}, silent: true}
+
+define:
+  pressureTaints:
+    about: The taints of the Node that stand for a condition of pressure.
+    is: >-
+      list of taintOf[name] for name in conditionNames
+      where node is present and (any taint in node.taints where taint.key = taintOf[name] and taint.effect = "NoSchedule")
