@@ -14,7 +14,7 @@ COMPILE := $(BIN)/pip-compile --quiet --generate-hashes --no-emit-index-url --no
 # durable_rules calls a function that Python 3.13 no longer has under this name.
 RENAMED := CPPFLAGS="$${CPPFLAGS:-} -DPyEval_CallObject=PyObject_CallObject"
 
-.PHONY: install example test test-all test-long test-install test-cluster namespaces test-repositories test-page test-clients test-image test-ray lint types check bench mutate second-opinion fuzz record differential triples proto picture pictures wheel image lock clean
+.PHONY: install example test test-all test-long test-install test-cluster test-kubelet namespaces test-repositories test-page test-clients test-image test-ray lint types check bench mutate second-opinion fuzz record differential triples proto picture pictures wheel image lock clean
 
 install: $(READY)
 
@@ -44,7 +44,7 @@ test-long: install
 	timeout 6m $(MAKE) second-opinion COUNT=5000 SECONDS=120
 	timeout 20m $(MAKE) differential COUNT=4000 SECONDS=300 MINORS=1.35,1.37
 	timeout 5m $(MAKE) triples COUNT=800 MINORS=1.35,1.37
-	timeout 20m $(PYTEST) -m "long and not cluster and not browser and not clients and not ray and not wheel"
+	timeout 20m $(PYTEST) -m "long and not kubelet and not cluster and not browser and not clients and not ray and not wheel"
 
 # Tests with a real API server. It needs Go. It also needs micromamba, unless PODLAW_API_SERVER names a folder with
 # the programs of Kubernetes, and PODLAW_POLICY_ENGINES one with opa and kyverno.
@@ -53,6 +53,11 @@ test-cluster: install
 		engines="$${PODLAW_POLICY_ENGINES:-$$(scripts/conda_forge.sh opa=1.17.0 kyverno-cli=1.17.1)}" && \
 		PODLAW_API_SERVER="$$programs" PODLAW_POLICY_ENGINES="$$engines" \
 		timeout 20m $(BIN)/python -m pytest -m cluster tests/cluster tests/webhook tests/integrations
+
+# Tests with a real kubelet in a QEMU guest: see tests/kubelet/README.md. PART=short leaves out the long ones.
+test-kubelet: install
+	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && PODLAW_API_SERVER="$$programs" \
+		timeout 60m $(BIN)/python -m pytest -m "kubelet$(if $(filter short,$(PART)), and not long)" tests/kubelet
 
 # Tests with the real Helm and Kustomize.
 test-repositories: install

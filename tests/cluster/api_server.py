@@ -25,7 +25,7 @@ from tests.serving import wait_until
 PROGRAMS = "PODLAW_API_SERVER"
 """The environment variable with the folder of the programs; ``make test-cluster`` sets it."""
 
-_SECONDS = 1200
+SECONDS = 1200
 """How long a server lives at most. It also ends with the process that started it."""
 
 
@@ -56,10 +56,10 @@ class ApiServer:
 
 
 @contextmanager
-def api_server(folder: Path, *flags: str) -> Iterator[ApiServer]:
+def api_server(folder: Path, *flags: str, seconds: int = SECONDS) -> Iterator[ApiServer]:
     """Start a server that keeps its files and logs in a folder; later flags replace earlier ones."""
     programs = Path(os.environ[PROGRAMS])
-    etcd, peers, port = _free_ports(3)
+    etcd, peers, port = free_ports(3)
     authority, token = trustme.CA(), secrets.token_hex(16)
     key, certificate = folder / "server.key", folder / "server.crt"
     issued = authority.issue_cert("127.0.0.1")
@@ -93,12 +93,12 @@ def api_server(folder: Path, *flags: str) -> Iterator[ApiServer]:
     ]
     with ExitStack() as processes:
         for program, options in (("etcd", store), ("kube-apiserver", serve)):
-            processes.enter_context(running(programs / program, options, folder / f"{program}.log"))
+            processes.enter_context(running(programs / program, options, folder / f"{program}.log", seconds))
         wait_until(lambda: server.kubectl("get", "--raw", "/readyz").returncode == 0)
         yield server
 
 
-def _free_ports(count: int) -> list[int]:
+def free_ports(count: int) -> list[int]:
     with ExitStack() as held:
         sockets = [held.enter_context(socket.create_server(("127.0.0.1", 0))) for _ in range(count)]
         return [one.getsockname()[1] for one in sockets]
@@ -117,9 +117,9 @@ def _kubeconfig(port: int, token: str, authority: bytes) -> dict[str, Any]:
 
 
 @contextmanager
-def running(program: Path, options: list[str], log: Path) -> Iterator[None]:
+def running(program: Path, options: list[str], log: Path, seconds: int = SECONDS) -> Iterator[None]:
     """Run a program until the end of the block, of this process or of its time."""
-    command = ["setpriv", "--pdeathsig", "TERM", "timeout", "--kill-after=10", str(_SECONDS), program, *options]
+    command = ["setpriv", "--pdeathsig", "TERM", "timeout", "--kill-after=10", str(seconds), program, *options]
     environment = {**os.environ, "GOGC": "400"}  # less garbage collection
     with log.open("wb") as file, subprocess.Popen(command, stdout=file, stderr=file, env=environment) as process:
         try:

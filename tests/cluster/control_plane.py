@@ -21,7 +21,7 @@ from typing import Any
 
 import urllib3
 
-from tests.cluster.api_server import ApiServer, api_server, running
+from tests.cluster.api_server import SECONDS, ApiServer, api_server, running
 from tests.serving import wait_until
 
 KEEP_STATUS = "tests.podlaw/keep-status"
@@ -58,26 +58,29 @@ class ControlPlane(ApiServer):
 
 
 @contextmanager
-def control_plane(folder: Path, *flags: str, scheduler: bool = False) -> Iterator[ControlPlane]:
+def control_plane(
+    folder: Path, *flags: str, scheduler: bool = False, has_kubelet: bool = False, seconds: int = SECONDS
+) -> Iterator[ControlPlane]:
     """Start a control plane that keeps its files and logs in a folder; the flags are those of the API server.
 
     With a scheduler, only Pods that have a node become ready. Nodes are objects that the test creates.
+    If the test has a real kubelet, nothing stands in for it.
     """
     defaults = ("--disable-admission-plugins=TaintNodesByCondition", "--service-cluster-ip-range=10.96.0.0/16")
     with ExitStack() as stack:
-        server = stack.enter_context(api_server(folder, *defaults, *flags))
+        server = stack.enter_context(api_server(folder, *defaults, *flags, seconds=seconds))
         connections = stack.enter_context(_connections(server))
         cluster = ControlPlane(server.programs, server.kubeconfig, server.port, server.authority, connections)
         common = [f"--kubeconfig={server.kubeconfig}", "--secure-port=0", "--leader-elect=false"]
         common += ["--kube-api-qps=1000", "--kube-api-burst=1000"]
         programs = {"kube-controller-manager": [*common, f"--controllers={_CONTROLLERS}"]}
         for name, options in (programs | ({"kube-scheduler": common} if scheduler else {})).items():
-            stack.enter_context(running(server.programs / name, options, folder / f"{name}.log"))
+            stack.enter_context(running(server.programs / name, options, folder / f"{name}.log", seconds))
         wait_until(lambda: cluster.items("/api/v1/namespaces/default/serviceaccounts"))
-        stopped = Event()
-        kubelet = stack.enter_context(ThreadPoolExecutor(1)).submit(_kubelet, cluster, stopped, needs_node=scheduler)
-        stack.callback(kubelet.result)
-        stack.callback(stopped.set)
+        if not has_kubelet:
+            stopped, threads = Event(), stack.enter_context(ThreadPoolExecutor(1))
+            stack.callback(threads.submit(_kubelet, cluster, stopped, needs_node=scheduler).result)
+            stack.callback(stopped.set)
         yield cluster
 
 

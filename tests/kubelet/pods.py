@@ -1,0 +1,104 @@
+"""Builds the objects for the guest, which has one processor, 2Gi of memory and 1Gi of disk."""
+
+from tests.cli.situations import manifest
+
+_RESOURCES = {"cpu": "cpu", "mem": "memory", "disk": "ephemeral-storage"}
+IN_MEMORY = {"medium": "Memory"}
+WITH_DEFAULTS = "with-defaults"
+"""The namespace with a LimitRange."""
+
+LIMIT_RANGE = manifest("v1", "LimitRange", "container-defaults") | {
+    "metadata": {"name": "container-defaults", "namespace": WITH_DEFAULTS},
+    "spec": {
+        "limits": [
+            {
+                "type": "Container",
+                "defaultRequest": {"cpu": "120m", "memory": "24Mi"},
+                "default": {"cpu": "1", "memory": "32Mi"},
+                "max": {"memory": "256Mi"},
+            }
+        ]
+    },
+}
+SURROUNDINGS = [
+    manifest("v1", "Namespace", WITH_DEFAULTS),
+    LIMIT_RANGE,
+    manifest("node.k8s.io/v1", "RuntimeClass", "heavy", handler="runc", overhead={"podFixed": {"memory": "16Mi"}}),
+    manifest("scheduling.k8s.io/v1", "PriorityClass", "high", value=1000),
+]
+
+
+def resources(requests="", limits=""):
+    """Return the amounts of texts such as ``cpu=1 mem=64Mi disk=1Gi``."""
+    pairs = {"requests": requests.split(), "limits": limits.split()}
+    return {
+        side: {_RESOURCES[name]: amount for name, amount in (pair.split("=") for pair in pairs[side])}
+        for side in pairs
+        if pairs[side]
+    }
+
+
+def container(name="app", requests="", limits="", run=":", mounts=(), **more):
+    """Return a container that runs a command, creates /tmp/done and sleeps."""
+    return {
+        "name": name,
+        "image": "example.test/busybox:1",
+        "imagePullPolicy": "Never",
+        "command": ["sh", "-c", f"trap exit TERM; {run}; : >/tmp/done; sleep 100000 & wait"],
+        "resources": resources(requests, limits),
+        "volumeMounts": [{"name": volume, "mountPath": f"/{volume}"} for volume in mounts],
+        **more,
+    }
+
+
+def pod(name, *containers, namespace="default", volumes=None, **spec):
+    """Return a Pod; ``volumes`` are emptyDirs by name."""
+    spec |= {
+        "hostNetwork": True,
+        "dnsPolicy": "Default",
+        "enableServiceLinks": False,
+        "automountServiceAccountToken": False,
+        "terminationGracePeriodSeconds": 1,
+        "containers": list(containers),
+        "volumes": [{"name": volume, "emptyDir": source} for volume, source in (volumes or {}).items()],
+    }
+    return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "namespace": namespace}, "spec": spec}
+
+
+def deployment(template):
+    labels = {"app": template["metadata"]["name"]}
+    spec = {
+        "selector": {"matchLabels": labels},
+        "template": {"metadata": {"labels": labels}, "spec": template["spec"]},
+    }
+    return {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": template["metadata"], "spec": spec}
+
+
+def write(path, mebibytes):
+    return f"dd if=/dev/zero of={path} bs=1M count={mebibytes}"
+
+
+def hold(mebibytes):
+    """Keep memory: dd fills its buffer, then waits for a reader that has stopped reading."""
+    return f"mkfifo /tmp/pipe; dd if=/dev/zero of=/tmp/pipe bs={mebibytes}M count=1 & exec 3</tmp/pipe; head -c1 <&3"
+
+
+def touch(mebibytes):
+    """Use memory for a moment. The pause lets containerd start to watch for OOM kills."""
+    return f"sleep 5; dd if=/dev/zero of=/dev/null bs={mebibytes}M count=1 || exit"
+
+
+def statuses(stored):
+    return [*stored["status"].get("initContainerStatuses", []), *stored["status"].get("containerStatuses", [])]
+
+
+def is_running(stored):
+    """Whether all containers of a Pod run, and none has been restarted."""
+    found = statuses(stored)
+    return bool(found) and all("running" in status["state"] and not status["restartCount"] for status in found)
+
+
+def has_died(stored):
+    """Whether a Pod was ended, or one of its containers."""
+    has_ended = any("terminated" in status["state"] or status["restartCount"] for status in statuses(stored))
+    return has_ended or stored["status"]["phase"] == "Failed"

@@ -1,0 +1,91 @@
+"""What a real kubelet did, from the files in ``captures``: victims, order and messages, and what ``why`` says."""
+
+import json
+import os
+from functools import cache
+from pathlib import Path
+
+import pytest
+
+from podlaw.v1 import policy_pb2 as pb
+from tests.cluster.fake_cluster import PLURALS, fake_cluster
+from tests.kubelet.comparing import assert_evictions, on_node
+
+CAPTURES = Path(__file__).with_name("captures")
+DEFAULTS = {
+    "kind": "LimitRange",
+    "metadata": {"name": "container-defaults", "namespace": "telemetry-ingest"},
+    "spec": {"limits": [{"type": "Container", "default": {"memory": "512Mi"}, "max": {"memory": "768Mi"}}]},
+}
+
+
+@cache
+def capture(name):
+    return {file.stem: json.loads(file.read_text()) for file in (CAPTURES / name).glob("*.json")}
+
+
+def evictions(name):
+    events = capture(name)["events"]["items"]
+    return [(event["involvedObject"]["name"], event["message"]) for event in events if event["reason"] == "Evicted"]
+
+
+@pytest.mark.parametrize(
+    ("name", "signal"), [("memory-ranking", "memory.available"), ("disk-ranking", "nodefs.available")]
+)
+def test_the_order_and_the_messages_under_pressure(policy, name, signal):
+    assert_evictions(policy, capture(name), signal, evictions(name))
+
+
+def test_the_victims_of_the_storage_checks(policy):
+    verdicts = {name: answer.eviction for name, answer in on_node(policy, capture("storage")).items()}
+    ours = {name: verdict.message for name, verdict in verdicts.items() if verdict.evicted == pb.DECISION_YES}
+    # The capture is from before the kubelet measured the usage of one-limit.
+    assert ours == {name: message for name, message in evictions("storage") if name != "one-limit"}
+
+
+@pytest.fixture
+def why(podlaw, tmp_path, monkeypatch):
+    """Explains one Pod of a capture, after the evictions that its events report."""
+    monkeypatch.setitem(PLURALS, "Event", "events")
+
+    def run(folder, name):
+        (pod,) = (pod for pod in capture(folder)["pods"]["items"] if pod["metadata"]["name"] == name)
+        if message := dict(evictions(folder)).get(name):
+            pod = pod | {"status": pod["status"] | {"phase": "Failed", "reason": "Evicted", "message": message}}
+        events = [{"kind": "Event", **event} for event in capture(folder)["events"]["items"]]
+        with fake_cluster(tmp_path, pod, DEFAULTS, *events) as cluster:
+            monkeypatch.setenv("KUBECONFIG", str(cluster.kubeconfig))
+            ran = podlaw("why", "pods", "-n", pod["metadata"]["namespace"])
+        return ran.out
+
+    return run
+
+
+@pytest.mark.parametrize(
+    ("folder", "name"),
+    [
+        ("storage", "volume"),
+        ("storage", "potato"),
+        ("storage", "layer"),
+        ("storage", "ram-decimal"),
+        ("disk-ranking", "b"),
+        ("disk-ranking", "far-over"),
+        ("memory-ranking", "far-over"),
+        ("memory-ranking", "resized"),
+        ("memory-ranking", "c"),
+        ("soft", "a"),
+        ("oom-kills", "nothing"),
+        ("oom-kills", "ram-oom"),
+        ("oom-kills", "shared"),
+        ("oom-kills", "tiny"),
+        ("node-oom", "innocent"),
+        ("oom-then-resize", "nothing"),
+        ("oom-then-resize", "init"),
+    ],
+)
+def test_one_screen_for_each_way_to_die(why, folder, name):
+    text, file = why(folder, name), Path(__file__).with_name("golden") / f"{folder}-{name}.txt"
+    if os.environ.get("PODLAW_WRITE_GOLDEN"):
+        file.write_text(text, "utf-8")
+    assert text == file.read_text("utf-8")
+    assert len(text.splitlines()) <= 24

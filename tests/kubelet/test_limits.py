@@ -1,0 +1,169 @@
+"""Pods that die at a limit of their own. Each is then changed as ``podlaw why`` advises, and survives the same work."""
+
+import pytest
+
+from podlaw.v1 import policy_pb2 as pb
+from tests.kubelet.comparing import in_bytes, on_node
+from tests.kubelet.following import advice_for, advised, replace, run
+from tests.kubelet.pods import (
+    IN_MEMORY,
+    WITH_DEFAULTS,
+    container,
+    deployment,
+    has_died,
+    pod,
+    resources,
+    touch,
+    write,
+)
+
+pytestmark = pytest.mark.kubelet
+
+CANARY = pod("canary", container(mounts=["data"]), volumes={"data": {"sizeLimit": "1Mi"}})
+
+
+def filling(name, volume, mebibytes=8, **amounts):
+    return pod(name, container(run=write("/data/f", mebibytes), mounts=["data"], **amounts), volumes={"data": volume})
+
+
+def named(guest, name):
+    """Return the Pods of this name, or of the Deployment with it."""
+    return [one for key, one in guest.pods().items() if name in (key, one["metadata"].get("labels", {}).get("app"))]
+
+
+def first_deaths(guest, names):
+    """Wait until one Pod of each name has died. The status of an evicted one needs its reason."""
+
+    def found():
+        dead = {name: next(filter(is_over, named(guest, name)), None) for name in names}
+        return all(dead.values()) and dead
+
+    def is_over(stored):
+        return has_died(stored) and stored["status"]["phase"] == "Failed"
+
+    return guest.wait(f"{', '.join(names)} have died", found)
+
+
+def follow(guest, manifests, advice, measured):
+    """Apply the advice, and return the name of each new Pod when it has done its work."""
+    for name in (name for name in manifests if manifests[name]["kind"] == "Deployment"):
+        (command,) = advice[name]["commands"]
+        run(guest, command)
+    pods = [name for name in manifests if manifests[name]["kind"] == "Pod"]
+    replace(guest, *(advised(manifests[name], advice[name], measured.get(name)) for name in pods))
+
+    def successors():
+        revisions = guest.cluster.items("/apis/apps/v1/replicasets")
+        new = {
+            item["metadata"]["uid"]
+            for item in revisions
+            if item["metadata"]["annotations"]["deployment.kubernetes.io/revision"] == "2"
+        }
+        found = {
+            name: one["metadata"]["name"]
+            for name in manifests
+            for one in named(guest, name)
+            if name in pods or one["metadata"]["ownerReferences"][0]["uid"] in new
+        }
+        return len(found) == len(manifests) and found
+
+    names = guest.wait("the new Pods exist", successors)
+    guest.wait_for_work(*names.values())
+    return names
+
+
+def after_a_check(guest, usage):
+    """Return the state once the kubelet has measured the usage of each Pod, in Mi, and has then checked the limits."""
+
+    def measured():
+        state = guest.capture()
+        found = {entry["podRef"]["name"]: entry for entry in state["summary"]["pods"]}
+        sizes = {
+            name: [part.get("usedBytes", 0) for part in entry.get("volume", [])]
+            + [part.get("rootfs", {}).get("usedBytes", 0) for part in entry["containers"]]
+            for name, entry in found.items()
+        }
+        return all(max(sizes.get(name) or [0]) >= usage[name] << 20 for name in usage) and state
+
+    state = guest.wait("the kubelet has measured the usage", measured)
+    uid = guest.pods()["canary"]["metadata"]["uid"]
+    guest.shell(write(f"/var/lib/kubelet/pods/{uid}/volumes/kubernetes.io~empty-dir/data/f", 2))
+    first_deaths(guest, ["canary"])
+    assert not [name for name in usage if has_died(guest.pods()[name])]
+    return state
+
+
+def assert_messages(policy, state, dead, successors):
+    """Compare the verdicts and messages for the dead Pods, with the usage of their successors, which did the same.
+
+    The kubelet may evict a Pod before any summary has shown its usage.
+    """
+    pods = {one["metadata"]["name"]: one for one in state["pods"]["items"]}
+    pods = {name: pods[successors[name]] | {"spec": dead[name]["spec"]} for name in dead}
+    for one in pods.values():
+        one["status"] = {"phase": "Running"}
+    answers = on_node(policy, state | {"pods": {"items": list(pods.values())}})
+    evictions = {name: answers[successors[name]].eviction for name in dead}
+    assert {name: (eviction.evicted, eviction.message) for name, eviction in evictions.items()} == {
+        name: (pb.DECISION_YES, dead[name]["status"]["message"]) for name in dead
+    }
+
+
+class TestLimits:
+    def test_the_three_storage_checks_and_the_memory_limit(self, guest, policy):
+        foo = container("foo", requests="disk=14Mi", run=write("/data/f", 8), mounts=["data"])
+        potato = pod("potato", foo, container("bar", limits="disk=6Mi"), volumes={"data": {"sizeLimit": "14Mi"}})
+        manifests = {
+            "potato": deployment(potato),
+            "volume": filling("volume", {"sizeLimit": "5Mi"}),
+            "layer": pod(
+                "layer", container(limits="disk=5Mi", run=write("/f", 8)), container("roomy", limits="disk=50Mi")
+            ),
+            "killed": pod("killed", container(run=touch(48)), namespace=WITH_DEFAULTS, restartPolicy="Never"),
+        }
+        guest.cluster.apply(*manifests.values(), CANARY)
+        dead = first_deaths(guest, manifests)
+        advice = {name: advice_for(guest, manifest) for name, manifest in manifests.items()}
+        assert {name: advice[name]["cause"] for name in advice} == {
+            "potato": "storage-budget",
+            "volume": "volume-size",
+            "layer": "container-storage",
+            "killed": "memory-limit",
+        }
+        successors = follow(guest, manifests, advice, {"volume": "10Mi", "layer": "10Mi", "killed": "64Mi"})
+        assert run(guest, advice["volume"]["measure"][0]).split() == ["8.0M", "/data"]
+        assert in_bytes("48Mi") < int(run(guest, advice["killed"]["measure"][0])) <= in_bytes("64Mi")
+        del dead["killed"]
+        state = after_a_check(guest, {successors[name]: 8 for name in dead})
+        assert_messages(policy, state, dead, successors)
+
+
+@pytest.mark.long
+class TestMemoryVolumes:
+    def test_full_volumes_and_the_limit_of_a_pod(self, guest, policy):
+        fill = container(limits="mem=32Mi", run=f"sleep 5; {write('/data/f', 40)} || exit", mounts=["data"])
+        manifests = {
+            "decimal": deployment(filling("decimal", IN_MEMORY | {"sizeLimit": "5M"})),
+            "outgrown": pod("outgrown", fill, volumes={"data": IN_MEMORY | {"sizeLimit": "40Mi"}}),
+            "shared": pod("shared", container(run=touch(48)), resources=resources(limits="mem=32Mi")),
+        }
+        for name in ("outgrown", "shared"):
+            manifests[name]["spec"]["restartPolicy"] = "Never"
+        sidecar = container("side", limits="disk=5Mi", run=write("/f", 8), restartPolicy="Always")
+        near_misses = [
+            filling("binary", IN_MEMORY | {"sizeLimit": "5Mi"}),
+            pod("request-only", container(requests="disk=1Mi", run=write("/f", 8))),
+            pod("sidecar", container(limits="disk=50Mi"), initContainers=[sidecar]),
+        ]
+        guest.cluster.apply(*manifests.values(), *near_misses, CANARY)
+        first_deaths(guest, manifests)
+        advice = {name: advice_for(guest, manifest) for name, manifest in manifests.items()}
+        assert {name: advice[name]["cause"] for name in advice} == {
+            "decimal": "memory-volume-size",
+            "outgrown": "memory-volume",
+            "shared": "memory-limit",
+        }
+        successors = follow(guest, manifests, advice, {"shared": "64Mi"})
+        usage = {successors["decimal"]: 5, successors["outgrown"]: 40, "binary": 5, "request-only": 8, "sidecar": 8}
+        answers = on_node(policy, after_a_check(guest, usage))
+        assert {answers[name].eviction.evicted for name in usage} == {pb.DECISION_NO}
