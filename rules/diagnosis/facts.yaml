@@ -8,17 +8,26 @@ inputs:
   waitingPod: {type: WaitingPod, about: A Pod without a node.}
   candidateNode: {type: CandidateNode, about: A node of the cluster.}
   unfinishedUpdate: {type: Update, about: A workload that has old Pods and a failing one.}
+  death: {type: Death, about: A Pod that was evicted or a container that was killed.}
 
 conclusions:
   failureTopic: {type: text, about: The topic of a failure unless its reason names one. Absent for other states.}
   reportTopic: {type: text, about: The topic that a report names.}
-  evictionCheck: {type: text, about: The check of the kubelet that evicted a Pod.}
   suspectedCause:
     type: text
-    words: [memoryLimit, localStorage, amounts]
+    words: [memoryLimit, taints, amounts]
     about: What a message points to. Absent if nothing in it is about resources.
   isEligibleNode: {type: boolean, about: Whether the labels and taints of the node allow the Pod.}
+  pressureAdvice: {type: text, about: Which pressure keeps the Pod away from a node that it could otherwise use.}
   updateAdvice: {type: text, about: What lets the update go on.}
+  causeOfDeath: {type: text, about: "A name for programs, such as memory-pressure. Absent if the report names no cause."}
+  explanation: {type: list of text, about: "What ran out, who used it, and why this Pod was chosen."}
+  nextSteps: {type: list of text, about: What prevents it.}
+  proposals: {type: list of Proposal, about: The amounts to raise.}
+  probes: {type: list of Probe, about: How to measure the amounts that the evidence does not give.}
+  needsNodeReport: {type: boolean, about: Whether the usage on the node is the next thing to look at.}
+  outdated: {type: text, about: What has been raised in the template since the Pod was created.}
+  obstacle: {type: text, about: Why a patch of the template cannot make the change.}
 
 kinds:
   State:
@@ -81,3 +90,143 @@ kinds:
       podName: {type: text, path: pod.metadata.name, about: The name of the Pod.}
       podLabels: {type: map of text, path: pod.metadata.labels, about: The labels of the Pod.}
       topic: {type: text, path: topic, about: The topic of the Pod's failure.}
+  Death:
+    about: What the cluster knows about an eviction or a kill.
+    fields:
+      reason: {type: text, path: reason, about: The reason of the Pod or container.}
+      words: {type: text, path: message, about: Its message.}
+      containerName: {type: text, path: container, about: The container. Empty if the report is about the Pod.}
+      node: {type: text, path: node, about: The name of the node.}
+      pod: {type: DeadPod, path: pod, about: "The stored Pod; its template, if only an event is left of it."}
+      template: {type: DeadPod, path: template, about: "The current template of its workload; the Pod, if there is none."}
+      defaults: {type: list of text, path: defaults, about: "What a LimitRange set, each as CONTAINER/SIDE/RESOURCE."}
+      budget: {type: optional quantity, path: storage.budget, about: The storage budget of the Pod.}
+      ranges: {type: list of Range, path: limitRanges, about: The LimitRanges of the namespace.}
+      quotas: {type: list of Quota, path: quotas, about: The ResourceQuotas of the namespace.}
+      podEvents: {type: list of PastEvent, path: podEvents, about: The warnings about the Pod.}
+      nodeEvents: {type: list of PastEvent, path: nodeEvents, about: The warnings about the node.}
+      eventsError: {type: text, path: nodeEventsError, about: Why they could not be read.}
+      neighbors: {type: list of DeadPod, path: neighbors, about: "The Pods on the node, for a preemption."}
+  DeadPod:
+    about: A Pod or a template.
+    fields:
+      name: {type: text, path: metadata.name, about: Its name.}
+      namespace: {type: text, path: metadata.namespace, about: Its namespace.}
+      created: {type: text, path: metadata.creationTimestamp, about: When it was created.}
+      generation: {type: optional int64, path: metadata.generation, about: Grows with each change of its spec.}
+      annotations: {type: map of text, path: metadata.annotations, about: Its annotations.}
+      writes: {type: list of Write, path: metadata.managedFields, about: Who changed it last.}
+      priority: {type: optional int64, path: spec.priority, about: Its priority.}
+      requests: {type: quantities, path: spec.resources.requests, about: Its pod-level requests.}
+      limits: {type: quantities, path: spec.resources.limits, about: Its pod-level limits.}
+      appContainers: {type: list of DeadContainer, path: spec.containers, about: Its containers.}
+      initContainers: {type: list of DeadContainer, path: spec.initContainers, about: Its init containers and sidecars.}
+      volumes: {type: list of PodVolume, path: spec.volumes, about: Its volumes.}
+      class: {type: text, path: status.qosClass, about: Its QoS class.}
+      conditions: {type: list of Transition, path: status.conditions, about: Its conditions.}
+      appStatuses: {type: list of LastStatus, path: status.containerStatuses, about: The statuses of its containers.}
+      initStatuses: {type: list of LastStatus, path: status.initContainerStatuses, about: Those of its init containers.}
+  Write:
+    about: An entry of managedFields.
+    fields:
+      subresource: {type: text, path: subresource, about: The subresource that was written.}
+      at: {type: text, path: time, about: When.}
+  Transition:
+    about: A condition of a Pod.
+    fields:
+      type: {type: text, path: type, about: Its type.}
+      at: {type: text, path: lastTransitionTime, about: When it changed.}
+  DeadContainer:
+    about: A container.
+    fields:
+      name: {type: text, path: name, about: Its name.}
+      restartPolicy: {type: text, path: restartPolicy, about: Always for a sidecar.}
+      requests: {type: quantities, path: resources.requests, about: Its requests.}
+      limits: {type: quantities, path: resources.limits, about: Its limits.}
+      mounts: {type: list of Mount, path: volumeMounts, about: Its mounts.}
+  Mount:
+    about: A volume in a container.
+    fields:
+      name: {type: text, path: name, about: The name of the volume.}
+      folder: {type: text, path: mountPath, about: Where it is mounted.}
+      isReadOnly: {type: boolean, path: readOnly, about: Whether the container cannot write to it.}
+  PodVolume:
+    about: A volume.
+    fields:
+      name: {type: text, path: name, about: Its name.}
+      emptyDir: {type: optional Scratch, path: emptyDir, about: Absent for other sources.}
+  Scratch:
+    about: An emptyDir.
+    fields:
+      medium: {type: text, path: medium, about: Empty for the disk of the node.}
+      sizeLimit: {type: optional quantity, path: sizeLimit, about: Its sizeLimit.}
+  LastStatus:
+    about: The status of a container.
+    fields:
+      name: {type: text, path: name, about: The name of the container.}
+      limits: {type: quantities, path: resources.limits, about: The limits in effect.}
+      ended: {type: text, path: state.terminated.finishedAt, about: When it ended.}
+      exitCode: {type: optional int64, path: state.terminated.exitCode, about: Its exit code.}
+      exitCodeBefore: {type: optional int64, path: lastState.terminated.exitCode, about: That of its previous run.}
+      endedBefore: {type: text, path: lastState.terminated.finishedAt, about: When its previous run ended.}
+  Range:
+    about: A LimitRange.
+    fields:
+      name: {type: text, path: metadata.name, about: Its name.}
+      items: {type: list of RangeItem, path: spec.limits, about: Its items.}
+  RangeItem:
+    about: An item of a LimitRange.
+    fields:
+      type: {type: text, path: type, about: What it applies to.}
+      max: {type: quantities, path: max, about: The maxima.}
+      ratio: {type: quantities, path: maxLimitRequestRatio, about: The largest ratios of limit to request.}
+      default: {type: quantities, path: default, about: The default limits.}
+      defaultRequest: {type: quantities, path: defaultRequest, about: The default requests.}
+  Quota:
+    about: A ResourceQuota.
+    fields:
+      name: {type: text, path: metadata.name, about: Its name.}
+      hard: {type: quantities, path: spec.hard, about: What it allows.}
+  PastEvent:
+    about: An event.
+    fields:
+      words: {type: text, path: message, about: Its message.}
+      part: {type: text, path: involvedObject.fieldPath, about: "The part of the object, such as spec.containers{app}."}
+      reason: {type: text, path: reason, about: Its reason.}
+      firstSeen: {type: text, path: firstTimestamp, about: When it happened first.}
+      lastSeen: {type: text, path: lastTimestamp, about: When it happened last.}
+  Proposal:
+    about: An amount to raise.
+    fields:
+      holder: {type: text, about: "What has the amount, such as `container app`."}
+      field: {type: text, about: "Its name, such as `limits.memory`."}
+      at: {type: text, about: Its path in the template. Empty if the template lacks the holder.}
+      old: {type: optional quantity, about: The amount that the Pod had.}
+      current: {type: optional quantity, about: The amount in the template.}
+      new: {type: optional quantity, about: The amount to set. Absent if it has to be measured.}
+  Probe:
+    about: A command that measures usage from within a container.
+    fields:
+      container: {type: text, about: The name of the container.}
+      command: {type: list of text, about: The program and its arguments.}
+
+examples:
+  shorthands:
+    app: death.pod.spec.containers.0
+    resources: death.pod.spec.containers.0.resources
+    second: death.pod.spec.containers.1
+    spec: death.pod.spec
+    metadata: death.pod.metadata
+    status: death.pod.status
+    appStatus: death.pod.status.containerStatuses.0
+    volumes: death.pod.spec.volumes
+    template: death.template.spec
+    item: death.limitRanges.0.spec.limits.0
+    message: death.message
+  bases:
+    death: {reason: Evicted, node: n1}
+    death.pod.spec.containers.0: {name: app}
+    death.pod.spec.containers.1: {name: second}
+    death.pod.status.containerStatuses.0: {name: app}
+    death.limitRanges.0: {metadata: {name: bounds}}
+    death.limitRanges.0.spec.limits.0: {type: Container}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: node-eligibility
-version: 0.1.0
+version: 0.2.0
 about: Which nodes a Pod may use, so that room on other nodes is not offered to it.
 
 rules:
@@ -8,11 +8,7 @@ rules:
   source: nodeaffinity.Filter, tainttoleration.Filter, nodeunschedulable.Filter
   conclude:
     isEligibleNode: >-
-      (every key in keys of waitingPod.nodeSelector where waitingPod.nodeSelector[key] in labelValues(key))
-      and (waitingPod.terms is empty or (any term in waitingPod.terms where term.selectsNode))
-      and (every taint in candidateNode.taints
-      where taint.effect = "PreferNoSchedule" or isTolerated(taint.key, taint.value, taint.effect))
-      and (not candidateNode.isCordoned or isTolerated("node.kubernetes.io/unschedulable", "", "NoSchedule"))
+      isSelected and barringTaints is empty
   examples:
   - given:
       waitingPod: {spec: {nodeSelector: {disk: ssd}}}
@@ -85,7 +81,49 @@ rules:
       candidateNode: {spec: {unschedulable: true}}
     concludes: {isEligibleNode: true}
 
+- name: pressure
+  source: nodelifecycle.doNoScheduleTaintingPass
+  let:
+    taint: item(barringTaints, 0) otherwise ""
+  when: isSelected and barringTaints is not empty and (every key in barringTaints where pressures[key] is present)
+  conclude:
+    pressureAdvice: >-
+      message "Node {candidateNode.name} has the taint {taint}: it is {pressures[taint] otherwise taint}"
+  examples:
+  - given: {waitingPod: {spec: {}}, candidateNode: {metadata: {name: a}, spec: {taints: [{key: node.kubernetes.io/memory-pressure, effect: NoSchedule}]}}}
+    concludes:
+      pressureAdvice: >-
+        Node a has the taint node.kubernetes.io/memory-pressure: it is low on memory, and takes no BestEffort Pod.
+        A Pod with a memory request tolerates that taint.
+  - given: {waitingPod: {spec: {}}, candidateNode: {spec: {taints: [{key: node.kubernetes.io/disk-pressure, effect: NoSchedule}, {key: pool, effect: NoSchedule}]}}}
+    silent: true
+  - given: {waitingPod: {spec: {nodeSelector: {a: b}}}, candidateNode: {spec: {taints: [{key: node.kubernetes.io/disk-pressure, effect: NoSchedule}]}}}
+    silent: true
+  - given: {waitingPod: {spec: {}}, candidateNode: {spec: {}}}
+    silent: true
+
+tables:
+  pressures:
+    about: What the taints of a node under pressure mean.
+    by: [key]
+    gives: text
+    rows:
+      node.kubernetes.io/memory-pressure: low on memory, and takes no BestEffort Pod. A Pod with a memory request tolerates that taint.
+      node.kubernetes.io/disk-pressure: low on disk space or inodes, and takes no Pod until some are freed.
+      node.kubernetes.io/pid-pressure: low on process IDs, and takes no Pod until some are freed.
+
 define:
+  isSelected:
+    about: Whether the Pod may use the node, apart from its taints.
+    is: >-
+      (every key in keys of waitingPod.nodeSelector where waitingPod.nodeSelector[key] in labelValues(key))
+      and (waitingPod.terms is empty or (any term in waitingPod.terms where term.selectsNode))
+      and (not candidateNode.isCordoned or isTolerated("node.kubernetes.io/unschedulable", "", "NoSchedule"))
+  barringTaints:
+    about: The keys of the taints that keep the Pod away.
+    is: >-
+      list of taint.key for taint in candidateNode.taints
+      where taint.effect != "PreferNoSchedule" and not isTolerated(taint.key, taint.value, taint.effect)
   labelValues:
     about: The value of a label of the node; none if it lacks the label.
     given: {key: text}

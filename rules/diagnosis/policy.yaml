@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/policy.schema.json
 policy: diagnosis
-version: 0.1.0
+version: 0.2.0
 about: What the statuses and events of a cluster mean. Only `podlaw why` uses these rules.
 kubernetes: ["1.35", "1.34", "1.36", "1.37"]
 operations: [CREATE]
@@ -26,9 +26,17 @@ questions:
   about: Why an unfinished update does not get past a failing Pod.
   stages: [updateObstacle]
   needs: [unfinishedUpdate]
+- question: death
+  about: Why a Pod was evicted or a container killed, and what prevents it.
+  stages: [death, template]
+  needs: [death]
 
 stages:
 - {stage: failureState, about: The states that are failures., rulesets: [failure-states]}
 - {stage: reportMeaning, about: "The words of controllers, the scheduler, kubelets and runtimes.", rulesets: [report-meanings]}
 - {stage: nodeEligibility, about: The filters of the scheduler that read labels and taints., rulesets: [node-eligibility]}
 - {stage: updateObstacle, about: How controllers wait during an update., rulesets: [update-obstacles]}
+- stage: death
+  about: The ways in which the kubelet and the kernel end a Pod.
+  rulesets: [storage-evictions, pressure-evictions, oom-kills, preemptions]
+- {stage: template, about: Whether the advice applies to the current template., rulesets: [death-advice]}

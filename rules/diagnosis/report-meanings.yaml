@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: report-meanings
-version: 0.1.0
+version: 0.2.0
 about: What the reasons and messages of a cluster are about.
 
 rules:
@@ -25,7 +25,7 @@ rules:
   - given: {clusterReport: {reason: Evicted}}
     concludes: {reportTopic: eviction}
   - given: {clusterReport: {reason: Preempting}}
-    concludes: {reportTopic: progress}
+    concludes: {reportTopic: eviction}
   - given: {clusterReport: {reason: OutOfcpu}}
     concludes: {reportTopic: scheduling}
   - given: {clusterReport: {reason: Unschedulable, message: '1 Insufficient cpu.'}}
@@ -35,34 +35,13 @@ rules:
   - given: {clusterReport: {reason: FailedMount, message: 'Insufficient permissions'}}
     silent: true
 
-- name: eviction check
-  source: the messages of eviction.managerImpl
-  let:
-    start: first prefix in keys of checks where startsWith(clusterReport.words, prefix)
-    check: checks[start otherwise ""]
-  when: check is present
-  conclude: {evictionCheck: check}
-  examples:
-  - given: {clusterReport: {message: 'Usage of EmptyDir volume "a" exceeds the limit "1Mi".'}}
-    concludes: {evictionCheck: the sizeLimit of an emptyDir volume}
-  - given: {clusterReport: {message: 'Pod ephemeral local storage usage exceeds the total limit of containers 1Mi.'}}
-    concludes: {evictionCheck: the storage budget of the whole Pod}
-  - given: {clusterReport: {message: 'Container app exceeded its local ephemeral storage limit "1Mi".'}}
-    concludes: {evictionCheck: the ephemeral-storage limit of one container}
-  - given: {clusterReport: {message: 'The node was low on resource: memory.'}}
-    concludes: {evictionCheck: "pressure on the node, not a limit of the Pod"}
-  - given: {clusterReport: {message: 'Pod was rejected: The node had condition: [DiskPressure].'}}
-    concludes: {evictionCheck: pressure on the node when the Pod arrived}
-  - given: {clusterReport: {message: 'Preempted'}}
-    silent: true
-
 - name: suspect
   source: the messages of runc, the kubelet and the scheduler
   let:
     words: lowercased(clusterReport.words)
     suspect: >-
       if matches(words, ".*(oom.kill|memory limit|exit (code|status) 137|(read|write) init-p).*") then "memoryLimit"
-      else if matches(words, ".*(ephemeral.(local )?storage|emptydir).*") then "localStorage"
+      else if matches(words, ".*nodes are available.*taint.*") then "taints"
       else if matches(words, ".*(no space|persistentvolumeclaim|devices unavailable).*")
       or (matches(words, ".*(quota|memory|cpu|storage|resource).*") and not matches(words, ".*pull(ing)? image.*")) then "amounts"
       else absent
@@ -71,8 +50,8 @@ rules:
   examples:
   - given: {clusterReport: {message: 'container init was OOM-killed'}}
     concludes: {suspectedCause: memoryLimit}
-  - given: {clusterReport: {message: 'The node was low on resource: ephemeral-storage.'}}
-    concludes: {suspectedCause: localStorage}
+  - given: {clusterReport: {message: '0/1 nodes are available: 1 node(s) had untolerated taint(s).'}}
+    concludes: {suspectedCause: taints}
   - given: {clusterReport: {message: 'requested number of devices unavailable for nvidia.com/gpu'}}
     concludes: {suspectedCause: amounts}
   - given: {clusterReport: {message: 'QUOTA_EXCEEDED'}}
@@ -93,14 +72,4 @@ tables:
       ReplicaSetCreateError: creation
       OOMKilled: oom
       Evicted: eviction
-      Preempting: progress
-  checks:
-    about: The checks of the kubelet, by the start of their messages.
-    by: [start]
-    gives: text
-    rows:
-      Usage: the sizeLimit of an emptyDir volume
-      Pod ephemeral: the storage budget of the whole Pod
-      Container: the ephemeral-storage limit of one container
-      The node: "pressure on the node, not a limit of the Pod"
-      Pod was: pressure on the node when the Pod arrived
+      Preempting: eviction

@@ -370,6 +370,7 @@ rules:
     subject: quotaOf(key)
     resource: resourceOf(key)
     atLeast: restNeed[key]
+    forUpdates: peakAbove(demand.exceededAtOnce, larger(restNeed, demand.usedBefore + demand.applied))
   examples:
   - about: a rejected object leaves room for the next
     given:

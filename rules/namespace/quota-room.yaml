@@ -8,6 +8,7 @@ explain:
   resource: resourceOf(firstOf(short))
   bound: hard[firstOf(short)]
   atLeast: need[firstOf(short)]
+  forUpdates: peakAbove(short, need)
 
 rules:
 - name: needed
@@ -307,6 +308,10 @@ define:
       (item(list of message "Container {filled.container} has no {filled.resource} " + withoutEnd(filled.side, "s")
       + message " of its own: LimitRange {filled.limitRange} adds {filled.amount}. Set what it needs, or raise "
       for filled in mainDefaults(object, firstOf(short)), 0) otherwise "Raise ") + raises(short, need)
+  peakAbove:
+    about: The first amount that covers all updates and scaling and is above what is needed now, as in `raiseQuota`.
+    given: {short: list of text, need: quantities}
+    is: item(list of amountOf(peakNeed, key) for key in short where amountOf(peakNeed, key) > amountOf(need, key), 0)
   updatable:
     about: A number of replicas that fits into some room together with the extra Pods of an update.
     given: {object: Object, room: int64}

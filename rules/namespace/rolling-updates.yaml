@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: rolling-updates
-version: 0.1.0
+version: 0.1.1
 about: Whether a rolling update has room for its extra Pods. Recreate and StatefulSets delete a Pod before they replace it.
 for each: {object: objects, demand: demands where demand.object = object}
 explain:
@@ -8,6 +8,7 @@ explain:
   resource: resourceOf(firstOf(short))
   bound: hard[firstOf(short)]
   atLeast: need[firstOf(short)]
+  forUpdates: peakAbove(short, need)
 let:
   start: usedAtRest + demand.shrinkage
   need: restNeed + demand.shrinkage + demand.surge

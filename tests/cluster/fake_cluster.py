@@ -30,6 +30,8 @@ class FakeCluster:
         self.requests: list[str] = []
         self.is_refusing = False
         self.forbidden: tuple[str, ...] = ()
+        self.documents: dict[str, Any] = {}
+        """Answers by path, such as single objects and discovery."""
         self.kubelets: dict[str, Any] = {}
         """Answers by path; for other paths to a kubelet, the connection ends without one."""
         self.is_awake = Event()
@@ -109,6 +111,8 @@ class _Handler(BaseHTTPRequestHandler):
         namespaces = {f"/api/v1/namespaces/{v['metadata']['name']}": v for v in self.cluster.items("namespaces")}
         if self.cluster.is_refusing or url.path.endswith(self.cluster.forbidden):
             self._answer(403, {"message": "no"})
+        elif url.path in self.cluster.documents:
+            self._answer(200, self.cluster.documents[url.path])
         elif url.path in self.cluster.kubelets:
             self._answer(200, self.cluster.kubelets[url.path])
         elif "/proxy/" in url.path:

@@ -66,10 +66,14 @@ def why(podlaw, tmp_path, monkeypatch):
         ({"phase": "Pending"}, "!", "Pod web-0: Pending"),
         (running(state={"waiting": {"reason": "ErrImagePull", "message": "\x1b[2J"}}), "✗", r"\x1b[2J Nothing in"),
         (running(state={"waiting": {"reason": "CrashLoopBackOff"}}, lastState=OOM), "✗", "has no memory limit"),
-        (evicted('Usage of EmptyDir volume "a" exceeds the limit "1Mi". '), "✗", "sizeLimit of an emptyDir"),
-        (evicted('Container app exceeded its local ephemeral storage limit "1Mi". '), "✗", "limit of one container"),
-        (evicted("The node was low on resource: ephemeral-storage. "), "✗", "has no storage budget"),
-        (evicted("The node was low on resource: memory. "), "✗", "pressure on the node"),
+        (evicted('Usage of EmptyDir volume "a" exceeds the limit "1Mi". '), "✗", "than its sizeLimit of 1Mi"),
+        (
+            evicted('Container app exceeded its local ephemeral storage limit "1Mi". '),
+            "✗",
+            "writable layer of container app",
+        ),
+        (evicted("The node was low on resource: ephemeral-storage. "), "✗", "low on ephemeral-storage"),
+        (evicted("The node was low on resource: memory. "), "✗", "ran low on memory"),
         ({"phase": "Failed", "reason": "OutOfcpu"}, "✗", "OutOfcpu"),
         (PENDING, "✗", "podlaw finds room on node free, but the cluster wins"),
     ],
@@ -85,7 +89,7 @@ def test_the_status_of_a_pod(why, status, sign, text):
 
 def test_the_memory_limit_of_the_whole_pod(why):
     killed = stored(pod(resources={"limits": {"memory": "1Gi"}}), running(state=OOM))
-    assert "share the Pod's memory limit of 1Gi" in why([killed]).out
+    assert "limit of 1Gi that all containers of the Pod share" in why([killed]).out
 
 
 def test_the_default_of_an_init_container_that_has_changed_since(why):
@@ -94,7 +98,7 @@ def test_the_default_of_an_init_container_that_has_changed_since(why):
     killed["metadata"]["annotations"] = {"kubernetes.io/limit-ranger": text}
     killed = stored(killed, {"initContainerStatuses": [{"name": "setup", "state": OOM}]})
     bounds = limit_range(default={"memory": "1Gi"}) | {"metadata": {"name": "bounds", "namespace": "default"}}
-    assert "32Mi, an earlier default of a LimitRange" in why([killed, bounds]).out
+    assert "32Mi (an earlier default of a LimitRange)" in why([killed, bounds]).out
 
 
 @pytest.mark.parametrize(("status", "expected"), [({"phase": "Pending"}, 1), (READY, 0)])
@@ -220,13 +224,13 @@ def test_apply_removes_only_what_it_applied():
 def test_a_container_that_dies_before_it_starts(why, message, is_about_memory):
     tiny = stored(pod(container(limits={"memory": "4Mi"})), {"phase": "Pending"})
     out = why([tiny, event(tiny, "FailedCreatePodSandBox", message)]).out
-    assert ("limit is 4Mi" in out, "Nothing in" in out) == (is_about_memory, not is_about_memory)
+    assert ("limit of 4Mi" in out, "Nothing in" in out) == (is_about_memory, not is_about_memory)
 
 
 @pytest.mark.parametrize("code", [137, 1])
 def test_a_kill_that_the_runtime_calls_an_error(why, code):
     status = running(state={"terminated": {"reason": "Error", "exitCode": code}})
-    assert ("limit is 4Mi" in why([stored(pod(container(limits={"memory": "4Mi"})), status)]).out) == (code == 137)
+    assert ("limit of 4Mi" in why([stored(pod(container(limits={"memory": "4Mi"})), status)]).out) == (code == 137)
 
 
 @pytest.mark.parametrize("name", ["data", "web-scratch", "unrelated"])

@@ -25,7 +25,7 @@ from podlaw.v1 import policy_pb2 as pb
 
 _NO_ROOM: Final = ("rolling-updates/stuck", "quota-room/replicas")
 _SHORTAGES: Final = ("rolling-updates/", "quota-room/", "history/")
-_FOR_UPDATES: Final = "covers all updates"
+_FOR_UPDATES: Final = "forUpdates"
 _ROOM: Final = "quotaRoom"
 _EXCEEDED: Final = "exceeded quota"
 _DISAGREE: Final = "podlaw and the cluster disagree, and the cluster wins"
@@ -99,13 +99,14 @@ class Examination:
         """Return the diagnosis for an answer; of several about one workload, the first gets the symptoms."""
         answer, notes = as_update(answer, self._unit, ask)
         gap = answer.gap or self._gaps.get(answer.subject.object_key, "")
-        answer = self._with_quota_room(replace(answer, verdict=deepcopy(answer.verdict), gap=gap))
+        answer = self.with_quota_room(replace(answer, verdict=deepcopy(answer.verdict), gap=gap))
         diagnosis, subject = Diagnosis(answer, notes=notes), answer.subject
         observation = self._observations.get(subject.object_key)
         if observation is not None and subject.object_key not in self._reported:
             self._reported.add(subject.object_key)
             self._add_symptoms(diagnosis, observation, causes)
-        if self._has_new_template(subject) and any(_FOR_UPDATES in finding.summary for finding in answer.refusals):
+        has_peak = any(finding.explanation.more.get(_FOR_UPDATES) for finding in answer.refusals)
+        if has_peak and self._has_new_template(subject):
             diagnosis.notes.append("This is an update, so use the amount that covers updates.")
         if answer.verdict is not None:
             diagnosis.notes += self._reconcile(diagnosis, observation)
@@ -113,7 +114,7 @@ class Examination:
 
     def _add_symptoms(self, diagnosis: Diagnosis, observation: Observation, causes: Causes) -> None:
         answer, subject = diagnosis.answer, diagnosis.answer.subject
-        diagnosis.symptoms = [causes.explained(symptom, answer.limit_ranges) for symptom in observation.symptoms]
+        diagnosis.symptoms = [causes.explained(symptom) for symptom in observation.symptoms]
         if subject.kind == CLAIM and subject.source is not None and not diagnosis.is_failing:
             diagnosis.symptoms = []  # a claim may wait for its first Pod
         if observation.gaps and not answer.gap:
@@ -124,11 +125,12 @@ class Examination:
         if diagnosis.is_failing and self._may_be_fixed(subject):
             diagnosis.symptoms = [replace(symptom, is_failure=False) for symptom in diagnosis.symptoms]
             diagnosis.notes.append("This is the state before the files are applied.")
-        if subject.kind == POD and subject.owner is None:
+        is_changed = (at(observation.value, ("metadata", "generation")) or 1) > 1  # the annotation outlives a resize
+        if subject.kind == POD and subject.owner is None and not is_changed:
             with suppress(RefusedQuestion):  # an old copy of the rules
                 diagnosis.defaults = causes.defaults(observation.value)
 
-    def _with_quota_room(self, answer: Answer) -> Answer:
+    def with_quota_room(self, answer: Answer) -> Answer:
         """Let a full quota reject a running workload if, and only if, it needs one more Pod."""
         subject, verdict = answer.subject, answer.verdict
         if verdict is None or subject.owner is None or not subject.may_exist:

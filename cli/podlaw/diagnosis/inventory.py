@@ -2,7 +2,8 @@
 
 import json
 from collections import defaultdict
-from dataclasses import dataclass, field
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from http import HTTPStatus
 from typing import Any, Final
@@ -73,7 +74,6 @@ class Inventory:
     """Reads lists when they are first needed: by namespace, or for all namespaces at once."""
 
     def __init__(self, cluster: Connection, *, is_everywhere: bool = False) -> None:
-        """Take the connection."""
         self.cluster, self._is_everywhere = cluster, is_everywhere
         self._listings: dict[tuple[Resource, str, str], Listing] = {}
         self._served: dict[str, tuple[int, bytes]] = {}
@@ -96,7 +96,9 @@ class Inventory:
             for page in self.cluster.pages(resource, namespace, **query):
                 kind = text_at(page, "kind").removesuffix("List")
                 for item in items_at(page, "items"):
-                    item["metadata"].pop("managedFields", None)
+                    writes = item["metadata"].pop("managedFields", None) or ()
+                    if resizes := [write for write in writes if write.get("subresource") == "resize"]:
+                        item["metadata"]["managedFields"] = resizes
                     listing.items.append({"apiVersion": api_version, "kind": kind, **item})
         except UnreadableError as error:
             listing.error = str(error)
@@ -104,18 +106,43 @@ class Inventory:
 
     def resource_of(self, api_version: str, kind: str) -> Resource | None:
         """Return the resource of a kind, None if the cluster lacks it; raise :class:`UnreadableError`."""
-        group, _, version = api_version.rpartition("/")
+        group = api_version.rpartition("/")[0]
         known = BUILT_IN.get(kind.lower())
         if not api_version or (known is not None and known.group == group):
             return known
-        if api_version not in self._served:
-            self._served[api_version] = self.cluster.send("GET", Resource(group, version, "").path().rstrip("/"), {})
-        status, data = self._served[api_version]
+        served = self._resources(api_version)
+        return next((resource for name, resource in served if name == kind), None)
+
+    def custom_resource(self, word: str) -> Resource | None:
+        """Return the resource that kubectl knows by a word, among the API groups that are not built in."""
+        wanted = word.lower().partition(".")[2]
+        for group in items_at(self._discovered("/apis", "the API groups"), "groups"):
+            if "." in group["name"] and (not wanted or wanted.endswith(group["name"])):
+                with suppress(UnreadableError):  # a broken extension server must not hide the others
+                    for kind, resource in self._resources(text_at(group, "preferredVersion", "groupVersion")):
+                        if (named := replace(resource, short=(*resource.short, kind.lower()))).is_called(word):
+                            return named
+        return None
+
+    def _resources(self, api_version: str) -> list[tuple[str, Resource]]:
+        """Return the kinds of an API version, each with its resource."""
+        group, _, version = api_version.rpartition("/")
+        found = self._discovered(Resource(group, version, "").path().rstrip("/"), f"the kinds of {api_version}")
+        return [
+            (
+                entry["kind"],
+                Resource(group, version, entry["name"], tuple(entry.get("shortNames", ())), entry["namespaced"]),
+            )
+            for entry in items_at(found, "resources")
+            if "/" not in entry["name"]
+        ]
+
+    def _discovered(self, path: str, what: str) -> Any:
+        if path not in self._served:
+            self._served[path] = self.cluster.send("GET", path, {})
+        status, data = self._served[path]
         if status == HTTPStatus.NOT_FOUND:
             return None
         if status != HTTPStatus.OK or not data.startswith(b"{"):
-            raise UnreadableError(f"the kinds of {api_version}: the server answers with status {status}")
-        for entry in items_at(json.loads(data), "resources"):
-            if entry["kind"] == kind and "/" not in entry["name"]:
-                return Resource(group, version, entry["name"], is_namespaced=entry["namespaced"])
-        return None
+            raise UnreadableError(f"{what}: the server answers with status {status}")
+        return json.loads(data)

@@ -11,6 +11,7 @@ from podlaw.diagnosis.symptoms import (
     Topic,
     condition,
     condition_symptoms,
+    container_statuses,
     is_active,
     overdue_deletion,
     pod_symptoms,
@@ -30,7 +31,6 @@ class Observation:
     """What the cluster has for an object, the newest first. ``gaps`` say what could not be read."""
 
     def __init__(self, value: Any, inventory: Inventory) -> None:
-        """Read the status and the events of a stored object and its descendants."""
         self._inventory, self._namespace = inventory, text_at(value, "metadata", "namespace")
         self.value = value
         self.descendants: dict[str, Any] = {}
@@ -74,8 +74,14 @@ class Observation:
                         yield from (symptom for symptom in self._symptoms(claim) if symptom.is_failure)
 
     def _waiting(self, value: Any) -> list[Symptom]:
-        """Return why a Pod is not ready or a claim not bound: the latest warning, else its state."""
-        events = [event for event in self._events(value) if event.get("reason") != "FailedScheduling"]
+        """Return why a Pod is not ready or a claim not bound: the latest warning, else its state.
+
+        A warning is over if a container has started since.
+        """
+        starts = (text_at(status, "state", "running", "startedAt") for status in container_statuses(value))
+        since = max(starts, default="")[:_SECONDS]
+        recent = (event for event in self._events(value) if _last_seen(event) >= since)
+        events = [event for event in recent if event.get("reason") != "FailedScheduling"]
         if events:
             return [reported(events[0], value)]
         report = condition(value, "Ready", "False") or value.get("status")
@@ -143,7 +149,7 @@ class Observation:
             pod = event["involvedObject"]
             is_gone = pod.get("namespace") == self._namespace and pod.get("uid") not in self.descendants
             if is_gone and re.fullmatch(re.escape(name_of(value)) + suffix, text_at(pod, "name")):
-                yield reported(event, {"kind": POD, "metadata": pod})
+                yield reported(event, {"kind": POD, "metadata": pod, "source": event.get("source")})
 
 
 def update_progress(workload: Any) -> str:

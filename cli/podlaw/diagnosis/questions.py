@@ -8,7 +8,7 @@ from podlaw.cluster.errors import ClusterError
 from podlaw.engine import Policy, Request
 from podlaw.engine.syntax.rule_files import shipped_folder
 
-INPUTS: Final = ("reportedState", "clusterReport", "waitingPod", "candidateNode", "unfinishedUpdate")
+INPUTS: Final = ("reportedState", "clusterReport", "waitingPod", "candidateNode", "unfinishedUpdate", "death")
 """The inputs that ``podlaw why`` supplies."""
 
 
@@ -34,6 +34,16 @@ def update_advice(workload: Any, pod: Any, topic: str) -> str:
     """Return what lets an unfinished update get past a Pod that is not ready, "" if the rules know nothing."""
     update = {"workload": workload, "pod": pod, "topic": topic}
     return str(_ask("updateObstacle", unfinishedUpdate=update).get("updateAdvice", ""))
+
+
+def pressure_advice(pod: Any, node: Any) -> str:
+    """Return which pressure keeps a Pod away from a node, "" if none does or something else does too."""
+    return str(_ask("nodeEligibility", waitingPod=pod, candidateNode=node).get("pressureAdvice", ""))
+
+
+def death_of(evidence: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return the cause of an eviction or a kill, and the advice; nothing if the evidence names no cause."""
+    return _ask("death", death=evidence)
 
 
 def _ask(question: str, **inputs: Any) -> Mapping[str, Any]:

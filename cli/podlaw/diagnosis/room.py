@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from podlaw.answers.answer import Ask
 from podlaw.cluster.resources import NODES, PODS
 from podlaw.diagnosis.inventory import Inventory, items_at, name_of, uid_of
-from podlaw.diagnosis.questions import is_eligible
+from podlaw.diagnosis.questions import is_eligible, pressure_advice
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.json_path import text_at
@@ -40,7 +40,6 @@ class NodeRoom:
     """The room on each node; waiting Pods that request the same resources share one evaluation of it."""
 
     def __init__(self, inventory: Inventory, ask: Ask, kubernetes: str) -> None:
-        """Take the cluster and the rules."""
         self._inventory, self._ask, self._kubernetes = inventory, ask, kubernetes
         self._rooms: dict[tuple[str, ...], list[dict[str, str]]] = {}
 
@@ -74,12 +73,33 @@ class NodeRoom:
             single = sorted((items[0] for items in shortages.values() if len(items) == 1), key=lambda item: item.share)
             yield from {shortage.resource: shortage.text("a node") for shortage in single}.values()
 
-    def _shortages(self, pod: Any, node: Any, requested: dict[str, str]) -> list[_Shortage]:
-        name = name_of(node)
-        key = name, text_at(pod, "spec", "nodeName") and uid_of(pod), *requested
+    def pressures(self, pod: Any) -> list[str]:
+        """Return which pressure keeps a Pod away from a node that it could use otherwise, and where to look."""
+        advice = ((name_of(node), pressure_advice(pod, node)) for node in self._inventory.listing(NODES).items)
+        found = next(((name, text) for name, text in advice if text), None)
+        return [found[1], f"`kubectl podlaw node {found[0]}` shows what fills it."] if found else []
+
+    def shortages_after(self, new: Any, old: Any) -> Iterator[str]:
+        """Yield what the closest node lacks for a Pod that replaces another; nothing if that cannot be told."""
+        listing = self._inventory.listing(NODES)
+        if not listing.items or self._inventory.listing(PODS).error:
+            return
+        own = text_at(old, "spec", "nodeName")  # its taint ends with the pressure
+        nodes = [node for node in listing.items if name_of(node) == own or is_eligible(new, node)]
+        requested = {room["resource"]: room["requested"] for room in self._fit(new, nodes[0], [])} if nodes else {}
+        found = []
+        for node in nodes if requested else ():
+            found.append(self._shortages(new, node, requested, uid_of(old)))
+            if not found[-1]:
+                return
+        yield from (shortage.text("the closest node") for shortage in min(found, key=len, default=[]))
+
+    def _shortages(self, pod: Any, node: Any, requested: dict[str, str], replaced: str = "") -> list[_Shortage]:
+        name, gone = name_of(node), replaced or (text_at(pod, "spec", "nodeName") and uid_of(pod))
+        key = name, gone, *requested
         if key not in self._rooms:
             on_node = self._inventory.listing(PODS).where(("spec", "nodeName"), name)
-            self._rooms[key] = self._fit(pod, node, [other for other in on_node if uid_of(other) != uid_of(pod)])
+            self._rooms[key] = self._fit(pod, node, [other for other in on_node if uid_of(other) != gone])
         return [
             _Shortage(name, room["resource"], requested[room["resource"]], room["free"], room["allocatable"])
             for room in self._rooms[key]
@@ -87,7 +107,8 @@ class NodeRoom:
         ]
 
     def _fit(self, pod: Any, node: Any, others: list[Any]) -> list[dict[str, str]]:
-        wanted = pb.EvaluateRequest(kubernetes=self._kubernetes, question="fit", node=pb.NodeState(stored=True))
+        state = pb.NodeState(stored=not text_at(pod, "spec", "nodeName"))  # the kubelet counts what it has allocated
+        wanted = pb.EvaluateRequest(kubernetes=self._kubernetes, question="fit", node=state)
         wanted.node.node.manifest = encode(node)
         wanted.node.pods.extend(pb.KubernetesObject(manifest=encode(other)) for other in others)
         conclusions = self._ask(request_with({"pod": {**pod, "status": {}}}, wanted)).verdict.conclusions

@@ -1,33 +1,52 @@
 """Which objects of a cluster to explain."""
 
 from collections.abc import Iterator, Sequence
+from itertools import takewhile
 from typing import Any
 
-from podlaw.cluster.resources import NAMED, Resource
-from podlaw.diagnosis.inventory import Inventory, controller_of, uid_of
+from podlaw.cluster.resources import NAMED, PODS, Resource
+from podlaw.diagnosis.inventory import BUILT_IN, Inventory, controller_of, uid_of
 from podlaw.diagnosis.observation import Observation
+from podlaw.diagnosis.owners import owners_of
 from podlaw.diagnosis.symptoms import condition
-from podlaw.manifests.json_path import at, steps_of
+from podlaw.manifests.json_path import at, steps_of, text_at
 from podlaw.manifests.kinds import Kinds
 from podlaw.manifests.subjects import CLAIM, POD, Subject
 
 
 def top_level(inventory: Inventory, namespace: str) -> Iterator[Any]:
-    """Yield the workloads that no built-in workload controls, and the other Pods and claims that have a problem."""
+    """Yield the workloads that no built-in workload controls, and the other Pods and claims that have a problem.
+
+    Where there is nothing else, healthy Pods are the answer.
+    """
+    found = list(_top_level(inventory, namespace))
+    yield from found or inventory.listing(PODS, namespace).items
+
+
+def owned_by(owner: Any, inventory: Inventory) -> Iterator[Any]:
+    """Yield the highest built-in workloads and Pods that belong to a custom resource."""
+    for resource in NAMED:
+        for item in inventory.listing(resource, text_at(owner, "metadata", "namespace")).items:
+            between = takewhile(lambda other: other["kind"].lower() not in BUILT_IN, owners_of(item, inventory))
+            if uid_of(owner) in map(uid_of, between) and _is_current(item, inventory):
+                yield item
+
+
+def _is_current(item: Any, inventory: Inventory) -> bool:
+    """Whether an object is neither an old revision, nor a completed Job, nor a claim without a problem."""
+    if item["kind"] == CLAIM:
+        return any(symptom.is_failure for symptom in Observation(item, inventory).symptoms)
+    is_revision = controller_of(item) and item["kind"].startswith("Replica") and at(item, ("spec", "replicas")) == 0
+    return not is_revision and not condition(item, "Complete")
+
+
+def _top_level(inventory: Inventory, namespace: str) -> Iterator[Any]:
     objects = [item for resource in NAMED for item in inventory.listing(resource, namespace).items]
     workloads = {uid_of(item) for item in objects if item["kind"] not in (POD, CLAIM)} - {""}
     for item in objects:
-        controller = controller_of(item)
-        if item["kind"] == CLAIM:
-            is_shown = any(symptom.is_failure for symptom in Observation(item, inventory).symptoms)
-        elif controller in workloads:
-            is_shown = False
-        elif item["kind"] == POD:
-            is_shown = bool(Observation(item, inventory).symptoms)
-        else:
-            is_revision = controller and item["kind"].startswith("Replica") and at(item, ("spec", "replicas")) == 0
-            is_shown = not is_revision and not condition(item, "Complete")
-        if is_shown:
+        if item["kind"] != CLAIM and controller_of(item) in workloads:
+            continue
+        if Observation(item, inventory).symptoms if item["kind"] == POD else _is_current(item, inventory):
             yield item
 
 
@@ -38,6 +57,14 @@ def custom_resources(words: Sequence[str], inventory: Inventory, kinds: Kinds) -
     for kind in kinds.by_group.values():
         if kind.is_workload and not kind.is_built_in and {kind.name.lower(), f"{kind.name.lower()}s"} & stems:
             yield from filter(None, (inventory.resource_of(version, kind.name) for version in kind.api_versions))
+
+
+def other_resources(words: Sequence[str], known: Sequence[Resource], inventory: Inventory) -> Iterator[Resource]:
+    """Yield the custom resources that words name beyond the known ones."""
+    kinds = [word.partition("/")[0] for word in words] if any("/" in word for word in words) else words[0].split(",")
+    for kind in dict.fromkeys(kinds):
+        if not any(resource.is_called(kind) for resource in (*NAMED, *known)):
+            yield from filter(None, [inventory.custom_resource(kind)])
 
 
 def idle_remarks(subjects: Sequence[Subject], kinds: Kinds) -> Iterator[str]:

@@ -6,10 +6,12 @@ from datetime import UTC, datetime
 from enum import StrEnum
 from typing import Any
 
+from podlaw.diagnosis.advice import Advice
 from podlaw.diagnosis.inventory import items_at, name_of
 from podlaw.diagnosis.questions import failure_topic, meaning_of
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.pod_groups import has_ended
+from podlaw.manifests.subjects import POD
 
 
 class Topic(StrEnum):
@@ -28,7 +30,7 @@ class Topic(StrEnum):
 class Symptom:
     """A problem of an object in the cluster's words. One that is no failure is over, or may pass by itself.
 
-    ``count`` is the number of objects that have it, and ``causes`` is what podlaw adds.
+    ``count`` is the number of objects that have it, and ``causes`` and ``advice`` are what podlaw adds.
     """
 
     topic: Topic
@@ -39,6 +41,19 @@ class Symptom:
     is_failure: bool = True
     count: int = 1
     causes: tuple[str, ...] = ()
+    advice: Advice | None = None
+
+    @property
+    def node(self) -> str:
+        """The node of a Pod, also of one that only an event names."""
+        return text_at(self.value, "spec", "nodeName") or text_at(self.value, "source", "host")
+
+    @property
+    def may_be_death(self) -> bool:
+        """Whether a Pod was evicted, or a container may have run out of memory."""
+        is_suspect = meaning_of(self.reason, self.message).get("suspectedCause") == "memoryLimit"
+        is_named = self.topic in (Topic.EVICTION, Topic.OUT_OF_MEMORY)
+        return self.value["kind"] == POD and (is_named or (is_suspect and self.topic is Topic.OTHER))
 
     @property
     def title(self) -> str:
@@ -81,8 +96,12 @@ def pod_symptoms(pod: Any) -> list[Symptom]:
         return [reported(status, pod, is_failure=has_failed)]
     if disruption := condition(pod, "DisruptionTarget"):
         return [reported(disruption, pod, Topic.PROGRESS, is_failure=False)]
-    if (has_ended(pod) and not has_failed) or text_at(pod, "metadata", "deletionTimestamp"):
+    if text_at(pod, "metadata", "deletionTimestamp"):
         return []
+    if has_ended(pod) and not has_failed:  # the kernel can kill a process of a container that then exits with 0
+        ended = (item for item in container_statuses(pod) if text_at(item, "state", "terminated", "reason"))
+        found = filter(None, (_container_symptom(container, pod) for container in ended))
+        return [symptom for symptom in found if symptom.topic is Topic.OUT_OF_MEMORY]
     symptoms, resize = list(condition_symptoms(pod)), text_at(status, "resize")
     if not symptoms and (topic := failure_topic("resize", resize)):
         symptoms.append(Symptom(Topic(topic), resize, "", pod))
@@ -110,7 +129,8 @@ def _container_symptom(status: Any, pod: Any) -> Symptom | None:
     time, reason = text_at(last, "finishedAt"), text_at(last, "reason")
     ending = f"exit code {last.get('exitCode')}{f' at {time}' if time else ''}" if last else ""
     restarts = f"restarts: {status['restartCount']}" if status.get("restartCount") else ""
-    message = "; ".join(filter(None, (text_at(waiting, "message"), ending, restarts, text_at(last, "message"))))
+    parts = text_at(waiting, "message"), ending, restarts, text_at(last, "message")
+    message = "; ".join(filter(None, dict.fromkeys(parts)))
     if topic := meaning_of(reason, "").get("reportTopic"):
         return Symptom(Topic(topic), reason, message, pod, name)
     if topic := failure_topic("waiting", text_at(waiting, "reason")):

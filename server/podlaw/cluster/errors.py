@@ -5,6 +5,17 @@ class ClusterError(Exception):
     """A cluster that cannot be used; the text is for the user."""
 
 
+class UnreachableError(ClusterError):
+    """A request that got no answer; ``reason`` is what the network or TLS reported."""
+
+    def __init__(self, host: str, reason: str) -> None:
+        super().__init__(host, reason)
+        self.host, self.reason = host, reason
+
+    def __str__(self) -> str:
+        return f"{self.host} cannot be reached: {self.reason}"
+
+
 class UnreadableError(ClusterError):
     """Objects that the cluster does not return: they do not exist, or the user has no right to read them."""
 

@@ -37,7 +37,7 @@ def test_pending_for_another_reason(namespace):
 
 @pytest.mark.parametrize(
     ("limits", "cause"),
-    [({}, "32Mi, the default of LimitRange bounds"), ({"memory": "32Mi"}, "32Mi. No LimitRange set it")],
+    [({}, "32Mi (the default of LimitRange bounds)"), ({"memory": "32Mi"}, "32Mi (set in its spec)")],
 )
 def test_out_of_memory(namespace, limits, cause):
     namespace.create(limit_range(default={"memory": "32Mi"}), workload("StatefulSet", pod(container(limits=limits))))
@@ -46,8 +46,8 @@ def test_out_of_memory(namespace, limits, cause):
     status = STATUS | {"restartCount": 3, "lastState": {"terminated": {"reason": "OOMKilled", "exitCode": 137}}}
     namespace.patch(running, {"status": {"containerStatuses": [status]}}, "/status")
     assert cause in namespace.failure()
-    text = namespace.failure("pod/web-0")
-    assert ("In the manifest" in text, "Set by a LimitRange" in text) == (bool(limits), not limits)
+    text = namespace.failure("pod/web-0", "-v")
+    assert ("In the stored Pod" in text, "Set by a LimitRange" in text) == (bool(limits), not limits)
 
 
 def test_evicted(namespace):
@@ -59,7 +59,8 @@ def test_evicted(namespace):
     namespace.patch(running, {"status": {"phase": "Failed", "reason": "Evicted", "message": message}}, "/status")
     namespace.pods(1)
     text = namespace.failure("deploy/web")
-    assert all(part in text for part in (message, "budget of the whole Pod", "app: 0 (", "logs: 6Gi ("))
+    assert all(part in text for part in ("budget of 6Gi", "logs 6Gi (set in its spec)", "add nothing to it: app."))
+    assert message in namespace.failure("deploy/web", "-v")
 
 
 @pytest.mark.parametrize(("reason", "cpu"), [("Deferred", "1500m"), ("Infeasible", "3")])

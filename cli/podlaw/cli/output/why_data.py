@@ -1,11 +1,14 @@
 """Diagnoses as data, for ``--output json`` and ``yaml``."""
 
 from collections.abc import Sequence
+from dataclasses import asdict
 from typing import Any, Final
 
 from podlaw.answers.answer import Outcome
 from podlaw.cli.output.data import answers_data
 from podlaw.cli.output.kubectl import fix_commands
+from podlaw.cli.output.why_commands import measuring_commands, patch_commands
+from podlaw.diagnosis.advice import Advice
 from podlaw.diagnosis.diagnoses import Diagnosis
 from podlaw.diagnosis.symptoms import Symptom
 from podlaw.manifests.documents import Documents
@@ -22,15 +25,16 @@ def why_data(diagnoses: Sequence[Diagnosis], documents: Documents, cluster_optio
 
 
 def _keys(diagnosis: Diagnosis, cluster_options: str) -> dict[str, Any]:
+    namespace = diagnosis.answer.subject.namespace
     keys = {
-        "symptoms": list(map(_symptom, diagnosis.symptoms)),
+        "symptoms": [_symptom(symptom, namespace, cluster_options) for symptom in diagnosis.symptoms],
         "notes": diagnosis.notes,
         "commands": list(fix_commands(diagnosis.answer, cluster_options)),
     }
     return keys | _FAILING if diagnosis.is_failing and diagnosis.answer.outcome is not Outcome.REJECTED else keys
 
 
-def _symptom(symptom: Symptom) -> dict[str, Any]:
+def _symptom(symptom: Symptom, namespace: str, cluster_options: str) -> dict[str, Any]:
     return {
         "topic": symptom.topic.value,
         "object": symptom.title,
@@ -40,4 +44,17 @@ def _symptom(symptom: Symptom) -> dict[str, Any]:
         "message": symptom.message,
         "failure": symptom.is_failure,
         "causes": list(symptom.causes),
+        "node": symptom.node,
+        **({"advice": _advice(symptom.advice, namespace, cluster_options)} if symptom.advice else {}),
+    }
+
+
+def _advice(advice: Advice, namespace: str, cluster_options: str) -> dict[str, Any]:
+    return {
+        "cause": advice.cause,
+        "steps": list(advice.steps),
+        "changes": list(map(asdict, advice.proposals)),
+        "notes": list(advice.notes),
+        "commands": list(patch_commands(advice, cluster_options)),
+        "measure": list(measuring_commands(advice, namespace, cluster_options)),
     }

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from copy import deepcopy
 from dataclasses import replace
+from itertools import groupby
 
 from podlaw.answers.answer import Outcome
 from podlaw.cli.commands.explain import section, steps
@@ -11,10 +12,16 @@ from podlaw.cli.output.evaluate_text import finding_lines, screen
 from podlaw.cli.output.kubectl import fix_commands
 from podlaw.cli.output.results import is_clean
 from podlaw.cli.output.style import Style
+from podlaw.cli.output.text import printable
+from podlaw.cli.output.why_commands import measuring_commands, patch_commands
+from podlaw.diagnosis.advice import Advice
 from podlaw.diagnosis.diagnoses import Diagnosis
-from podlaw.diagnosis.symptoms import Topic
+from podlaw.diagnosis.symptoms import Symptom, Topic
 from podlaw.manifests.documents import Documents
+from podlaw.manifests.names import counted
+from podlaw.manifests.subjects import POD
 from podlaw.messages.fix_notes import is_risky
+from podlaw.v1 import policy_pb2 as pb
 
 
 def why_lines(
@@ -24,7 +31,7 @@ def why_lines(
     others, shown = [], []
     for diagnosis in sorted(diagnoses, key=lambda diagnosis: not diagnosis.is_failing):
         if diagnosis.symptoms or diagnosis.notes or diagnosis.answer.subject.cluster_message:
-            yield from _reported(diagnosis, style, detail)
+            yield from _reported(diagnosis, style, detail, cluster_options)
             shown.append(replace(diagnosis.answer, gap="the cluster reports a problem"))
         else:
             others.append(diagnosis.answer)
@@ -44,13 +51,13 @@ def why_lines(
         if commands := [command for answer in answers for command in fix_commands(answer, cluster_options)]:
             yield f"  {style.painted(heading, 'bold')}"
             yield from (f"    {command}" for command in commands)  # never wrapped: people copy it
-    if len(diagnoses) == 1:
+    if len(diagnoses) == 1 and (detail or not any(symptom.advice for symptom in diagnoses[0].symptoms)):
         yield from _steps(diagnoses[0], style)
     for diagnosis in diagnoses:
         yield from section(f"Dry run of {diagnosis.answer.title}", dry_run_lines(diagnosis.answer), style)
 
 
-def _reported(diagnosis: Diagnosis, style: Style, detail: int) -> Iterator[str]:
+def _reported(diagnosis: Diagnosis, style: Style, detail: int, cluster_options: str) -> Iterator[str]:
     answer, subject = diagnosis.answer, diagnosis.answer.subject
     has_failed = diagnosis.is_failing or answer.outcome is Outcome.REJECTED
     yield style.heading("refused" if has_failed else "warning", answer.label, subject.place)
@@ -59,25 +66,64 @@ def _reported(diagnosis: Diagnosis, style: Style, detail: int) -> Iterator[str]:
         yield from findings
     elif subject.dry_run is not None and subject.dry_run.message:
         yield from style.paragraph(f"The cluster rejects its {noun(subject)}: {subject.dry_run.message}", 2)
-    yield from _symptom_lines(diagnosis, style)
-    if not answer.refused:
+    for symptom in diagnosis.symptoms:
+        if symptom.advice is not None:
+            yield from _death_lines(symptom, style, detail)
+            yield from _advice_lines(symptom.advice, subject.namespace, style, cluster_options)
+    others = [symptom for symptom in diagnosis.symptoms if not symptom.advice]
+    yield from _symptom_lines(others, style)
+    is_told = others != diagnosis.symptoms and not any(symptom.is_failure for symptom in others)
+    if not answer.refused and is_told and answer.warnings and not detail:
+        yield from style.paragraph(f"-v also shows {counted(len(answer.warnings), 'warning')} about its manifest.", 2)
+    elif not answer.refused:
         yield from findings
     for note in (*diagnosis.notes, *([f"Not checked: {answer.reason}"] if answer.reason else answer.error_texts)):
         yield from style.paragraph(note, 2)
     yield ""
 
 
-def _symptom_lines(diagnosis: Diagnosis, style: Style) -> Iterator[str]:
+def _symptom_lines(symptoms: Sequence[Symptom], style: Style) -> Iterator[str]:
     """Yield the words of the cluster under a title, and those of podlaw after them."""
     quoted: list[tuple[int, str]] = []
-    for symptom in diagnosis.symptoms:
-        more = f" and {symptom.count - 1:,} more" if symptom.count > 1 else ""
-        container = f", container {symptom.container}" if symptom.container else ""
-        quoted.append((0, ": ".join(filter(None, (symptom.title + more + container, symptom.reason, symptom.message)))))
-        if symptom.causes or symptom is diagnosis.symptoms[-1]:
+    for symptom in symptoms:
+        quoted.append((0, ": ".join(filter(None, (_affected(symptom), symptom.reason, symptom.message)))))
+        if symptom.causes or symptom is symptoms[-1]:
             yield from section("The cluster reports", iter(quoted), style)
             yield from (line for cause in symptom.causes for line in style.paragraph(cause, 2))
             quoted = []
+
+
+def _affected(symptom: Symptom) -> str:
+    more = f" and {symptom.count - 1:,} more" if symptom.count > 1 else ""
+    return symptom.title + more + (f", container {symptom.container}" if symptom.container else "")
+
+
+def _death_lines(symptom: Symptom, style: Style, detail: int) -> Iterator[str]:
+    """Yield what happened. The causes repeat the message of an eviction in people's units, so it needs ``-v``."""
+    where = f"{symptom.reason} on node {symptom.node}" if symptom.node else symptom.reason
+    is_repeated = symptom.topic is Topic.EVICTION and not detail
+    report = ": ".join(filter(None, (_affected(symptom), where, "" if is_repeated else symptom.message)))
+    yield from style.paragraph(report, 2, 2)
+    yield from (line for cause in symptom.causes for line in style.paragraph(cause, 2))
+
+
+def _advice_lines(advice: Advice, namespace: str, style: Style, cluster_options: str) -> Iterator[str]:
+    if advice.steps:
+        yield from style.paragraph(f"Fix: {' '.join(advice.steps)}", 2)
+    for proposal in advice.proposals:
+        if proposal.after:
+            yield from style.paragraph(f"{proposal.holder}: {proposal.field}: {proposal.after}", 4, 2)
+    yield from style.paragraph(" ".join(advice.notes), 2)
+    for heading, commands in (
+        ("To apply the fix", list(patch_commands(advice, cluster_options))),
+        (
+            "To measure in a running Pod" if advice.probes else "To see the usage",
+            list(measuring_commands(advice, namespace, cluster_options)),
+        ),
+    ):
+        if commands:
+            yield f"  {style.painted(heading, 'bold')}"
+            yield from (f"    {printable(command)}" for command in commands)
 
 
 def _steps(diagnosis: Diagnosis, style: Style) -> Iterator[str]:
@@ -88,12 +134,21 @@ def _steps(diagnosis: Diagnosis, style: Style) -> Iterator[str]:
     is_rejected = answer.subject.cluster_message or any(item.topic is Topic.CREATION for item in diagnosis.symptoms)
     if is_rejected and not answer.refused:
         verdict.ClearField("conclusions")
-    defaults = [value for value in verdict.values if (value.subject, value.list, value.resource) in diagnosis.defaults]
-    lines = [(0, f"{value.subject}: {value.list} {value.resource} {value.value}") for value in defaults]
+    if any(finding.name.startswith("quota-requirements/") for finding in answer.refusals):
+        verdict.ClearField("conclusions")  # room is beside the point while a quota misses an amount
     for finding in list(verdict.findings):
         if any(finding.message in symptom.message for symptom in diagnosis.symptoms):
             verdict.findings.remove(finding)
-    for value in [*defaults, *(value for value in verdict.values if value.subject.startswith("pod.status"))]:
+    stored = answer.subject.kind == POD and answer.subject.owner is None and answer.subject.source is None
+    values = [value for value in verdict.values if stored and value.origin.kind == pb.ORIGIN_KIND_DECLARED]
+    for value in values:
         verdict.values.remove(value)
+    defaults = [value for value in values if (value.subject, value.list, value.resource) in diagnosis.defaults]
+    yield from section("In the stored Pod", _amounts([value for value in values if value not in defaults]), style)
+    yield from section("Set by a LimitRange when the Pod was created", _amounts(defaults), style)
     yield from steps(replace(answer, verdict=verdict), style)
-    yield from section("Set by a LimitRange when the Pod was created", iter(lines), style)
+
+
+def _amounts(values: Sequence[pb.Value]) -> Iterator[tuple[int, str]]:
+    for (subject, side), group in groupby(values, lambda value: (value.subject, value.list)):
+        yield 0, f"{subject}: {side} {', '.join(f'{value.resource} {value.value}' for value in group)}"

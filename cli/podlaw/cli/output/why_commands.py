@@ -1,0 +1,27 @@
+"""The commands that follow advice about an eviction or a kill; ``options`` select the cluster."""
+
+from collections.abc import Iterator
+
+from podlaw.answers.answer import Answer
+from podlaw.cli.output.kubectl import fix_commands
+from podlaw.cli.output.text import quoted
+from podlaw.diagnosis.advice import Advice
+from podlaw.v1 import policy_pb2 as pb
+
+
+def patch_commands(advice: Advice, options: str) -> Iterator[str]:
+    """Yield the patch of the template, if there is one to apply."""
+    if advice.template is not None:
+        changes = [pb.Change(path=proposal.path, after=proposal.after) for proposal in advice.proposals]
+        yield from fix_commands(
+            Answer(advice.template, [], pb.Verdict(findings=[pb.Finding(changes=changes)])), options
+        )
+
+
+def measuring_commands(advice: Advice, namespace: str, options: str) -> Iterator[str]:
+    """Yield the commands that show usage."""
+    for probe in advice.probes:
+        target = f"{quoted(advice.probed)} -n {quoted(namespace)} -c {quoted(probe.container)}"
+        yield f"kubectl exec {target}{options} -- {' '.join(map(quoted, probe.command))}"
+    if advice.node:
+        yield f"kubectl podlaw node {quoted(advice.node)}{options}"

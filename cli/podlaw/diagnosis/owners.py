@@ -1,0 +1,40 @@
+"""Follows owner references upward, also through custom resources."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from podlaw.cluster.errors import UnreadableError
+from podlaw.diagnosis.inventory import BUILT_IN, Inventory, items_at, name_of, uid_of
+from podlaw.manifests.json_path import text_at
+
+
+def owners_of(value: Any, inventory: Inventory) -> Iterator[Any]:
+    """Yield the owner of an object, the owner of that, and so on. One that cannot be read has only its identity."""
+    namespace, seen = text_at(value, "metadata", "namespace"), {uid_of(value)}
+    while references := items_at(value, "metadata", "ownerReferences"):
+        reference = next((item for item in references if item.get("controller")), references[0])
+        if text_at(reference, "uid") in seen:
+            return
+        value = _read(reference, namespace, inventory)
+        seen.add(uid_of(value))
+        yield value
+
+
+def _read(reference: Any, namespace: str, inventory: Inventory) -> Any:
+    version, kind, name, uid = (text_at(reference, key) for key in ("apiVersion", "kind", "name", "uid"))
+    identity = {"apiVersion": version, "kind": kind, "metadata": {"name": name, "uid": uid}}
+    try:
+        resource = inventory.resource_of(version, kind)
+    except UnreadableError:
+        return identity
+    found = inventory.listing(resource, namespace).where(("metadata", "uid"), uid) if resource else []
+    return found[0] if found else identity
+
+
+def ownership(value: Any, inventory: Inventory) -> str:
+    """Return which custom resource an object belongs to, "" if none."""
+    owners = [owner for owner in owners_of(value, inventory) if "." in owner["apiVersion"].partition("/")[0]]
+    if not owners or owners[-1]["kind"].lower() in BUILT_IN:
+        return ""
+    title = f"{owners[-1]['kind']} {name_of(owners[-1])}"
+    return f"It belongs to {title}. Make changes there, because its controller can undo others."

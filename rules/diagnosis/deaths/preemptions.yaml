@@ -1,0 +1,87 @@
+# yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: preemptions
+version: 0.1.0
+about: Why the kubelet ended a Pod to admit a critical one, and what prevents it.
+
+rules:
+- name: room for a critical Pod
+  source: preemption.getPodsToPreempt, types.IsCriticalPod
+  let:
+    endedAt: (first condition in death.pod.conditions where condition.type = "DisruptionTarget").at otherwise ""
+    arrivals: >-
+      list of other.namespace + "/" + other.name for other in death.neighbors where isNear(other.created, endedAt, 120)
+      and ((other.priority otherwise 0) >= 2000000000 or other.annotations["kubernetes.io/config.mirror"] is present)
+    isLimited: every container in death.pod.containers where container.limits["cpu"] is present and container.limits["memory"] is present
+    isGuaranteed: death.pod.class = "Guaranteed"
+    room: '"Critical Pods cause this only if they skip the scheduler, as static Pods and Pods with a nodeName do: drain the node before you add one."'
+  when: death.reason = "Preempting"
+  conclude:
+    causeOfDeath: '"preemption"'
+    explanation: >-
+      [message "{theNode} had no room for the requests of a critical Pod"
+      + (if arrivals is empty then "" else " (" + join(arrivals, ", ") + ")") + ", so the kubelet ended this one. Usage played no part.",
+      message "It takes BestEffort Pods first, then Burstable, then Guaranteed ones, each by how well their requests fill the gap.
+      This Pod is {death.pod.class}. A priority below the critical ones does not protect it."]
+    nextSteps: >-
+      if isGuaranteed then ["leave room on the node. " + room]
+      else if isLimited then ["make it Guaranteed, so that the kubelet takes other Pods first. " + room]
+      else ["measure its peak cpu and memory, and set both as request and limit: a Guaranteed Pod is taken last. " + room]
+    proposals: >-
+      shortOfLimit("cpu", isLimited) + shortOfLimit("memory", isLimited)
+  examples:
+  - given:
+      death: {reason: Preempting}
+      resources: {limits: {cpu: '1', memory: 64Mi}, requests: {cpu: '1', memory: 32Mi}}
+      status: {qosClass: Burstable, conditions: [{type: Ready}, {type: DisruptionTarget, lastTransitionTime: '2027-01-01T00:03:00Z'}]}
+      death.neighbors:
+      - {metadata: {namespace: a, name: critical, creationTimestamp: '2027-01-01T00:01:00Z'}, spec: {priority: 2000000000}}
+      - {metadata: {namespace: a, name: static, creationTimestamp: '2027-01-01T00:03:01Z', annotations: {kubernetes.io/config.mirror: x}}}
+      - {metadata: {creationTimestamp: '2027-01-01T00:00:59Z'}, spec: {priority: 2000000000}}
+      - {metadata: {creationTimestamp: '2027-01-01T00:03:00Z'}, spec: {priority: 1999999999}}
+    concludes:
+      causeOfDeath: preemption
+      explanation:
+      - Node n1 had no room for the requests of a critical Pod (a/critical, a/static), so the kubelet ended this one. Usage played no part.
+      - >-
+        It takes BestEffort Pods first, then Burstable, then Guaranteed ones, each by how well their requests fill the gap. This Pod is
+        Burstable. A priority below the critical ones does not protect it.
+      nextSteps:
+      - >-
+        make it Guaranteed, so that the kubelet takes other Pods first. Critical Pods cause this only if they skip the scheduler, as static Pods
+        and Pods with a nodeName do: drain the node before you add one.
+      proposals: [{holder: container app, field: requests.memory, at: '', old: 32Mi, new: 64Mi}]
+  - given:
+      death: {reason: Preempting}
+      resources: {limits: {cpu: '1', memory: 1Gi}}
+      second: {resources: {limits: {memory: 1Gi}}}
+      status: {qosClass: Burstable}
+    concludes:
+      explanation:
+      - Node n1 had no room for the requests of a critical Pod, so the kubelet ended this one. Usage played no part.
+      - >-
+        It takes BestEffort Pods first, then Burstable, then Guaranteed ones, each by how well their requests fill the gap. This Pod is
+        Burstable. A priority below the critical ones does not protect it.
+      nextSteps:
+      - >-
+        measure its peak cpu and memory, and set both as request and limit: a Guaranteed Pod is taken last. Critical Pods cause this only if they
+        skip the scheduler, as static Pods and Pods with a nodeName do: drain the node before you add one.
+      proposals: []
+  - given: {death: {reason: Preempting}, resources: {limits: {cpu: '1'}}}
+    concludes:
+      proposals: []
+  - given: {death: {reason: Preempting}, status: {qosClass: Guaranteed}}
+    concludes:
+      nextSteps:
+      - >-
+        leave room on the node. Critical Pods cause this only if they skip the scheduler, as static Pods and Pods with a nodeName do: drain the
+        node before you add one.
+  - given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". '}
+    silent: true
+
+define:
+  shortOfLimit:
+    about: The proposals to raise the requests for a resource to the limits.
+    given: {resource: text, isLimited: boolean}
+    is: >-
+      list of raise(container, "requests", resource, container.limits[resource]) for container in death.pod.containers
+      where isLimited and (container.requests[resource] otherwise 0) < (container.limits[resource] otherwise 0)

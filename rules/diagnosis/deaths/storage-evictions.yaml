@@ -1,0 +1,235 @@
+# yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: storage-evictions
+version: 0.1.0
+about: Why one of the three checks of local storage evicted a Pod, and what prevents it. Their messages name no usage.
+let:
+  quotedPart: item(split(death.words, "\""), 1) otherwise ""
+
+rules:
+- name: size of a volume
+  source: eviction.emptyDirLimitEviction
+  let:
+    limit: item(split(death.words, "\""), 3) otherwise ""
+    volumes: list of volume for volume in death.pod.volumes where volume.name = quotedPart
+    size: quantity(limit) otherwise 0
+    writers: join(list of container.name for container in death.pod.containers where (any volume in volumes where isAmong(container, volume.writers)), " or ")
+    isInMemory: any volume in volumes where volume.isInMemory
+  when: startsWith(death.words, "Usage of EmptyDir volume")
+  first:
+  # The kernel rounds the size of a tmpfs up to whole pages, of up to 64Ki.
+  - when: isInMemory and not isMultipleOf(size, 64Ki)
+    conclude:
+      causeOfDeath: '"memory-volume-size"'
+      explanation: >-
+        [message "Volume {quotedPart}, an emptyDir in memory, was full. The kernel rounds its size up to whole pages, so it held slightly
+        more than its sizeLimit of {limit}, and the kubelet evicted the Pod."]
+      nextSteps: >-
+        ["give the sizeLimit in whole Mi. A full volume then only fails writes; if the files need more room, raise it further."]
+      proposals: list of raiseSize(volume, binaryQuantity(roundedUp(value(size), 1Mi))) for volume in volumes
+  - conclude:
+      causeOfDeath: '"volume-size"'
+      explanation: >-
+        [(if writers is empty then "The Pod" else "Container " + writers)
+        + message " wrote more to emptyDir {quotedPart} than its sizeLimit of {limit}. The kubelet does not report how much."]
+      nextSteps: >-
+        ["write less there, or raise the sizeLimit above what the files need."]
+        + (if death.budget is present and not isInMemory
+        then [message "The volume also counts against the Pod's storage budget of {death.budget}: raise an ephemeral-storage limit by as much."] else [])
+      proposals: list of raiseSize(volume, absent) for volume in volumes
+      probes: diskProbes(volumes)
+  examples:
+  - given:
+      message: 'Usage of EmptyDir volume "data" exceeds the limit "5Mi". '
+      app: {volumeMounts: [{name: data, mountPath: /data}]}
+      second: {volumeMounts: [{name: data, mountPath: /d, readOnly: true}]}
+      volumes: [{name: other, emptyDir: {}}, {name: data, emptyDir: {sizeLimit: 5Mi}}]
+      template: {volumes: [{name: other, emptyDir: {sizeLimit: 9Mi}}, {name: data, emptyDir: {sizeLimit: 5Mi}}]}
+    concludes:
+      causeOfDeath: volume-size
+      explanation:
+      - Container app wrote more to emptyDir data than its sizeLimit of 5Mi. The kubelet does not report how much.
+      nextSteps:
+      - write less there, or raise the sizeLimit above what the files need.
+      proposals: [{holder: volume data, field: sizeLimit, at: 'template.spec.volumes[1].emptyDir.sizeLimit', old: 5Mi, current: 5Mi}]
+      probes: [{container: app, command: [du, -sh, /data]}]
+  - given:
+      message: 'Usage of EmptyDir volume "data" exceeds the limit "5M". '
+      volumes: [{name: data, emptyDir: {sizeLimit: 5M}}, {name: ram, emptyDir: {medium: Memory}}]
+      death.storage: {budget: 1Gi}
+    concludes:
+      causeOfDeath: volume-size
+      explanation:
+      - The Pod wrote more to emptyDir data than its sizeLimit of 5M. The kubelet does not report how much.
+      nextSteps:
+      - write less there, or raise the sizeLimit above what the files need.
+      - 'The volume also counts against the Pod''s storage budget of 1Gi: raise an ephemeral-storage limit by as much.'
+      probes: []
+  - given:
+      message: 'Usage of EmptyDir volume "data" exceeds the limit "5M". '
+      volumes: [{name: data, emptyDir: {sizeLimit: 5M, medium: Memory}}]
+      template: {volumes: [{name: data, emptyDir: {}}]}
+    concludes:
+      causeOfDeath: memory-volume-size
+      explanation:
+      - >-
+        Volume data, an emptyDir in memory, was full. The kernel rounds its size up to whole pages, so it held slightly more than its sizeLimit
+        of 5M, and the kubelet evicted the Pod.
+      nextSteps:
+      - give the sizeLimit in whole Mi. A full volume then only fails writes; if the files need more room, raise it further.
+      proposals: [{holder: volume data, field: sizeLimit, at: 'template.spec.volumes[0].emptyDir.sizeLimit', old: 5M, new: 5Mi}]
+  - given:
+      message: 'Usage of EmptyDir volume "data" exceeds the limit "64Ki". '
+      volumes: [{name: data, emptyDir: {sizeLimit: 64Ki, medium: Memory}}]
+      death.storage: {budget: 1Gi}
+    concludes:
+      causeOfDeath: volume-size
+      nextSteps:
+      - write less there, or raise the sizeLimit above what the files need.
+  - given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". '}
+    silent: true
+
+- name: budget of the Pod
+  source: eviction.podEphemeralStorageLimitEviction
+  let:
+    budget: quantity(withoutEnd(upTo(after(death.words, "limit of containers "), " "), ".")) otherwise 0
+    limited: list of container for container in death.pod.containers where container.limits["ephemeral-storage"] is present
+    unlimited: list of container for container in running where container.limits["ephemeral-storage"] is absent
+    sizes: sum of volume.sizeOrZero for volume in diskVolumes
+    requested: sum of container.requests["ephemeral-storage"] otherwise 0 for container in unlimited
+    needed: if sizes >= budget then larger(sizes, requested) else requested
+    # A container that asks for storage, else one with a volume.
+    likely: >-
+      (list of container for container in unlimited where container.requests["ephemeral-storage"] is present)
+      + (list of container for container in running where any volume in diskVolumes where isAmong(container, volume.writers)) + running
+    target: list of container for container in running where container.name = (item(likely, 0).name otherwise "")
+  when: startsWith(death.words, "Pod ephemeral local storage usage")
+  conclude:
+    causeOfDeath: '"storage-budget"'
+    explanation: >-
+      [message "The Pod used more than its storage budget of {budget}, which comes from the ephemeral-storage limits of its containers"
+      + (if limited is empty then "."
+      else ": " + join(list of container.name + " " + stated(container, "limits", "ephemeral-storage") for container in limited, ", ") + "."),
+      "It covers all logs and writable layers" + (if diskVolumes is empty then "." else ", and " + named(diskVolumes) + ".")
+      + (if unlimited is empty then ""
+      else " Containers without a limit use it, but add nothing to it: " + join(list of container.name for container in unlimited, ", ") + ".")]
+    nextSteps: >-
+      if value(needed) != 0 then ["raise the budget by what the manifest says its volumes and containers need."]
+      else ["write less, or raise a limit until the budget covers what the whole Pod needs. The kubelet does not report how much it used."]
+      + bounds("ephemeral-storage")
+    # A new limit is no lower than the old budget, so it evicts nothing that could stay before.
+    proposals: >-
+      list of raise(container, "limits", "ephemeral-storage", if value(needed) = 0 then absent
+      else if isAmong(container, unlimited) then larger(needed, budget) else (container.limits["ephemeral-storage"] otherwise 0) + needed)
+      for container in target
+    probes: diskProbes(list of volume for volume in diskVolumes where value(needed) = 0)
+    needsNodeReport: value(needed) = 0
+  examples:
+  - given:
+      message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '
+      app: {resources: {limits: {ephemeral-storage: 6Mi}}, volumeMounts: [{name: data, mountPath: /data}]}
+      second: {resources: {requests: {ephemeral-storage: 14Mi}}}
+      volumes: [{name: data, emptyDir: {sizeLimit: 20Mi}}]
+    concludes:
+      causeOfDeath: storage-budget
+      explanation:
+      - >-
+        The Pod used more than its storage budget of 6Mi, which comes from the ephemeral-storage limits of its containers: app 6Mi (set in its
+        spec).
+      - >-
+        It covers all logs and writable layers, and emptyDir data (sizeLimit 20Mi). Containers without a limit use it, but add nothing to it:
+        second.
+      nextSteps:
+      - raise the budget by what the manifest says its volumes and containers need.
+      proposals: [{holder: container second, field: limits.ephemeral-storage, at: '', new: 20Mi}]
+      probes: []
+      needsNodeReport: false
+  - given:
+      message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '
+      app: {resources: {limits: {ephemeral-storage: 6Mi}}}
+      second: {resources: {requests: {ephemeral-storage: 1Mi}}}
+    concludes:
+      proposals: [{holder: container second, field: limits.ephemeral-storage, at: '', new: 6Mi}]
+  - given:
+      message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '
+      app: {resources: {limits: {ephemeral-storage: 2Mi}}}
+      second: {resources: {limits: {ephemeral-storage: 4Mi}}, volumeMounts: [{name: data, mountPath: /data}, {name: free, mountPath: /free}]}
+      volumes: [{name: data, emptyDir: {sizeLimit: 6Mi}}, {name: free, emptyDir: {}}, {name: unused, emptyDir: {sizeLimit: 1Gi}}]
+    concludes:
+      proposals: [{holder: container second, field: limits.ephemeral-storage, at: '', old: 4Mi, new: 10Mi}]
+      probes: []
+  - given:
+      message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '
+      app: {resources: {limits: {ephemeral-storage: 6Mi}}, volumeMounts: [{name: data, mountPath: /data}, {name: ram, mountPath: /ram}, {name: config, mountPath: /config}]}
+      second: {}
+      volumes: [{name: data, emptyDir: {sizeLimit: 5Mi}}, {name: ram, emptyDir: {sizeLimit: 1Gi, medium: Memory}}, {name: config}]
+      item: {max: {ephemeral-storage: 1Gi}}
+      death.quotas: [{metadata: {name: q}, spec: {hard: {limits.ephemeral-storage: 9Gi}}}, {spec: {hard: {cpu: '1'}}}]
+    concludes:
+      nextSteps:
+      - write less, or raise a limit until the budget covers what the whole Pod needs. The kubelet does not report how much it used.
+      - LimitRange bounds allows at most 1Gi per Container.
+      - 'ResourceQuota q counts ephemeral-storage: check the changed manifest with `why -f`.'
+      proposals: [{holder: container app, field: limits.ephemeral-storage, at: '', old: 6Mi}]
+      probes: [{container: app, command: [du, -sh, /data]}]
+      needsNodeReport: true
+  - given:
+      message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '
+      spec: {initContainers: [{name: setup}, {name: side, restartPolicy: Always}]}
+      app: {}
+    concludes:
+      explanation:
+      - The Pod used more than its storage budget of 6Mi, which comes from the ephemeral-storage limits of its containers.
+      - 'It covers all logs and writable layers. Containers without a limit use it, but add nothing to it: app, side.'
+      proposals: [{holder: container app, field: limits.ephemeral-storage, at: ''}]
+  - given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". '}
+    silent: true
+
+- name: limit of a container
+  source: eviction.containerEphemeralStorageLimitEviction
+  let:
+    name: item(split(death.words, " "), 1) otherwise ""
+    found: list of container for container in death.pod.containers where container.name = name
+    source: >-
+      join(list of " (" + origin(container, "limits", "ephemeral-storage") + ")" for container in found
+      where container.limits["ephemeral-storage"] is present, "")
+  when: matches(death.words, "Container [^ ]+ exceeded its local ephemeral storage limit.*")
+  conclude:
+    causeOfDeath: '"container-storage"'
+    explanation: >-
+      [message "The logs and the writable layer of container {name} grew beyond its ephemeral-storage limit of {quotedPart}{source}.
+      Volumes do not count for this check, and the kubelet does not report how much it was."]
+    nextSteps: >-
+      ["log less, write files such as those in /tmp to a volume, or raise the limit above what the container needs."] + bounds("ephemeral-storage")
+    proposals: list of raise(container, "limits", "ephemeral-storage", absent) for container in found
+    needsNodeReport: true
+  examples:
+  - given:
+      message: 'Container app exceeded its local ephemeral storage limit "5Mi". '
+      resources: {limits: {ephemeral-storage: 5Mi}}
+      second: {}
+      death.defaults: [app/limits/ephemeral-storage]
+      item: {default: {ephemeral-storage: 5Mi}, maxLimitRequestRatio: {ephemeral-storage: '2'}}
+    concludes:
+      causeOfDeath: container-storage
+      explanation:
+      - >-
+        The logs and the writable layer of container app grew beyond its ephemeral-storage limit of 5Mi (the default of LimitRange bounds).
+        Volumes do not count for this check, and the kubelet does not report how much it was.
+      nextSteps:
+      - log less, write files such as those in /tmp to a volume, or raise the limit above what the container needs.
+      - LimitRange bounds allows a limit of at most 2 times the request.
+      proposals: [{holder: container app, field: limits.ephemeral-storage, at: '', old: 5Mi}]
+      needsNodeReport: true
+  - given:
+      message: 'Container app exceeded its local ephemeral storage limit "5Mi". '
+      resources: {limits: {ephemeral-storage: 5Mi}}
+      death.defaults: [app/limits/ephemeral-storage]
+      metadata: {generation: 2, managedFields: [{subresource: resize, time: '2027-01-01T00:00:00Z'}, {subresource: status, time: '2027-01-01T00:09:00Z'}]}
+      item: {default: {ephemeral-storage: 6Mi}}
+    concludes:
+      explanation:
+      - >-
+        The logs and the writable layer of container app grew beyond its ephemeral-storage limit of 5Mi (an earlier default of a LimitRange).
+        Volumes do not count for this check, and the kubelet does not report how much it was.
+  - given: {message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '}
+    silent: true

@@ -1,0 +1,170 @@
+"""What ``podlaw why`` does around the advice of the rules: owners, patches, and what is in their way."""
+
+import json
+
+import pytest
+
+from podlaw.manifests.json_path import changed
+from tests.cli.situations import manifest
+from tests.cluster.fake_cluster import PLURALS, fake_cluster
+from tests.cluster.why.objects import container, limit_range, node, pod, workload
+from tests.diagnosis.test_symptoms import OOM, READY, event, evicted, stored
+from tests.kubelet.test_captured_deaths import capture
+from tests.places import ROOT
+
+LOW = (
+    "The node was low on resource: memory. Threshold quantity: 100Mi, available: 90112Ki. "
+    "Container app was using 716800Ki, request is 256Mi, has larger consumption of memory. "
+)
+OPERATOR = "/apis/db.example/v1"
+DATABASE = stored(manifest("db.example/v1", "Database", "orders"))
+
+
+def owned(value, owner, status=None):
+    result = stored(value, status)
+    reference = {"apiVersion": owner["apiVersion"], "kind": owner["kind"], "controller": True}
+    result["metadata"]["ownerReferences"] = [reference | {key: owner["metadata"][key] for key in ("name", "uid")}]
+    return result
+
+
+def deployment(status=None, template="256Mi", injected=(), operator=None):
+    """Return a Deployment with two replicas, its ReplicaSet, and a dead Pod beside two that run."""
+    wanted = pod(container(requests={"memory": template}))
+    counts = {"replicas": 2, "updatedReplicas": 2, "observedGeneration": 1}
+    web = workload("Deployment", wanted, replicas=2)
+    web = owned(web, operator, counts) if operator else stored(web, counts)
+    revision = owned(web | {"kind": "ReplicaSet"}, web, counts)
+    app = container(requests={"memory": "256Mi"})
+    dead = owned(pod(app, *injected, name="web-x", nodeName="n1"), revision, status or evicted(LOW))
+    dead["status"]["qosClass"] = "Burstable"
+    return [web, revision, dead, *(owned(pod(app, name=name), revision, READY) for name in ("web-a", "web-b"))]
+
+
+def quota(hard):
+    amounts = {"hard": {"requests.memory": hard}}
+    return stored(manifest("v1", "ResourceQuota", "q", spec=amounts), amounts | {"used": {"requests.memory": "512Mi"}})
+
+
+@pytest.fixture
+def why(podlaw, tmp_path, monkeypatch):
+    for kind in ("Event", "ReplicaSet", "Database"):
+        monkeypatch.setitem(PLURALS, kind, f"{kind.lower()}s")
+
+    def run(objects, *words, forbidden=()):
+        with fake_cluster(tmp_path, *objects) as cluster:
+            cluster.forbidden = forbidden
+            cluster.documents = {
+                "/apis": {"groups": [{"name": "db.example", "preferredVersion": {"groupVersion": "db.example/v1"}}]},
+                OPERATOR: {"resources": [{"name": "databases", "kind": "Database", "namespaced": True}]},
+                f"{OPERATOR}/namespaces/default/databases/orders": objects[0],
+                "/api/v1/namespaces/default/pods/web-x": next((one for one in objects if one["kind"] == "Pod"), None),
+            }
+            monkeypatch.setenv("KUBECONFIG", str(cluster.kubeconfig))
+            ran = podlaw("why", *words)
+        run.lines = ran.out.splitlines()
+        return ran._replace(out=" ".join(ran.out.split()))
+
+    return run
+
+
+def test_the_page_shows_real_output(why):
+    assert why(deployment()).status == 1
+    page = (ROOT / "docs" / "why.md").read_text("utf-8")
+    assert "\n".join(f"    {line}" for line in why.lines if line) in page
+
+
+def test_a_pod_gets_the_patch_of_its_deployment(why):
+    (answer,) = json.loads(why(deployment(), "pod/web-x", "-o", "json").out)["pods"]
+    advice = answer["symptoms"][0]["advice"]
+    assert [(change["path"], change["before"], change["after"]) for change in advice["changes"]] == [
+        ("spec.containers[0].resources.requests[memory]", "256Mi", "880Mi")
+    ]
+    assert advice["commands"][0].startswith("kubectl patch deployment/web -n default")
+
+
+@pytest.mark.parametrize(
+    ("around", "obstacle"),
+    [
+        (stored(limit_range(default={"memory": "800Mi"})), "does not allow that yet"),
+        (stored(limit_range(default={"memory": "880Mi"})), ""),
+        (quota("1500Mi"), "ResourceQuota q"),
+        (quota("3Gi"), ""),
+        (node("n1", "2", "800Mi"), "No node has room for that yet. Short of memory"),
+        (node("n1", "2", "880Mi"), ""),
+    ],
+)
+def test_no_patch_that_would_keep_the_pods_from_starting(why, around, obstacle):
+    out = why([*deployment(), around]).out
+    assert ("880Mi" in out, obstacle in out, "kubectl patch" in out) == (True, True, not obstacle)
+
+
+def test_a_template_that_has_been_raised_is_not_lowered(why):
+    out = why(deployment(template="2Gi")).out
+    assert ("has since raised requests.memory of container app to 2Gi" in out, "880Mi" in out) == (True, False)
+
+
+def test_a_container_that_a_webhook_adds(why):
+    out = why(deployment(evicted(LOW.replace("Container app", "Container proxy")), injected=[container("proxy")])).out
+    assert ("The template has no container proxy" in out, "kubectl patch" in out) == (True, False)
+
+
+@pytest.mark.parametrize("words", [(), ("pod/web-x",), ("database/orders",), ("databases.db.example", "orders")])
+def test_a_custom_resource_is_where_the_change_belongs(why, words):
+    ran = why([DATABASE, *deployment(operator=DATABASE)], *words)
+    assert (ran.status, "880Mi" in ran.out, "kubectl patch" in ran.out) == (1, True, False)
+    assert "It belongs to Database orders" in ran.out
+
+
+def test_a_custom_resource_without_pods(why):
+    failed = DATABASE | {"status": {"conditions": [{"type": "Ready", "status": "False", "message": "no quota"}]}}
+    ran = why([failed, *deployment()], "database/orders")
+    assert (ran.status, ran.out) == (2, "")
+    assert "Database orders owns no workload or Pod. It reports: no quota" in ran.err
+
+
+def test_a_kill_in_a_pod_that_succeeded(why):
+    ended = {"name": "app", "state": {"terminated": OOM["terminated"] | {"exitCode": 0}}}
+    status = {"phase": "Succeeded", "containerStatuses": [ended]}
+    ran = why([stored(pod(container(limits={"memory": "64Mi"})), status)])
+    assert (ran.status, "killed one of its processes" in ran.out) == (1, True)
+
+
+def test_events_of_nodes_that_cannot_be_read(why):
+    killed = stored(
+        pod(container(limits={"memory": "64Mi"})), READY | {"containerStatuses": [{"name": "app", "state": OOM}]}
+    )
+    assert "ran out of memory instead was not checked" in why([killed], forbidden=("events",)).out
+
+
+@pytest.mark.parametrize(("year", "status"), [(2019, 0), (2021, 1)])
+def test_a_warning_is_over_once_a_container_has_started(why, year, status):
+    started = {"name": "app", "state": {"running": {"startedAt": "2020-01-01T00:00:00Z"}}}
+    waiting = stored(pod(), {"phase": "Running", "containerStatuses": [started]})
+    assert why([waiting, event(waiting, "Unhealthy", "no answer", year)]).status == status
+
+
+@pytest.mark.parametrize(("key", "is_named"), [("node.kubernetes.io/memory-pressure", True), ("pool", False)])
+def test_a_pod_that_waits_for_a_node_under_pressure(why, key, is_named):
+    message = "0/1 nodes are available: 1 node(s) had untolerated taint(s)."
+    waiting = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": message}
+    tainted = node("n1", "2") | {"spec": {"taints": [{"key": key, "effect": "NoSchedule"}]}}
+    out = why([stored(pod(), {"phase": "Pending", "conditions": [waiting]}), tainted]).out
+    assert ("Node n1 has the taint" in out, "Nothing in this report" in out) == (is_named, not is_named)
+
+
+def test_a_namespace_with_one_healthy_pod(why):
+    ran = why([stored(pod(), READY)])
+    assert (ran.status, ran.out[0], ran.err) == (0, "✓", "")
+
+
+@pytest.mark.parametrize(("resource", "is_short"), [("59m", False), ("60m", True)])
+def test_the_room_for_a_resize_is_that_of_the_kubelet(why, resource, is_short):
+    """The kubelet had 80m for Pod sidecar, which holds 21m, although a neighbor waited for more."""
+    pods = [{"kind": "Pod", **one} for one in capture("resize")["pods"]["items"]]
+    (idle,) = (one for one in pods if one["metadata"]["name"] == "a")
+    pods.remove(idle)
+    idle = changed(idle, ("spec", "containers", 0, "resources"), {"requests": {"cpu": resource}})
+    waits = [{"type": "PodResizePending", "status": "True", "reason": "Deferred"}]
+    idle = changed(changed(idle, ("status", "conditions"), waits), ("metadata", "namespace"), "own")
+    out = why([idle, *pods, capture("resize")["node"]], "-n", "own").out
+    assert ("room for is 59m" in out, "podlaw finds room" in out) == (is_short, not is_short)
