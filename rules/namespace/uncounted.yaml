@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: uncounted
-version: 0.2.0
+version: 0.3.0
 about: Limits of a ResourceQuota whose usage does not follow from the manifests.
 
 rules:
@@ -10,9 +10,15 @@ rules:
     isUnmatched: startsWith(name, "count/") and meantName(name) != name and (no object in objects where name in object.ownCountNames)
     cause: first object in objects where addsTo(object, name) or isUnmatched and not object.isBuiltIn and object.group = after(name, ".")
     key: quota.name + "/" + name
+    scaler: first object in objects where canOutgrow(object, quota, name)
+    firstOutgrown: (first other in keys of quota.hard where any object in objects where canOutgrow(object, quota, other)) otherwise ""
   first:
   - when: cause is present
     warn: "its limit on {name} was not checked: podlaw cannot count what {cause.kind} {cause.name} adds to it"
+  - when: scaler is present and name = firstOutgrown
+    warn: >-
+      VerticalPodAutoscaler {scaler.name} can raise {name} beyond this quota, which then rejects the new Pods. Give it a
+      maxAllowed that fits
   - when: key in exceededBy(releaseSecrets, restNeed + releaseSecrets)
     warn: "Helm may keep 10 Secrets for a release, which do not fit. {raiseQuota([key], restNeed + releaseSecrets)}"
   explain: {subject: quota.name, resource: name, at: 'message "spec.hard[{name}]"'}
@@ -42,13 +48,103 @@ rules:
       hard: {secrets: 1}
       object: {apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {name: tls, labels: {app.kubernetes.io/managed-by: Helm}}}
     warns: ["its limit on secrets was not checked: podlaw cannot count what Certificate tls adds to it"]
-  - given: {hard: {limits.memory: 1Gi, secrets: 1}, object: {kind: VerticalPodAutoscaler}}
-    warns: ["its limit on limits.memory was not checked: podlaw cannot count what VerticalPodAutoscaler web adds to it"]
+  - about: one warning for all keys
+    given:
+      hard: {count/pods: 9, limits.memory: 1Gi, requests.cpu: 1}
+      template: {copies: 2, quotaUsage: {}}
+      podSpec: {containers: [{name: app}]}
+      second:
+        kind: VerticalPodAutoscaler
+        byKind:
+          VerticalPodAutoscaler:
+            spec:
+              targetRef: {kind: Deployment, name: web}
+    warns:
+    - VerticalPodAutoscaler second can raise limits.memory beyond this quota, which then rejects the new Pods. Give it a maxAllowed that fits
   - given:
       hard: {cpu: 1}
-      object: {kind: VerticalPodAutoscaler, byKind: {VerticalPodAutoscaler: {spec: {updatePolicy: {updateMode: "Off"}}}}}
-      second: {kind: Service}
+      template: {copies: 2, quotaUsage: {}}
+      podSpec: {containers: [{name: app}]}
+      second:
+        kind: VerticalPodAutoscaler
+        byKind:
+          VerticalPodAutoscaler:
+            spec:
+              targetRef: {kind: Deployment, name: web}
+              updatePolicy: {updateMode: "Off"}
     silent: true
+  - given:
+      hard: {cpu: 1}
+      template: {copies: 2, quotaUsage: {}}
+      podSpec: {containers: [{name: app}]}
+      second:
+        kind: VerticalPodAutoscaler
+        byKind:
+          VerticalPodAutoscaler:
+            spec:
+              targetRef: {kind: Deployment, name: other}
+    silent: true
+  - given:
+      hard: {cpu: 1}
+      template: {copies: 2, quotaUsage: {}}
+      podSpec: {containers: [{name: app}]}
+      second:
+        kind: VerticalPodAutoscaler
+        byKind:
+          VerticalPodAutoscaler:
+            spec:
+              targetRef: {kind: StatefulSet, name: web}
+    silent: true
+  - given:
+      hard: {cpu: 4}
+      template: {copies: 2, quotaUsage: {}}
+      podSpec: {containers: [{name: app}]}
+      second:
+        kind: VerticalPodAutoscaler
+        byKind:
+          VerticalPodAutoscaler:
+            spec:
+              targetRef: {kind: Deployment, name: web}
+              resourcePolicy: {containerPolicies: [{containerName: app, maxAllowed: {cpu: 2}}]}
+    silent: true
+  - given:
+      hard: {cpu: 3}
+      template: {copies: 2, quotaUsage: {}}
+      podSpec: {containers: [{name: app}]}
+      second:
+        kind: VerticalPodAutoscaler
+        byKind:
+          VerticalPodAutoscaler:
+            spec:
+              targetRef: {kind: Deployment, name: web}
+              resourcePolicy: {containerPolicies: [{containerName: app, maxAllowed: {cpu: 2}}]}
+    warns:
+    - VerticalPodAutoscaler second can raise cpu beyond this quota, which then rejects the new Pods. Give it a maxAllowed that fits
+  - given:
+      hard: {cpu: 3}
+      template: {copies: 2, quotaUsage: {}}
+      podSpec: {containers: [{name: app}]}
+      second:
+        kind: VerticalPodAutoscaler
+        byKind:
+          VerticalPodAutoscaler:
+            spec:
+              targetRef: {kind: Deployment, name: web}
+              resourcePolicy: {containerPolicies: [{containerName: app, mode: "Off"}]}
+    silent: true
+  - given:
+      hard: {limits.cpu: 3, requests.cpu: 3}
+      template: {copies: 2, quotaUsage: {}}
+      podSpec: {containers: [{name: app}]}
+      second:
+        kind: VerticalPodAutoscaler
+        byKind:
+          VerticalPodAutoscaler:
+            spec:
+              targetRef: {kind: Deployment, name: web}
+              resourcePolicy: {containerPolicies: [{containerName: app, controlledValues: RequestsOnly}]}
+    warns:
+    - VerticalPodAutoscaler second can raise requests.cpu beyond this quota, which then rejects the new Pods. Give it a maxAllowed that fits
   - about: an irregular plural
     given: {hard: {count/redis.example.com: 1}, object: {apiVersion: example.com/v1, kind: Redis}}
     warns: ["its limit on count/redis.example.com was not checked: podlaw cannot count what Redis web adds to it"]
@@ -89,9 +185,25 @@ define:
       then object.kind = "ResourceClaim" and not startsWith(name, "count/")
       or (any template in object.templates where template.deviceClaims is not empty)
       else if startsWith(name, "openshift.io/") then object.kind = "ImageStream"
-      else if matches(name, "(requests.|limits.)?(cpu|memory)") then object.kind = "VerticalPodAutoscaler" and object.updateMode != "Off"
       else (any plural in split(dependentsOf[withoutEnd(object.kind + "." + object.group, ".")], " ")
       where name in [plural, countName(plural) otherwise ""])
+  canOutgrow:
+    about: Whether a VerticalPodAutoscaler has no bound for a container, or one at which its replicas alone exceed a quota.
+    given: {scaler: Object, quota: ResourceQuota, name: text}
+    is: >-
+      matches(name, "(requests.|limits.)?(cpu|memory)") and scaler.updateMode != "Off"
+      and (any target in objects where target.kind = scaler.resized.kind and target.name = scaler.resized.name
+      and (any pod in target.created where any container in pod.containers
+      where mayExceed(scaler, container, name, target.replicas, amountOf(quota.hard, name))))
+  mayExceed:
+    about: The same for one container, under one key of a quota.
+    given: {scaler: Object, container: Container, name: text, number: int64, allowed: quantity}
+    is: >-
+      chosenPolicy(scaler, container) is absent
+      or (any resource in ["cpu", "memory"] where endsWith(name, resource) and policyFor(scaler, container, resource) is present
+      and not (startsWith(name, "limits.") and chosenPolicy(scaler, container).values = "RequestsOnly")
+      and (no most in [chosenPolicy(scaler, container).most] where resource in keys of most
+      and amountOf(multipliedBy(most, number), resource) <= allowed))
   hasNewRelease:
     about: Whether Helm manages an object that is not stored yet. The usage includes the Secrets of a stored release.
     is: any object in objects where object.existing is absent and (object.labels["app.kubernetes.io/managed-by"] otherwise "") = "Helm"

@@ -148,6 +148,12 @@ def test_a_missing_limit_is_added_to_the_values(repository):
     )
 
 
+def test_a_random_name_is_no_change(repository):
+    test = app("requests: {memory: 1Gi}", "test-{{ randAlphaNum 8 | lower }}")
+    ran, files = changed(repository, WEB | {"web/templates/test.yaml": test})
+    assert (ran.status, list(files)) == (0, ["web/values.yaml"])
+
+
 def test_a_template_stays(repository):
     ran, files = changed(repository, WEB | {"web/templates/app.yaml": app()})
     assert ("the amount is in a template" in words(ran), files) == (True, {})

@@ -9,11 +9,15 @@ from podlaw.answers.answer import Answer, Outcome, with_changes
 from podlaw.answers.places import quota_of
 from podlaw.fixing.proposals import changes_of
 from podlaw.manifests.documents import Documents
+from podlaw.manifests.subjects import CLAIM, POD
 from podlaw.repositories.assembly import PLAIN
 from podlaw.v1 import policy_pb2 as pb
 
 Key = tuple[str, str, str, int]
-"""The unit, title and file of an object, and its number among those that share them."""
+"""The unit, title and file of an object, and its number among those that share them.
+
+A rendered Pod or claim has its kind as its title, because a chart can give it a random name.
+"""
 
 _LIMITS: Final = "limits"
 
@@ -27,7 +31,9 @@ class Run:
         self.answers: dict[Key, Answer] = {}
         seen: Counter[tuple[str, str, str]] = Counter()
         for answer in answers:
-            name = answer.unit or PLAIN, answer.title, answer.subject.file
+            subject = answer.subject
+            is_rendered = subject.kind in (POD, CLAIM) and subject.source is not None and subject.source.origin
+            name = answer.unit or PLAIN, subject.kind if is_rendered else answer.title, subject.file
             self.answers[*name, seen[name]] = answer
             seen[name] += 1
 
@@ -36,10 +42,11 @@ def harms(before: Run, after: Run) -> Iterator[str]:
     """Yield what a change has made worse."""
     if after.documents.errors:
         yield f"the input could not be read: {after.documents.errors[0]}"
-    known = {notice.label for notice in before.documents.unchecked}
-    yield from (
-        f"{notice.label} would not be checked" for notice in after.documents.unchecked if notice.label not in known
-    )
+    known = Counter((notice.unit, notice.file) for notice in before.documents.unchecked)
+    for notice in after.documents.unchecked:
+        known[notice.unit, notice.file] -= 1
+        if known[notice.unit, notice.file] < 0:
+            yield f"{notice.label} would not be checked"
     for key, old in before.answers.items():
         if key not in after.answers and old.verdict is not None and old.verdict.values:
             yield f"{old.label} would be gone"
