@@ -497,3 +497,14 @@ rules:
 """
     (refusal, _) = load(tmp_path, rules).evaluate(Request(inputs={"thing": PARTS})).refusals
     assert refusal.comparisons[0].left == "(if part.size > 4 then 2 else 1)"
+
+
+def test_a_fact_is_in_a_list_only_if_it_is_one_of_its_elements(tmp_path: Path) -> None:
+    rules = """rules:
+- name: large
+  for each: {part: thing.parts}
+  when: part in (list of other for other in thing.parts where other.size > 3)
+  conclude: {texts: part.name}
+  keep: each
+"""
+    assert conclusions(load(tmp_path, rules), thing=PARTS) == {"texts": ["b", "c"]}
