@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from podlaw.authoring.stale_reasons import stale_reason_hints
 from podlaw.engine import Policy, Request
 from tests.engine.test_folder_layout import write
 from tests.language import small
@@ -55,6 +56,12 @@ def test_an_older_definition_keeps_the_name_of_a_function(tmp_path):
         'rules: [{name: a, conclude: {says: keyValue("x")}}]\ndefine: {keyValue: {about: It., given: {a: text}, is: a}}'
     )
     assert small.conclusions(load(tmp_path, rules), thing=thing()) == {"says": "x"}
+
+
+@pytest.mark.parametrize(("body", "count"), [('"size"', 1), ('keyBetween(ordered, a, a) otherwise ""', 0)])
+def test_a_second_copy_of_changed_keys_gets_a_hint(tmp_path, body, count):
+    policy = load(tmp_path, f"{RANK}define:\n  decidingKey: {{about: It., given: {{a: Part}}, is: '{body}'}}")
+    assert len(list(stale_reason_hints(policy.rules.tree))) == count
 
 
 @pytest.fixture(scope="module")

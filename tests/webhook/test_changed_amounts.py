@@ -63,3 +63,10 @@ def test_their_examples_hold(podlaw, house):
     assert podlaw("rules", "check", house).out.startswith("2 rules in 2 rule sets: all are sound")
     ran = podlaw("rules", "test", house)
     assert (ran.status, "no tests found, so only the 5 examples" in ran.out) == (0, True)
+
+
+def test_explain_names_the_rule_that_removed_an_amount(podlaw, house, tmp_path):
+    pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web"}, "spec": spec(limits=LIMITS)}
+    (tmp_path / "pod.json").write_text(json.dumps(pod))
+    shown = podlaw("explain", "-f", tmp_path / "pod.json", "--rules", house).out
+    assert "Removed by house rule house-no-cpu-limits/removed: cpu limit of app, 1" in shown

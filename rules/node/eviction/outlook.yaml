@@ -27,7 +27,7 @@ rules:
     criterion: if next is present then decidingKey(place, next) else if previous is present then decidingKey(previous, place) else "none"
     other: next otherwise previous
     neighbour: >-
-      if other is present then (if next is present then "; before " else "; after ") + message "{other.name}, which {keyInWords(other, criterion) otherwise contrast(other, criterion)}"
+      if other is present then (if next is present then "; before " else "; after ") + message "{other.name}, which {contrast(other, criterion)}"
       else ""
   conclude:
     ranks: >-
@@ -477,15 +477,16 @@ define:
       (if criterion in ["none", "unmeasured", "aboveRequest", "excess", "usage"] then absent
       else message "has the value {valueOf(place, criterion)} for `{criterion}`")
   contrast:
-    about: How the usage of a neighbour in the ranking differs.
+    about: How a neighbour in the ranking differs.
     given: {place: Ranked, criterion: text}
     is: >-
-      if criterion = "none" then "ranks the same, so either may go first"
+      keyInWords(place, criterion) otherwise
+      (if criterion = "none" then "ranks the same, so either may go first"
       else if criterion = "unmeasured" or resourceOf[place.signal] in ["pids", "inodes"]
       or not hasFigure(place.pod.statistics, resourceOf[place.signal]) then place.usageInWords
       else if place.isAboveRequest then message "is {inBytes(whole(place.excess))} above its request"
       else if criterion = "aboveRequest" then "is within its request"
-      else message "is {inBytes(whole(-place.excess))} below its request"
+      else message "is {inBytes(whole(-place.excess))} below its request")
   inTenths:
     about: Tenths as a decimal number.
     given: {tenths: int64}

@@ -66,6 +66,9 @@ def amount_tables(answer: Answer, verdict: pb.Verdict, style: Style) -> Iterator
             yield from (" " * (len(start) + 2 if first else 6) + line for line in lines)
         for source, names in _sources(amounts).items():
             yield from style.paragraph(f"{source}: {', '.join(names)}", 4, 2)
+    for value in verdict.removed:
+        what = f"{value.resource} {value.list.removesuffix('s')} of {value.subject}, {value.value}"
+        yield from style.paragraph(f"{_source(value.origin)}: {what}", 2, 2)
 
 
 def _groups(answer: Answer, verdict: pb.Verdict) -> Iterator[tuple[str, list[_Amount]]]:
@@ -130,7 +133,7 @@ def _sources(amounts: list[_Amount]) -> dict[str, list[str]]:
 
 
 def _source(origin: pb.Origin) -> str:
-    verb = "Copied" if origin.kind == pb.ORIGIN_KIND_COPIED else "Added"
+    verb = {pb.ORIGIN_KIND_COPIED: "Copied", pb.ORIGIN_KIND_REMOVED: "Removed"}.get(origin.kind, "Added")
     if origin.rule.house:
         return f"{verb} by house rule {finding_name(origin.rule.ruleset, origin.rule.rule)}"
     if origin.source.startswith("limitRanges"):
