@@ -74,6 +74,12 @@ def test_a_default_is_traced_to_the_field_that_someone_wrote(podlaw, tmp_path):
     assert "Added from `max` of LimitRange most: cpu request, cpu limit" in text
 
 
+def test_no_tick_beside_an_amount_that_a_rejection_may_be_about(podlaw, tmp_path):
+    (tmp_path / "m.yaml").write_text("kind: ResourceQuota\nmetadata: {name: a}\nspec: {hard: {pods: 0}}\n")
+    ran = podlaw("explain", "-n", "telemetry-ingest", "-f", tmp_path, "examples/only-limits.yaml")
+    assert (ran.status, "✓" in ran.out.partition("✗ Pod")[2], "600m" in ran.out) == (1, False, True)
+
+
 def test_no_amount_of_an_object_that_is_not_checked_has_a_tick(podlaw, tmp_path):
     (tmp_path / "broken.yaml").write_text("kind: LimitRange\nspec: [\n")
     out = podlaw("explain", "-f", tmp_path, "examples/only-limits.yaml").out

@@ -531,7 +531,7 @@ def test_nodes(podlaw):
     ran = podlaw(*command_line)
     assert "node-1: potato, the Pod: 8800Mi of 6Gi" in ran.out
     assert "node-1: a (memory.available" in ran.out
-    assert "<td>8800Mi</td>" in podlaw(*command_line, "-o", "html").out
+    assert ">8800Mi</td>" in podlaw(*command_line, "-o", "html").out
 
 
 def test_a_cluster_that_answers_in_part(podlaw, tmp_path):

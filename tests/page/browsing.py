@@ -25,9 +25,9 @@ def chromium() -> Iterator:
 
 
 @contextmanager
-def page_server() -> Iterator[str]:
+def page_server(*options: object) -> Iterator[str]:
     """Run ``podlaw ui``, and yield its address."""
-    command = [sys.executable, "-m", "podlaw", "ui", "--no-browser", "--listen", "127.0.0.1:0"]
+    command = [sys.executable, "-m", "podlaw", "ui", "--no-browser", "--listen", "127.0.0.1:0", *map(str, options)]
     with subprocess.Popen(command, cwd=ROOT, stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout is not None
         try:

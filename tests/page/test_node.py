@@ -37,6 +37,14 @@ def test_the_order_follows_the_usage(tab):
     wait_for_order(tab, "a", "b", "c")
 
 
+def test_an_empty_field_counts_as_0(tab):
+    tab.get_by_label("Example").select_option(ABC)
+    wait_for_order(tab, "a", "b", "c")
+    tab.get_by_label("Usage of shop/a memory").fill("")
+    wait_for_order(tab, "b", "a", "c")
+    assert "usage 0" in tab.locator("[data-pod='shop/a'] .key").inner_text()
+
+
 def test_a_link_keeps_the_usage(tab):
     tab.get_by_label("Example").select_option(ABC)
     tab.get_by_label("Usage of shop/b memory").fill("2Gi")

@@ -5,6 +5,7 @@ import { counted, h } from "./dom.js";
 import { evictionOrder, signalChoice } from "./eviction.js";
 import { isFromOldRules, OLD_QUESTIONS } from "./old_rules.js";
 import { packed, unpacked } from "./packing.js";
+import { rulesInEffect, rulesNotice, watchRules } from "./rules.js";
 import { kubeletSummary, SIGNALS, usageControls, usageFields } from "./usage.js";
 import { card, offered, viewButtons } from "./views.js";
 
@@ -28,25 +29,28 @@ const state = {
   signal: FIRST_SIGNAL,
   usage: "",
 };
+const hasLink = location.hash.length > 1;
 const toggled = new Map();
 let answers = {};
 let isAsking = false;
 let isStale = false;
 let saving;
 let shownFields = "";
+let rules;
+let isCompiled = false;
 
 /** A call without an answer; the message says why. */
 class CallError extends Error {}
 
-async function call(method, message, retries = 3) {
+async function call(method, message, retries = 10) {
   const headers = { "Content-Type": "application/json", "Connect-Timeout-Ms": "10000" };
   const request = fetch(`/${SERVICE}/${method}`, { method: "POST", headers, body: JSON.stringify(message) });
   const response = await request.catch(() => {
     throw new CallError("The server does not answer. Is podlaw ui still running?");
   });
   const body = await response.json();
-  // On a slow machine, the first answer waits for the rules to be compiled.
-  if (body.code === "deadline_exceeded" && !answers.now && retries) return call(method, message, retries - 1);
+  // On a slow machine, the first answer of new rules waits for them to be compiled.
+  if (body.code === "deadline_exceeded" && !isCompiled && retries) return call(method, message, retries - 1);
   if (!response.ok) throw new CallError(body.message);
   return body;
 }
@@ -72,7 +76,7 @@ async function evaluatedWith(statistics, questions = []) {
     files: [{ name: FILE, text: state.text }],
     kubernetes: state.kubernetes,
     compareWith: state.other,
-    trace: "TRACE_LEVEL_CHECKS",
+    trace: state.rules === "shown" ? "TRACE_LEVEL_FIRINGS" : "TRACE_LEVEL_CHECKS",
     advice: true,
     questions,
     node: { node: { text: JSON.stringify(node) }, summary: statistics, signal: state.signal },
@@ -89,8 +93,13 @@ async function update() {
   while (isStale) {
     isStale = false;
     const { text, other, signal } = state;
+    const loads = rules?.loads;
     try {
       const now = await evaluated();
+      if (loads === undefined || loads === rules.loads) {
+        isCompiled = true;
+        showRules();
+      }
       const isReadable = now.objects.length > 0 || now.errors.length === 0;
       answers = isReadable
         ? { now, other, text, signal }
@@ -212,7 +221,7 @@ function choose(key, value) {
   state[key] = value;
   if (key !== "view" && key !== "rules") return update();
   show();
-  return value === "eviction" ? update() : remember();
+  return value === "eviction" || value === "shown" ? update() : remember();
 }
 
 /** Returns the control for the memory of the node, on which OOM scores depend. */
@@ -230,6 +239,7 @@ function memory() {
 function tools(object, count) {
   return {
     memory,
+    rules: () => state.rules === "shown" && rulesInEffect(object),
     place: (place) => place && lineButton(place),
     fix: ({ edits }, isRisky) =>
       edits.length > 0 &&
@@ -290,6 +300,25 @@ async function description() {
   }
 }
 
+/** Shows the errors of the saved rules; the answer is dimmed until it comes from them. */
+function showRules() {
+  const isLoading = Boolean(rules?.isLoading || (rules?.loads > 1 && !isCompiled));
+  const notice = rulesNotice({ isLoading, problems: rules?.problems ?? [] });
+  part("rules").replaceChildren(...notice);
+  part("answer").toggleAttribute("data-outdated", notice.length > 0);
+}
+
+/** Shows the state of the rules, and asks again if others answer now. Their author sees them from the start. */
+function rulesChanged(now) {
+  const isAuthor = !rules && now.isWatched && !hasLink;
+  const isNew = rules && rules.loads !== now.loads;
+  rules = now;
+  if (isNew) isCompiled = false;
+  showRules();
+  if (isAuthor) state.rules = "shown";
+  if (isAuthor || isNew) update();
+}
+
 async function start() {
   part("signal").append(signalChoice([...SIGNALS.keys()], state.signal, (signal) => choose("signal", signal)));
   editor.addEventListener("input", () => {
@@ -313,9 +342,10 @@ async function start() {
     if (texts.length) write(texts.join("\n---\n"));
   });
   window.addEventListener("hashchange", () => location.reload());
-  if (location.hash.length < 2) await example(part("examples").options[1].value);
+  if (!hasLink) await example(part("examples").options[1].value);
   else if (await restore()) write(state.text);
   else fail("This link is damaged: ask for it again, or paste your manifests");
+  watchRules(rulesChanged);
   const { policy } = await description();
   const minors = policy.minors
     .map(({ kubernetes }) => kubernetes)

@@ -24,15 +24,22 @@ function partsOf(pod) {
   return [MEMORY, ...(pod.storage?.uses ?? []).filter((use) => use.isCounted).map((use) => use.part)];
 }
 
-/** Returns the summary for the Pods that have any usage; `usage` is a query string such as "shop/a memory=1Gi". */
+/**
+ * Returns the summary for a usage, which is a query string such as "shop/a memory=1Gi". Once any Pod has a figure for
+ * memory, or for its disk, the empty fields of that resource count as 0.
+ */
 export function kubeletSummary(pods, usage) {
   const entered = new URLSearchParams(usage);
-  return JSON.stringify({ pods: pods.flatMap((pod) => statistics(pod, entered)) });
+  const typed = (pod, part) => byteCount(entered.get(`${podName(pod)} ${part}`));
+  const given = pods.flatMap((pod) => partsOf(pod).filter((part) => typed(pod, part) !== undefined));
+  const measured = new Set(given.map((part) => part === MEMORY));
+  const used = (pod, part) => typed(pod, part) ?? (measured.has(part === MEMORY) ? 0 : undefined);
+  return JSON.stringify({ pods: pods.flatMap((pod) => statistics(pod, used)) });
 }
 
-function statistics(pod, entered) {
+function statistics(pod, used) {
   const amounts = partsOf(pod)
-    .map((part) => [part.split(" "), byteCount(entered.get(`${podName(pod)} ${part}`))])
+    .map((part) => [part.split(" "), used(pod, part)])
     .filter(([, usedBytes]) => usedBytes !== undefined)
     .map(([[kind, name], usedBytes]) => ({ kind, name, usedBytes }));
   if (!amounts.length) return [];

@@ -204,8 +204,9 @@ export function card(object, view, tools) {
       ...(verdict && reason ? [h("p", { class: "finding warning" }, sentence(reason))] : []),
       ...unnamed.map((text) => h("p", { class: "finding warning" }, text)),
       ...(verdict
-        ? [...findings(object, tools), content(object, view, tools), result(verdict, tools)].filter(Boolean)
-        : []),
+        ? [...findings(object, tools), content(object, view, tools), tools.rules?.(), result(verdict, tools)]
+        : []
+      ).filter(Boolean),
     );
   };
   fill();

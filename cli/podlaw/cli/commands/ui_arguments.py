@@ -26,5 +26,5 @@ COMMAND: Final = Command(
     "ui",
     "open a page that checks manifests while you type",
     add_arguments,
-    ("podlaw ui", "podlaw ui --listen 127.0.0.1:9000 --no-browser"),
+    ("podlaw ui", "podlaw ui --rules my-rules/", "podlaw ui --listen 127.0.0.1:9000 --no-browser"),
 )

@@ -49,6 +49,7 @@ class _Amount:
 
 def amount_tables(answer: Answer, verdict: pb.Verdict, style: Style) -> Iterator[str]:
     """Yield a table for each container, for the object itself and for totals, and where added values come from."""
+    has_other_cause = any(not _PATH.fullmatch(finding.explanation.at) for finding in answer.refusals)
     for title, amounts in _groups(answer, verdict):
         rows = [["", *_HEADS], *(amount.cells for amount in amounts)]
         if title == _TOTALS:
@@ -59,6 +60,8 @@ def amount_tables(answer: Answer, verdict: pb.Verdict, style: Style) -> Iterator
         yield style.painted(f"{head}checked", "dim")
         for start, amount in zip(starts, amounts, strict=True):
             sign = style.sign("refused" if amount.failed else "error" if answer.gap else "admitted")
+            if has_other_cause and not (amount.failed or amount.passed or answer.gap):
+                sign = ""  # the rejection may be about it
             room = style.width - len(start) - 2
             lines = textwrap.wrap(printable(_checked(amount)), room if room >= _MIN_WIDTH else style.width - 6)
             first = lines.pop(0) if lines and room >= _MIN_WIDTH else ""

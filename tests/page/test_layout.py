@@ -1,0 +1,79 @@
+"""No text is printed over another, in any example, view or width."""
+
+import subprocess
+import sys
+
+import pytest
+
+from tests.page.browsing import choose
+from tests.page.test_page import EXAMPLES
+from tests.places import ROOT
+
+pytestmark = pytest.mark.browser
+
+WIDTHS = (1400, 1000, 400)
+OVERLAPS = """() => {
+  const boxes = [];
+  const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  while (texts.nextNode()) {
+    const text = texts.currentNode, range = new Range();
+    if (!text.data.trim() || !text.parentElement.checkVisibility()) continue;
+    range.selectNodeContents(text);
+    for (let { left, right, top, bottom } of range.getClientRects()) {
+      for (let around = text.parentElement; around; around = around.parentElement) {
+        if (getComputedStyle(around).overflow === "visible") continue;
+        const clip = around.getBoundingClientRect();
+        [left, right] = [Math.max(left, clip.left), Math.min(right, clip.right)];
+        [top, bottom] = [Math.max(top, clip.top), Math.min(bottom, clip.bottom)];
+      }
+      boxes.push({ text, left, right, top, bottom });
+    }
+  }
+  const overlap = (a, b) =>
+    a.text !== b.text &&
+    Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
+    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 3;
+  const pairs = boxes.flatMap((a, at) => boxes.slice(at + 1).flatMap((b) => (overlap(a, b) ? [[a, b]] : [])));
+  return pairs.map((pair) => pair.map(({ text }) => text.data));
+}"""
+
+
+def overlaps(tab):
+    """Return the pairs of texts that overlap, by width."""
+    found = {}
+    for width in WIDTHS:
+        tab.set_viewport_size({"width": width, "height": 900})
+        found[width] = tab.evaluate(OVERLAPS)
+    return {width: pairs for width, pairs in found.items() if pairs}
+
+
+def test_no_text_overlaps_in_any_example(tab):
+    found = {}
+    for rules in ("hidden", "shown"):
+        for example in EXAMPLES:
+            choose(tab, example)
+            for view in tab.locator("#views button:not(.toggle)").all_inner_texts():
+                tab.get_by_role("button", name=view, exact=True).click()
+                tab.locator("#answer[aria-busy=false]").wait_for()
+                tab.locator(".card").evaluate_all("cards => cards.forEach((card) => (card.open = true))")
+                tab.wait_for_function("[...document.querySelectorAll('.card')].every((card) => card.children[1])")
+                found[example.name, view, rules] = overlaps(tab)
+        tab.get_by_role("button", name="Rules", exact=True).click()
+    assert len(found) > 4 * len(EXAMPLES)
+    assert {where: pairs for where, pairs in found.items() if pairs} == {}
+
+
+def test_an_overlap_is_noticed(tab):
+    tab.locator("#hint").evaluate("hint => (hint.style.marginTop = '-1.7rem')")
+    assert "Manifests" in tab.evaluate(OVERLAPS)[0]
+
+
+def test_the_page_of_an_audit_counts_its_rows_and_can_be_read_on_a_phone(browser):
+    command = [sys.executable, "-m", "podlaw", "audit", "-f", "examples/workloads", "-o", "html"]
+    with browser.new_page() as tab:
+        tab.set_content(subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False).stdout)
+        assert overlaps(tab) == {}
+        warnings = tab.locator(".card", has_text="warnings about manifests")
+        counts = warnings.locator("[data-head=Count]").all_inner_texts()
+        assert warnings.locator("h2").inner_text().startswith(f"{sum(map(int, counts))} warnings")
+        assert tab.locator(".refused [data-head=Reason]").first.bounding_box()["width"] > 300
