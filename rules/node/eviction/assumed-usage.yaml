@@ -23,6 +23,8 @@ rules:
   examples:
   - given: {assumedUsage: {memroy: 1Gi}}
     refuses: ["assumedUsage[memroy]: is not a known resource; use memory, ephemeral-storage, inodes, pids or cpu"]
+  - given: {assumedUsage: {gpu: many}}
+    refuses: ["assumedUsage[gpu]: is not a known resource; use memory, ephemeral-storage, inodes, pids or cpu"]
   - {given: {assumedUsage: {memory: 1GB}}, refuses: ['assumedUsage[memory]: "1GB" is not a quantity, such as 450Mi']}
   - {given: {assumedUsage: {memory: "-1"}}, refuses: ["assumedUsage[memory]: must not be negative"]}
   - {given: {assumedUsage: {memory: "1152921504606846977"}}, refuses: ["assumedUsage[memory]: must be at most 1Ei"]}
@@ -42,11 +44,11 @@ rules:
       containers: "[assumedFiles]"
       volumes: "[]"
       memoryBlock: absent
-      memory: assumedOrZero("memory")
+      memory: assumedAmount("memory") otherwise 0
       measuredMemory: assumedAmount("memory")
-      storage: assumedOrZero("ephemeral-storage")
+      storage: assumedAmount("ephemeral-storage") otherwise 0
       measuredStorage: assumedAmount("ephemeral-storage")
-      processes: assumedOrZero("pids")
+      processes: assumedAmount("pids") otherwise 0
       measuredProcesses: assumedAmount("pids")
   examples:
   - {given: {summary: {}, assumedUsage: {memory: "1"}}, concludes: {}}
@@ -84,20 +86,16 @@ define:
     about: The assumed usage of a resource in bytes, inodes or processes.
     given: {name: text}
     is: value(quantity(assumedUsage[name]))
-  assumedOrZero:
-    about: The same, but 0 if it is left out, as the kubelet counts a missing figure.
-    given: {name: text}
-    is: assumedAmount(name) otherwise 0
   assumedFiles:
     about: >-
       The assumed files, as those of a container without a name. Nothing says where they are, so they count in full on
       each file system that Pods write to.
     is: >-
       ContainerStats(name: "", memory: absent, measuredLogs: absent, measuredLogsInodes: absent,
-      measuredRootfs: assumedAmount("ephemeral-storage"), rootfsBytes: assumedOrZero("ephemeral-storage"),
-      measuredRootfsInodes: assumedAmount("inodes"), rootfsInodes: assumedOrZero("inodes"),
-      logsBytes: if layout = "images" then assumedOrZero("ephemeral-storage") else 0,
-      logsInodes: if layout = "images" then assumedOrZero("inodes") else 0)
+      measuredRootfs: assumedAmount("ephemeral-storage"), rootfsBytes: assumedAmount("ephemeral-storage") otherwise 0,
+      measuredRootfsInodes: assumedAmount("inodes"), rootfsInodes: assumedAmount("inodes") otherwise 0,
+      logsBytes: if layout = "images" then assumedAmount("ephemeral-storage") otherwise 0 else 0,
+      logsInodes: if layout = "images" then assumedAmount("inodes") otherwise 0 else 0)
   dependsOnUsage:
     about: Whether Pods use what a signal measures. They write nothing to a file system that has only images.
     given: {name: text}
@@ -133,8 +131,13 @@ define:
     about: What is lacking if the assumed storage could exceed the limit of one container or volume.
     given: {pod: Pod}
     is: >-
-      if any limit in (list of container.limits["ephemeral-storage"] otherwise 0 for container in pod.watched)
-      + (list of volume.emptyDir.sizeLimit otherwise 0 for volume in pod.volumes)
-      where limit > 0 and plain(value(limit)) < assumedOrZero("ephemeral-storage")
+      if (any container in pod.watched where isExceeded(container.limits["ephemeral-storage"]))
+      or (any volume in pod.volumes where isExceeded(volume.emptyDir.sizeLimit))
       then [Unknown(part: "eviction", input: "assumedUsage[ephemeral-storage]",
       reason: "is above the limit of a container or volume, and does not say where the files are")] else []
+  isExceeded:
+    about: Whether the assumed storage is above a limit. A limit of 0 counts as none.
+    given: {limit: optional quantity}
+    is: >-
+      limit is present and limit > 0 and assumedAmount("ephemeral-storage") is present
+      and plain(value(limit)) < assumedAmount("ephemeral-storage")

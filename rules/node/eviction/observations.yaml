@@ -85,12 +85,12 @@ rules:
       assumedUsage: {memory: "30", pids: "4", ephemeral-storage: "50", inodes: "200"}
       statistics: {memory: {workingSetBytes: 10}, process_stats: {process_count: 1}, containers: [{logs: {usedBytes: 5, inodesUsed: 7}}]}
       measured:
-        memory: {availableBytes: 100, workingSetBytes: 0}
+        memory: {availableBytes: 100, workingSetBytes: 20}
         rlimit: {maxpid: 100, curproc: 0}
         fs: {availableBytes: 100, capacityBytes: 100, inodesFree: 100, inodes: 100}
     concludes:
       observations:
-        memory.available: {signal: memory.available, available: 80, capacity: 100, time: ""}
+        memory.available: {signal: memory.available, available: 80, capacity: 120, time: ""}
         pid.available: {signal: pid.available, available: 97, capacity: 100, time: ""}
         nodefs.available: {signal: nodefs.available, available: 55, capacity: 100, time: ""}
         nodefs.inodesFree: {signal: nodefs.inodesFree, available: 0, capacity: 100, time: ""}

@@ -160,6 +160,30 @@ rules:
       ranks:
       - {index: 1, signals: [nodefs.inodesFree], rank: 2, podCount: 2, criterion: none, resource: inodes, request: 0, priority: 0, usage: 0, isAssumed: true,
          reason: "uses 0 inodes; after web, which ranks the same, so either may go first"}
+  - question: outlook
+    given:
+      first: {podlaw: {presence: new}}
+      second: {}
+      statistics: {podRef: {uid: api}, containers: [{logs: {usedBytes: 0}}]}
+      assumedUsage: {pids: "1"}
+      diskInfo: {hasDedicatedImageFs: true}
+      signal: nodefs.available
+    concludes:
+      ranks:
+      - {index: 1, signals: [nodefs.available], rank: 2, podCount: 2, criterion: none, resource: ephemeral-storage, request: 0, priority: 0, usage: 0, isAssumed: true,
+         reason: "uses 0 bytes and requests nothing; after web, which ranks the same, so either may go first"}
+  - question: outlook
+    given:
+      first: {podlaw: {presence: new}}
+      second: {}
+      statistics: {podRef: {uid: api}, containers: [{logs: {inodesUsed: 0}}]}
+      assumedUsage: {pids: "1"}
+      diskInfo: {hasDedicatedImageFs: true}
+      signal: nodefs.inodesFree
+    concludes:
+      ranks:
+      - {index: 1, signals: [nodefs.inodesFree], rank: 2, podCount: 2, criterion: none, resource: inodes, request: 0, priority: 0, usage: 0, isAssumed: true,
+         reason: "uses 0 inodes; after web, which ranks the same, so either may go first"}
   - about: there is none if only the assumed usage has a figure
     question: outlook
     given: {first: {podlaw: {presence: new}}, second: {}, summary: {}, assumedUsage: {pids: "1"}, signal: pid.available}
@@ -385,7 +409,7 @@ rules:
           {part: nodePressure, input: summary.node, reason: has no measurements of the node}]
   - question: outlook
     given:
-      first: {podlaw: {presence: new}, spec: {containers: [{name: app}], volumes: [{name: w}]}}
+      first: {podlaw: {presence: new}, spec: {containers: [{name: app}], volumes: [{name: w, emptyDir: {sizeLimit: 0}}]}}
       summary: {}
       assumedUsage: {ephemeral-storage: "2"}
     concludes:

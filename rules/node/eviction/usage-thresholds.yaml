@@ -276,6 +276,12 @@ rules:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 0, canBeFirst: false,
          reason: "requests nothing; the kubelet never evicts static and critical Pods"}
+  - question: outlook
+    given: {first: {podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {memory: 3584Pi}}}]}}, summary: {}, signal: memory.available}
+    concludes:
+      usageThresholds:
+      - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 4035225266123964416, canBeFirst: true, firstFrom: 0,
+         reason: "within its request up to 3758096384Gi; no other Pod can be evicted"}
   - about: a running Pod is not its own rival
     question: outlook
     given:
