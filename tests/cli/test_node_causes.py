@@ -76,6 +76,14 @@ def test_disk_pressure_names_the_volume_and_what_is_outside_pods(node):
     assert ("memory" in text, "summaryAfterReclaim" in text) == (False, False)
 
 
+def test_long_names_stay_whole(node):
+    pods, name = read("disk-ranking", "pods"), "prometheus-operator-admission-webhook-7d9c8b6f5d-x2k4j"
+    next(pod for pod in pods["items"] if pod["metadata"]["name"] == "far-over")["metadata"]["name"] = name
+    text = node("disk-ranking", pods=pods, summary=full_disk(), configz=None).out
+    assert f"10Gi  default/{name}\n             volume data 10Gi\n" in text
+    assert f"  1. default/{name}\n     uses 10Gi, request -, priority 0, likely evicted\n" in text
+
+
 def test_another_signal_does_not_hide_the_cause(node):
     text = words(node("soft", "--signal", "nodefs.available"))
     assert text.startswith("Node guest is short of memory.")

@@ -101,17 +101,18 @@ rules:
     inPods: whole(sum of place.usage for place in places)
     outside: larger((seen.capacity otherwise 0) - (seen.available otherwise 0) - inPods, 0)
     victim: first place in places where not place.pod.isProtected
-    isComplete: size(places) = size(forecast.places)
+    isComplete: size(places) = size(forecast.places) and (every entry in summary.pods where entry.position in matchedEntries)
   when: not (onlyPod otherwise false)
   conclude:
     shortages: >-
       Shortage(signal: seen.signal, signals: list of name for name in keys of resourceOf where measureOf(name) = gauge.measure,
       resource: resource, title: shortageTitle[resource], state: state, available: seen.available, capacity: seen.capacity,
-      threshold: gauge.minimum, isAssumed: gauge.isDefault, summary: gauge.inWords + consequence(forecast, state),
+      threshold: gauge.minimum, isAssumed: gauge.isDefault, summary: gauge.inWords + consequence(forecast, state)
+      + (if isComplete and gauge.toFree is present and forecast.lastToGo is absent then " Evicting all Pods would not end it." else ""),
       pods: list of Consumer(name: place.name, pod: place.pod.qualifiedName, usage: whole(place.usage), parts: partsOf(place),
       isNeeded: place.pod.position in forecast.doomed) for place in places,
       outsidePods: if isDetailed and (places is not empty or isComplete)
-      then Consumer(name: if isComplete then "outside Pods" else "outside Pods, or not measured", pod: absent, isNeeded: absent, usage: outside,
+      then Consumer(name: if isComplete then "outside Pods" else "outside Pods, or in unknown Pods", pod: absent, isNeeded: absent, usage: outside,
       parts: list of part for part in outsideParts(seen.signal) where part.usage <= outside) else absent,
       advice: if state = "none" or (places is empty and not isComplete) then []
       else (if isComplete and outside >= inPods then ["At least half is used outside Pods. " + searchOutside[resource]] else [])
@@ -229,7 +230,7 @@ rules:
           imagefs.inodesFree is 4 of 6, below the hard threshold of 5. Pods are evicted unless deleting unused containers
           and images frees 1.
         pods: [{name: web, pod: web, usage: 3, isNeeded: true, parts: [{name: writable layer of app, usage: 3, parts: []}]}]
-        outsidePods: {name: "outside Pods, or not measured", usage: 0, parts: []}
+        outsidePods: {name: "outside Pods, or in unknown Pods", usage: 0, parts: []}
         advice: [Make web use fewer inodes. No request protects against this; a higher priority does.]
   - about: only the Node reports pressure; of its two resources, the one that is closer to its threshold is meant
     question: outlook
@@ -297,8 +298,23 @@ rules:
           imagefs.available (the same disk as nodefs) is 4 bytes of 100 bytes, below the hard threshold of 15 bytes (assumed).
           Pods are evicted to free 11 bytes.
         pods: [{name: web, pod: web, usage: 1, isNeeded: true, parts: [{name: logs of app, usage: 1, parts: []}]}]
-        outsidePods: {name: "outside Pods, or not measured", usage: 95, parts: []}
+        outsidePods: {name: "outside Pods, or in unknown Pods", usage: 95, parts: []}
         advice: ["Make web use less, or raise its ephemeral-storage request above 1 bytes: Pods within their requests go last."]
+  - about: the usage of a Pod that is not listed is not blamed on the node
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "5"}}
+      measured: {rlimit: {maxpid: 9, curproc: 8}}
+      first: {}
+      statistics: {process_stats: {process_count: 1}}
+      secondStatistics: {process_stats: {process_count: 7}}
+    concludes:
+      shortages:
+      - {signal: pid.available, signals: [pid.available], resource: pids, title: process IDs, state: evicting, available: 1, capacity: 9, threshold: 5, isAssumed: false,
+         summary: "pid.available is 1 of 9, below the hard threshold of 5. Pods are evicted to free 4.", pods: [{name: web, pod: web, usage: 1, isNeeded: true, parts: []}],
+         outsidePods: {name: "outside Pods, or in unknown Pods", usage: 7, parts: []},
+         advice: [Make web use fewer process IDs. No request protects against this; a higher priority does.]}
   - about: the signal of the request has details without pressure
     question: outlook
     given: {at: 0s, signal: pid.available, measured: {rlimit: {maxpid: 9, curproc: 8}}, first: {}, statistics: {process_stats: {process_count: 2}}}
@@ -388,8 +404,6 @@ define:
       else (if state = "waiting" then " Pods are evicted unless it ends within the grace period of " + (forecast.gauge.threshold.gracePeriod otherwise "")
       else (if state = "reclaiming" then " Pods are evicted unless deleting unused containers and images frees " else " Pods are evicted to free ")
       + amountOf(forecast.gauge, whole(forecast.gauge.toFree))) + "."
-      + (if forecast.lastToGo is absent and (every place in evictable(forecast.places) where hasFigure(place.pod.statistics, resourceOf[place.signal]))
-      then " Evicting all Pods would not end it." else "")
   qualifiedName:
     about: The name of a Pod, with its namespace if it has one.
     given: {pod: Pod}

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Final
 
 from podlaw.cli.nodes.outcomes import NO_PRESSURE, TIE_NOTE, Place, by_urgency, order_of, outcome
-from podlaw.cli.nodes.text import IN_BYTES, pod_name, size, size_in_bytes, table
+from podlaw.cli.nodes.text import IN_BYTES, pod_name, size, size_in_bytes
 from podlaw.cli.output.style import Style
 from podlaw.manifests.names import counted
 from podlaw.v1 import policy_pb2 as pb
@@ -63,8 +63,7 @@ class Causes:
         shown = self._order[:_PLACES]
         heading = "Order of eviction, if it runs short" if self._is_plenty else "Order of eviction"
         rows = [(heading, "uses", "request", "priority", "outcome"), *map(self._row, shown)]
-        lines = table([row[:-1] if self._is_plenty else row for row in rows], self._style)
-        yield from (line.removeprefix("  ") for line in lines)
+        yield from self._columns([row[:-1] if self._is_plenty else row for row in rows])
         if len(shown) < len(self._order):
             yield f"  and {len(self._order) - len(shown)} more; --signal {signal} explains each place"
         if any(place.is_tied for place in shown):
@@ -76,7 +75,7 @@ class Causes:
         """Yield what to do."""
         steps = [advice for pressure in self._short[:1] for advice in pressure.advice]
         if self._short and not steps:
-            steps.append("Pass the complete summary of the node, to see who uses it.")
+            steps.append("To see who uses it, pass all Pods of the node and its complete summary.")
         for pod, check in self._over_limit[:_EVICTIONS]:
             steps.append(f"In {pod_name(pod)}, {check.part} needs {check.to_change}.")
         for name, _ in self._earlier[-1:] if not steps else ():
@@ -109,11 +108,28 @@ class Causes:
             users.append((f"{counted(len(others), 'other Pod')}", sum(consumer.usage for consumer in others), []))
         users.append((pressure.outside_pods.name, pressure.outside_pods.usage, list(pressure.outside_pods.parts)))
         yield f"Largest users of {pressure.title}:"
-        names = max(len(name) for name, _, _ in users)
+        names = min(max(len(name) for name, _, _ in users), self._style.width // 3)
         for name, usage, parts in users:
+            line = f"  {_amount(usage, pressure.resource):>7}  {name:{names}}"
             largest = _largest([(part.name, part.usage) for part in parts], pressure.resource)
-            aligned = name.ljust(names) if names <= self._style.width // 2 else name
-            yield f"  {_amount(usage, pressure.resource):>7}  {aligned}  {largest}"
+            if len(line) + 2 + len(largest) <= self._style.width:
+                yield f"{line}  {largest}"
+            else:
+                yield from filter(str.strip, (line, f"{'':13}{largest}"))
+
+    def _columns(self, rows: Sequence[Sequence[str]]) -> Iterator[str]:
+        """Yield a table under its heading; if names are too long for that, the values follow each name in words."""
+        widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+        if sum(widths) + 2 * (len(widths) - 1) <= self._style.width:
+            yield from ("  ".join(map(str.ljust, row, widths)) for row in rows)
+            return
+        (heading, *titles), *places = rows
+        yield f"{heading}:"
+        for name, *cells in places:
+            yield name
+            yield "     " + ", ".join(
+                f"{title} {cell}".removeprefix("outcome ") for title, cell in zip(titles, cells, strict=True)
+            )
 
     def _row(self, place: Place) -> tuple[str, ...]:
         rank = place.rank

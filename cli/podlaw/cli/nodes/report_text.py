@@ -128,7 +128,7 @@ def _reported(overview: Mapping[str, Any]) -> Iterator[str]:
 
 
 def _measure(overview: Mapping[str, Any]) -> Iterator[str]:
-    if overview.get("conditionsOfNode") and not overview.get("configError"):
+    if overview.get("conditionsOfNode") and not (overview.get("configError") or overview["refused"]):
         yield "Next: To see who uses the node, pass the kubelet's /stats/summary with --summary."
 
 
