@@ -81,6 +81,7 @@ def _whole_call(kubernetes: Kubernetes, given: Object) -> Object:
     state["nodePods"] = [*others, pod]
     signals: tuple[str, ...] = (given["signal"],) if "signal" in given else SIGNALS
     if "assumedUsage" in given:
+        parts = _under_conditions(kubernetes, state, parts)
         state["summary"], signals = _with_usage(given["summary"], pod, given["assumedUsage"]), _MEMORY_SIGNALS
     else:
         parts |= _eviction(kubernetes, state, given.get("summaryAfterReclaim"))
@@ -131,6 +132,18 @@ def _files(cgroup: Object) -> dict[str, str]:
         "memory.low": str(cgroup.get("memoryLow", 0)),
         "memory.min": str(cgroup.get("memoryMin", 0)),
     }
+
+
+def _under_conditions(kubernetes: Kubernetes, state: Object, parts: Object) -> Object:
+    """Return the parts for a Pod that does not run yet, which a node under pressure can reject.
+
+    The recorder has neither the kubelet's reason nor the scheduler's check of taints, so what they decide is left out.
+    """
+    (cycle,) = kubernetes(state | {"steps": [{"at": "0s", "summary": state["summary"]}]}, "steps")["steps"]
+    if not cycle["nodeConditions"]:
+        return parts
+    others = {name: value for name, value in parts.items() if name not in ("fits", "fitReasons")}
+    return others if parts["fits"] and cycle["admit"][_name(state["nodePods"][-1])] else others | {"fits": False}
 
 
 def _with_usage(summary: Object, pod: Object, usage: dict[str, str]) -> Object:
