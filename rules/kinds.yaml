@@ -225,7 +225,7 @@ types:
   boolean: [spec.suspend, spec.paused, spec.allocateLoadBalancerNodePorts]
   string: [metadata.name, spec.strategy.type, spec.updateStrategy.type, spec.podManagementPolicy, spec.serviceName, spec.completionMode,
     spec.managedBy, spec.jobTemplate.spec.completionMode, spec.schedule, spec.concurrencyPolicy, spec.type, spec.scaleTargetRef.kind,
-    spec.scaleTargetRef.name, "spec.metrics[].resource.name", "spec.metrics[].containerResource.name",
+    spec.scaleTargetRef.name, "spec.metrics[].type", "spec.metrics[].resource.name", "spec.metrics[].containerResource.name",
     "spec.metrics[].containerResource.container", "spec.selector.matchExpressions[].key", "spec.selector.matchExpressions[].operator",
     "spec.selector.matchExpressions[].values[]"]
   map of strings: [metadata.labels, metadata.annotations, spec.selector.matchLabels, spec.template.metadata.labels,

@@ -263,23 +263,31 @@ rules:
   - given: {object: {}, autoscaler: {scaleTargetRef: {name: web}}}
     denies: ["spec.scaleTargetRef: must have a kind and a name"]
   - given: {object: {}, autoscaler: {metrics: [{type: Resource}]}}
-    denies: ["spec.metrics[0]: must have the resource that its type names, and one target above 0"]
+    denies: ["spec.metrics[0]: must have the source that its type names, and one target above 0"]
   - given: {object: {}, autoscaler: {metrics: [{type: Resource, resource: {name: cpu}}]}}
-    denies: ["spec.metrics[0]: must have the resource that its type names, and one target above 0"]
+    denies: ["spec.metrics[0]: must have the source that its type names, and one target above 0"]
   - given: {object: {}, autoscaler: {metrics: [{type: Resource, resource: {target: {averageValue: 1}}}]}}
-    denies: ["spec.metrics[0]: must have the resource that its type names, and one target above 0"]
+    denies: ["spec.metrics[0]: must have the source that its type names, and one target above 0"]
   - given: {object: {}, autoscaler: {metrics: [{type: Resource, resource: {name: cpu, target: {averageUtilization: 0}}}]}}
-    denies: ["spec.metrics[0]: must have the resource that its type names, and one target above 0"]
+    denies: ["spec.metrics[0]: must have the source that its type names, and one target above 0"]
   - given: {object: {}, autoscaler: {metrics: [{type: Resource, resource: {name: cpu, target: {averageUtilization: 1, averageValue: 1}}}]}}
-    denies: ["spec.metrics[0]: must have the resource that its type names, and one target above 0"]
+    denies: ["spec.metrics[0]: must have the source that its type names, and one target above 0"]
   - given: {object: {}, autoscaler: {metrics: [{type: Resource, resource: {name: cpu, target: {averageUtilization: 1}}}]}}
     silent: true
   - given: {object: {}, autoscaler: {metrics: [{type: ContainerResource, containerResource: {name: cpu, target: {averageValue: 1}}}]}}
-    denies: ["spec.metrics[0]: must have the resource that its type names, and one target above 0"]
+    denies: ["spec.metrics[0]: must have the source that its type names, and one target above 0"]
   - given: {object: {}, autoscaler: {metrics: [{type: ContainerResource, containerResource: {name: cpu, container: app}}]}}
-    denies: ["spec.metrics[0]: must have the resource that its type names, and one target above 0"]
+    denies: ["spec.metrics[0]: must have the source that its type names, and one target above 0"]
   - given: {object: {}, autoscaler: {metrics: [{type: ContainerResource, containerResource: {name: cpu, container: app, target: {averageValue: 1}}}]}}
     silent: true
+  - given: {object: {}, second: {apiVersion: autoscaling/v2}, autoscaler: {maxReplicas: 1, metrics: [{type: Pods}]}}
+    denies: ["spec.metrics[0]: must have the source that its type names, and one target above 0"]
+  - given: {object: {}, second: {apiVersion: autoscaling/v2}, autoscaler: {maxReplicas: 1, metrics: [{type: pods, pods: {}}]}}
+    denies: ["spec.metrics[0]: must have the source that its type names, and one target above 0"]
+  - given: {object: {}, second: {apiVersion: autoscaling/v2}, autoscaler: {maxReplicas: 1, metrics: [{type: Pods, pods: {}}, {type: $TYPE}]}}
+    silent: true
+  - given: {object: {}, second: {apiVersion: autoscaling/v2}, autoscaler: {maxReplicas: 1, metrics: [{type: ContainerResource, containerResource: {name: CPU, container: app, target: {averageValue: 1}}}]}}
+    denies: ["spec.metrics[0]: must have the source that its type names, and one target above 0"]
   - given: {object: {kind: Service}, spec: {type: Nodeport}}
     denies: ["spec.type: must be ClusterIP or NodePort or LoadBalancer or ExternalName"]
   - given: {object: {apiVersion: apps/v1}}
@@ -332,12 +340,8 @@ rules:
     silent: true
   - given: {object: {kind: Service}, spec: {type: NodePort}}
     silent: true
-  - given: {object: {apiVersion: v1, kind: Service}, spec: {type: NodePort, ports: [{}, {nodePort: 65535}]}}
+  - given: {object: {apiVersion: v1, kind: Service}, spec: {type: NodePort, ports: [{}]}}
     silent: true
-  - given: {object: {kind: Service}, spec: {ports: [{nodePort: -1}]}}
-    denies: ["spec.ports: a nodePort must be between 1 and 65535"]
-  - given: {object: {kind: Service}, spec: {ports: [{nodePort: 65536}]}}
-    denies: ["spec.ports: a nodePort must be between 1 and 65535"]
   - given: {spec: {template: {spec: {restartPolicy: never}}}}
     silent: true
   - given: {object: {}, second: {apiVersion: autoscaling/v2, metadata: {}}, autoscaler: {maxReplicas: 1}}

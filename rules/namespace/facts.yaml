@@ -144,6 +144,7 @@ kinds:
     about: A metric of a HorizontalPodAutoscaler.
     fields:
       type: {type: text, path: type, about: "Where it comes from, such as Resource."}
+      fields: {type: list of text, path: ["."], reading: names, about: The names of its fields.}
       podTarget: {type: list of text, path: resource.target, reading: names, about: The fields of the target for the whole Pod.}
       containerTarget: {type: list of text, path: containerResource.target, reading: names, about: Those of the target for one container.}
       ofPod: {type: optional ResourceMetric, path: resource, about: A resource of the whole Pod.}

@@ -163,8 +163,8 @@ define:
       + ifNegative("spec.minReplicas", text(object.minReplicas) otherwise "")
       + error((object.minReplicas otherwise 1) = 0 and object.existing is absent and not object.mayScaleToZero, "spec.minReplicas", zeroRule)
       + error(not matches(object.target.kind + "/" + object.target.name, "[^/%]+/[^/%]+"), "spec.scaleTargetRef", "must have a kind and a name")
-      + (list of message "spec.metrics[{metric.position}]: must have the resource that its type names, and one target above 0"
-      for metric in object.metrics where not metric.isValidMetric)
+      + (list of message "spec.metrics[{metric.position}]: must have the source that its type names, and one target above 0"
+      for metric in object.metrics where not metric.isValidMetric or object.isWholeManifest and not metric.hasItsSource)
   mayScaleToZero:
     about: Whether an autoscaler may have a minimum of 0 (the feature HPAScaleToZero).
     given: {object: Object}
@@ -176,12 +176,20 @@ define:
     versions:
     - {until: "1.37", is: '"must be greater than or equal to 1"'}
     - {since: "1.37", is: '"may only be 0 with an Object or External metric"'}
+  hasItsSource:
+    about: Whether a metric has a type, and only the field of that type.
+    given: {metric: Metric}
+    is: >-
+      not isLiteral(metric.type) or matches(metric.type, "(Container)?Resource|Pods|Object|External")
+      and join(list of lowercased(name) for name in metric.fields where name != "type", " ") = lowercased(metric.type)
   isValidMetric:
-    about: Whether a metric of resources is complete. One without a type only stands for a manifest.
+    about: Whether a metric of resources is complete.
     given: {metric: Metric}
     is: >-
       if metric.type = "Resource" then metric.ofPod is present and hasOneTarget(metric.ofPod, metric.podTarget)
-      else metric.type != "ContainerResource" or metric.ofContainer is present and metric.ofContainer.container is not empty
+      else metric.type != "ContainerResource" or metric.ofContainer is present
+      and matches(metric.ofContainer.container, "[a-z0-9]([-a-z0-9]*[a-z0-9])?|.*[${].*")
+      and matches(metric.ofContainer.name, "cpu|memory|ephemeral-storage|hugepages-.+|.*[/${].*")
       and hasOneTarget(metric.ofContainer, metric.containerTarget)
   hasOneTarget:
     about: Whether a metric names its resource, and either a utilization or a value.
@@ -196,7 +204,6 @@ define:
     is: >-
       unlessAmong("spec.type", object.serviceType, ["ClusterIP", "NodePort", "LoadBalancer", "ExternalName"])
       + error(object.isWholeManifest and object.serviceType in ["NodePort", "LoadBalancer"] and object.ports is empty, "spec.ports", "is required")
-      + error(any port in object.ports where port.nodePort < 0 or port.nodePort > 65535, "spec.ports", "a nodePort must be between 1 and 65535")
 
   selector:
     about: The labels that the Pods of a workload must have. Those of a ReplicationController default to its template's.

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: claims
-version: 0.3.0
+version: 0.4.0
 about: API validation of a claim's name, access modes and storage request.
 on: [CREATE, UPDATE]
 
@@ -34,6 +34,20 @@ rules:
   examples:
   - given: {persistentVolumeClaim.spec: {accessModes: []}}
     denies: [at least 1 access mode is required]
+  - given: {claim: {requests: {storage: 1Gi}}}
+    silent: true
+
+- name: unknown access mode
+  source: validation.ValidatePersistentVolumeClaimSpec
+  on: [CREATE]
+  when: any mode in persistentVolumeClaim.accessModes where mode not in ["ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"]
+  deny:
+    field: spec.accessModes
+    type: FieldValueNotSupported
+    detail: 'supported values: "ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"'
+  examples:
+  - given: {persistentVolumeClaim.spec: {accessModes: [ReadWriteOnce, RWX]}}
+    denies: ['supported values: "ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"']
   - given: {claim: {requests: {storage: 1Gi}}}
     silent: true
 

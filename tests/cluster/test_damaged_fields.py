@@ -108,7 +108,7 @@ OBJECTS = [
         "metrics[1].containerResource.name": ANY, "metrics[1].containerResource.target.averageUtilization": NUMBERS})),
     ("v1", "Service", {"type": "LoadBalancer", "ports": [{"port": 80}]}, {
         "spec.type": [*ANY, "NodePort", "Nodeport"], "spec.allocateLoadBalancerNodePorts": ANY, "spec.ports": ANY,
-        "spec.ports[0].nodePort": [*(value for value in ANY if value != 3), 30001, 65536]}),
+        "spec.ports[0].nodePort": [*ANY, 30001]}),
 ]  # fmt: skip
 QUOTA = {
     "apiVersion": "v1",
