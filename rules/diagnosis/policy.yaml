@@ -27,6 +27,7 @@ questions:
   stages: [updateObstacle]
   needs: [unfinishedUpdate]
 - question: death
+  internal: true
   about: Why a Pod was evicted or a container killed, and what prevents it.
   stages: [death, template]
   needs: [death]
