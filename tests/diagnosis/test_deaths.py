@@ -168,3 +168,17 @@ def test_the_room_for_a_resize_is_that_of_the_kubelet(why, resource, is_short):
     idle = changed(changed(idle, ("status", "conditions"), waits), ("metadata", "namespace"), "own")
     out = why([idle, *pods, capture("resize")["node"]], "-n", "own").out
     assert ("room for is 59m" in out, "podlaw finds room" in out) == (is_short, not is_short)
+
+
+def test_an_owner_that_is_not_the_controller_is_not_patched(why):
+    web, _, dead, *_ = deployment()
+    agent = owned(dead, web, dead["status"])
+    del agent["metadata"]["ownerReferences"][0]["controller"]
+    out = why([web, agent], "pod/web-x").out
+    assert ("880Mi" in out, "kubectl patch" in out) == (True, False)
+
+
+def test_a_file_with_an_amount_that_is_none(why, tmp_path):
+    file = tmp_path / "web.json"
+    file.write_text(json.dumps(workload("Deployment", pod(container(requests={"memory": "lots"})))))
+    assert "The amounts behind this were not checked" in why(deployment(), "-f", file).out

@@ -9,7 +9,7 @@ import pytest
 
 from podlaw.v1 import policy_pb2 as pb
 from tests.cluster.fake_cluster import PLURALS, fake_cluster
-from tests.kubelet.comparing import assert_evictions, on_node
+from tests.kubelet.comparing import assert_evictions, kernel_values, on_node
 
 CAPTURES = Path(__file__).with_name("captures")
 DEFAULTS = {
@@ -34,6 +34,12 @@ def evictions(name):
 )
 def test_the_order_and_the_messages_under_pressure(policy, name, signal):
     assert_evictions(policy, capture(name), signal, evictions(name))
+
+
+def test_the_comparison_of_the_guest_holds_for_a_capture(policy):
+    answers, truth = on_node(policy, capture("cgroups")), capture("cgroups")["observed"]
+    for name in truth.keys() - {"new-runc", "init"}:  # another cpu.weight; containers that have not started
+        assert kernel_values(answers[name]) == truth[name]
 
 
 def test_the_victims_of_the_storage_checks(policy):

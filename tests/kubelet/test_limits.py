@@ -80,7 +80,7 @@ def after_a_check(guest, usage):
         found = {entry["podRef"]["name"]: entry for entry in state["summary"]["pods"]}
         sizes = {
             name: [part.get("usedBytes", 0) for part in entry.get("volume", [])]
-            + [part.get("rootfs", {}).get("usedBytes", 0) for part in entry["containers"]]
+            + [part.get("rootfs", {}).get("usedBytes", 0) for part in entry["containers"] or ()]
             for name, entry in found.items()
         }
         return all(max(sizes.get(name) or [0]) >= usage[name] << 20 for name in usage) and state

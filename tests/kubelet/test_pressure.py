@@ -12,6 +12,11 @@ pytestmark = [pytest.mark.kubelet, pytest.mark.long]
 
 MEMORY, DISK = "memory.available", "nodefs.available"
 _BALLAST = {MEMORY: "/dev/shm/ballast", DISK: "/var/ballast"}  # noqa: S108 - in the guest
+_AVAILABLE = {  # in Mi, as the kubelet calculates it; its summary can be old
+    MEMORY: """awk '$1 == "MemTotal:" {left += $2 * 1024} $1 == "anon" || $1 == "file" {left -= $2}
+        $1 == "inactive_file" {left += $2} END {print int(left / 1048576)}' /proc/meminfo /sys/fs/cgroup/memory.stat""",
+    DISK: "echo $(($(stat -f -c '%a * %S' /var) / 1048576))",
+}
 _CONTAINERS = "ls -d /sys/fs/cgroup/kubepods/b*/pod*/*/ | wc -l"
 
 
@@ -25,7 +30,7 @@ def settled(guest, signal, least):
     """Return the state once the kubelet has measured at least these Mi for each Pod and its container."""
 
     def is_measured(entry):
-        sizes = [part.get("memory", {}).get("workingSetBytes", 0) >> 20 for part in entry["containers"]]
+        sizes = [part.get("memory", {}).get("workingSetBytes", 0) >> 20 for part in entry["containers"] or ()]
         return signal == DISK or sum(sizes) >= least.get(entry["podRef"]["name"], 0)
 
     def measured():
@@ -38,10 +43,11 @@ def settled(guest, signal, least):
     return guest.wait("the kubelet has measured the usage", measured)
 
 
-def press(guest, signal, shortage):
-    """Use so much outside of Pods that the node is this many Mi below its threshold."""
-    available = guest.summary()["node"]["memory" if signal == MEMORY else "fs"]["availableBytes"]
-    return f"fallocate -l {available - in_bytes(THRESHOLDS[signal]) + (shortage << 20)} {_BALLAST[signal]}"
+def press(signal, shortage):
+    """Return a command that adds ballast outside of Pods until the node is this many Mi below its threshold."""
+    left = (in_bytes(THRESHOLDS[signal]) >> 20) - shortage
+    more = f"more=$(($({_AVAILABLE[signal]}) - {left}))"
+    return f"{more}; [ $more -le 0 ] || fallocate -l ${{more}}M $(mktemp {_BALLAST[signal]}.XXXXXX)"
 
 
 def evicted(guest):
@@ -56,14 +62,18 @@ def _created(event):
     return int(event["metadata"]["name"].rpartition(".")[2], 16)  # nanoseconds
 
 
-def evict_all(guest, policy, signal, least, shortage):
+def evict_all(guest, policy, signal, least):
     """Keep up the pressure until only the critical Pod is left, and compare order and messages."""
     before = settled(guest, signal, least)
-    guest.shell(press(guest, signal, shortage))
+
+    def is_over():
+        guest.shell(press(signal, 200))
+        return len(evicted(guest)) == len(least) - 1
+
     try:
-        guest.wait("all Pods but the critical one are evicted", lambda: len(evicted(guest)) == len(least) - 1)
+        guest.wait("all Pods but the critical one are evicted", is_over)
     finally:
-        guest.shell(f"rm {_BALLAST[signal]}")
+        guest.shell(f"rm {_BALLAST[signal]}.*")
     assert not has_died(guest.pods()["critical"])
     assert_evictions(policy, before, signal, evicted(guest))
 
@@ -73,8 +83,8 @@ def evict_one(guest, signal, pods, least):
     guest.clear()
     guest.cluster.apply(*pods)
     settled(guest, signal, least)
-    wait = f"while [ $({_CONTAINERS}) -ge $before ]; do sleep 0.2; done; rm {_BALLAST[signal]}"
-    guest.shell(f"before=$({_CONTAINERS}); {press(guest, signal, 40)}; {wait}")
+    wait = f"while [ $({_CONTAINERS}) -ge $before ]; do sleep 0.2; done; rm {_BALLAST[signal]}.*"
+    guest.shell(f"before=$({_CONTAINERS}); {press(signal, 40)}; {wait}")
     guest.wait("the pressure is over", lambda: evicted(guest) and guest.conditions() == {"Ready"})
     return [name for name, stored in guest.pods().items() if has_died(stored)]
 
@@ -95,7 +105,7 @@ class TestMemoryPressure:
         guest.wait_for_work("resized")
         resize(guest, "resized", requests="mem=4Gi")
         guest.wait("the resize is infeasible", lambda: resize_state(guest.pods()["resized"]) == "Infeasible")
-        evict_all(guest, policy, MEMORY, least, shortage=480)
+        evict_all(guest, policy, MEMORY, least)
         advice = advice_for(guest, first)
         assert advice["cause"] == "memory-pressure"
         assert evict_one(guest, MEMORY, [advised(first, advice), second], {"first": 140, "resized": 100}) == ["resized"]
@@ -116,7 +126,7 @@ class TestDiskPressure:
             pod("critical", container(run=write("/f", 10)), priorityClassName="system-node-critical"),
         )
         least = {"volume": 90, "layer": 80, "third": 50}
-        evict_all(guest, policy, DISK, least | {"important": 20, "within": 10, "critical": 10}, shortage=280)
+        evict_all(guest, policy, DISK, least | {"important": 20, "within": 10, "critical": 10})
         advice = [advice_for(guest, manifest) for manifest in (volume, layer)]
         assert [one["cause"] for one in advice] == ["disk-pressure", "disk-pressure"]
         assert evict_one(guest, DISK, [*map(advised, (volume, layer), advice), third], least) == ["third"]

@@ -4,6 +4,7 @@ import json
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
+from itertools import pairwise
 from typing import Any, Final, NamedTuple
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
@@ -12,11 +13,12 @@ from podlaw.cluster.resources import PODS
 from podlaw.diagnosis.advice import Advice, Probe, Proposal
 from podlaw.diagnosis.causes import Causes
 from podlaw.diagnosis.diagnoses import Diagnosis, Examination
-from podlaw.diagnosis.inventory import BUILT_IN, Inventory, uid_of
+from podlaw.diagnosis.inventory import BUILT_IN, Inventory, controller_of, uid_of
 from podlaw.diagnosis.owners import owners_of, ownership
 from podlaw.diagnosis.questions import death_of
 from podlaw.diagnosis.symptoms import Symptom, Topic, is_active
 from podlaw.diagnosis.updates import add_previous
+from podlaw.engine import RequestError
 from podlaw.manifests.documents import Documents, Reader
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
 from podlaw.manifests.kinds import Kinds
@@ -60,7 +62,10 @@ class Deaths:
     def _explained(self, symptom: Symptom, answer: Answer, stored: Any, unit: Documents) -> Symptom:
         origin = self._origin(symptom.value, answer.subject, stored)
         pod = symptom.value if "spec" in symptom.value else origin.template.value
-        found = death_of(self._evidence(symptom, pod, origin.template.value, answer))
+        try:
+            found = death_of(self._evidence(symptom, pod, origin.template.value, answer))
+        except RequestError as error:  # a file can have any text as an amount
+            return replace(symptom, causes=(f"The amounts behind this were not checked: {error}",))
         if "causeOfDeath" not in found:
             return symptom
         if "outdated" in found:
@@ -74,10 +79,7 @@ class Deaths:
         if subject.source is not None:
             return _Origin(subject, None)
         names = _names(pod)
-        for owner in reversed([stored, *owners_of(stored, self._inventory)]):
-            kind = self._kinds.find(owner["kind"], owner)
-            if kind is None or not kind.is_workload or "spec" not in owner:
-                continue
+        for owner in reversed(list(self._workloads(stored))):
             created = subjects_of(Subject(owner["kind"], owner, "", subject.namespace), self._kinds)
             templates = [item for item in created if item.kind == POD and not item.error and not item.unchecked]
             if len(templates) > 1:
@@ -85,6 +87,16 @@ class Deaths:
             if len(templates) == 1:
                 return _Origin(templates[0], owner)
         return _Origin(subject, stored if subject.owner is None else None)
+
+    def _workloads(self, stored: Any) -> Iterator[Any]:
+        """Yield an object and its controllers as long as they are workloads: other owners have other templates."""
+        if stored["kind"] != POD:
+            yield stored
+        for child, owner in pairwise([stored, *owners_of(stored, self._inventory)]):
+            kind = self._kinds.find(owner["kind"], owner)
+            if kind is None or not kind.is_workload or "spec" not in owner or controller_of(child) != uid_of(owner):
+                return
+            yield owner
 
     def _evidence(self, symptom: Symptom, pod: Any, template: Any, answer: Answer) -> dict[str, Any]:
         evidence = {
@@ -186,5 +198,5 @@ def _side_effects(pod: Any, answer: Answer) -> Iterator[str]:
     after = answer.verdict.conclusions.qos_class if answer.verdict is not None else ""
     if before and after and before != after:
         yield f"The Pod then is {after} instead of {before}."
-    if answer.subject.owner is None:
+    if answer.subject.owner is None and not controller_of(pod):
         yield "Change the manifest of the Pod, and create it again."

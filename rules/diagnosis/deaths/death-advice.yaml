@@ -9,8 +9,8 @@ rules:
   source: podgc.gcTerminated
   let:
     raised: >-
-      list of message "{proposal.field} of {proposal.holder} to {proposal.current otherwise 0}" for proposal in proposals
-      where (proposal.current otherwise 0) > smaller(proposal.old otherwise 0, proposal.new otherwise proposal.old otherwise 0)
+      list of message "{proposal.field} of {proposal.holder} to {orZero(proposal.current)}" for proposal in proposals
+      where orZero(proposal.current) > capped(orZero(proposal.old), proposal.new)
   # Only a Pod has a class, so its own amounts never count as a newer template.
   when: raised is not empty and death.template.class is empty
   conclude:
@@ -43,6 +43,24 @@ rules:
       death.template.status: {qosClass: Burstable}
     silent: true
 
+- name: raised since the event
+  about: StatefulSets and DaemonSets delete an evicted Pod. Then only the message has the limit that it ran with.
+  source: statefulset.processReplica
+  let:
+    isBudget: contains(death.words, "limit of containers ")
+    reported: if isBudget then figure("limit of containers ") else quantity(upTo(after(death.words, " limit \""), "\""))
+    now: if isBudget then death.budget else item(proposals, 0).old
+  when: reported is present and now is present and now > reported
+  conclude:
+    outdated: message "That limit has since been raised to {now}. The event is about an earlier Pod, and will expire."
+  examples:
+  - given: {message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. ', death.storage: {budget: 7Mi}}
+    concludes: {outdated: "That limit has since been raised to 7Mi. The event is about an earlier Pod, and will expire."}
+  - given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". ', resources: {limits: {ephemeral-storage: 6Mi}}}
+    concludes: {outdated: "That limit has since been raised to 6Mi. The event is about an earlier Pod, and will expire."}
+  - given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". ', resources: {limits: {ephemeral-storage: 5Mi}}}
+    silent: true
+
 - name: not in the template
   source: Kubernetes documentation, Dynamic Admission Control
   let:
@@ -66,6 +84,10 @@ define:
   running:
     about: The containers and sidecars of the dead Pod.
     is: death.pod.appContainers + (list of other for other in death.pod.initContainers where other.restartPolicy = "Always")
+  orZero:
+    about: An amount, or 0 if it is absent.
+    given: {size: optional quantity}
+    is: size otherwise 0
   isAmong:
     about: Whether a list has a container.
     given: {container: DeadContainer, others: list of DeadContainer}
@@ -112,7 +134,8 @@ define:
       if container.name + "/" + side + "/" + resource in death.defaults then
       (if defaulting(container, side, resource) is not empty then "the default of LimitRange " + join(defaulting(container, side, resource), " or ")
       else if resource != "ephemeral-storage" and resizedAt is not empty then "set by a resize"
-      else if resource != "ephemeral-storage" and (death.pod.generation otherwise 1) > 1 then "set by a resize, or an earlier default of a LimitRange"
+      else if resource != "ephemeral-storage" and death.pod.generation is present and death.pod.generation > 1
+      then "set by a resize, or an earlier default of a LimitRange"
       else "an earlier default of a LimitRange")
       else if side = "requests" and (any other in container.inTemplate where other.requests[resource] is absent and other.limits[resource] is present)
       then "copied from its limit" else "set in its spec"
@@ -121,12 +144,12 @@ define:
     given: {container: DeadContainer, side: text, resource: text}
     is: >-
       list of range.name for range in death.ranges where any entry in range.items
-      where ((if side = "limits" then entry.default[resource] else entry.defaultRequest[resource]) otherwise 0)
-      = (declared(container, side, resource) otherwise 0)
+      where orZero(if side = "limits" then entry.default[resource] else entry.defaultRequest[resource])
+      = orZero(declared(container, side, resource))
   stated:
     about: A request or limit with its origin.
     given: {container: DeadContainer, side: text, resource: text}
-    is: message "{declared(container, side, resource) otherwise 0} ({origin(container, side, resource)})"
+    is: message "{orZero(declared(container, side, resource))} ({origin(container, side, resource)})"
   bounds:
     about: What the namespace allows, for an amount that the reader has to choose.
     given: {resource: text}
@@ -139,13 +162,13 @@ define:
     given: {range: Range, resource: text}
     is: >-
       join((list of message "at most {entry.max[resource]} per {entry.type}" for entry in range.items where entry.max[resource] is present)
-      + (list of message "a limit of at most {entry.ratio[resource]} times the request" for entry in range.items
+      + (list of message "a limit-to-request ratio of at most {entry.ratio[resource]}" for entry in range.items
       where entry.ratio[resource] is present), ", and ")
 
   sizeOrZero:
     about: The sizeLimit of a volume; 0 means none.
     given: {volume: PodVolume}
-    is: volume.emptyDir.sizeLimit otherwise 0
+    is: orZero(volume.emptyDir.sizeLimit)
   isSized:
     about: Whether a volume has a sizeLimit.
     given: {volume: PodVolume}
@@ -193,7 +216,7 @@ define:
   roundedUp:
     about: The next multiple of a step.
     given: {number: int64, step: quantity}
-    is: ((number + value(step) - 1) div value(step) otherwise 0) * value(step)
+    is: steps(number, step, true) * value(step)
   inWords:
     about: Bytes in the unit that people would choose. Usage is rounded up and what is left down, so comparisons still read right.
     given: {size: quantity, isRoundedUp: boolean}
@@ -204,7 +227,7 @@ define:
   steps:
     about: How many steps a number has.
     given: {number: int64, step: quantity, isRoundedUp: boolean}
-    is: (if isRoundedUp then roundedUp(number, step) else number) div value(step) otherwise 0
+    is: (if isRoundedUp then number + value(step) - 1 else number) div value(step) otherwise number
   tenths:
     about: Tenths as a decimal number.
     given: {number: int64}

@@ -28,9 +28,9 @@ rules:
     sizes: sum of volume.sizeOrZero for volume in volumes
     isBounded: every volume in volumes where volume.isSized
     itsLimit: >-
-      if limit is absent then message "the memory limit of {shared otherwise 0} that all containers of the Pod share"
-      else if limit = (specified otherwise 0) then "its memory limit of " + stated(container, "limits", "memory")
-      else message "its memory limit of {limit} (the resize to {specified otherwise 0} is not in effect)"
+      if limit is absent then message "the memory limit of {orZero(shared)} that all containers of the Pod share"
+      else if limit = orZero(specified) then "its memory limit of " + stated(container, "limits", "memory")
+      else message "its memory limit of {limit} (the resize to {orZero(specified)} is not in effect)"
     opening: >-
       if isCertain then message "Container {container.name} reached {itsLimit}, and the kernel killed "
       + (if exitCode is present and exitCode = 0 then "one of its processes, although the main one ended well." else "it.")
@@ -93,7 +93,7 @@ rules:
         [message "Container {container.name} was killed before the Pod was resized. Its memory limit is now {limit}, and it has not been killed since."]
       nextSteps: '["if this limit is enough, put it into the manifest: new Pods do not inherit a resize."]'
       proposals: >-
-        list of raise(container, "limits", "memory", limit) for other in container.inTemplate where (other.limits["memory"] otherwise 0) < limit
+        list of raise(container, "limits", "memory", limit) for other in container.inTemplate where orZero(other.limits["memory"]) < limit
       probes: peaks
   - when: limit is present and volumes is not empty and isBounded and sizes >= limit
     keep: first
@@ -104,7 +104,7 @@ rules:
         ["add the size of the volume to the limit, so that a full volume leaves the program as much as it has now. Only a new Pod has an empty volume."]
       proposals: >-
         [raise(container, "limits", "memory", limit + sizes)]
-        + (list of raise(other, "requests", "memory", limit + sizes) for other in [container] where (other.requests["memory"] otherwise 0) = limit)
+        + (list of raise(other, "requests", "memory", limit + sizes) for other in [container] where orZero(other.requests["memory"]) = limit)
   - keep: first
     conclude:
       causeOfDeath: if isBounded then "memory-limit" else "memory-volume"

@@ -10,7 +10,7 @@ rules:
     endedAt: (first condition in death.pod.conditions where condition.type = "DisruptionTarget").at otherwise ""
     arrivals: >-
       list of other.namespace + "/" + other.name for other in death.neighbors where isNear(other.created, endedAt, 120)
-      and ((other.priority otherwise 0) >= 2000000000 or other.annotations["kubernetes.io/config.mirror"] is present)
+      and ((other.priority is present and other.priority >= 2000000000) or other.annotations["kubernetes.io/config.mirror"] is present)
     isLimited: every container in death.pod.containers where container.limits["cpu"] is present and container.limits["memory"] is present
     isGuaranteed: death.pod.class = "Guaranteed"
     room: '"Critical Pods cause this only if they skip the scheduler, as static Pods and Pods with a nodeName do: drain the node before you add one."'
@@ -84,4 +84,4 @@ define:
     given: {resource: text, isLimited: boolean}
     is: >-
       list of raise(container, "requests", resource, container.limits[resource]) for container in death.pod.containers
-      where isLimited and (container.requests[resource] otherwise 0) < (container.limits[resource] otherwise 0)
+      where isLimited and orZero(container.requests[resource]) < orZero(container.limits[resource])

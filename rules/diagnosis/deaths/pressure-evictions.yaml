@@ -20,16 +20,16 @@ rules:
     raised: >-
       list of raise(container, "requests", lowResource, if isMeasured then neededBy(container, volumes) else absent)
       for container in users where not isMeasured
-      or neededBy(container, volumes) > (if isAmong(container, over) then container.decisiveRequest else container.requests[lowResource] otherwise 0)
+      or neededBy(container, volumes) > (if isAmong(container, over) then container.decisiveRequest else orZero(container.requests[lowResource]))
     order: '"The kubelet first evicts the Pods that use more than they request: the lowest priority first, then the largest excess."'
     rest: '"That moves the Pod to the end of the order, but frees nothing: also see what else fills the node."'
   when: lowResource in ["memory", "ephemeral-storage"]
   first:
-  - when: podUsage is present and podUsage > (death.pod.requests["memory"] otherwise 0)
+  - when: podUsage is present and podUsage > orZero(death.pod.requests["memory"])
     conclude:
       causeOfDeath: '"memory-pressure"'
       explanation: >-
-        [shortage, message "The Pod used {inWords(podUsage, true)}, more than its pod-level request of {death.pod.requests[lowResource] otherwise 0}. {order}"]
+        [shortage, message "The Pod used {inWords(podUsage, true)}, more than its pod-level request of {orZero(death.pod.requests[lowResource])}. {order}"]
       nextSteps: '["request what it used, plus a quarter if its limit allows. " + rest]'
       proposals: '[raiseOfPod("requests", capped(withRoom(podUsage), death.pod.limits["memory"]))]'
       needsNodeReport: true
@@ -94,7 +94,7 @@ rules:
     concludes:
       explanation:
       - Node n1 ran low on memory.
-      - 'Container app used 1Gi, more than the request of 16Mi that it ran with: a resize counts only once it is in effect.'
+      - Container app used 1Gi, more than the request of 16Mi that was in effect then.
       - 'The kubelet first evicts the Pods that use more than they request: the lowest priority first, then the largest excess.'
       proposals: [{holder: container app, field: requests.memory, at: '', old: 4Gi, new: 1280Mi}]
   - given:
@@ -210,6 +210,15 @@ rules:
       - >-
         The kubelet reports no usage above the Pod's request. Such a Pod is evicted once all Pods above their request are gone, or if the kubelet
         has no statistics for it.
+  - given:
+      message: 'The node was low on resource: memory. Threshold quantity: 1048577, available: 1023Ki. Container app was using 9728Mi, request is 1Gi, has larger consumption of memory. '
+      resources: {requests: {memory: 1Gi}}
+    concludes:
+      explanation:
+      - 'Node n1 ran low on memory: 1023Ki left, below the eviction threshold of 2Mi.'
+      - Container app used 9.5Gi, more than its request of 1Gi (set in its spec).
+      - 'The kubelet first evicts the Pods that use more than they request: the lowest priority first, then the largest excess.'
+      proposals: [{holder: container app, field: requests.memory, at: '', old: 1Gi, new: 12Gi}]
   - given: {message: 'The node was low on resource: pids. '}
     silent: true
 
@@ -308,7 +317,7 @@ define:
     is: >-
       message "{theNode} ran low on {lowResource}"
       + (if figure("Threshold quantity: ") is absent then "."
-      else ": " + left(figure("available: ") otherwise 0, false) + " left, below the eviction threshold of "
+      else ": " + left(orZero(figure("available: ")), false) + " left, below the eviction threshold of "
       + left(figure("Threshold quantity: "), true) + ".")
   left:
     about: An amount of what ran out.
@@ -321,19 +330,19 @@ define:
       message "Container {container.name} used {inWords(container.usage, true)}"
       + (if lowResource = "memory" then "" else " for its logs and writable layer")
       + (if value(container.decisiveRequest) = 0 then ", and has no request."
-      else if container.decisiveRequest = (container.requests[lowResource] otherwise 0)
+      else if container.decisiveRequest = orZero(container.requests[lowResource])
       then ", more than its request of " + stated(container, "requests", lowResource) + "."
-      else message ", more than the request of {container.decisiveRequest} that it ran with: a resize counts only once it is in effect.")
+      else message ", more than the request of {container.decisiveRequest} that was in effect then.")
   usage:
     about: What the message says that a container used.
     given: {container: DeadContainer}
-    is: usageOf("Container " + container.name) otherwise 0
+    is: orZero(usageOf("Container " + container.name))
   decisiveRequest:
     about: The request in the message. Kubelets before 1.27 wrote "exceeds its request of".
     given: {container: DeadContainer}
     is: >-
-      quantity(withoutEnd(withoutEnd(item(split(after(after(death.words, "Container " + container.name + " was using "), " request "), " "), 1)
-      otherwise "", ","), ".")) otherwise 0
+      orZero(quantity(withoutEnd(withoutEnd(item(split(after(after(death.words, "Container " + container.name + " was using "), " request "), " "), 1)
+      otherwise "", ","), ".")))
   ownVolumes:
     about: The volumes for which a container is to request storage, those whose first writer it is.
     given: {container: DeadContainer, volumes: list of PodVolume}

@@ -11,7 +11,7 @@ rules:
   let:
     limit: item(split(death.words, "\""), 3) otherwise ""
     volumes: list of volume for volume in death.pod.volumes where volume.name = quotedPart
-    size: quantity(limit) otherwise 0
+    size: orZero(quantity(limit))
     writers: join(list of container.name for container in death.pod.containers where (any volume in volumes where isAmong(container, volume.writers)), " or ")
     isInMemory: any volume in volumes where volume.isInMemory
   when: startsWith(death.words, "Usage of EmptyDir volume")
@@ -91,11 +91,11 @@ rules:
 - name: budget of the Pod
   source: eviction.podEphemeralStorageLimitEviction
   let:
-    budget: quantity(withoutEnd(upTo(after(death.words, "limit of containers "), " "), ".")) otherwise 0
+    budget: orZero(figure("limit of containers "))
     limited: list of container for container in death.pod.containers where container.limits["ephemeral-storage"] is present
     unlimited: list of container for container in running where container.limits["ephemeral-storage"] is absent
     sizes: sum of volume.sizeOrZero for volume in diskVolumes
-    requested: sum of container.requests["ephemeral-storage"] otherwise 0 for container in unlimited
+    requested: sum of orZero(container.requests["ephemeral-storage"]) for container in unlimited
     needed: if sizes >= budget then larger(sizes, requested) else requested
     # A container that asks for storage, else one with a volume.
     likely: >-
@@ -119,7 +119,7 @@ rules:
     # A new limit is no lower than the old budget, so it evicts nothing that could stay before.
     proposals: >-
       list of raise(container, "limits", "ephemeral-storage", if value(needed) = 0 then absent
-      else if isAmong(container, unlimited) then larger(needed, budget) else (container.limits["ephemeral-storage"] otherwise 0) + needed)
+      else if isAmong(container, unlimited) then larger(needed, budget) else orZero(container.limits["ephemeral-storage"]) + needed)
       for container in target
     probes: diskProbes(list of volume for volume in diskVolumes where value(needed) = 0)
     needsNodeReport: value(needed) = 0
@@ -217,7 +217,7 @@ rules:
         Volumes do not count for this check, and the kubelet does not report how much it was.
       nextSteps:
       - log less, write files such as those in /tmp to a volume, or raise the limit above what the container needs.
-      - LimitRange bounds allows a limit of at most 2 times the request.
+      - LimitRange bounds allows a limit-to-request ratio of at most 2.
       proposals: [{holder: container app, field: limits.ephemeral-storage, at: '', old: 5Mi}]
       needsNodeReport: true
   - given:
