@@ -10,13 +10,15 @@ ASSUMED = RuleReference("defaults", "", "assumed", 0, "", 0, house=True)
 MUTATIONS = "mutations"
 """The input that tells the shipped rules that house rules set a value."""
 
-BREAKS_HOUSE_RULE = "; without it, a house rule says: "
+HOUSE_DENIAL = "houseDenial"
+"""The role, in the explanation of the warning, of what a house rule says without the value."""
 
 
 def assumed_defaults(rules: Sequence[RuleReference], rejection: Finding) -> Finding:
     """Return the warning, given the rules that set values and the rejection without these."""
     names = ", ".join(dict.fromkeys(rule.finding for rule in rules))
-    otherwise = BREAKS_HOUSE_RULE if rejection.rule.house else "; without it: "
+    otherwise = "; without it, a house rule says: " if rejection.rule.house else "; without it: "
     text = f"admitted only if a mutating webhook applies {names}{otherwise}{rejection.message}"
     rule = replace(ASSUMED, file=rules[0].file, line=rules[0].line)
-    return Finding(WARNING, text, rejection.stage, text, "", "", rule, {}, (), False)
+    explanation = {HOUSE_DENIAL: rejection.message} if rejection.rule.house else {}
+    return Finding(WARNING, text, rejection.stage, text, "", "", rule, explanation, (), False)

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from google.rpc import status_pb2
+from google.rpc import error_details_pb2, status_pb2
 
 from podlaw.answers.namespace_request import AMOUNTS
 from podlaw.manifests.state import ClusterState
@@ -26,7 +26,17 @@ Check = tuple[Subject, ClusterState]
 
 
 class NoAnswerError(Exception):
-    """A review without an answer; the text says why."""
+    """A review without an answer; the text says why, and ``fields`` are the invalid ones of the request."""
+
+    fields: tuple[str, ...] = ()
+
+    @classmethod
+    def of(cls, status: status_pb2.Status) -> "NoAnswerError":
+        """Return the error for the status of a call."""
+        error, invalid = cls(status.message), error_details_pb2.BadRequest()
+        if any(detail.Unpack(invalid) for detail in status.details):
+            error.fields = tuple(violation.field for violation in invalid.field_violations)
+        return error
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +60,7 @@ class Evaluation:
         try:
             responses = await self.responses((self.request(check, facets) for check in checks), len(checks))
         except NoAnswerError as error:
-            if not (facets and str(error).startswith("facets[")):
+            if not (facets and any(field.startswith("facets[") for field in error.fields)):
                 raise
             return await self.verdicts(checks, ())  # a copy of rules that know no quotas
         return [response.verdict if response else None for response in responses]
@@ -72,11 +82,11 @@ class Evaluation:
         caller = Caller("webhook", (self.review.namespace,))  # namespaces share the workers fairly
         answer = await self.calls.answer("BatchEvaluate", caller, self.review.uid, seconds, receive)
         if answer.status:
-            raise NoAnswerError(status_pb2.Status.FromString(answer.status).message)
+            raise NoAnswerError.of(status_pb2.Status.FromString(answer.status))
         results = pb.BatchEvaluateResponse.FromString(answer.data).results
         responses = [result.response if result.HasField("response") else None for result in results]
         if not any(responses):
-            raise NoAnswerError(results[0].error.message)
+            raise NoAnswerError.of(results[0].error)
         return responses
 
 

@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import Any, Final
 
 from podlaw.cluster.errors import ClusterError
-from podlaw.engine.house_defaults import ASSUMED, BREAKS_HOUSE_RULE
+from podlaw.engine.house_defaults import ASSUMED, HOUSE_DENIAL
 from podlaw.manifests.json_path import at, changed, steps_of
 from podlaw.manifests.subjects import POD, Owner, Subject
 from podlaw.manifests.workloads import subjects_of
@@ -23,6 +23,8 @@ from podlaw.webhook.wording import rejection_text, response_with
 _OWNER_SECONDS: Final = 0.3
 _OWNER_LEVELS: Final = 2
 """A Pod belongs to a ReplicaSet or Job, and that to a Deployment or CronJob."""
+_ROUNDING: Final = ("patched pod-level request is rounded", "patched pod-level limit is rounded")
+"""The names of the rules that round what a house rule has set."""
 
 
 async def house_answer(evaluation: Evaluation, view: View, *, can_deny: bool) -> AdmissionResponse:
@@ -50,7 +52,7 @@ def _house_denials(verdict: pb.Verdict | None) -> Iterator[pb.Finding]:
     """Yield the denials of house rules, also one that a house default hides: nothing will apply that any more."""
     yield from (finding for finding in findings_of(verdict) if finding.rule.house)
     for finding in findings_of(verdict, pb.SEVERITY_WARNING):
-        if finding.name == ASSUMED.finding and (denial := finding.summary.partition(BREAKS_HOUSE_RULE)[2]):
+        if finding.name == ASSUMED.finding and (denial := finding.explanation.more.get(HOUSE_DENIAL)):
             yield pb.Finding(name=finding.name, rule=finding.rule, summary=denial)
 
 
@@ -88,7 +90,7 @@ async def house_defaults(evaluation: Evaluation, view: View) -> AdmissionRespons
     pod_level = given = at(review.value, ("spec", "resources"))
     for value in verdict.values:
         rule = value.origin.rule  # only a house value can need rounding
-        if value.path.startswith("spec.resources") and (rule.house or rule.rule.endswith("is rounded")):
+        if value.path.startswith("spec.resources") and (rule.house or rule.rule in _ROUNDING):
             pod_level = changed(pod_level, steps_of(value.path)[2:], value.value)
     for value in verdict.removed:
         if value.path.startswith("spec.resources"):

@@ -11,10 +11,13 @@ _MAX_LINE: Final = 120
 """How long a warning should be at most, as Kubernetes recommends."""
 
 _NOUNS: Final = {POD: "Pods", CLAIM: "Claims"}
-_UNCHECKED: Final = " are not checked"
 
 Text = tuple[str, str]
 """A heading, and what is said under it."""
+
+
+class _Gap(str):
+    """The heading of what is not checked."""
 
 
 def title_of(subject: Subject) -> str:
@@ -31,14 +34,14 @@ def rejection_text(subject: Subject, finding: pb.Finding, *, is_certain: bool = 
 
 def gap_text(subject: Subject, reason: str) -> Text:
     """Return why the Pods or claims of a workload are not checked."""
-    return title_of(subject) + _UNCHECKED, reason
+    return _Gap(f"{title_of(subject)} are not checked"), reason
 
 
 def response_with(texts: Iterable[Text], *, is_denied: bool = False) -> AdmissionResponse:
     """Return texts as warnings, or as a denial."""
     distinct = list(dict.fromkeys(texts))
     whole = tuple(": ".join(text) for text in distinct)
-    is_checked = not any(heading.endswith(_UNCHECKED) for heading, _ in distinct)
+    is_checked = not any(isinstance(heading, _Gap) for heading, _ in distinct)
     return AdmissionResponse(tuple(_lines(distinct)), whole, _denial(whole) if is_denied else "", is_checked)
 
 
