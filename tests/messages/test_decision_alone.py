@@ -29,6 +29,8 @@ def test_it_is_the_decision_of_the_full_answer(policy, pods):
         full.verdict.findings.extend(reported)
         full.verdict.digest = ""
         assert alone == full
+        full.verdict.json_patch = ""
+        assert evaluate(asked(item, "decision"), policy, None, memory) == full
         outcomes.add(alone.outcome)
     assert (outcomes, left_out > 0) == ({pb.ADMISSION_ADMITTED, pb.ADMISSION_REJECTED}, True)
 

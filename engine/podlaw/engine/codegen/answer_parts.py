@@ -1,0 +1,35 @@
+"""Marks the rules that an answer can do without, so that they run only for callers who want them."""
+
+from collections.abc import Collection
+from dataclasses import replace
+from typing import Final
+
+from podlaw.engine.checker.checked_rules import CheckedRule
+from podlaw.engine.syntax.facts import FactSchema
+from podlaw.engine.syntax.outline import DETAILS, OBJECTS, Question
+
+_ONLY_REPORTING: Final = frozenset(("conclude", "note", "rank", "choose", "remember"))
+"""The effects that change neither the decision nor an object."""
+
+
+def with_parts_marked(rules: list[CheckedRule], question: Question | None, facts: FactSchema) -> list[CheckedRule]:
+    """Return the rules, each with the part of the answer that needs it, unless it leads to the core.
+
+    The core of a question is all that it answers. Without a question, it is the decision.
+    """
+    if question is not None and not question.answers:
+        return rules
+    stored = [name for name, conclusion in facts.conclusions.items() if conclusion.stands_at]
+    optional = _ONLY_REPORTING if question else _ONLY_REPORTING | {"warn"}
+    marked, left = dict[int, str](), dict(enumerate(rules))
+    wanted: set[tuple[str, str]] = set()
+    for part, conclusions in (("", question.answers if question else ()), (OBJECTS, stored)):
+        wanted.update(("conclusions", name) for name in conclusions)
+        while needed := [number for number, rule in left.items() if _is_needed(rule, optional, wanted)]:
+            wanted.update(*(left.pop(number).reads for number in needed))
+            marked |= dict.fromkeys(needed, part)
+    return [replace(rule, shape=replace(rule.shape, part=marked.get(at, DETAILS))) for at, rule in enumerate(rules)]
+
+
+def _is_needed(rule: CheckedRule, optional: Collection[str], wanted: set[tuple[str, str]]) -> bool:
+    return any(case.effect.kind not in optional for case in rule.cases) or not wanted.isdisjoint(rule.writes)
