@@ -116,6 +116,7 @@ questions:
   answers: [outlooks, missingUsage, ranks, usageThresholds, nodeConditions, shortages, obstacle]
   in reports: false
 - question: newPod
+  internal: true
   about: Whether the conditions and taints of the Node keep the Pod of the request away. It needs no summary.
   stages: [newPod]
   needs: [node, nodePods]
