@@ -150,6 +150,11 @@ rules:
   - question: rankingReasons
     given: {first: {}, second: {}, statistics: {}, secondStatistics: {process_stats: {process_count: 2}}, signal: pid.available}
     concludes: {rankingReasons: [{signal: pid.available, first: api, second: web, key: usage, firstValue: "2", secondValue: "0"}]}
+  - about: the usage in the answer is the number of processes
+    question: outlook
+    given: {first: {}, statistics: {process_stats: {process_count: 2}, ephemeral-storage: {usedBytes: 7}}, signal: pid.available}
+    concludes:
+      ranks: [{index: 0, signals: [pid.available], rank: 1, podCount: 1, criterion: none, resource: pids, request: 0, priority: 0, usage: 2, reason: uses 2 process IDs}]
   - given: {first: {}, second: {}, statistics: {}, signal: pid.available}
     concludes: {ranking: [api, web]}
 

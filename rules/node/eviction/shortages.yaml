@@ -366,7 +366,8 @@ define:
     about: The Pod whose eviction frees an amount, after those before it. Absent if all together use less.
     given: {places: list of Ranked, goal: exact}
     is: >-
-      item(places, count of freed in (list of total for place in places with total as running sum of place.usage) where freed < goal)
+      item(places, count of freed in (list of total for place in places with total as running sum of place.usage where place.pod.statistics is present)
+      where freed < goal)
   doomed:
     about: The positions of the Pods that the kubelet evicts until a shortage ends, and of those that rank the same as the last.
     given: {forecast: Forecast}
