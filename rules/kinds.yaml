@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../engine/podlaw/engine/syntax/schema/kinds.schema.json
-# Where each kind keeps its Pod templates and replicas. docs/workloads.md describes the keys.
+# Where each kind keeps its Pod templates and replicas. docs/manifests.md describes the keys.
 kinds:
 - {kind: Pod, apiVersions: [v1], endPhases: [Succeeded, Failed]}
 - {kind: PersistentVolumeClaim, apiVersions: [v1]}

@@ -1,4 +1,4 @@
-"""The recipes of docs/integrations.md, with real OPA, Kyverno's command line and a real API server."""
+"""The recipes of docs/webhook.md, with real OPA, Kyverno's command line and a real API server."""
 
 import json
 import os
