@@ -19,7 +19,7 @@ spec:
         - serve
         - --listen=0.0.0.0:50051
         - --http=0.0.0.0:8080
-        - --insecure # the NetworkPolicy below says who may call; docs/service.md describes TLS and tokens
+        - --insecure # the NetworkPolicy below says who may call; docs/deploy.md describes TLS and tokens
         - --workers=2
         - --delay=5
         ports:

@@ -1,4 +1,4 @@
-"""The page about the service shows commands that work, and all metrics."""
+"""The pages about the service show commands that work, and all metrics."""
 
 import json
 import re
@@ -11,6 +11,7 @@ from tests.places import ROOT
 from tests.web.asking import get
 
 PAGE = (ROOT / "docs" / "service.md").read_text()
+FOR_OPERATORS = (ROOT / "docs" / "deploy.md").read_text()
 
 
 @pytest.mark.skipif(not shutil.which("curl"), reason="needs curl")
@@ -24,4 +25,4 @@ def test_the_example_with_curl(server):
 
 def test_all_metrics_are_described(server):
     served = re.findall(r"^# TYPE (\w+)", get(server.url, "/metrics").body.decode(), re.MULTILINE)
-    assert sorted(served) == sorted(re.findall(r"^\| `(podlaw_\w+)` \|", PAGE, re.MULTILINE))
+    assert sorted(served) == sorted(re.findall(r"^\| `(podlaw_\w+)` \|", FOR_OPERATORS, re.MULTILINE))
