@@ -24,4 +24,5 @@ def measuring_commands(advice: Advice, namespace: str, options: str) -> Iterator
         target = f"{quoted(advice.probed)} -n {quoted(namespace)} -c {quoted(probe.container)}"
         yield f"kubectl exec {target}{options} -- {' '.join(map(quoted, probe.command))}"
     if advice.node:
-        yield f"kubectl podlaw node {quoted(advice.node)}{options}"
+        needs_tables = not advice.probes and any(not proposal.after for proposal in advice.proposals)
+        yield f"kubectl podlaw node {quoted(advice.node)}{' -v' if needs_tables else ''}{options}"
