@@ -62,7 +62,7 @@ test-kubelet: install
 # Tests with the real Helm and Kustomize.
 test-repositories: install
 	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && \
-		PODLAW_API_SERVER="$$programs" timeout 10m $(BIN)/python -m pytest -m renderers tests/repositories
+		PODLAW_API_SERVER="$$programs" timeout 10m $(BIN)/python -m pytest -m renderers tests/repositories tests/fixing
 
 # Generated namespaces on a real control plane: see docs/proof.md.
 namespaces: install

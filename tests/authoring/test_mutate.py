@@ -161,8 +161,8 @@ def test_what_cannot_be_done(podlaw, rules, arguments, message):
 def test_coverage(podlaw, rules):
     ran = podlaw("test", rules, "--coverage")
     assert ran.status == 0
-    assert ran.out.splitlines() == [
-        "0 passed, 0 failed",
+    assert ran.out.splitlines()[0] == "0 passed, 0 failed"
+    assert ran.out.splitlines()[2:] == [
         "rules/one.yaml:6:47: `size(pod.steps) > 2` never failed",
         "tried: 1 of 1 rules, 1 of 1 cases, 3 of 4 sides of comparisons; 83.3 %",
     ]

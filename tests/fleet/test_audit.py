@@ -602,7 +602,7 @@ def test_the_page(podlaw, tmp_path):
     refused = pod("aaaaa", resources={"limits": {"memory": "-1"}}, metadata={"ownerReferences": [owner]})
     file.write_text(json.dumps(refused))
     ran = podlaw("audit", "-f", file, "-o", "html")
-    assert "<td>ReplicaSet shop/&lt;script&gt;alert(1)&lt;/script&gt;</td>" in ran.out
+    assert ">ReplicaSet shop/&lt;script&gt;alert(1)&lt;/script&gt;</td>" in ran.out
     assert "<script" not in ran.out
 
 

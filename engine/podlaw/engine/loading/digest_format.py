@@ -43,8 +43,10 @@ FORMAT: Final[dict[type, tuple[str, str]]] = {
     Definition: ("engine.syntax.rule_tree:Definition", "name -about given body -since -until place -given_at"),
     Rule: (
         "engine.syntax.rule_tree:Rule",
-        "name -about -source -since -until bindings lets when cases -examples place on -exceptions -named_in_full"
-        " -on_at",
+        (
+            "name -about -source -since -until bindings lets when cases -examples place on -exceptions -named_in_full"
+            " -on_at"
+        ),
     ),
     RuleSet: (
         "engine.syntax.rule_tree:RuleSet",
