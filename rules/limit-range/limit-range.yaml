@@ -111,6 +111,12 @@ rules:
     denies: ["maximum cpu usage per Container is 1, but limit is 2"]
   - given: {container: {requests: {cpu: 2}, limits: {cpu: 1}}, limitRange: {max: {cpu: 1}}}
     denies: ["maximum cpu usage per Container is 1, but request is 2"]
+  - about: a Pod item compares the total request too
+    given:
+      container: {requests: {cpu: 100m}, limits: {cpu: 100m}}
+      sidecar: {requests: {cpu: 1}}
+      limitRange: {type: Pod, max: {cpu: 1}}
+    denies: ["maximum cpu usage per Pod is 1, but request is 1100m"]
 
 - name: limit to request ratio
   source: limitranger.limitRequestRatioConstraint

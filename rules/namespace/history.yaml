@@ -45,6 +45,68 @@ rules:
   - about: a suspended CronJob
     given: {hard: {count/jobs.batch: 1}, object: {kind: CronJob}, template: {copies: 0}}
     silent: true
+  - about: the closest two runs decide; each digit of a minute counts
+    given:
+      hard: {count/jobs.batch: 1}
+      object: {kind: CronJob}
+      template: {}
+      spec: {schedule: "0,11 * * * *", jobTemplate: {spec: {ttlSecondsAfterFinished: 660}}}
+    warns:
+    - >-
+      it keeps up to 1 finished Job, so later runs will not start: they need 2 count/jobs.batch, but ResourceQuota q allows 1.
+      Raise count/jobs.batch of quota q to 2, or lower successfulJobsHistoryLimit and failedJobsHistoryLimit
+  - given:
+      hard: {count/jobs.batch: 1}
+      object: {kind: CronJob}
+      template: {}
+      spec: {schedule: "22,33 * * * *", jobTemplate: {spec: {ttlSecondsAfterFinished: 660}}}
+    warns:
+    - >-
+      it keeps up to 1 finished Job, so later runs will not start: they need 2 count/jobs.batch, but ResourceQuota q allows 1.
+      Raise count/jobs.batch of quota q to 2, or lower successfulJobsHistoryLimit and failedJobsHistoryLimit
+  - given:
+      hard: {count/jobs.batch: 1}
+      object: {kind: CronJob}
+      template: {}
+      spec: {schedule: "44,55 * * * *", jobTemplate: {spec: {ttlSecondsAfterFinished: 660}}}
+    warns:
+    - >-
+      it keeps up to 1 finished Job, so later runs will not start: they need 2 count/jobs.batch, but ResourceQuota q allows 1.
+      Raise count/jobs.batch of quota q to 2, or lower successfulJobsHistoryLimit and failedJobsHistoryLimit
+  - given:
+      hard: {count/jobs.batch: 1}
+      object: {kind: CronJob}
+      template: {}
+      spec: {schedule: "6,7 * * * *", jobTemplate: {spec: {ttlSecondsAfterFinished: 60}}}
+    warns:
+    - >-
+      it keeps up to 1 finished Job, so later runs will not start: they need 2 count/jobs.batch, but ResourceQuota q allows 1.
+      Raise count/jobs.batch of quota q to 2, or lower successfulJobsHistoryLimit and failedJobsHistoryLimit
+  - given:
+      hard: {count/jobs.batch: 1}
+      object: {kind: CronJob}
+      template: {}
+      spec: {schedule: "8,9 * * * *", jobTemplate: {spec: {ttlSecondsAfterFinished: 60}}}
+    warns:
+    - >-
+      it keeps up to 1 finished Job, so later runs will not start: they need 2 count/jobs.batch, but ResourceQuota q allows 1.
+      Raise count/jobs.batch of quota q to 2, or lower successfulJobsHistoryLimit and failedJobsHistoryLimit
+  - about: an unknown schedule may run every minute
+    given:
+      hard: {count/jobs.batch: 1}
+      object: {kind: CronJob}
+      template: {}
+      spec: {schedule: "$SCHEDULE", jobTemplate: {spec: {ttlSecondsAfterFinished: 60}}}
+    warns:
+    - >-
+      it keeps up to 1 finished Job, so later runs will not start: they need 2 count/jobs.batch, but ResourceQuota q allows 1.
+      Raise count/jobs.batch of quota q to 2, or lower successfulJobsHistoryLimit and failedJobsHistoryLimit
+  - given:
+      hard: {count/jobs.batch: 1}
+      object: {kind: CronJob}
+      template: {}
+      spec: {schedule: "$SCHEDULE", jobTemplate: {spec: {ttlSecondsAfterFinished: 59}}}
+    silent: true
 
 - name: finished Pods
   source: core.PodUsageFunc

@@ -94,6 +94,11 @@ rules:
     silent: true
   - given: {object: {templates: [{}, {}]}, limitRanges.0.spec: {limits: [{type: Container, min: {cpu: 1}}]}}
     silent: true
+  - about: one warning is enough
+    given:
+      object: {kind: RayCluster, byKind: {RayCluster: {spec: {enableInTreeAutoscaling: true}}}, templates: [{}, {}]}
+      limitRanges.0.spec: {limits: [{type: Container, max: {cpu: 100m}}]}
+    warns: ["KubeRay adds the container autoscaler, with 500m cpu and 512Mi, which LimitRange bounds may reject"]
 
 - name: deployer
   source: OpenShift, apps/v1.DeploymentStrategy.Resources

@@ -112,6 +112,28 @@ rules:
         targetRef: {kind: Deployment, name: web}
         resourcePolicy: {containerPolicies: [{containerName: other, minAllowed: {memory: 3Gi}}]}
     silent: true
+  - about: cpu counts in thousandths
+    given:
+      podSpec: {containers: [{name: app, resources: {requests: {cpu: 100m}, limits: {cpu: 150m}}}, {name: log}]}
+      limitRanges.0.spec: {limits: [{type: Pod, max: {cpu: 400m}}]}
+      objects.1.byKind.VerticalPodAutoscaler.spec:
+        targetRef: {kind: Deployment, name: web}
+        resourcePolicy: {containerPolicies: [{containerName: app, minAllowed: {cpu: 300m}}]}
+    warns:
+    - >-
+      VerticalPodAutoscaler second will raise the cpu limit of the Pod to at least 450m,
+      but LimitRange bounds allows at most 400m, and will reject the new Pods. Lower minAllowed, or set controlledValues: RequestsOnly
+  - about: a limit that stays adds nothing
+    given:
+      podSpec: {containers: [{name: app, resources: {requests: {cpu: 100m}, limits: {cpu: 150m}}}, {name: log}]}
+      limitRanges.0.spec: {limits: [{type: Pod, max: {cpu: 400m}}]}
+      objects.1.byKind.VerticalPodAutoscaler.spec:
+        targetRef: {kind: Deployment, name: web}
+        resourcePolicy: {containerPolicies: [{containerName: app, minAllowed: {cpu: 300m}}, {containerName: log, controlledValues: RequestsOnly}]}
+    warns:
+    - >-
+      VerticalPodAutoscaler second will raise the cpu limit of the Pod to at least 450m,
+      but LimitRange bounds allows at most 400m, and will reject the new Pods. Lower minAllowed, or set controlledValues: RequestsOnly
 
 - name: below minimum
   source: vertical-pod-autoscaler, "Limits control"

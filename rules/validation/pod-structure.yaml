@@ -195,6 +195,10 @@ rules:
     denies: [SizeLimit field must be a valid resource quantity]
   - given: {container: {}, volume: {emptyDir: {sizeLimit: 1Gi}}}
     silent: true
+  - given: {container: {}, volume: {emptyDir: {sizeLimit: 0}}}
+    silent: true
+  - given: {container: {}, volume: {emptyDir: {sizeLimit: -1m}}}
+    denies: [SizeLimit field must be a valid resource quantity]
 
 - name: restart policy
   source: validation.validateRestartPolicy

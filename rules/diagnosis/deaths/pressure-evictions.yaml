@@ -221,6 +221,12 @@ rules:
       proposals: [{holder: container app, field: requests.memory, at: '', old: 1Gi, new: 12Gi}]
   - given: {message: 'The node was low on resource: pids. '}
     silent: true
+  - about: a container that has reached its limit can still request more
+    given:
+      message: 'The node was low on resource: memory. Container app was using 70Mi, request is 16Mi, has larger consumption of memory. '
+      resources: {requests: {memory: 16Mi}, limits: {memory: 70Mi}}
+    concludes:
+      proposals: [{holder: container app, field: requests.memory, at: '', old: 16Mi, new: 70Mi}]
 
 - name: without a request
   source: eviction.rankPIDPressure, eviction.rankDiskPressureFunc

@@ -88,6 +88,13 @@ rules:
   - question: newPod
     given: {first: {podlaw: {presence: new}}, node.status: {conditions: [{type: DiskPressure, status: "False"}, {type: Ready, status: "True"}]}}
     silent: true
+  - about: the condition is the cause of the taint, so it is the one that is named
+    question: newPod
+    given:
+      first: {podlaw: {presence: new}}
+      node.spec: {taints: [{key: node.kubernetes.io/disk-pressure, effect: NoSchedule}]}
+      node.status: {conditions: [{type: DiskPressure, status: "True"}]}
+    concludes: {obstacle: {reason: "The node had condition: [DiskPressure]", by: kubelet, cause: DiskPressure}}
 
 - name: node under pressure
   source: eviction.Admit, tainttoleration.Filter

@@ -285,6 +285,14 @@ rules:
       measured: {fs: {capacityBytes: 100}, runtime: {imageFs: {capacityBytes: 500}}}
       signal: nodefs.inodesFree
     concludes: {ranking: [api, web]}
+  - about: a Pod without inodes is not above its request, so its lower priority does not matter
+    given:
+      first: {spec: {containers: [{name: app}]}}
+      second: {spec: {priority: 5, containers: [{name: app}]}}
+      statistics: {}
+      secondStatistics: {containers: [{name: app, logs: {inodesUsed: 1}}]}
+      signal: nodefs.inodesFree
+    concludes: {ranking: [api, web]}
 
 define:
   countsRootfs:

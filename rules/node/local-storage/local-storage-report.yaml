@@ -166,6 +166,29 @@ rules:
         checks:
         - {check: pod, part: the Pod, most: 1Ki, used: "0", left: 1Ki, isOver: false, toChange: ""}
         - {check: container, part: container app, most: 1Ki, used: "2", left: "1022", isOver: false, toChange: ""}
+  - about: what to change is rounded up, to Mi or to Ki; beyond 1Ei it is exact
+    question: localStorageReport
+    given:
+      first: {spec: {containers: [{name: app}], volumes: [{name: a, emptyDir: {sizeLimit: 2Mi}}, {name: b, emptyDir: {sizeLimit: 1}}, {name: c, emptyDir: {sizeLimit: 1Ei}}]}}
+      statistics:
+        ephemeral-storage: {usedBytes: 0}
+        volume: [{name: a, usedBytes: 2097153}, {name: b, usedBytes: 1048578}, {name: c, usedBytes: 1152921504606846977}]
+    concludes:
+      localStorageReport:
+      - pod: web
+        isProtected: false
+        budgetTerms:
+        - {part: container app, amount: "0", isCounted: true, because: "declares none: contributes 0"}
+        used: "0"
+        usageTerms:
+        - {part: volume a, amount: "2097153", isCounted: true, because: an emptyDir on disk}
+        - {part: volume b, amount: "1048578", isCounted: true, because: an emptyDir on disk}
+        - {part: volume c, amount: "1152921504606846977", isCounted: true, because: an emptyDir on disk}
+        checks:
+        - {check: emptyDir, part: volume a, most: 2Mi, used: "2097153", left: "-1", isOver: true, toChange: "1Ki less in use, or a limit of at least 3Mi"}
+        - {check: emptyDir, part: volume b, most: "1", used: "1048578", left: "-1048577", isOver: true, toChange: "2Mi less in use, or a limit of at least 2Mi"}
+        - {check: emptyDir, part: volume c, most: 1Ei, used: "1152921504606846977", left: "-1", isOver: true,
+           toChange: "1Ki less in use, or a limit of at least 1152921504606846977"}
 
 define:
   budgetTerms:
