@@ -349,6 +349,35 @@ rules:
       - {container: app, command: [du, -sh, /free]}
   - given: {resources: {limits: {memory: 32Mi}}, message: 'The node was low on resource: memory. '}
     silent: true
+  - about: a node without memory also makes probes fail
+    given:
+      death: {reason: Error, container: app}
+      resources: {limits: {memory: 64Mi}}
+      appStatus: {state: {terminated: {exitCode: 137, finishedAt: '2027-01-01T00:01:00Z'}}}
+      death.nodeEvents: [{firstTimestamp: '2027-01-01T00:01:00Z', lastTimestamp: '2027-01-01T00:01:00Z', reason: SystemOOM}]
+      death.podEvents:
+      - {firstTimestamp: '2027-01-01T00:01:00Z', lastTimestamp: '2027-01-01T00:01:00Z', message: Liveness probe failed, involvedObject: {fieldPath: 'spec.containers{app}'}}
+    concludes:
+      causeOfDeath: node-out-of-memory
+  - about: a failed probe explains the kill of a container without a limit too
+    given:
+      death: {reason: Error, container: app}
+      app: {}
+      appStatus: {state: {terminated: {exitCode: 137, finishedAt: '2027-01-01T00:01:00Z'}}}
+      death.podEvents:
+      - {firstTimestamp: '2027-01-01T00:01:00Z', lastTimestamp: '2027-01-01T00:01:00Z', message: Liveness probe failed, involvedObject: {fieldPath: 'spec.containers{app}'}}
+    concludes:
+      causeOfDeath: failed-probe
+  - about: a kill before a resize says nothing about the present limit, whatever the volumes
+    given:
+      death: {reason: OOMKilled, container: app}
+      app: {resources: {limits: {memory: 32Mi}}, volumeMounts: [{name: ram, mountPath: /ram}]}
+      volumes: [{name: ram, emptyDir: {sizeLimit: 1Gi, medium: Memory}}]
+      metadata: {managedFields: [{subresource: resize, time: '2027-01-01T00:01:01Z'}]}
+      appStatus: {lastState: {terminated: {exitCode: 137, finishedAt: '2027-01-01T00:01:00Z'}}}
+    concludes:
+      causeOfDeath: memory-limit
+      proposals: []
 
 define:
   killedName:

@@ -87,6 +87,12 @@ rules:
       - write less there, or raise the sizeLimit above what the files need.
   - given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". '}
     silent: true
+  - about: the size is rounded up to the next Mi
+    given:
+      message: 'Usage of EmptyDir volume "data" exceeds the limit "1025Ki". '
+      volumes: [{name: data, emptyDir: {sizeLimit: 1025Ki, medium: Memory}}]
+    concludes:
+      proposals: [{holder: volume data, field: sizeLimit, at: '', old: 1025Ki, new: 2Mi}]
 
 - name: budget of the Pod
   source: eviction.podEphemeralStorageLimitEviction
