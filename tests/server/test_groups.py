@@ -31,8 +31,8 @@ def answer(job, *_):
         os._exit(1)
     time.sleep({b"hang": 600, b"dawdle": 0.05}.get(job.data, 0))
     if job.data == b"batch":
-        return answering.Answer(b"%d " % os.nice(0), rest=None if job.first else 1)
-    return answering.Answer(job.data, logged={"deadline": job.deadline})
+        return answering.JobResult(b"%d " % os.nice(0), rest=None if job.first else 1)
+    return answering.JobResult(job.data, logged={"deadline": job.deadline})
 
 worker.answer = answer
 worker.main(pathlib.Path(sys.argv[1]))
