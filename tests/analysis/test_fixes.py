@@ -67,6 +67,7 @@ def most_kept(policy, containers, ranges):
     ("containers", "count"),
     [(1, 60), pytest.param(1, 400, marks=pytest.mark.long), pytest.param(2, 5, marks=pytest.mark.long)],
 )
+@pytest.mark.long
 def test_a_search_over_all_bounds_finds_nothing_better(policy, containers, count):
     chance = random.Random(containers)  # noqa: S311 - the same cases each time
     found = {True: 0, False: 0}

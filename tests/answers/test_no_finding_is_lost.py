@@ -60,6 +60,7 @@ def outputs(podlaw, rules, formats):
         yield name, podlaw("evaluate", "-f", file, "--rules", rules, "--strict", "-o", name)
 
 
+@pytest.mark.long
 def test_rejections_about_a_namespace(podlaw, tmp_path):
     rules, messages = generated(tmp_path, "namespace", ["apply"], "deny")
     for name, ran in outputs(podlaw, rules, FORMATS):

@@ -14,6 +14,7 @@ NAMESPACE = "kind: Namespace\nmetadata: {name: lab, labels: {memory-limits: opti
 POD = "kind: Pod\nmetadata: {name: web, namespace: lab}\nspec: {containers: [{name: app, image: 'app:1'}]}\n"
 
 
+@pytest.mark.long
 def test_the_house_is_small_and_sound(podlaw):
     ran = podlaw("check", "--rules", HOUSE)
     assert (ran.status, ran.err) == (0, ""), ran.out
@@ -44,6 +45,7 @@ def test_a_namespace_in_the_manifests_counts(podlaw, tmp_path, namespace, refuse
     assert [one["name"] for one in found["verdict"]["findings"]] == refused
 
 
+@pytest.mark.long
 def test_exceptions_are_listed(podlaw):
     listed = podlaw("exceptions", "--rules", HOUSE)
     assert listed.status == 0
@@ -88,6 +90,7 @@ def test_defaults_of_the_house_count_on_a_node(podlaw, tmp_path):
 
 
 @pytest.mark.parametrize(("team", "users", "unused"), [("search", "Pod lab/web", 0), ("shop", "nothing in these", 1)])
+@pytest.mark.long
 def test_exceptions_that_nothing_uses_are_listed(podlaw, tmp_path, team, users, unused):
     (tmp_path / "pod.yaml").write_text(POD.replace("{name: web,", f"{{name: web, labels: {{team: {team}}},"), "utf-8")
     ran = podlaw("exceptions", "--rules", HOUSE, "-f", tmp_path)

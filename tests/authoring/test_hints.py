@@ -74,11 +74,13 @@ def init(podlaw, tmp_path):
     return run
 
 
+@pytest.mark.long
 def test_a_fresh_folder_hides_no_rejection(init):
     verdict = Policy.load(init()).evaluate(Request({"pod": pod(), "resourceQuotas": [QUOTA]}))
     assert "must specify requests.cpu" in verdict.refusals[0].message
 
 
+@pytest.mark.long
 def test_an_admission_that_depends_on_a_default_says_so(init):
     house = init("--with-defaults")
 
@@ -103,6 +105,7 @@ def test_each_file_finds_its_schema_in_the_folder(init):
         assert not jsonschema.Draft7Validator(schema).is_valid({"rulset": "a"})
 
 
+@pytest.mark.long
 def test_a_rule_overwrites_a_value(podlaw, init):
     house = write(init("--only", "image-tag"), {"equal.yaml": OVERWRITE})
     assert podlaw("check", house).status == 0
@@ -115,6 +118,7 @@ def test_a_rule_overwrites_a_value(podlaw, init):
     assert policy.evaluate(Request({"pod": verdict.objects["pod"]})).patches["pod"] == []
 
 
+@pytest.mark.long
 def test_hints(podlaw, init):
     house = write(init("--only", "cpu-request", "memory-request"), {"mistakes.yaml": MISTAKES})
     text = " ".join(podlaw("check", house).out.split())
@@ -153,6 +157,7 @@ def test_counter_examples_show_the_difference_in_realistic_amounts(podlaw, init,
         ("facts.yaml", ("Its priority.", "Its rank."), False),
     ],
 )
+@pytest.mark.long
 def test_changed_meaning_needs_a_higher_version(podlaw, tmp_path, file, texts, is_change):
     write(tmp_path, files("1.0.0", 5))
     assert [podlaw("check", tmp_path, option).status for option in ("--locked", "--lock")] == [1, 0]

@@ -48,6 +48,7 @@ def house(podlaw, tmp_path):
     return folder
 
 
+@pytest.mark.long
 def test_the_rules_are_sound_and_have_sources(podlaw, house):
     ran = podlaw("check", house)
     assert (ran.status, ran.err) == (0, "")
@@ -82,11 +83,13 @@ def test_what_the_rules_say_about_workloads(podlaw, house, tmp_path):
     assert requests == {"memory": "512Mi", "cpu": "100m"}
 
 
+@pytest.mark.long
 def test_a_file_can_be_deleted(podlaw, house):
     (house / "image-tag.yaml").unlink()
     assert podlaw("check", house).out.startswith("9 rules in 9 rule sets: all are sound")
 
 
+@pytest.mark.long
 def test_only_some_rules(podlaw, tmp_path):
     ran = podlaw("init", tmp_path / "house", "--only", "image-tag", "memory-request")
     assert ran.status == 0

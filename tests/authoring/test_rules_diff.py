@@ -234,6 +234,7 @@ def changed(folder, name, file, before, after):
     return copy
 
 
+@pytest.mark.long
 def test_a_comparison_in_a_house_and_the_objects_that_it_concerns(podlaw, tmp_path):
     house = changed(HOUSE, tmp_path / "house", "rules.yaml", "limit > 8Gi", "limit >= 8Gi")
     pods = (
@@ -253,6 +254,7 @@ def test_a_comparison_in_a_house_and_the_objects_that_it_concerns(podlaw, tmp_pa
     assert of_log.out == ran.out
 
 
+@pytest.mark.long
 def test_a_comparison_in_a_copy_of_the_shipped_rules(podlaw, tmp_path):
     file = "limit-range/limit-range.yaml"
     copy = changed(
@@ -268,6 +270,7 @@ def test_a_comparison_in_a_copy_of_the_shipped_rules(podlaw, tmp_path):
     assert (found["example"]["old"]["outcome"], found["example"]["new"]["outcome"]) == ("admitted", "rejected")
 
 
+@pytest.mark.long
 def test_the_objects_of_a_cluster(podlaw, tmp_path):
     (tmp_path / "house").mkdir()
     text = "policy: house\nversion: 1.0.0\nextends: kubernetes-resources\n"
@@ -289,6 +292,7 @@ def test_the_objects_of_a_cluster(podlaw, tmp_path):
         (("shipped", "shipped", "-f", "examples/limit-range.yaml", "--kubernetes", "1.2"), "'1.2' is not known"),
     ],
 )
+@pytest.mark.long
 def test_what_cannot_be_compared(podlaw, words, error):
     ran = podlaw("rules", "diff", *words)
     assert ran.status == 2

@@ -101,6 +101,7 @@ def test_fingerprints_are_those_of_upload_sarif():
         *("explain", "record", "upgrade --from 1.35 --to 1.35", "rules diff rules rules"),
     ],
 )
+@pytest.mark.long
 def test_text_is_no_command(podlaw, tmp_path, command):
     hostile = pod("2", nodeSelector={HOSTILE: HOSTILE})
     hostile["metadata"]["name"] = hostile["spec"]["containers"][0]["name"] = HOSTILE

@@ -23,6 +23,7 @@ def ca(tmp_path):
     return made
 
 
+@pytest.mark.long
 def test_a_server_that_requires_certificates(ca, tmp_path, podlaw):
     client = tmp_path / "client"
     ca.issue_cert("ci.example").private_key_and_cert_chain_pem.write_to_path(client)

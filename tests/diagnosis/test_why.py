@@ -170,6 +170,7 @@ def findings(ran):
     return [one["name"] for one in pod["verdict"]["findings"]]
 
 
+@pytest.mark.long
 def test_house_rules_read_the_namespace(why):
     words = ("deployment/report", "-n", "batch", "--rules", ROOT / "examples" / "house", "-o", "json")
     stored = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "batch"}}
@@ -198,6 +199,7 @@ def test_house_rules_without_the_right_to_read_the_namespace(why):
     assert 'allows it: {apiGroups: [""], resources: ["namespaces"], verbs: ["get"]}' in ran.err
 
 
+@pytest.mark.long
 def test_house_rules_read_the_priority_class(why, tmp_path):
     house = shutil.copytree(ROOT / "examples" / "house", tmp_path / "house")
     rule = "- {name: urgent, when: (priorityClass.value otherwise 0) > 7, deny: too urgent, examples: []}\n"

@@ -46,6 +46,7 @@ def damage(value, chance):
 
 @pytest.mark.parametrize("count", [100, pytest.param(400, marks=pytest.mark.long)])
 @pytest.mark.parametrize("name", FILES)
+@pytest.mark.long
 def test_damaged_nodes(policy, name, count):
     cases = [json.loads(line) for line in (CASES / f"{name}.jsonl").read_text().splitlines()]
     chance = random.Random(name)  # noqa: S311 - chance, no secret

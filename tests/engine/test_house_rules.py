@@ -41,6 +41,7 @@ def house(folder, place="after: injection", default=DEFAULT):
     return Policy.load(write(folder / "house", {"policy.yaml": POLICY % place, "a.yaml": default, "b.yaml": denial}))
 
 
+@pytest.mark.long
 def test_a_default_limit_becomes_the_request_and_counts_in_a_quota(tmp_path):
     hard = {"hard": {"requests.memory": "512Mi"}}
     quota = {"metadata": {"name": "q"}, "spec": hard, "status": hard | {"used": {"requests.memory": "0"}}}

@@ -441,6 +441,7 @@ def test_a_file_that_changed_after_an_audit_was_cut_off(podlaw, small_fleet, cut
 
 
 @pytest.mark.parametrize("damage", [b"5\n", b"[]\n", b'["a", 0, [[1, 2]]]\n', b'["a"', b"\0" * 99, b"\xff\n"])
+@pytest.mark.long
 def test_a_damaged_journal(podlaw, small_fleet, cut_off, damage):
     """What comes before the damage still counts."""
     command_line = ("audit", "-f", small_fleet, "-o", "jsonl")
@@ -460,6 +461,7 @@ def test_without_standard_output(small_fleet):
     assert (ran.returncode, ran.stderr) == (1, "")
 
 
+@pytest.mark.long
 def test_two_audits_at_once(podlaw, small_fleet, monkeypatch):
     command_line = ("audit", "-f", small_fleet, "-o", "jsonl")
     whole = digest(podlaw(*command_line))
@@ -478,6 +480,7 @@ def test_two_audits_at_once(podlaw, small_fleet, monkeypatch):
     assert others[0].splitlines()[-1] == json.dumps({"digest": whole})
 
 
+@pytest.mark.long
 def test_a_full_disk(podlaw, small_fleet):
     """Without space for its journal, an audit has the same result."""
     command_line = [sys.executable, "-m", "podlaw", "audit", "-f", small_fleet, "-o", "jsonl"]
@@ -518,6 +521,7 @@ def test_a_process_that_is_killed(tmp_path):
     assert "fewer --processes" in errors
 
 
+@pytest.mark.long
 def test_rules_without_known_classes(audit, tmp_path):
     """A class that only one side knows is no change of a class."""
     new = shutil.copytree(RULES, tmp_path / "rules")

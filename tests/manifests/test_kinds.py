@@ -136,6 +136,7 @@ def test_an_error_in_a_table_has_its_place(tmp_path):
         load_kinds(house(tmp_path, "tempalte"))
 
 
+@pytest.mark.long
 def test_users_add_kinds(podlaw, tmp_path):
     text, rules = f"{LIMITS}---\n{json.dumps(manifest('a.io/v1', 'App', pod=template()))}", house(tmp_path, "template")
     (file := tmp_path / "all.yaml").write_text(text)

@@ -112,6 +112,7 @@ def generated_rule(dice, main_text):
 
 @pytest.mark.parametrize("rules", [3, pytest.param(15, marks=pytest.mark.long)])
 @pytest.mark.parametrize("text", TEXTS[:-1])
+@pytest.mark.long
 def test_generated_rules_answer_alike_with_the_cache(tmp_path, text, rules):
     dice = random.Random(text)  # noqa: S311 - the same rules each time
     for _ in range(rules):

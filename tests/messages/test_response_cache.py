@@ -195,6 +195,7 @@ def test_an_answer_shows_its_own_name(policy):
     assert refused.explanation.subject == "absent"
 
 
+@pytest.mark.long
 def test_a_time_counts_as_the_interval_between_the_dates_of_rules():
     policy = Policy.load(ROOT / "examples" / "house")
     days = ("2027-03-29T10:00:00Z", "2027-03-30T23:59:59Z", "2027-03-31T00:00:00Z", "2027-04-01T00:00:00Z")
@@ -231,6 +232,7 @@ rules: [{name: no names, when: WHEN, deny: forbidden}]
 
 
 @pytest.mark.parametrize("read", ["pod.name", "pod.ownName", "pod.metadata.name"])
+@pytest.mark.long
 def test_a_name_that_is_read_from_several_fields(tmp_path, read):
     house = tmp_path / "house"
     house.mkdir()

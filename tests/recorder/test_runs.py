@@ -28,6 +28,7 @@ def run(capsys, folder, expect, *options):
     return status, capsys.readouterr().out
 
 
+@pytest.mark.long
 def test_a_run_without_differences(tmp_path, capsys):
     status, report = run(capsys, tmp_path, {}, "--count", "60")
     assert status == 0
@@ -35,6 +36,7 @@ def test_a_run_without_differences(tmp_path, capsys):
     assert all(len(line) <= 80 for line in report.splitlines())
 
 
+@pytest.mark.long
 def test_a_difference_is_reduced_and_written_as_a_case(tmp_path, capsys, monkeypatch):
     monkeypatch.setattr(differences, "MAX_QUESTIONS", 300)
     file = tmp_path / "differences.jsonl"

@@ -34,6 +34,7 @@ def test_every_setting_takes_effect(podlaw, monkeypatch):
 
 
 @pytest.mark.parametrize(("release", "options"), [("13b3c2b", ()), ("28000ff", ("--locked",))])
+@pytest.mark.long
 def test_a_folder_that_extends_the_shipped_rules_is_sound(podlaw, release, options):
     ran = podlaw("check", STORED.parent / release / "own-rules", *options)
     assert (ran.status, ran.err) == (0, ""), ran.out

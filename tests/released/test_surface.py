@@ -72,6 +72,7 @@ def test_a_moved_module_can_be_imported_from_its_old_package():
 
 
 @pytest.mark.parametrize("package", sorted({module.rpartition(".")[0] for module in MODULES}))
+@pytest.mark.long
 def test_a_moved_module_keeps_its_name_under_podlaw(package):
     """Each package has its own process, because the first old name starts the finder for all."""
     moved = {old.rpartition(".")[2]: new for old, new in MODULES.items() if old.rpartition(".")[0] == package}

@@ -77,6 +77,7 @@ def test_what_is_kept_of_nodes_is_measured_and_dropped_on_a_reload():
         wait_until(lambda: metrics(running)["podlaw_remembered_node_bytes",] == 0)
 
 
+@pytest.mark.long
 def test_reloads_and_restarts_are_counted():
     with serving("--http", "127.0.0.1:0", rules=SMALL_RULES) as running:
         running.process.send_signal(signal.SIGHUP)
