@@ -71,36 +71,36 @@ rules:
 - name: memory volume above limit
   about: >-
     Files in memory count against the limit of the container that writes them. They outlive the container, so after a
-    kill, the Pod can have too little memory left to restart it. The volume is no larger than the limit of the Pod.
+    kill, the Pod can have too little memory left to restart it. A volume without a sizeLimit, as is usual for /dev/shm,
+    promises no size, so it gets no warning.
   source: emptydir.calculateEmptyDirMemorySize
   for each: {volume: pod.volumes where volume.isInMemory}
   let:
-    size: if (volume.sizeLimit otherwise 0) > 0 then volume.sizeLimit else absent
+    size: volume.sizeLimit
     writers: list of container for container in pod.allContainers where writesTo(container, volume) and memoryFor(pod, container) is present
     limit: min of (memoryFor(pod, container) otherwise 0) for container in writers
     writer: first container in writers where (memoryFor(pod, container) otherwise 0) = (limit otherwise 0)
     isShared: (count of container in pod.allContainers where writesTo(container, volume)) > 1
-    capacity: if size is present then message "can hold {size} in memory" else "is in memory and has no sizeLimit"
     advice: >-
-      (if size is present then "Raise that limit, or lower the sizeLimit" else "Set a sizeLimit below that limit")
-      + (if isShared then "; if the container only reads, mount the volume readOnly" else "")
-  when: writer is present and limit is present and (size otherwise limit) >= limit
+      "Raise that limit, or lower the sizeLimit" + (if isShared then "; if the container only reads, mount the volume readOnly" else "")
+  when: writer is present and limit is present and size is present and size >= limit
   warn: >-
-    {volume.path} {capacity}, but its files count against the memory limit of {writer.title}, which is killed at {limit}. {advice}
+    {volume.path} can hold {size} in memory, but its files count against the memory limit of {writer.title}, which is killed at {limit}. {advice}
   explain:
     summary: >-
-      message "volume {volume.name} {capacity}, but its files count against the memory limit of {writer.title}, which is killed at {limit}. {advice}"
+      message "volume {volume.name} can hold {size} in memory, but its files count against the memory limit of {writer.title},
+      which is killed at {limit}. {advice}"
     subject: volume.name
     resource: '"memory"'
     observed: size
     bound: limit
     at: volume.path + ".emptyDir.sizeLimit"
   examples:
-  - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {medium: Memory}}}
+  - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {medium: Memory, sizeLimit: 1Gi}}}
     warns:
     - >-
-      spec.volumes[0] is in memory and has no sizeLimit, but its files count against the memory limit of container app,
-      which is killed at 32Mi. Set a sizeLimit below that limit
+      spec.volumes[0] can hold 1Gi in memory, but its files count against the memory limit of container app,
+      which is killed at 32Mi. Raise that limit, or lower the sizeLimit
   - about: the smallest limit of its writers
     given:
       container: {limits: {memory: 900Mi}}
@@ -112,23 +112,28 @@ rules:
     - >-
       spec.volumes[0] can hold 100Mi in memory, but its files count against the memory limit of init container proxy,
       which is killed at 100Mi. Raise that limit, or lower the sizeLimit; if the container only reads, mount the volume readOnly
-  - about: a limit or size of 0 is none
+  - about: a limit of 0 is none
     given:
       container: {limits: {memory: 0}}
       podLevel: {limits: {memory: 1}}
       pod.spec.containers.0.volumeMounts: [{name: scratch}]
-      volume: {emptyDir: {medium: Memory, sizeLimit: 0}}
+      volume: {emptyDir: {medium: Memory, sizeLimit: 4Ki}}
     warns:
     - >-
-      spec.volumes[0] is in memory and has no sizeLimit, but its files count against the memory limit of container app,
-      which is killed at 1. Set a sizeLimit below that limit
-  - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {medium: Memory, sizeLimit: 1}}}
+      spec.volumes[0] can hold 4Ki in memory, but its files count against the memory limit of container app,
+      which is killed at 1. Raise that limit, or lower the sizeLimit
+  - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {medium: Memory}}}
     silent: true
-  - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch, readOnly: true}, {name: other}], volume: {emptyDir: {medium: Memory}}}
+  - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {medium: Memory, sizeLimit: 31Mi}}}
     silent: true
-  - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {}}}
+  - given:
+      container: {limits: {memory: 32Mi}}
+      pod.spec.containers.0.volumeMounts: [{name: scratch, readOnly: true}, {name: other}]
+      volume: {emptyDir: {medium: Memory, sizeLimit: 1Gi}}
     silent: true
-  - given: {container: {}, podLevel: {limits: {memory: 0}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {medium: Memory}}}
+  - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {sizeLimit: 1Gi}}}
+    silent: true
+  - given: {container: {}, podLevel: {limits: {memory: 0}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {medium: Memory, sizeLimit: 1Gi}}}
     silent: true
 
 - name: memory volume evicts when full

@@ -175,7 +175,7 @@ def test_the_mounts_of_a_token_get_its_stand_in(policy):
 
     assert evaluated(policy, *(mounting(end, end, projected={}) for end in ("abcde", "fghij"))) == 1
     ends = (("abcde", "abcde"), ("fghij", "fghij"), ("abcde", "fghij"))
-    in_memory = [mounting(*pair, emptyDir={"medium": "Memory"}) for pair in ends]
+    in_memory = [mounting(*pair, emptyDir={"medium": "Memory", "sizeLimit": "1Gi"}) for pair in ends]
     assert ["memory-volume-above-limit" in str(evaluate(one, policy)) for one in in_memory] == [True, True, False]
     assert evaluated(policy, *in_memory) == 2
 
