@@ -89,6 +89,9 @@ rules:
   - {question: outlook, given: {at: 0s, settings: {evictionHard: {pid.available: "5"}}, measured: {rlimit: {maxpid: 9, curproc: 8}}, first: {}}, silent: true}
 
 - name: shortage
+  about: >-
+    A Pod that has not started uses nothing yet. If the node stays short without any Pods, a higher request protects none
+    of them.
   source: eviction.thresholdsMet, synchronize
   for each: {forecast: forecasts}
   let:
@@ -101,22 +104,26 @@ rules:
     inPods: whole(sum of place.usage for place in places)
     outside: larger((seen.capacity otherwise 0) - (seen.available otherwise 0) - inPods, 0)
     victim: first place in places where not place.pod.isProtected
-    isComplete: size(places) = size(forecast.places) and (every entry in summary.pods where entry.position in matchedEntries)
+    isComplete: >-
+      (every place in forecast.places where hasFigure(place.pod.statistics, resource) or place.pod.phase = "Pending")
+      and (every entry in summary.pods where entry.position in matchedEntries)
+    isEndless: isComplete and gauge.toFree is present and forecast.lastToGo is absent
+    isOutside: isComplete and outside >= inPods
   when: not (onlyPod otherwise false)
   conclude:
     shortages: >-
       Shortage(signal: seen.signal, signals: list of name for name in keys of resourceOf where measureOf(name) = gauge.measure,
       resource: resource, title: shortageTitle[resource], state: state, available: seen.available, capacity: seen.capacity,
       threshold: gauge.minimum, isAssumed: gauge.isDefault, summary: gauge.inWords + consequence(forecast, state)
-      + (if isComplete and gauge.toFree is present and forecast.lastToGo is absent then " Evicting all Pods would not end it." else ""),
+      + (if isEndless then " Evicting all Pods would not end it." else ""),
       pods: list of Consumer(name: place.name, pod: place.pod.qualifiedName, usage: whole(place.usage), parts: partsOf(place),
       isNeeded: place.pod.position in forecast.doomed) for place in places,
       outsidePods: if isDetailed and (places is not empty or isComplete)
       then Consumer(name: if isComplete then "outside Pods" else "outside Pods, or in unknown Pods", pod: absent, isNeeded: absent, usage: outside,
       parts: list of part for part in outsideParts(seen.signal) where part.usage <= outside) else absent,
       advice: if state = "none" or (places is empty and not isComplete) then []
-      else (if isComplete and outside >= inPods then ["At least half is used outside Pods. " + searchOutside[resource]] else [])
-      + (if victim is present then [adviceFor(victim)] else []))
+      else (if isOutside then ["At least half is used outside Pods. " + searchOutside[resource]] else [])
+      + (if victim is present and not (isEndless and isOutside and victim.isAboveRequest) then [adviceFor(victim)] else []))
   keep: each
   examples:
   - about: no pressure; the closer of two thresholds counts
@@ -300,6 +307,53 @@ rules:
         pods: [{name: web, pod: web, usage: 1, isNeeded: true, parts: [{name: logs of app, usage: 1, parts: []}]}]
         outsidePods: {name: "outside Pods, or in unknown Pods", usage: 95, parts: []}
         advice: ["Make web use less, or raise its ephemeral-storage request above 1 bytes: Pods within their requests go last."]
+  - about: a Pod that has not started hides nothing, and no request helps if all Pods go
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: 1Ki}}
+      measured: {memory: {availableBytes: 512, workingSetBytes: 3584}}
+      first: {}
+      second: {status: {phase: Pending}}
+      statistics: {memory: {workingSetBytes: 84}}
+    concludes:
+      shortages:
+      - {signal: memory.available, signals: [memory.available, allocatableMemory.available], resource: memory, title: memory, state: evicting,
+         available: 512, capacity: 4096, threshold: 1024, isAssumed: false,
+         summary: "memory.available is 512 bytes of 4Ki, below the hard threshold of 1Ki. Pods are evicted to free 512 bytes. Evicting all Pods would not end it.",
+         pods: [{name: web, pod: web, usage: 84, isNeeded: true, parts: []}], outsidePods: {name: outside Pods, usage: 3500, parts: []},
+         advice: ["At least half is used outside Pods. Find it with `systemd-cgtop -m` on the node, and reserve it with the kubelet's systemReserved."]}
+  - about: a request helps if one eviction is enough, whoever uses the most
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: 1Ki}}
+      measured: {memory: {availableBytes: 512, workingSetBytes: 3584}}
+      first: {}
+      statistics: {memory: {workingSetBytes: 1024}}
+    concludes:
+      shortages:
+      - {signal: memory.available, signals: [memory.available, allocatableMemory.available], resource: memory, title: memory, state: evicting,
+         available: 512, capacity: 4096, threshold: 1024, isAssumed: false,
+         summary: "memory.available is 512 bytes of 4Ki, below the hard threshold of 1Ki. Pods are evicted to free 512 bytes.",
+         pods: [{name: web, pod: web, usage: 1024, isNeeded: true, parts: []}], outsidePods: {name: outside Pods, usage: 2560, parts: []},
+         advice: ["At least half is used outside Pods. Find it with `systemd-cgtop -m` on the node, and reserve it with the kubelet's systemReserved.",
+                  "Make web use less, or raise its memory request above 1Ki: Pods within their requests go last."]}
+  - about: Pods that all go use the most
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: 3Ki}}
+      measured: {memory: {availableBytes: 0, workingSetBytes: 3072}}
+      first: {}
+      statistics: {memory: {workingSetBytes: 2048}}
+    concludes:
+      shortages:
+      - {signal: memory.available, signals: [memory.available, allocatableMemory.available], resource: memory, title: memory, state: evicting,
+         available: 0, capacity: 3072, threshold: 3072, isAssumed: false,
+         summary: "memory.available is 0 bytes of 3Ki, below the hard threshold of 3Ki. Pods are evicted to free 3Ki. Evicting all Pods would not end it.",
+         pods: [{name: web, pod: web, usage: 2048, isNeeded: true, parts: []}], outsidePods: {name: outside Pods, usage: 1024, parts: []},
+         advice: ["Make web use less, or raise its memory request above 2Ki: Pods within their requests go last."]}
   - about: the usage of a Pod that is not listed is not blamed on the node
     question: outlook
     given:
