@@ -11,6 +11,7 @@ from podlaw.engine import Policy, Request, RequestError
 from podlaw.engine.inspection import compiled_digest
 from podlaw.engine.loading.digest_format import FORMAT, published_digest
 from podlaw.engine.syntax.types import Type
+from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.v1 import policy_pb2_grpc
 from tests.conftest import serving
@@ -70,6 +71,18 @@ def test_the_service_answers_and_says_what_it_did_not_check(copies, release):
 @each_release
 def test_none_is_a_house_rule(copies, release):
     assert not Policy.load(copies[release]).rules.tree.unshipped, "run python -m scripts.released_rules"
+
+
+@pytest.mark.long
+@each_release
+def test_an_assumed_usage_is_never_ignored_in_silence(copies, release):
+    policy = Policy.load(copies[release])
+    node = pb.NodeState(assumed_usage={"memory": "1Gi"}, signal="memory.available")
+    request = pb.EvaluateRequest(pod=pb.KubernetesObject(text=json.dumps(POD)), node=node)
+    assert "node.assumedUsage" in [finding.field for finding in evaluate(request, policy).verdict.findings]
+    request.question = "ranking"
+    with pytest.raises(RequestError, match="assumedUsage: cannot be used"):
+        evaluate(request, policy)
 
 
 @pytest.mark.long

@@ -104,8 +104,7 @@ def engine_request(message: pb.EvaluateRequest, policy: Policy, kept: NodeObject
     is_short = "facets" in fields and ON_NODE in fields["facets"]
     if is_short or "node" in fields:
         given = node_inputs(message.node, memories(policy), errors, kept) | ({"onlyPod": True} if is_short else {})
-        if "assumedUsage" in given and ("pod" not in fields or message.node.stored):
-            text = "is about the pod of the request, so it needs one, and cannot be combined with node.stored"
+        if "assumedUsage" in given and (text := _why_not_assumed(message, policy)):
             errors.append(FieldViolation("node.assumedUsage", text, INVALID))
         known = inputs_of(policy, message.question) if message.question else given
         inputs |= {name: value for name, value in given.items() if name in known}
@@ -122,6 +121,16 @@ def engine_request(message: pb.EvaluateRequest, policy: Policy, kept: NodeObject
         with_objects=not decision_only or len(fields["facets"]) > 1,
     )
     return _with_owner(request, policy)
+
+
+def _why_not_assumed(message: pb.EvaluateRequest, policy: Policy) -> str:
+    """Return why a request cannot have an assumed usage; "" if it can. Without a question, old rules get a finding."""
+    if not message.HasField("pod") or message.node.stored:
+        return "is about the pod of the request, so it needs one, and cannot be combined with node.stored"
+    parts = policy, *policy.parts.values()
+    if message.question and all("assumedUsage" not in part.outline.fact_schema.inputs for part in parts):
+        return "cannot be used: these rules lack it; the shipped rules have it"
+    return ""
 
 
 def _with_owner(request: Request, policy: Policy) -> Request:
