@@ -5,10 +5,10 @@ import random
 import shutil
 
 import pytest
-from google.protobuf.json_format import MessageToJson
 
 from podlaw import api
 from podlaw.engine import Policy, RequestError
+from podlaw.messages.encoding import Json, decode, encode, encode_response
 from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.places import ROOT, RULES
@@ -48,12 +48,30 @@ def example_request(name, **state):
     )
 
 
+def lines_over_http(response):
+    data = encode(response, Json(), is_short=True)
+    assert decode(Json(data), pb.EvaluateResponse()) == response
+    assert json.loads(encode_response(response, Json(), is_short=True))["response"] == json.loads(data)
+    assert {"allowed", "findings"} <= json.loads(data)["verdict"].keys()
+    return len(json.dumps(json.loads(data), indent=2).splitlines())
+
+
+@pytest.mark.parametrize("name", ["ram-decimal", "volume"])
+def test_the_short_answer_about_an_evicted_pod_has_at_most_150_lines(policy, name):
+    folder = ROOT / "tests/kubelet/captures/storage"
+    node, pods, stats = (json.loads((folder / f"{file}.json").read_bytes()) for file in ("node", "pods", "summary"))
+    subject = next(one for one in pods["items"] if one["metadata"]["name"] == name)
+    state = api.node_state(node, pods["items"], stats, signal="nodefs.available")
+    response = evaluate(pb.EvaluateRequest(pod=sent(subject), node=state, facets=["onNode"]), policy)
+    assert "evicted/local-storage" in [finding.name for finding in response.verdict.findings]
+    assert lines_over_http(response) <= 150
+
+
 @pytest.mark.parametrize("usage", [{}, {"memory": "450Mi"}])
 @pytest.mark.parametrize("name", ["nothing-declared.yaml", "only-limits.yaml", "ratio-nine.yaml"])
 def test_the_short_answer_has_at_most_150_lines(policy, name, usage):
-    """Also with the empty fields, which answers over HTTP have."""
     response = evaluate(example_request(name, assumed_usage=usage), policy)
-    assert len(MessageToJson(response, always_print_fields_with_no_presence=True).splitlines()) <= 150
+    assert lines_over_http(response) <= 150
     assert {field.name for field, _ in response.ListFields()} == {"outcome", "verdict"}
 
 

@@ -1,5 +1,6 @@
 """Messages as bytes: in protobuf's wire format, or as its JSON."""
 
+import json
 from collections.abc import Iterable
 from typing import TypeVar
 
@@ -47,16 +48,22 @@ def _from_json(data: bytes, message: M) -> M:
     return json_format.Parse(with_text_objects(data, message.DESCRIPTOR), message)
 
 
-def encode(message: Message, request: bytes) -> bytes:
-    """Return a response in the encoding of its request; JSON has all fields, so that `"allowed": false` is there."""
+def encode(message: Message, request: bytes, *, is_short: bool = False) -> bytes:
+    """Return a response in the encoding of its request; JSON has all fields, so that `"allowed": false` is there.
+
+    A short answer lacks the empty texts and lists of its verdict and findings.
+    """
     if not isinstance(request, Json):
         return message.SerializeToString()
     from google.protobuf import json_format
 
-    text: str = json_format.MessageToJson(
-        message, indent=None, always_print_fields_with_no_presence=True, ensure_ascii=False
-    )
-    return text.encode()
+    fields = json_format.MessageToDict(message, always_print_fields_with_no_presence=True)
+    if is_short:
+        verdict = fields.get("response", fields)["verdict"]
+        for part in (verdict, *verdict["findings"]):
+            for name in [name for name, value in part.items() if value in ("", []) and name != "findings"]:
+                del part[name]
+    return json.dumps(fields, ensure_ascii=False).encode()
 
 
 def encode_result(result: pb.BatchResult, request: bytes) -> bytes:
@@ -66,10 +73,10 @@ def encode_result(result: pb.BatchResult, request: bytes) -> bytes:
     return pb.BatchEvaluateResponse(results=[result]).SerializeToString()
 
 
-def encode_response(response: pb.EvaluateResponse, request: bytes) -> bytes:
+def encode_response(response: pb.EvaluateResponse, request: bytes, *, is_short: bool = False) -> bytes:
     """Return the same as :func:`encode_result` for a result with a response."""
     if isinstance(request, Json):
-        return encode(pb.BatchResult(response=response), request)
+        return encode(pb.BatchResult(response=response), request, is_short=is_short)
     batch = pb.BatchEvaluateResponse()
     batch.results.add().response.CopyFrom(response)
     return batch.SerializeToString()
