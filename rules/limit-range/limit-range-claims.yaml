@@ -77,3 +77,6 @@ rules:
       claim: {requests: {storage: 2Gi}}
       limitRange: {type: PersistentVolumeClaim, max: {storage: 1Gi}}
     denies: ["maximum storage usage per PersistentVolumeClaim is 1Gi, but request is 2Gi"]
+  - on: UPDATE
+    given: {oldClaim: {requests: {storage: 1Gi}}, claim: {requests: {storage: 2Gi}}, limitRange: {type: PersistentVolumeClaim, max: {storage: 1Gi}}}
+    denies: ["maximum storage usage per PersistentVolumeClaim is 1Gi, but request is 2Gi"]

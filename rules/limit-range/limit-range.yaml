@@ -117,6 +117,12 @@ rules:
       sidecar: {requests: {cpu: 1}}
       limitRange: {type: Pod, max: {cpu: 1}}
     denies: ["maximum cpu usage per Pod is 1, but request is 1100m"]
+  - about: of the pod-level limits, only cpu and memory replace the totals
+    given:
+      container: {limits: {memory: 1Gi, hugepages-2Mi: 2Mi}}
+      podLevel: {limits: {memory: 1Gi, hugepages-2Mi: 8Mi}}
+      limitRange: {type: Pod, max: {hugepages-2Mi: 4Mi}}
+    silent: true
 
 - name: limit to request ratio
   source: limitranger.limitRequestRatioConstraint

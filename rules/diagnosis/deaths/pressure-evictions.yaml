@@ -227,6 +227,17 @@ rules:
       resources: {requests: {memory: 16Mi}, limits: {memory: 70Mi}}
     concludes:
       proposals: [{holder: container app, field: requests.memory, at: '', old: 16Mi, new: 70Mi}]
+  - about: usage is rounded up, so that it reads as more than the request
+    given:
+      message: 'The node was low on resource: memory. Pod web was using 51201Ki, request is 50Mi, has larger consumption of memory. '
+      metadata: {name: web}
+      spec: {resources: {requests: {memory: 50Mi}}}
+    concludes:
+      explanation:
+      - Node n1 ran low on memory.
+      - >-
+        The Pod used 51Mi, more than its pod-level request of 50Mi. The kubelet first evicts the Pods that use more than they request: the
+        lowest priority first, then the largest excess.
 
 - name: without a request
   source: eviction.rankPIDPressure, eviction.rankDiskPressureFunc

@@ -126,6 +126,17 @@ rules:
       summary: {}
       signal: memory.available
     concludes: {ranking: [b/web, a/web]}
+  - about: a Pod without statistics comes first, whatever its priority
+    given: {first: {}, second: {spec: {priority: 5}}, statistics: {memory: {workingSetBytes: 1}}, signal: memory.available}
+    concludes: {ranking: [api, web]}
+  - about: usage equal to the request is not above it; overhead alone is no request
+    given:
+      first: {spec: {containers: [{name: app, resources: {requests: {memory: 5}}}]}}
+      second: {spec: {priority: 5, overhead: {memory: 1Ki}, containers: [{name: app}]}}
+      statistics: {memory: {workingSetBytes: 5}}
+      secondStatistics: {memory: {workingSetBytes: 1}}
+      signal: memory.available
+    concludes: {ranking: [api, web]}
 
 - name: rank by processes
   source: eviction.rankPIDPressure
@@ -240,6 +251,8 @@ rules:
       diskInfo: {hasDedicatedImageFs: true}
       signal: imagefs.available
     concludes: {ranking: [web, api]}
+  - given: {first: {}, second: {spec: {priority: 5}}, statistics: {}, signal: nodefs.available}
+    concludes: {ranking: [api, web]}
 
 - name: rank by files on disk
   about: >-
@@ -293,6 +306,29 @@ rules:
       secondStatistics: {containers: [{name: app, logs: {inodesUsed: 1}}]}
       signal: nodefs.inodesFree
     concludes: {ranking: [api, web]}
+  - given: {first: {}, second: {spec: {priority: 5}}, statistics: {}, signal: nodefs.inodesFree}
+    concludes: {ranking: [api, web]}
+  - about: only local volumes count, and one without statistics uses nothing
+    question: rankingReasons
+    given:
+      first: {spec: {volumes: [{name: a, hostPath: {}}, {name: b, gitRepo: {}}, {name: c, configMap: {}}, {name: d, secret: {}}, {name: e, emptyDir: {}}]}}
+      second: {}
+      statistics:
+        volume: [{name: a, usedBytes: 0, inodesUsed: 1}, {name: b, usedBytes: 0, inodesUsed: 2}, {name: c, usedBytes: 0, inodesUsed: 4}, {name: d, usedBytes: 0, inodesUsed: 8}]
+      secondStatistics: {containers: [{name: app, logs: {inodesUsed: 3}}]}
+      diskInfo: {hasDedicatedImageFs: true}
+      signal: nodefs.inodesFree
+    concludes: {rankingReasons: [{signal: nodefs.inodesFree, first: web, second: api, key: excess, firstValue: "7", secondValue: "3"}]}
+  - about: on a separate image file system, only writable layers count
+    question: rankingReasons
+    given:
+      first: {}
+      second: {}
+      statistics: {containers: [{name: app, rootfs: {inodesUsed: 2}}]}
+      secondStatistics: {containers: [{name: app, rootfs: {inodesUsed: 1}, logs: {inodesUsed: 3}}]}
+      diskInfo: {hasDedicatedImageFs: true}
+      signal: imagefs.inodesFree
+    concludes: {rankingReasons: [{signal: imagefs.inodesFree, first: web, second: api, key: excess, firstValue: "2", secondValue: "1"}]}
 
 define:
   countsRootfs:
