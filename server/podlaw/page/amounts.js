@@ -59,6 +59,13 @@ export function groups({ kind: kindOfObject, verdict: { values, findings, checks
   return [...found.values()].map(({ name, amounts }) => ({ name, amounts: [...amounts.values()].sort(byResource) }));
 }
 
+/** Returns the sign of an amount. It has none if a rejection names no amount, and so may be about this one. */
+export function signOf({ refusals }, { reason, verdict: { findings } }) {
+  if (refusals.length) return "✗ ";
+  if (reason) return "? ";
+  return findings.some((one) => isRefusal(one) && !LIST.test(one.explanation?.at ?? "")) ? "" : "✓ ";
+}
+
 function byResource(one, other) {
   return one.resource.localeCompare(other.resource) || other.list.localeCompare(one.list);
 }

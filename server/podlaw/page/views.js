@@ -1,6 +1,6 @@
 // The views of one answer: how each amount came to be, its bounds, local storage, and what follows on a node.
 
-import { groups, isRefusal, nameOf, number } from "./amounts.js";
+import { groups, isRefusal, nameOf, number, signOf } from "./amounts.js";
 import { differences, ownFindings, STATES, stateOf } from "./answers.js";
 import { bar, counted, h, heading, sentence, table } from "./dom.js";
 import { fromQuestions } from "./old_rules.js";
@@ -36,7 +36,8 @@ function steps(object, tools) {
   return table(`How ${object.title} gets its amounts`, COLUMNS, bodies);
 }
 
-function stepsRow(amount, { comparison, reason }, tools) {
+function stepsRow(amount, object, tools) {
+  const { comparison } = object;
   const { origin, value, refusals, path } = amount;
   const at = ORIGINS[origin?.kind] ?? 0;
   const change = comparison?.differences.find(({ kind, name }) => kind === "value" && name === path);
@@ -58,7 +59,7 @@ function stepsRow(amount, { comparison, reason }, tools) {
     h(
       "td",
       { class: refusals.length ? "checked refused" : "checked" },
-      h("div", { class: "amount" }, h("b", {}, refusals.length ? "✗ " : reason ? "? " : "✓ ", value || "missing")),
+      h("div", { class: "amount" }, h("b", {}, signOf(amount, object), value || "missing")),
       refusals.map((one) => h("small", {}, allowed(one))),
       differs && h("small", { class: "other" }, `${change.after || "absent"} in ${comparison.kubernetes}`),
     ),
