@@ -49,6 +49,7 @@ def test_an_unreadable_quantity_gives_no_value(podlaw, tmp_path):
         (('container.limits["cpu"] > 1', *EACH), "may be absent here"),
         (("container.name",), "name it in `for each` or `let`\nTo name each container, add: --for-each"),
         (("c", "--for-each", "c: pod.name"), "--for-each c:1:1: `pod.name` is a text, not a list"),
+        (("1Gi * 90%",), "write `limit * 0.9`"),
         (("1 +",), "expression:1:4: a value was expected"),
     ],
 )
@@ -56,6 +57,11 @@ def test_errors_are_those_of_check(podlaw, arguments, error):
     ran = podlaw("rules", "try", *arguments, *FILES)
     assert (ran.status, ran.out) == (1, "")
     assert error in ran.err
+
+
+def test_two_loops_need_two_names(podlaw):
+    ran = podlaw("rules", "try", "container.name", *EACH, *EACH, *FILES)
+    assert (ran.status, "names `container` twice" in ran.err) == (2, True), ran
 
 
 def test_an_expression_needs_the_objects_that_it_reads(podlaw):

@@ -27,6 +27,10 @@ _ERRORS: Final = (RequestError, NoValueError, EvaluationFault)
 
 def run(options: argparse.Namespace) -> int:
     """Print the values and return 0; return 1 for an error in the expression, 2 if an object has no answer."""
+    names = [name for name, _ in options.for_each]
+    if twice := next((name for name in names if names.count(name) > 1), None):
+        write_errors([f"--for-each names `{twice}` twice: give each loop its own name"])
+        return 2
     folder = rules_folder(options.rules)
     policy = Policy.load(folder)
     documents = readable(options) if options.filename else None
