@@ -76,23 +76,25 @@ def _policy(reader: Reader, old: Mapping, top: Mapping, staged: Iterable[tuple[T
     for stage, rule_set in staged:
         _add_to_stage(reader, all_stages, stage, rule_set)
     stages = Sequence(tuple(all_stages), top.place)
-    questions = Sequence(tuple(_questions(reader, old.get("questions"), top.get("stages"))), top.place)
+    questions = Sequence(tuple(_questions(reader, old, top.get("stages"))), top.place)
     about = (one for one in top.entries if one[0].value in FROM_OWN)
     rest = (one for one in old.entries if one[0].value not in (*FROM_OWN, "stages", "questions"))
     merged = (Text("questions", top.place), questions), (Text("stages", top.place), stages)
     return Mapping((*about, *rest, *merged), top.place)
 
 
-def _questions(reader: Reader, old: Node | None, added: Node | None) -> Iterator[Node]:
+def _questions(reader: Reader, old: Mapping, added: Node | None) -> Iterator[Node]:
     """Yield the questions: each runs a new stage if it runs the stage that this one names in `after` or `before`.
 
-    Questions about the unchanged object are about stages of Kubernetes alone.
+    Questions about the unchanged object are about stages of Kubernetes alone, unless they run the whole policy.
     """
-    for question in map(reader.mapping, reader.items(old)):
+    whole = {reader.text(reader.mapping(stage).get("stage")) for stage in reader.items(old.get("stages"))}
+    for question in map(reader.mapping, reader.items(old.get("questions"))):
         stages = list(reader.items(question.get("stages")))
+        is_open = question.get("as given") is None or whole <= set(map(reader.text, stages))
         for stage in map(reader.mapping, reader.items(added)):
             near, name = reader.text(stage.get("after") or stage.get("before")), stage.get("stage")
-            if near in map(reader.text, stages) and name is not None and question.get("as given") is None:
+            if near in map(reader.text, stages) and name is not None and is_open:
                 stages.append(name)
         kept = (one for one in question.entries if one[0].value != "stages")
         named = Text("stages", question.place), Sequence(tuple(stages), question.place)

@@ -267,6 +267,7 @@ def _tree(files: dict[str, ParsedFile], digest: str) -> PolicyTree:
         _check_rule_set_names(reader, policy, rule_sets)
     if is_sound:
         _check_stages(reader, policy, rule_sets, fact_schema)
+        _check_all_run(reader, policy, rule_sets, files)
     _check_definitions(reader, rule_sets)
     _check_tables(reader, rule_sets, fact_schema)
     reader.problems += range_problems(rule_sets, policy.minors)
@@ -339,8 +340,18 @@ def _check_stages(reader: Reader, policy: PolicyFile, rule_sets: dict[str, RuleS
             if name in used:
                 reader.problem(stage.named_at[name], f"rule set `{name}` stands in two stages", "take it out of one")
             used.add(name)
+
+
+def _check_all_run(
+    reader: Reader, policy: PolicyFile, rule_sets: dict[str, RuleSet], files: dict[str, ParsedFile]
+) -> None:
+    """Report the rule sets that no stage runs, unless the line with their `stage` has a problem already."""
+    wrong = {(problem.file, problem.line) for problem in reader.problems}
+    named = (file.stage.place for file in files.values() if file.stage)
+    reported = {place.file for place in named if (place.file, place.line) in wrong}
+    used = {name for stage in policy.stages for name in stage.rule_sets}
     for name, rule_set in rule_sets.items():
-        if name and name not in used and rule_set.rules:
+        if name and name not in used and rule_set.rules and rule_set.place.file not in reported:
             reader.problem(rule_set.place, f"no stage of policy.yaml runs rule set `{name}`", "add it to a stage")
 
 
