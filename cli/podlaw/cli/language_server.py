@@ -173,7 +173,8 @@ class RuleServer:
         lines, diagnostics = self._lines(path) if findings else [], []
         for problem, severity in sorted(findings.items()):
             number = min(max(problem.line, 1), len(lines)) - 1
-            start = max(0, min(problem.column - 1, len(lines[number]) - 1))
+            column = problem.column + lines[number].startswith("\ufeff")  # problems do not count a byte order mark
+            start = max(0, min(column - 1, len(lines[number]) - 1))
             end = start + token_length(lines[number], start, problem.message)
             message = "\n".join(filter(None, (problem.message, problem.hint)))
             diagnostics.append(
