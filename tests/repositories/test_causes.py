@@ -55,6 +55,16 @@ def test_overlays_that_repeat_a_line_are_one_cause(repository):
     assert (text.count("Fix:"), "default/a-web (a) and 2 more" in text, "The same" in text) == (1, True, False)
 
 
+@pytest.mark.renderers
+def test_overlays_that_repeat_a_warning_are_one_cause(repository):
+    volume = "      volumes: [{name: scratch, emptyDir: {medium: Memory, sizeLimit: 8Gi}}]\n"
+    mounted = deployment().replace("image: web", "image: web\n        volumeMounts: [{name: scratch, mountPath: /tmp}]")
+    files = {"base/kustomization.yaml": "resources: [app.yaml]", "base/app.yaml": mounted + volume}
+    files |= {f"{site}/kustomization.yaml": f"resources: [../base]\nnamePrefix: {site}-" for site in "ab"}
+    text = words(repository(files))
+    assert (text.count("Volume scratch"), "default/a-web (a) and 1 more" in text) == (1, True)
+
+
 def test_a_short_quota_is_one_warning_with_its_place(repository):
     files = {f"{name}.yaml": app("requests: {memory: 1Gi}", name) for name in "abc"}
     text = words(repository(files | {"quota.yaml": quota("requests.memory: 2Gi")}))

@@ -87,12 +87,14 @@ def warning_groups(answers: Iterable[Answer]) -> list[Warned]:
     """Return each warning once: for a field of a ResourceQuota, with the object that needs the most of it."""
     by_cause: dict[Hashable, list[tuple[int, Answer, pb.Finding]]] = defaultdict(list)
     groups: dict[tuple[int, ...], Warned] = {}
+    names: dict[tuple[str, str], tuple[str, str]] = {}  # charts and overlays give one manifest several names
     for number, answer in enumerate(answers):
         if answer.orders is not None:
             groups[number,] = Warned(answer, answer.warnings, 0)
             continue
         for finding in answer.warnings:
-            key = _quota_key(answer, finding) or (_name(answer), finding.summary)
+            name = names.setdefault((answer.subject.place, finding.summary), _name(answer))
+            key = _quota_key(answer, finding) or (name, finding.summary)
             by_cause[finding.name, key].append((number, answer, finding))
     for members in by_cause.values():
         number, answer, finding = max(members, key=lambda member: size_of(member[2].explanation.at_least))
