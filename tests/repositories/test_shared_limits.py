@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.repositories.manifests import deployment, limit_range, words
+from tests.repositories.manifests import CHART, deployment, limit_range, words
 
 
 def quota(most="5Gi", namespace=""):
@@ -61,6 +61,20 @@ def test_named_limits_that_a_kustomization_uses(repository):
 def test_units_with_distinct_objects_share_a_quota(repository, folders, status):
     ran = repository(kustomizations(folders) | {"q.yaml": quota(namespace="shop")}, "--strict", "-f", ".", "q.yaml")
     assert (ran.status, "ResourceQuota budget" in words(ran)) == (status, bool(status)), ran
+
+
+@pytest.mark.renderers
+def test_a_dependency_is_not_added_to_the_chart_that_includes_it(repository):
+    files = {
+        "web/Chart.yaml": CHART,
+        "web/templates/app.yaml": stateful("{{ .Chart.Name }}"),
+        "all/Chart.yaml": CHART.replace("web", "all")
+        + "dependencies: [{name: web, alias: front, version: 0.1.0, repository: 'file://../web'}]",
+        "q.yaml": quota(namespace="shop"),
+    }
+    arguments = ("--strict", "-f", ".", "q.yaml")
+    assert repository(files, *arguments).status == 0
+    assert repository(kustomizations({"other": [stateful("other")]}), *arguments).status == 1
 
 
 @pytest.mark.renderers

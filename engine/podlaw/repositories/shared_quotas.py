@@ -27,9 +27,18 @@ class _Tenant:
     is_declared: bool
     has_own_quota: bool
 
+    def rivals(self, other: "_Tenant") -> bool:
+        """Whether both deploy the same workload; a chart may give those of its dependency other names."""
+        return not self.workloads.isdisjoint(other.workloads) or self.includes(other) or other.includes(self)
+
+    def includes(self, other: "_Tenant") -> bool:
+        """Whether this unit renders the templates of a chart that nothing installs by itself."""
+        templates = PurePosixPath(other.unit.unit, "templates")
+        return not other.is_declared and any(file.startswith(f"{templates}/") for file in self.files & other.files)
+
     def fits(self, other: "_Tenant") -> bool:
         """Whether both can be in one cluster. Variants of one base or chart that differ in their quotas are not."""
-        if not self.workloads.isdisjoint(other.workloads):
+        if self.rivals(other):
             return False
         if self.is_declared or other.is_declared:
             is_closed = any(tenant.is_declared and tenant.has_own_quota for tenant in (self, other))
@@ -82,7 +91,7 @@ def _groups(tenants: Sequence[_Tenant]) -> Iterator[list[_Tenant]]:
     for first in sorted(tenants, key=lambda tenant: -len(tenant.quotas)):
         if first in placed:
             continue
-        rivals = [other for other in tenants if not first.workloads.isdisjoint(other.workloads)]
+        rivals = list(filter(first.rivals, tenants))
         group = [first]
         for other in sorted(tenants, key=lambda tenant: -first.closeness(tenant)):
             if other is not first and all(map(other.fits, group)):
