@@ -157,6 +157,13 @@ rules:
     silent: true
   - given: {spec: {selector: {matchLabels: {app: a}}}}
     denies: ["spec.template.metadata.labels: `selector` does not match template `labels`"]
+  - about: the evaluated Pod stands for the template
+    given: {spec: {selector: {matchLabels: {app: a}}}, template: {}}
+    silent: true
+  - given: {object: {apiVersion: batch/v1, kind: Job}, template: {}}
+    silent: true
+  - given: {spec: {selector: {matchLabels: {app: a}}, template: {spec: {containers: [{name: app}]}}}, template: {}}
+    denies: ["spec.template.metadata.labels: `selector` does not match template `labels`"]
   - given: {object: {}, autoscaler: {maxReplicas: 0}}
     denies: ["spec.maxReplicas: must be greater than 0"]
   - given: {object: {}, autoscaler: {minReplicas: -1, maxReplicas: 1}}

@@ -33,6 +33,10 @@ define:
     about: Whether a text has no variable.
     given: {setting: text}
     is: matches(setting, "[^${]*")
+  isTemplateLeftOut:
+    about: Whether the caller sent the evaluated Pods of a workload in place of its template.
+    given: {object: Object}
+    is: object.templates is not empty and object.written.containers is empty
   isWholeManifest:
     about: Whether an object must have all required fields. One without an API version only stands for a manifest.
     given: {object: Object}
@@ -217,8 +221,9 @@ define:
     is: >-
       error(object.isWholeManifest and not endsWith(object.kind, "Job") and object.selector is empty and object.requirements is empty,
       "spec.selector", "is required, and must not be empty")
-      + error((any key in keys of object.selector where not mayHave(object.podLabels, key, [object.selector[key]]))
-      or (any requirement in object.requirements where not meets(object.podLabels, requirement)),
+      + error(not object.isTemplateLeftOut
+      and ((any key in keys of object.selector where not mayHave(object.podLabels, key, [object.selector[key]]))
+      or (any requirement in object.requirements where not meets(object.podLabels, requirement))),
       "spec.template.metadata.labels", "`selector` does not match template `labels`")
   mayHave:
     about: Whether a label has one of some values, or may have once variables are replaced.
@@ -236,7 +241,8 @@ define:
     given: {object: Object}
     is: >-
       if object.written.restartPolicy not in ["", "Always", "OnFailure", "Never"] then [] else unlessAmong("the restartPolicy of its template",
-      if object.written.restartPolicy is empty and object.isWholeManifest then "Always" else object.written.restartPolicy,
+      if object.written.restartPolicy is empty and object.isWholeManifest and not object.isTemplateLeftOut then "Always"
+      else object.written.restartPolicy,
       if endsWith(object.kind, "Job") then ["OnFailure", "Never"] else ["Always"])
   metadataErrors:
     about: The errors in the name, labels and annotations. The rejection of a Pod reports a wrong name already.
