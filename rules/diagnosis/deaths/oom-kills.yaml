@@ -368,6 +368,7 @@ rules:
       - {firstTimestamp: '2027-01-01T00:01:00Z', lastTimestamp: '2027-01-01T00:01:00Z', message: Liveness probe failed, involvedObject: {fieldPath: 'spec.containers{app}'}}
     concludes:
       causeOfDeath: failed-probe
+      proposals: null
   - about: a kill before a resize says nothing about the present limit, whatever the volumes
     given:
       death: {reason: OOMKilled, container: app}
@@ -378,6 +379,10 @@ rules:
     concludes:
       causeOfDeath: memory-limit
       proposals: []
+  - about: a pod-level limit binds the sandbox too
+    given: {death: {reason: FailedCreatePodSandBox}, app: {}, spec: {resources: {limits: {memory: 1Mi}}}}
+    concludes:
+      causeOfDeath: memory-limit
 
 define:
   killedName:

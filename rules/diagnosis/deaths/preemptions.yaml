@@ -77,6 +77,13 @@ rules:
         node before you add one.
   - given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". '}
     silent: true
+  - about: a request is no limit
+    given: {death: {reason: Preempting}, resources: {limits: {memory: 64Mi}, requests: {cpu: '1', memory: 32Mi}}}
+    concludes:
+      proposals: []
+  - given: {death: {reason: Preempting}, resources: {limits: {cpu: '2'}, requests: {cpu: '1', memory: 32Mi}}}
+    concludes:
+      proposals: []
 
 define:
   shortOfLimit:

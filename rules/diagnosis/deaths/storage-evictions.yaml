@@ -93,6 +93,13 @@ rules:
       volumes: [{name: data, emptyDir: {sizeLimit: 1025Ki, medium: Memory}}]
     concludes:
       proposals: [{holder: volume data, field: sizeLimit, at: '', old: 1025Ki, new: 2Mi}]
+  - about: the volume is full, so there is nothing to measure
+    given:
+      message: 'Usage of EmptyDir volume "data" exceeds the limit "5M". '
+      app: {volumeMounts: [{name: data, mountPath: /data}]}
+      volumes: [{name: data, emptyDir: {sizeLimit: 5M, medium: Memory}}]
+    concludes:
+      probes: null
 
 - name: budget of the Pod
   source: eviction.podEphemeralStorageLimitEviction

@@ -95,6 +95,9 @@ rules:
       node.spec: {taints: [{key: node.kubernetes.io/disk-pressure, effect: NoSchedule}]}
       node.status: {conditions: [{type: DiskPressure, status: "True"}]}
     concludes: {obstacle: {reason: "The node had condition: [DiskPressure]", by: kubelet, cause: DiskPressure}}
+  - question: newPod
+    given: {first: {podlaw: {presence: new}}, node.spec: {taints: [{key: gpu, effect: NoSchedule}]}}
+    silent: true
 
 - name: node under pressure
   source: eviction.Admit, tainttoleration.Filter
@@ -112,6 +115,9 @@ rules:
     given: {first: {podlaw: {presence: new}}, second: {}, node.status: {conditions: [{type: MemoryPressure, status: "True"}]}}
     warns: ["The node had condition: [MemoryPressure]"]
   - {question: newPod, given: {first: {podlaw: {presence: new}}, node: {}}, silent: true}
+  - question: newPod
+    given: {first: {podlaw: {presence: new}}, node.spec: {taints: [{key: node.kubernetes.io/pid-pressure, effect: NoSchedule}]}}
+    warns: [node(s) had untolerated taint(s)]
 
 define:
   pressureTaints:

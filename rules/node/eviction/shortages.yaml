@@ -377,6 +377,44 @@ rules:
       - {signal: pid.available, signals: [pid.available], resource: pids, title: process IDs, state: none, available: 1, capacity: 9, isAssumed: false,
          summary: "pid.available is 1 of 9, and has no threshold.", pods: [{name: web, pod: web, usage: 2, isNeeded: false, parts: []}],
          outsidePods: {name: outside Pods, usage: 6, parts: []}, advice: []}
+  - about: without a threshold, all that is available is room; resources with the same share of room are both meant
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.inodesFree: "5"}}
+      diskInfo: {hasDedicatedImageFs: true}
+      node.status: {conditions: [{type: DiskPressure, status: "True"}]}
+      measured: {fs: {inodesFree: 55, inodes: 100, availableBytes: 5, capacityBytes: 10}}
+      first: {}
+    concludes:
+      shortages:
+      - signal: nodefs.available
+        signals: [nodefs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: reported
+        available: 5
+        capacity: 10
+        isAssumed: false
+        summary: >-
+          nodefs.available is 5 bytes of 10 bytes, and has no threshold. The Node still reports DiskPressure: the pressure has just
+          ended, or the kubelet has other thresholds.
+        pods: []
+        advice: []
+      - signal: nodefs.inodesFree
+        signals: [nodefs.inodesFree]
+        resource: inodes
+        title: inodes
+        state: reported
+        available: 55
+        capacity: 100
+        threshold: 5
+        isAssumed: false
+        summary: >-
+          nodefs.inodesFree is 55 of 100; the threshold is 5. The Node still reports DiskPressure: the pressure has just ended,
+          or the kubelet has other thresholds.
+        pods: []
+        advice: []
 
 define:
   room:
