@@ -107,6 +107,16 @@ rules:
       template: {}
       spec: {schedule: "$SCHEDULE", jobTemplate: {spec: {ttlSecondsAfterFinished: 59}}}
     silent: true
+  - about: runs are at least a second apart
+    given:
+      hard: {count/jobs.batch: 1}
+      object: {kind: CronJob}
+      template: {}
+      spec: {schedule: "@every 500ms", jobTemplate: {spec: {ttlSecondsAfterFinished: 1}}}
+    warns:
+    - >-
+      it keeps up to 1 finished Job, so later runs will not start: they need 2 count/jobs.batch, but ResourceQuota q allows 1.
+      Raise count/jobs.batch of quota q to 2, or lower successfulJobsHistoryLimit and failedJobsHistoryLimit
 
 - name: finished Pods
   source: core.PodUsageFunc

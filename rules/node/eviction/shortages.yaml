@@ -415,6 +415,30 @@ rules:
           or the kubelet has other thresholds.
         pods: []
         advice: []
+  - about: at the threshold is not below it; a part that is not measured is not listed
+    question: outlook
+    given:
+      at: 0s
+      signal: nodefs.inodesFree
+      settings: {evictionHard: {nodefs.inodesFree: "5"}}
+      measured: {fs: {inodesFree: 5, inodes: 10}}
+      first: {}
+      statistics: {containers: [{name: app, rootfs: {inodesUsed: 2}}, {name: log, logs: {inodesUsed: 1}}]}
+    concludes:
+      shortages:
+      - signal: nodefs.inodesFree
+        signals: [nodefs.inodesFree, imagefs.inodesFree, containerfs.inodesFree]
+        resource: inodes
+        title: inodes
+        state: none
+        available: 5
+        capacity: 10
+        threshold: 5
+        isAssumed: false
+        summary: nodefs.inodesFree is 5 of 10; the threshold is 5.
+        pods: [{name: web, pod: web, usage: 3, isNeeded: false, parts: [{name: writable layer of app, usage: 2, parts: []}, {name: logs of log, usage: 1, parts: []}]}]
+        outsidePods: {name: outside Pods, usage: 2, parts: []}
+        advice: []
 
 define:
   room:
