@@ -27,6 +27,10 @@ rules:
           its resize has not finished, so the kubelet uses a memory request of 16Mi for app, not 4Gi; a cpu limit of 1 for app, not 2;
           a cpu request of 1 for the Pod, not 2; a memory limit of 1Gi for the Pod, not 5Gi
   - {given: {container: {}, podLevel: {}}, silent: true}
+  - about: an amount that the resize adds is 0 until then
+    given: {container: {}, pod.spec.containers.0.podlaw: {requests: {cpu: 1}}}
+    concludes:
+      remarks: [{kind: pendingResize, part: the Pod, text: "its resize has not finished, so the kubelet uses a cpu request of 0 for app, not 1"}]
 
 - name: score after a resize
   about: The runtime sets the score when it starts a container. Nothing in a Pod tells its earlier request.

@@ -44,6 +44,13 @@ rules:
     question: placement
     given: {other: {requests: {memory: 1Mi}}, otherContainerStatus: {allocatedResources: {memory: 1Mi}, resources: {requests: {cpu: 1, memory: 1Mi}}}}
     silent: true
+  - about: only the limit changes
+    question: placement
+    given:
+      other: {requests: {cpu: 1}, limits: {cpu: 3}}
+      otherContainerStatus: {resources: {requests: {cpu: 1}, limits: {cpu: 2}}}
+      nodePods.0.status.conditions: [{type: PodResizePending}]
+    silent: true
 
 - name: limit that waits
   about: The status has no allocated limits, only those in force. Without a resize, a runtime may report them rounded.
@@ -61,6 +68,10 @@ rules:
   - question: placement
     given: {other: {limits: {memory: 300M}}, otherContainerStatus: {resources: {requests: {memory: 300M}, limits: {memory: 299999232}}}}
     silent: true
+  - about: only the request changes
+    question: placement
+    given: {other: {requests: {cpu: 2}, limits: {cpu: 3}}, otherContainerStatus: {resources: {requests: {cpu: 1}, limits: {cpu: 3}}}}
+    silent: true
 
 - name: pod-level request that waits
   source: allocation.updatePodFromAllocation
@@ -77,6 +88,13 @@ rules:
       nodePods.0.spec.overhead: {cpu: 1}
       nodePods.0.status: {allocatedResources: {cpu: 2, memory: 1Gi}, conditions: [{type: PodResizePending}]}
     fills: {nodePods.0.spec.resources.podlaw.requests.memory: 4Gi}
+  - question: placement
+    kubernetes: "1.34"
+    given:
+      other: {}
+      otherPodLevel: {requests: {memory: 4Gi}}
+      nodePods.0.status: {allocatedResources: {memory: 1Gi}, conditions: [{type: PodResizePending}]}
+    silent: true
 
 - name: pod-level limit that waits
   source: allocation.updatePodFromAllocation, kubelet.convertToAPIPodLevelResourcesStatus
@@ -94,6 +112,20 @@ rules:
       otherPodLevel: {limits: {cpu: 1, memory: 4Gi}}
       nodePods.0.status: {resources: {limits: {cpu: 1, memory: 1Gi}}, conditions: [{type: PodResizePending}]}
     fills: {nodePods.0.spec.resources.podlaw.limits.memory: 4Gi}
+  - about: only the request changes
+    question: placement
+    given:
+      other: {}
+      otherPodLevel: {requests: {memory: 1Gi}, limits: {memory: 4Gi}}
+      nodePods.0.status: {resources: {limits: {memory: 4Gi}}, conditions: [{type: PodResizePending}]}
+    silent: true
+  - question: placement
+    kubernetes: "1.34"
+    given:
+      other: {}
+      otherPodLevel: {limits: {memory: 4Gi}}
+      nodePods.0.status: {resources: {limits: {memory: 1Gi}}, conditions: [{type: PodResizePending}]}
+    silent: true
 
 - name: allocated request
   source: allocation.updatePodFromAllocation
@@ -118,6 +150,12 @@ rules:
   - question: placement
     given: {other: {limits: {cpu: 1, memory: 4Gi}}, otherContainerStatus: {resources: {limits: {memory: 300M}}}}
     fills: {other.limits.memory: 300M, other.limits.cpu: 0}
+  - question: placement
+    given:
+      other: {requests: {cpu: 1}, limits: {cpu: 3}}
+      otherContainerStatus: {resources: {requests: {cpu: 1}, limits: {cpu: 2}}}
+      nodePods.0.status.conditions: [{type: PodResizePending}]
+    fills: {other.limits.cpu: 2}
 
 - name: allocated pod-level request
   source: allocation.updatePodFromAllocation
