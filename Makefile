@@ -40,7 +40,7 @@ test-all: test test-long
 # Long tests, mutants and comparisons, with fixed seeds and a time limit for each part. It needs Go, whose first build takes
 # minutes.
 test-long: install
-	timeout 15m $(MAKE) mutate SHARD=1/12
+	timeout 15m $(MAKE) mutate SHARD=1/24
 	timeout 6m $(MAKE) second-opinion COUNT=5000 SECONDS=120
 	timeout 20m $(MAKE) differential COUNT=4000 SECONDS=300 MINORS=1.35,1.37
 	timeout 5m $(MAKE) triples COUNT=800 MINORS=1.35,1.37

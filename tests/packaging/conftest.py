@@ -2,6 +2,7 @@
 
 import os
 import sys
+from functools import cache
 from itertools import product
 
 import pytest
@@ -21,13 +22,28 @@ def wheel(tmp_path_factory):
     return file
 
 
+@pytest.fixture(scope="session")
+def install(wheel, tmp_path_factory):
+    """Returns the folder with the programs of a new environment, one for each source and Python."""
+
+    @cache
+    def programs(source, python):
+        folder = tmp_path_factory.mktemp("environment")
+        run(folder, python, "-m", "venv", folder)
+        package = wheel if source == "wheel" else f"git+{ROOT.as_uri()}"
+        downloads = folder.parent / "pip"  # the user's cache could hold a build with the Makefile's flag
+        run(folder, folder / "bin/pip", "install", "--cache-dir", downloads, "--no-compile", package)
+        return folder / "bin"
+
+    return programs
+
+
 @pytest.fixture(scope="session", params=list(product(["wheel", "git"], PYTHONS)), ids=" ".join)
-def installed(request, wheel, tmp_path_factory):
-    """The folder with the programs of a new environment."""
-    source, python = request.param
-    folder = tmp_path_factory.mktemp("environment")
-    run(folder, python, "-m", "venv", folder)
-    package = wheel if source == "wheel" else f"git+{ROOT.as_uri()}"
-    cache = folder.parent / "pip"  # the user's cache could hold a build with the Makefile's flag
-    run(folder, folder / "bin/pip", "install", "--cache-dir", cache, "--no-compile", package)
-    return folder / "bin"
+def installed(request, install):
+    return install(*request.param)
+
+
+@pytest.fixture(scope="session")
+def first_installed(install):
+    """For tests that take long, and that no other source or Python would change."""
+    return install("wheel", PYTHONS[0])

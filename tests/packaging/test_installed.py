@@ -26,7 +26,7 @@ def test_evaluate_over_grpc_beside_modules_with_old_names(installed, tmp_path):
             output = run(tmp_path, installed / "python", ROOT / "clients/python/example.py", address, *files)
         finally:
             server.terminate()
-    assert output.startswith("limit-range/")
+    assert output.startswith("ADMISSION_REJECTED\nlimit-range/")
     assert "4 times" in output
 
 

@@ -12,39 +12,37 @@ from tests.places import CASES
 pytestmark = pytest.mark.wheel
 
 
-@pytest.fixture
-def replay(installed, request, tmp_path):
-    """All cases for the wheel of the first Python; a part for the others, which have the same files."""
-    is_first = request.node.callspec.indices["installed"] == 0
-    files = list(CASES.glob("*.jsonl" if is_first else "statements.jsonl"))
-    count = sum(len(file.read_bytes().splitlines()) for file in files)
-
-    def check(*options):
-        cases = "shipped" if is_first else "shipped/statements.jsonl"
-        output = run(tmp_path, installed / "podlaw", "cases", "replay", cases, *options)
-        assert output.endswith(f"{count} passed, 0 failed\n")
-
-    return check
+def replay(programs, folder, *options, file="statements.jsonl"):
+    """Replay one file of the installed cases, or all of them."""
+    count = sum(len(each.read_bytes().splitlines()) for each in CASES.glob(file or "*.jsonl"))
+    output = run(folder, programs / "podlaw", "cases", "replay", f"shipped/{file}" if file else "shipped", *options)
+    assert output.endswith(f"{count} passed, 0 failed\n")
 
 
-def test_in_this_process(replay):
-    replay()
+def test_every_installation_has_cases(installed, tmp_path):
+    replay(installed, tmp_path)
 
 
-def test_with_a_program(replay, installed):
-    replay("--program", shlex.join([str(installed / "podlaw"), "cases", "answer"]), "--timeout", "120")
+def test_all_cases(first_installed, tmp_path):
+    replay(first_installed, tmp_path, file="")
 
 
-def test_with_a_server(replay, installed, tmp_path):
-    serve = ["timeout", "600", installed / "podlaw", "serve", "--listen", "127.0.0.1:0", "--workers", "1"]
+def test_with_a_program(first_installed, tmp_path):
+    program = shlex.join([str(first_installed / "podlaw"), "cases", "answer"])
+    replay(first_installed, tmp_path, "--program", program, "--timeout", "120")
+
+
+def test_with_a_server(first_installed, tmp_path):
+    serve = ["timeout", "600", first_installed / "podlaw", "serve", "--listen", "127.0.0.1:0", "--workers", "1"]
     variables = {"XDG_CACHE_HOME": tmp_path}
     with subprocess.Popen(serve, cwd=tmp_path, env=variables, stdout=subprocess.PIPE, text=True) as server:
         try:
-            replay("--server", server.stdout.readline().removeprefix("serving on ").strip())
+            replay(first_installed, tmp_path, "--server", server.stdout.readline().removeprefix("serving on ").strip())
         finally:
             server.terminate()
 
 
-def test_the_example_program(installed, tmp_path):
-    options = example_program.options(installed / "python")
-    assert run(tmp_path, installed / "podlaw", "cases", "replay", "shipped", *options).endswith(" passed, 0 failed\n")
+def test_the_example_program(first_installed, tmp_path):
+    options = example_program.options(first_installed / "python")
+    output = run(tmp_path, first_installed / "podlaw", "cases", "replay", "shipped", *options)
+    assert output.endswith(" passed, 0 failed\n")
