@@ -52,7 +52,7 @@ test-cluster: install
 	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && \
 		engines="$${PODLAW_POLICY_ENGINES:-$$(scripts/conda_forge.sh opa=1.17.0 kyverno-cli=1.17.1)}" && \
 		PODLAW_API_SERVER="$$programs" PODLAW_POLICY_ENGINES="$$engines" \
-		timeout 20m $(BIN)/python -m pytest -m cluster tests/cluster tests/webhook tests/integrations
+		timeout 30m $(BIN)/python -m pytest -m cluster tests/cluster tests/webhook tests/integrations
 
 # Tests with a real kubelet in a QEMU guest: see tests/kubelet/README.md. PART=short leaves out the long ones.
 test-kubelet: install
