@@ -1,6 +1,7 @@
 """The hook of the last commit, installed and run by the real pre-commit."""
 
 import json
+import re
 import sys
 from functools import partial
 
@@ -29,7 +30,7 @@ def test_hook(tmp_path):
         home = str(tmp_path / "hooks")
         output = run(project, tools / "bin/pre-commit", "run", *arguments, status=status, PRE_COMMIT_HOME=home)
         git("commit", "-m", "Change")
-        return output.count("✗ Deployment")
+        return sum(map(int, re.findall(r"^✗ (\d+) rejected", output, re.MULTILINE)))
 
     many = {f"{number}.yaml": deployment(name=f"web-{number}") for number in range(20)}
     assert rejected(many | {"limits.yaml": limit_range()}, "--all-files") == 20
