@@ -103,7 +103,7 @@ def _unanswered(overview: Mapping[str, Any]) -> Iterator[str]:
 
 
 def _notes(overview: Mapping[str, Any], report: pb.NodeReport, causes: Causes) -> Iterator[str]:
-    """Yield what the cause rests on, and the first gaps in the input."""
+    """Yield what the cause rests on, all warnings of house rules, and the first gaps in the input."""
     assumed = any(pressure.is_assumed for pressure in report.pressures)
     if assumed:
         yield "Assumed: the kubelet's default thresholds. --kubelet-config sets the real ones."
@@ -115,7 +115,9 @@ def _notes(overview: Mapping[str, Any], report: pb.NodeReport, causes: Causes) -
         *(["eviction"] if causes.is_calm and not unmeasured else []),
         *([] if causes.has_order else ["ranks"]),
     ]
-    warnings = (f"warning: {finding.summary}" for finding in report.findings if finding.name != "statistics/missing")
+    yield from (f"warning: {finding.summary}" for finding in report.findings if finding.rule.house)
+    shipped = (finding for finding in report.findings if not finding.rule.house)
+    warnings = (f"warning: {finding.summary}" for finding in shipped if finding.name != "statistics/missing")
     gaps = [*_unanswered(overview), *_doubts(report, parts), *warnings]
     yield from gaps[:_NOTES]
     more = f"{counted(len(gaps) - _NOTES, 'more warning')} and " if len(gaps) > _NOTES else ""
