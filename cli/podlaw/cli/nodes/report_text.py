@@ -56,6 +56,7 @@ def remarks(overview: Mapping[str, Any], report: pb.NodeReport) -> Iterator[str]
         yield f"may be evicted for {eviction_text(eviction)}"
     for finding in report.findings:
         yield f"warning: {finding.summary}"
+    yield from _house_warnings_about_pods(report)
     yield from _doubts(report, _EVICTION_PARTS)
     yield from _unanswered(overview)
 
@@ -81,6 +82,11 @@ def _tables(overview: Mapping[str, Any], report: pb.NodeReport, signal: str, sty
         _reasons(running, signal),
         *(_storage(pod) for pod in running),
     ]
+
+
+def _house_warnings_about_pods(report: pb.NodeReport) -> Iterator[str]:
+    for pod in report.pods:
+        yield from (f"warning: {pod_name(pod)}: {finding.summary}" for finding in pod.findings if finding.rule.house)
 
 
 def _doubts(report: pb.NodeReport, parts: Collection[str]) -> Iterator[str]:
@@ -116,6 +122,7 @@ def _notes(overview: Mapping[str, Any], report: pb.NodeReport, causes: Causes) -
         *([] if causes.has_order else ["ranks"]),
     ]
     yield from (f"warning: {finding.summary}" for finding in report.findings if finding.rule.house)
+    yield from _house_warnings_about_pods(report)
     shipped = (finding for finding in report.findings if not finding.rule.house)
     warnings = (f"warning: {finding.summary}" for finding in shipped if finding.name != "statistics/missing")
     gaps = [*_unanswered(overview), *_doubts(report, parts), *warnings]
