@@ -278,6 +278,6 @@ def test_without_the_client_library(podlaw, monkeypatch):
 def test_the_page_shows_real_output(why):
     page = (ROOT / "docs" / "why.md").read_text("utf-8")
     ran = why("deployment/web", "-n", "shop")
-    shown = page.partition("$ kubectl podlaw why deployment/web -n shop\n\n")[2].partition("\n\nThe names")[0]
+    shown = page.partition("$ kubectl podlaw why deployment/web -n shop\n\n")[2].partition("\n\n`why`")[0]
     assert shown
     assert [line.strip() for line in shown.splitlines()] == [line.strip() for line in ran.out.splitlines()]
