@@ -109,8 +109,8 @@ rules:
   when: written is present and pastPage(written) != 0
   conclude:
     remarks: >-
-      Remark(kind: "pageRounding", part: "volume " + name, bytes: written - pastPage(written) + pageSize,
-      text: message "the kernel rounds the size of volume {name} up to whole pages: {written - pastPage(written) + pageSize} bytes")
+      Remark(kind: "pageRounding", part: "volume " + name, bytes: written - pastPage(written) + kernelPageSize,
+      text: message "the kernel rounds the size of volume {name} up to whole pages: {written - pastPage(written) + kernelPageSize} bytes")
   keep: each
   examples:
   - given: {container: {}, pod.spec.volumes: [{name: ram, emptyDir: {medium: Memory, sizeLimit: 10M}}], node.status: {capacity: {memory: 1Gi}}}
@@ -138,13 +138,13 @@ define:
     is: >-
       pod.generation > 1 and pod.phase = "Running"
       and (pod.generation > 2 or (no container in pod.allContainers where container.wantedRequests is not empty))
-  pageSize:
+  kernelPageSize:
     about: The bytes of a memory page.
     is: value(4Ki)
   pastPage:
     about: The bytes beyond the last whole page.
     given: {size: int64}
-    is: size mod pageSize otherwise 0
+    is: size mod kernelPageSize otherwise 0
   inWholePages:
     about: The remark about a memory limit that is no whole number of pages.
     given: {part: text, written: int64}

@@ -61,7 +61,7 @@ rules:
   let:
     alike: list of one for one in gauges where one.measure = measure
     urgent: list of one for one in alike where one.isDue or (no other in alike where other.isDue)
-    gauge: first one in urgent where (no other in urgent where other.room < one.room)
+    gauge: first one in urgent where (no other in urgent where other.headroom < one.headroom)
     order: first name in pressures where measureOf(name) = measure
     places: list of place for place in ranked where place.signal = (order otherwise "")
   when: gauge is present
@@ -441,7 +441,7 @@ rules:
         advice: []
 
 define:
-  room:
+  headroom:
     about: What is available above the threshold.
     given: {gauge: Gauge}
     is: gauge.seen.leaves - exact(gauge.minimum otherwise 0)
@@ -463,7 +463,7 @@ define:
   share:
     about: The room as a fraction of the capacity.
     given: {gauge: Gauge}
-    is: gauge.room / exact(gauge.seen.capacity otherwise 0)
+    is: gauge.headroom / exact(gauge.seen.capacity otherwise 0)
   pressureState:
     about: What the kubelet does about a shortage.
     given: {gauge: Gauge}
@@ -493,7 +493,7 @@ define:
       then (list of place.pod.position for place in before(evictable(forecast.places), forecast.lastToGo))
       + (list of place.pod.position for place in evictable(forecast.places) where decidingKey(forecast.lastToGo, place) = "none")
       else list of place.pod.position for place in evictable(forecast.places)
-  amountOf:
+  signalAmount:
     about: An amount of what a signal measures, for people.
     given: {gauge: Gauge, number: optional int64}
     is: >-
@@ -507,9 +507,9 @@ define:
     given: {gauge: Gauge}
     is: >-
       gauge.seen.signal + (if gauge.sharesMainDisk then " (the same disk as nodefs)" else "")
-      + message " is {amountOf(gauge, gauge.seen.available)} of {amountOf(gauge, gauge.seen.capacity)}"
+      + message " is {signalAmount(gauge, gauge.seen.available)} of {signalAmount(gauge, gauge.seen.capacity)}"
       + (if gauge.threshold is absent then ", and has no threshold"
-      else (if gauge.room < 0 then message ", below the {gauge.threshold.kind} threshold of " else "; the threshold is ") + amountOf(gauge, gauge.minimum))
+      else (if gauge.headroom < 0 then message ", below the {gauge.threshold.kind} threshold of " else "; the threshold is ") + signalAmount(gauge, gauge.minimum))
       + (if gauge.isDefault then " (assumed)." else ".")
   consequence:
     about: What the kubelet does, as sentences that follow those words.
@@ -520,7 +520,7 @@ define:
       else if forecast.gauge.toFree is absent then ""
       else (if state = "waiting" then " Pods are evicted unless it ends within the grace period of " + (forecast.gauge.threshold.gracePeriod otherwise "")
       else (if state = "reclaiming" then " Pods are evicted unless deleting unused containers and images frees " else " Pods are evicted to free ")
-      + amountOf(forecast.gauge, whole(forecast.gauge.toFree))) + "."
+      + signalAmount(forecast.gauge, whole(forecast.gauge.toFree))) + "."
   qualifiedName:
     about: The name of a Pod, with its namespace if it has one.
     given: {pod: Pod}
