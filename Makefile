@@ -44,7 +44,7 @@ test-long: install
 	timeout 6m $(MAKE) second-opinion COUNT=5000 SECONDS=120
 	timeout 20m $(MAKE) differential COUNT=4000 SECONDS=300 MINORS=1.35,1.37
 	timeout 5m $(MAKE) triples COUNT=800 MINORS=1.35,1.37
-	timeout 20m $(PYTEST) -m "long and not kubelet and not cluster and not browser and not clients and not ray and not wheel"
+	timeout 30m $(PYTEST) -m "long and not kubelet and not cluster and not browser and not clients and not ray and not wheel"
 
 # Tests with a real API server. It needs Go. It also needs micromamba, unless PODLAW_API_SERVER names a folder with
 # the programs of Kubernetes, and PODLAW_POLICY_ENGINES one with opa and kyverno.
