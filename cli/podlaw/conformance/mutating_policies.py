@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from podlaw.conformance.audit_events import Event
-from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.json_path import at, items_at, text_at
 
 POLICY: Final = "MutatingAdmissionPolicy"
 
@@ -57,7 +57,7 @@ class MutatingPolicies:
             return
         begin, end = event.begin.timestamp(), event.end.timestamp()
         if event.verb in ("list", "deletecollection"):
-            for policy in _items(response, "items"):
+            for policy in items_at(response, "items"):
                 self._add(policy, "", -math.inf, begin)
         elif event.verb != "watch":
             policy = response if text_at(response, "kind") == POLICY else None
@@ -100,8 +100,8 @@ def _matches(policy: Any, event: Event) -> bool:
         "resources": (*names, f"{resource}/*", "*/*"),
     }
     return policy is None or any(
-        all(any(value in values for value in _items(rule, field)) for field, values in wanted.items())
-        for rule in _items(policy, "spec", "matchConstraints", "resourceRules")
+        all(any(value in values for value in items_at(rule, field)) for field, values in wanted.items())
+        for rule in items_at(policy, "spec", "matchConstraints", "resourceRules")
     )
 
 
@@ -114,9 +114,9 @@ def is_changed(event: Event, limit_ranges: Iterable[Any], runtime_classes: Itera
     asked, stored = (at(value, ("spec",)) for value in (event.request_object, event.response_object))
     if event.target.resource != "pods":
         return bool(at(asked, ("resources",), {}) != at(stored, ("resources",), {}))
-    items = [item for limit_range in limit_ranges for item in _items(limit_range, "spec", "limits")]
+    items = [item for limit_range in limit_ranges for item in items_at(limit_range, "spec", "limits")]
     for field in ("containers", "initContainers"):
-        before, after = _items(asked, field), _items(stored, field)
+        before, after = items_at(asked, field), items_at(stored, field)
         if len(before) != len(after) or any(
             _is_other_container(*pair, items) for pair in zip(before, after, strict=True)
         ):
@@ -147,8 +147,3 @@ def _amounts(holder: Any) -> Iterator[tuple[str, str, str]]:
     for side in _DEFAULTS:
         if isinstance(amounts := at(holder, ("resources", side)), dict):
             yield from ((side, resource, str(amount)) for resource, amount in amounts.items())
-
-
-def _items(value: Any, *path: str) -> list[Any]:
-    items = at(value, path)
-    return items if isinstance(items, list) else []

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
-from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.json_path import at, items_at, text_at
 
 _CHECKS: Final = {
     "admission": ("admission", "warnings", "limitRangerInject", "limitRangerCheck", "onNode.admitted"),
@@ -55,7 +55,7 @@ def tags_of(given: Mapping[str, Any], expect: Mapping[str, Any]) -> list[str]:
         tags.add("updates")
     if given.get("subresource") == "resize":
         tags.add("resize")
-    for pod in (given.get("pod"), given.get("oldPod"), *_items(given.get("nodePods"))):
+    for pod in (given.get("pod"), given.get("oldPod"), *items_at(given, "nodePods")):
         tags.update(_of_pod(pod))
     for name, value in given.items():
         if name not in ("summary", "summaryAfterReclaim", "steps"):
@@ -73,7 +73,7 @@ def _checked(expect: Mapping[str, Any]) -> Iterator[str]:
 def _of_pod(pod: Any) -> Iterator[str]:
     spec = _fields(at(pod, ("spec",)))
     yield from (tag for tag, field in _POD_FIELDS.items() if spec.get(field) is not None)
-    for container in _items(spec.get("initContainers")):
+    for container in items_at(spec, "initContainers"):
         yield "sidecars" if text_at(container, "restartPolicy") == "Always" else "init-containers"
     if _is_resizing(pod):
         yield "resize"
@@ -89,14 +89,14 @@ def _of_pod(pod: Any) -> Iterator[str]:
 def _is_resizing(pod: Any) -> bool:
     """Whether the status of a Pod shows a resize, or other amounts than its spec."""
     status = _fields(at(pod, ("status",)))
-    if any(text_at(condition, "type").startswith("PodResize") for condition in _items(status.get("conditions"))):
+    if any(text_at(condition, "type").startswith("PodResize") for condition in items_at(status, "conditions")):
         return True
     for field, statuses in (("containers", "containerStatuses"), ("initContainers", "initContainerStatuses")):
         requests = {
             text_at(container, "name"): at(container, ("resources", "requests")) or {}
-            for container in _items(at(pod, ("spec", field)))
+            for container in items_at(pod, "spec", field)
         }
-        for container in _items(status.get(statuses)):
+        for container in items_at(status, statuses):
             amounts = at(container, ("allocatedResources",)), at(container, ("resources", "requests"))
             if any(held and held != requests.get(text_at(container, "name")) for held in amounts):
                 return True
@@ -104,7 +104,7 @@ def _is_resizing(pod: Any) -> bool:
 
 
 def _of_amounts(value: Any) -> Iterator[str]:
-    for item in _items(value):
+    for item in items_at(value):
         yield from _of_amounts(item)
     for key, inner in _fields(value).items():
         if key in _AMOUNT_LISTS and isinstance(inner, dict):
@@ -124,10 +124,6 @@ def _of_amount(resource: str, amount: Any) -> Iterator[str]:
         yield "huge-pages"
     elif re.search(r"\..*/", resource) and not resource.startswith("count/") and ".storageclass." not in resource:
         yield "extended-resources"
-
-
-def _items(value: Any) -> list[Any]:
-    return value if isinstance(value, list) else []
 
 
 def _fields(value: Any) -> dict[str, Any]:

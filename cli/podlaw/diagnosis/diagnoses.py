@@ -10,14 +10,14 @@ from typing import Final
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.answers.namespaces import APPLY, CONTROLLERS
 from podlaw.diagnosis.causes import Causes
-from podlaw.diagnosis.inventory import Inventory, created_at, items_at
+from podlaw.diagnosis.inventory import Inventory, created_at
 from podlaw.diagnosis.observation import Observation, update_progress
 from podlaw.diagnosis.questions import update_advice
 from podlaw.diagnosis.symptoms import Symptom, Topic, condition
 from podlaw.diagnosis.updates import as_update, immutable_change, namespaces_with_new_limits
 from podlaw.engine.syntax.rule_files import shipped_folder
 from podlaw.manifests.documents import Documents
-from podlaw.manifests.json_path import at, changed, text_at
+from podlaw.manifests.json_path import at, changed, items_at, text_at
 from podlaw.manifests.state import Previous
 from podlaw.manifests.subjects import CLAIM, POD, DryRun, Subject
 from podlaw.manifests.workloads import subjects_of

@@ -11,7 +11,7 @@ from typing import Any, Final
 from podlaw.cluster.connection import Connection
 from podlaw.cluster.errors import UnreadableError
 from podlaw.cluster.resources import NAMED, Resource
-from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.json_path import at, items_at, text_at
 
 BUILT_IN: Final = {resource.singular: resource for resource in NAMED}
 _EVENTS: Final = Resource("", "v1", "events")
@@ -30,12 +30,6 @@ def name_of(value: Any) -> str:
 def created_at(value: Any) -> str:
     """Return when an object was created, as a text that sorts by time."""
     return text_at(value, "metadata", "creationTimestamp")
-
-
-def items_at(value: Any, *path: str) -> list[Any]:
-    """Return the list at a path, empty if there is none."""
-    items = at(value, path)
-    return items if isinstance(items, list) else []
 
 
 def controller_of(value: Any) -> str:

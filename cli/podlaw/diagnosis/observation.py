@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any, Final
 
-from podlaw.diagnosis.inventory import BUILT_IN, Inventory, created_at, items_at, name_of, uid_of
+from podlaw.diagnosis.inventory import BUILT_IN, Inventory, created_at, name_of, uid_of
 from podlaw.diagnosis.symptoms import (
     Symptom,
     Topic,
@@ -17,7 +17,7 @@ from podlaw.diagnosis.symptoms import (
     pod_symptoms,
     reported,
 )
-from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.pod_groups import is_stopped
 from podlaw.manifests.subjects import CLAIM, POD, Subject

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from typing import Any
 
 from podlaw.cluster.errors import UnreadableError
-from podlaw.diagnosis.inventory import BUILT_IN, Inventory, items_at, name_of, uid_of
-from podlaw.manifests.json_path import text_at
+from podlaw.diagnosis.inventory import BUILT_IN, Inventory, name_of, uid_of
+from podlaw.manifests.json_path import items_at, text_at
 
 
 def owners_of(value: Any, inventory: Inventory) -> Iterator[Any]:

@@ -7,11 +7,11 @@ from typing import Any, NamedTuple
 
 from podlaw.answers.answer import Ask
 from podlaw.cluster.resources import NODES, PODS
-from podlaw.diagnosis.inventory import Inventory, items_at, name_of, uid_of
+from podlaw.diagnosis.inventory import Inventory, name_of, uid_of
 from podlaw.diagnosis.questions import is_eligible, pressure_advice
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.decoder import encode
-from podlaw.manifests.json_path import text_at
+from podlaw.manifests.json_path import items_at, text_at
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 

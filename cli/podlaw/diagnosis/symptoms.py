@@ -7,9 +7,9 @@ from enum import StrEnum
 from typing import Any
 
 from podlaw.diagnosis.advice import Advice
-from podlaw.diagnosis.inventory import items_at, name_of
+from podlaw.diagnosis.inventory import name_of
 from podlaw.diagnosis.questions import failure_topic, meaning_of
-from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.pod_groups import has_ended
 from podlaw.manifests.subjects import POD
 

@@ -30,6 +30,12 @@ def text_at(value: Any, *steps: str | int) -> str:
     return found if isinstance(found, str) else ""
 
 
+def items_at(value: Any, *path: str) -> list[Any]:
+    """Return the list at a path, empty if there is none."""
+    items = at(value, path)
+    return items if isinstance(items, list) else []
+
+
 def other_settings(value: Any, known: Collection[str], prefix: str = "") -> Iterator[str]:
     """Yield the dotted paths of the fields that are set, and are not at or below a known path; lists add no step."""
     for item in value if isinstance(value, list) else [value]:
