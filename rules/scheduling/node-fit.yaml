@@ -10,9 +10,10 @@ rules:
 - name: room for a waiting resize
   about: >-
     The scheduler keeps room for what other Pods wait for. It has no say about a Pod that is bound, or about its resize:
-    the kubelet decides, and counts only what it has allocated.
+    the kubelet decides, and counts only what it has allocated. The loop over the node limits this rule and the next to
+    requests with a node, so that other requests can share a cached answer whatever their spec.nodeName is.
   source: resource.PodRequests, allocation.canAdmitPod
-  for each: {other: nodePods, container: other.allContainers, resource: keys of container.wantedRequests}
+  for each: {target: "[node]", other: nodePods, container: other.allContainers, resource: keys of container.wantedRequests}
   when: pod.boundNode is empty
   overwrite: container.requests[resource]
   with: container.wantedRequests[resource]
@@ -24,7 +25,7 @@ rules:
 
 - name: room for a waiting pod-level resize
   source: resource.PodRequests, allocation.canAdmitPod
-  for each: {other: nodePods, resource: "keys of (other.resources.wantedRequests otherwise {})"}
+  for each: {target: "[node]", other: nodePods, resource: "keys of (other.resources.wantedRequests otherwise {})"}
   when: pod.boundNode is empty and other.resources is present and other.resources.wantedRequests[resource] is present
   overwrite: other.resources.requests[resource]
   with: other.resources.wantedRequests[resource]

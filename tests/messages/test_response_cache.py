@@ -142,6 +142,15 @@ def test_replicas_are_evaluated_once(policy):
     assert evaluated(policy, *replicas) == 1
 
 
+def test_replicas_on_different_nodes_are_evaluated_once(policy):
+    replicas = [pod() for _ in range(3)]
+    for number, message in enumerate(replicas):
+        manifest = json.loads(message.pod.text)
+        manifest["spec"]["nodeName"] = f"node-{number}"
+        message.pod.text = json.dumps(manifest)
+    assert evaluated(policy, *replicas) == 1
+
+
 def with_volume(name, **source):
     message = pod()
     manifest = json.loads(message.pod.text)
