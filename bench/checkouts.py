@@ -50,16 +50,18 @@ try:
     from podlaw.engine import Policy
     from podlaw.messages.evaluation import Memory, evaluate
     from podlaw.messages.facets import PARTS
+    from podlaw.server import worker
 except ModuleNotFoundError:  # release 0.1.0
     from engine import Policy
     from messages.evaluation import Memory, evaluate
     from messages.facets import PARTS
+    worker = None
 from podlaw.v1.policy_pb2 import EvaluateRequest
 
 policy = Policy.load(pathlib.Path("rules"))
 next(policy.compile())
 gc.freeze()
-gc.set_threshold(10_000)
+gc.set_threshold(getattr(worker, "GARBAGE_THRESHOLD", 10_000))  # as its server does
 memory = Memory(16 << 20)
 while sys.stdin.buffer.peek():
     requests = pickle.load(sys.stdin.buffer)

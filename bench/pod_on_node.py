@@ -3,6 +3,7 @@
 python -m bench.pod_on_node
 """
 
+import gc
 import json
 import sys
 import time
@@ -14,6 +15,7 @@ from bench.nodes import node
 from podlaw.api import load_rules, node_state
 from podlaw.messages.evaluation import evaluate
 from podlaw.messages.response_cache import Memory
+from podlaw.server.worker import GARBAGE_THRESHOLD
 from podlaw.v1 import policy_pb2 as pb
 
 CAPACITY = {"cpu": "128", "memory": "256Gi", "ephemeral-storage": "2Ti", "pods": "110"}
@@ -72,4 +74,5 @@ def main() -> None:
 
 
 if __name__ == "__main__":
+    gc.set_threshold(GARBAGE_THRESHOLD)
     main()
