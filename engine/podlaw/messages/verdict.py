@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from podlaw.analysis.orders import OrderResult, Orders
 from podlaw.engine import RequestError
-from podlaw.engine.runtime.json_patch import Objects
+from podlaw.engine.runtime.json_patch import Objects, Patches
 from podlaw.engine.verdict import Check, Firing, Origin, RuleReference, Value, Verdict
 from podlaw.manifests.decoder import encode
 from podlaw.messages.facets import Wanted, wanted
@@ -130,14 +130,17 @@ def _give_back(message: pb.Verdict, verdict: Verdict, asked_message: pb.Evaluate
             continue
         path = OBJECTS[name][0]
         if wants("object"):
-            value = verdict.objects.uncopied(path) if isinstance(verdict.objects, Objects) else verdict.objects[path]
-            getattr(message, name).CopyFrom(encode_like(getattr(asked_message, name), value))
+            getattr(message, name).CopyFrom(encode_like(getattr(asked_message, name), _uncopied(verdict.objects, path)))
         if wants("jsonPatch"):
-            message.json_patch = patch_of(getattr(asked_message, name), verdict.patches[path])
+            message.json_patch = patch_of(getattr(asked_message, name), _uncopied(verdict.patches, path))
         return
     if asked_message.limit_ranges and wants("object"):
         pairs = zip(asked_message.limit_ranges, verdict.objects["limitRanges"], strict=True)
         message.limit_ranges.extend(encode_like(sent, value) for sent, value in pairs)
+
+
+def _uncopied(by_input: Mapping[str, Any], name: str) -> Any:
+    return by_input.uncopied(name) if isinstance(by_input, Objects | Patches) else by_input[name]
 
 
 def _conclusions(conclusions: Mapping[str, Any]) -> pb.Conclusions | None:

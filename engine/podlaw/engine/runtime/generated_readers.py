@@ -65,6 +65,8 @@ def _amounts(value: Any, top: Top) -> dict[str, Quantity] | None:
                 top.is_respelled = True
     except (TypeError, QuantityError):
         return None
+    if [*amounts] != [*value]:
+        top.is_reordered = True
     return amounts
 
 
