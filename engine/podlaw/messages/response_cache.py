@@ -6,7 +6,7 @@ Requests are equal if the rules cannot tell them apart: those about the replicas
 import hashlib
 import threading
 from collections import OrderedDict
-from collections.abc import Callable, Hashable, Iterator, Mapping
+from collections.abc import Callable, Hashable, Mapping
 from dataclasses import replace
 from typing import Any, Final
 
@@ -14,7 +14,7 @@ from podlaw.analysis.fixes.preferences import SURROUNDINGS
 from podlaw.engine import Policy, Request
 from podlaw.engine.runtime.kept import Kept
 from podlaw.engine.runtime.relevance import Relevant, encoded
-from podlaw.manifests.json_path import at, changed, text_at
+from podlaw.manifests.json_path import Steps, at, changed
 from podlaw.manifests.subjects import TOKEN
 from podlaw.messages.facets import wanted
 from podlaw.messages.request import INPUT_FIELDS, OBJECTS
@@ -68,7 +68,10 @@ class Memory:
         key = hashlib.sha256(covered).digest()
         known = self._find(key)
         if known is None:
-            known = evaluate(replace(request, inputs=relevant.inputs)).SerializeToString()
+            inputs = relevant.inputs
+            for place in _places_of_volume(inputs, token.decode()) if token else ():
+                inputs = changed(inputs, place, _ANY_VOLUME)
+            known = evaluate(replace(request, inputs=inputs)).SerializeToString()
             self._keep(key, known)
         # Names are as long as their stand-ins, so all lengths in the response stay right.
         stand_in, name = relevant.stand_in.encode(), relevant.name.encode()
@@ -108,17 +111,16 @@ class Memory:
 
 
 def _relevant(message: pb.EvaluateRequest, request: Request, policy: Policy) -> tuple[Relevant, bytes, bytes]:
-    """Return what a response depends on, the token volume that got a stand-in, and the key with all settings."""
+    """Return what a response depends on, the token volume that gets a stand-in, and the key with all settings."""
     settings = _settings(message, policy)
     if not wanted(settings.get("facets", ()))("object"):
-        relevant, token = policy.relevant(request), b""
+        relevant = policy.relevant(request)
         if "advice" in settings:
             whole = {name: request.inputs[name] for name in SURROUNDINGS if name in request.inputs}
             relevant = relevant._replace(inputs={**relevant.inputs, **whole}, key={**relevant.key, **whole})
         covered = encoded((settings, relevant.key))
-        if TOKEN.search(covered) and _ANY_VOLUME[:4].encode() not in covered:
-            relevant, token = _without_token(relevant)
-            covered = encoded((settings, relevant.key))
+        if token := _token(relevant, covered):
+            covered = covered.replace(token, _ANY_VOLUME.encode())
         stand_in = relevant.stand_in.encode()
         if not stand_in or covered.count(stand_in[:4]) == stand_in.count(stand_in[:4]):  # nothing else looks like it
             return relevant, token, covered
@@ -126,32 +128,32 @@ def _relevant(message: pb.EvaluateRequest, request: Request, policy: Policy) -> 
     return Relevant(request.inputs, request.inputs), b"", encoded((settings, forms, request.inputs))
 
 
-def _without_token(relevant: Relevant) -> tuple[Relevant, bytes]:
-    """Give the volume with the token a stand-in if the compiler found that rules only show its name; return that."""
-    names = {steps: text_at(relevant.inputs, *steps) for steps in _volume_names(relevant.inputs)}
-    name = next((name for name in names.values() if TOKEN.fullmatch(name.encode(errors="replace"))), None)
-    places = [steps for steps in names if names[steps] == name]
-    paths = dict.fromkeys(tuple(step for step in steps if type(step) is str) for steps in places)
-    if name is None or not relevant.is_only_shown(*paths, _MOUNTS):
-        return relevant, b""
-    inputs = relevant.inputs
-    for steps in places:
-        inputs = changed(inputs, steps, _ANY_VOLUME)
-    key = {**relevant.key, "pod": inputs["pod"]}
-    if name.encode() in encoded(key):  # rules could compare it with that other place
-        return relevant, b""
-    return relevant._replace(inputs=inputs, key=key), name.encode()
+def _token(relevant: Relevant, covered: bytes) -> bytes:
+    """Return the name of the volume with the token, if the compiler found that rules only show it; else nothing."""
+    found = TOKEN.search(covered)
+    if found is None or _ANY_VOLUME[:4].encode() in covered:
+        return b""
+    places = _places_of_volume(relevant.inputs, found[0].decode())
+    if covered.count(found[0]) != len(places):  # rules could compare it with that other place
+        return b""
+    paths = dict.fromkeys([place[:3] + place[4::2] for place in places])  # without the indices
+    return found[0] if relevant.is_only_shown(*paths, _MOUNTS) else b""
 
 
-def _volume_names(inputs: Mapping[str, Any]) -> Iterator[tuple[str | int, ...]]:
-    """Yield the places where a Pod names a volume: in the list of volumes, and in the mounts of containers."""
+def _places_of_volume(inputs: Mapping[str, Any], name: str) -> list[Steps]:
+    """Return the places where a Pod names a volume: in the list of volumes, and in the mounts of containers."""
     spec = at(inputs, _SPEC)
+    places: list[Steps] = []
     for field, items in spec.items() if type(spec) is dict else ():
         for index, item in enumerate(items if type(items) is list else ()):
-            if field == "volumes":
-                yield (*_SPEC, field, index, "name")
-            elif type(mounts := at(item, ("volumeMounts",))) is list:
-                yield from ((*_SPEC, field, index, "volumeMounts", number, "name") for number in range(len(mounts)))
+            if type(item) is not dict:
+                continue
+            if field == "volumes" and item.get("name") == name:
+                places.append((*_SPEC, field, index, "name"))
+            for number, mount in enumerate(mounts if type(mounts := item.get("volumeMounts")) is list else ()):
+                if type(mount) is dict and mount.get("name") == name:
+                    places.append((*_SPEC, field, index, "volumeMounts", number, "name"))
+    return places
 
 
 def _settings(message: pb.EvaluateRequest, policy: Policy) -> dict[str, Any]:
