@@ -10,7 +10,7 @@ for each:
   range: limitRanges where not pod.isBeingDeleted
   item: range.items
   resource: keys of item.min, item.max, item.maxLimitRequestRatio
-  usage: pod.usages where usage.scope = item.type
+  usage: '(if item.type = "Container" then pod.containerUsages else pod.usages) where usage.scope = item.type'
 let:
   request: usage.requests[resource]
   limit: usage.limits[resource]
@@ -170,14 +170,17 @@ rules:
     - "memory max limit to request ratio per Container is 9223372036854775, but provided ratio is 9223372036854776.000000"
 
 define:
-  usages:
-    about: >-
-      What LimitRanger checks - every container and init container by itself, and the Pod with its totals (without
-      overhead).
+  containerUsages:
+    about: Every container and init container by itself. Unlike `usages`, this needs no totals.
     given: {pod: Pod}
     is: >-
-      (list of Usage(scope: "Container", name: container.name, title: container.title, requests: container.requests, limits: container.limits,
+      list of Usage(scope: "Container", name: container.name, title: container.title, requests: container.requests, limits: container.limits,
       requestsField: container.path + ".resources.requests", limitsField: container.path + ".resources.limits")
-      for container in pod.allContainers)
+      for container in pod.allContainers
+  usages:
+    about: What LimitRanger checks - the containers, and the Pod with its totals (without overhead).
+    given: {pod: Pod}
+    is: >-
+      pod.containerUsages
       + [Usage(scope: "Pod", name: pod.name, title: "the pod", requests: pod.limitRangerRequests, limits: pod.limitRangerLimits,
       requestsField: "the sum of requests", limitsField: "the sum of limits")]

@@ -23,7 +23,7 @@ _EXPLANATION: Final = {
 
 def name_objects(response: pb.EvaluateResponse, inputs: Mapping[str, Any]) -> None:
     """Add to each finding the name of the object that it is about."""
-    objects: dict[str, pb.ObjectReference] = {}
+    objects: dict[str, ObjectName] = {}
     findings = response.verdict.findings[:]  # a slice is faster to loop over
     for answer in response.answers[:]:
         findings += answer.verdict.findings
@@ -31,9 +31,9 @@ def name_objects(response: pb.EvaluateResponse, inputs: Mapping[str, Any]) -> No
         findings += outcome.findings
     for finding in findings:
         if (root := finding.root) not in objects:
-            kind, namespace, name = _object(root, inputs)
-            objects[root] = pb.ObjectReference(kind=kind, namespace=namespace, name=name)
-        finding.object.CopyFrom(objects[root])
+            objects[root] = _object(root, inputs)
+        named = finding.object
+        named.kind, named.namespace, named.name = objects[root]
 
 
 def add_changes(findings: Sequence[pb.Finding], fix: Fix) -> None:
