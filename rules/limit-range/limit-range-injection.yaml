@@ -51,6 +51,9 @@ rules:
   - about: a default limit can be below an existing request; validation reports it later
     given: {container: {requests: {cpu: 350m}}, limitRange: {default: {cpu: 300m}}}
     fills: {container.limits.cpu: 300m}
+  - about: a field that Kubernetes does not know plays no part
+    given: {container: {}, pod.spec.containers.0.podlaw: {requests: {memory: 1Gi}}, limitRange: {default: {memory: 512Mi}}}
+    fills: {container.limits.memory: 512Mi}
   - about: a default limit alone
     question: injection
     given: {container: {}, limitRange: {default: {memory: 512Mi}}}

@@ -125,6 +125,14 @@ rules:
     concludes:
       quotaNeeds:
       - {quota: "", resource: persistentvolumeclaims, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1, raiseTo: 1}
+  - about: the claim of an ephemeral volume has no number, and is created beside one with a similar name
+    given:
+      object: {kind: StatefulSet}
+      template: {copies: 1, object: {kind: PersistentVolumeClaim, metadata: {name: web-0-scratch}}, quotaUsage: {}}
+      second: {kind: PersistentVolumeClaim, metadata: {name: web-0-0}}
+    concludes:
+      quotaNeeds:
+      - {quota: "", resource: persistentvolumeclaims, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1, raiseTo: 1}
   - given: {object: {kind: PersistentVolumeClaim}}
     silent: true
 
@@ -509,11 +517,12 @@ define:
     given: {template: Template, copies: int64}
     is: >-
       multipliedBy(template.usage, copies - (count of claim in numberedClaims where claim.stem = stemOf(template.name)
-      and claim.ordinal >= template.ordinal and claim.ordinal - template.ordinal < copies and template.kind = "PersistentVolumeClaim"))
+      and template.ordinal is present and claim.ordinal >= template.ordinal and claim.ordinal - template.ordinal < copies
+      and template.kind = "PersistentVolumeClaim"))
   ordinal:
-    about: The number in the name of the first claim of a StatefulSet, which is its ordinals.start.
+    about: The number in the name of the first claim of a StatefulSet, which is its ordinals.start. Absent for other names.
     given: {template: Template}
-    is: value(quantity(lastPart(template.name))) otherwise 0
+    is: value(quantity(lastPart(template.name)))
   replicasUsage:
     about: What all Pods of a workload need, with their claims.
     given: {object: Object}

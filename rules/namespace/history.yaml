@@ -117,6 +117,33 @@ rules:
     - >-
       it keeps up to 1 finished Job, so later runs will not start: they need 2 count/jobs.batch, but ResourceQuota q allows 1.
       Raise count/jobs.batch of quota q to 2, or lower successfulJobsHistoryLimit and failedJobsHistoryLimit
+  - about: a fraction of a second is dropped
+    given:
+      hard: {count/jobs.batch: 1}
+      object: {kind: CronJob}
+      template: {}
+      spec: {schedule: "@every 1999999999ns", jobTemplate: {spec: {ttlSecondsAfterFinished: 1}}}
+    warns:
+    - >-
+      it keeps up to 1 finished Job, so later runs will not start: they need 2 count/jobs.batch, but ResourceQuota q allows 1.
+      Raise count/jobs.batch of quota q to 2, or lower successfulJobsHistoryLimit and failedJobsHistoryLimit
+  - about: steps begin at 0, so the runs at minutes 59 and 0 are a minute apart
+    given:
+      hard: {count/jobs.batch: 1}
+      object: {kind: CronJob}
+      template: {}
+      spec: {schedule: "*/59 * * * *", jobTemplate: {spec: {ttlSecondsAfterFinished: 60}}}
+    warns:
+    - >-
+      it keeps up to 1 finished Job, so later runs will not start: they need 2 count/jobs.batch, but ResourceQuota q allows 1.
+      Raise count/jobs.batch of quota q to 2, or lower successfulJobsHistoryLimit and failedJobsHistoryLimit
+  - about: the Job is gone a second before the next day's run
+    given:
+      hard: {count/jobs.batch: 1}
+      object: {kind: CronJob}
+      template: {}
+      spec: {schedule: "@daily", jobTemplate: {spec: {ttlSecondsAfterFinished: 86399}}}
+    silent: true
 
 - name: finished Pods
   source: core.PodUsageFunc
@@ -165,7 +192,7 @@ define:
     given: {number: int64, part: text}
     is: >-
       any range in [upTo(part + "/", "/")] where any least in [wholeNumber(upTo(range + "-", "-")) otherwise 0]
-      where number >= least and ((number - least) mod (wholeNumber(after(part, "/")) otherwise 1) otherwise 0) = 0
+      where number >= least and ((number - least) mod wholeNumber(after(part, "/")) otherwise 0) = 0
       and number <= (wholeNumber(after(range, "-")) otherwise (if matches(part, "[0-9]+") then least else number))
   timesOf:
     about: The minutes or hours that a field of a schedule names.

@@ -43,6 +43,12 @@ rules:
     - >-
       Linkerd will add a container that was not checked, and the pod-level resources may have no room for it. `podlaw why --dry-run`
       asks the cluster
+  - about: pod-level requests must cover those of all containers
+    given: {template: {quotaUsage: {}}, podMetadata: {annotations: {linkerd.io/inject: enabled}}, podSpec: {resources: {requests: {cpu: 1}}}}
+    warns:
+    - >-
+      Linkerd will add a container that was not checked, and the pod-level resources may have no room for it. `podlaw why --dry-run`
+      asks the cluster
   - given: {template: {quotaUsage: {}}, podMetadata: {annotations: {dapr.io/enabled: "true"}}, autoscaler: {}}
     warns:
     - >-

@@ -145,6 +145,20 @@ rules:
               resourcePolicy: {containerPolicies: [{containerName: app, controlledValues: RequestsOnly}]}
     warns:
     - VerticalPodAutoscaler second can raise requests.cpu beyond this quota, which then rejects the new Pods. Give it a maxAllowed that fits
+  - about: the replicas at rest count, not the maximum of a HorizontalPodAutoscaler
+    given:
+      hard: {cpu: 4}
+      template: {copies: 2, quotaUsage: {}}
+      podSpec: {containers: [{name: app}]}
+      autoscaler: {maxReplicas: 3}
+      third:
+        kind: VerticalPodAutoscaler
+        byKind:
+          VerticalPodAutoscaler:
+            spec:
+              targetRef: {kind: Deployment, name: web}
+              resourcePolicy: {containerPolicies: [{containerName: app, maxAllowed: {cpu: 2}}]}
+    silent: true
   - about: an irregular plural
     given: {hard: {count/redis.example.com: 1}, object: {apiVersion: example.com/v1, kind: Redis}}
     warns: ["its limit on count/redis.example.com was not checked: podlaw cannot count what Redis web adds to it"]

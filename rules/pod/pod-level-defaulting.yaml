@@ -34,6 +34,11 @@ rules:
     fills: {podLevel.limits.hugepages-2Mi: 128Mi}
   - given: {container: {limits: {hugepages-2Mi: 64Mi, cpu: 1}}, podLevel: {limits: {hugepages-2Mi: 128Mi, cpu: 1}}}
     silent: true
+  - about: a field that Kubernetes does not know plays no part
+    given:
+      container: {limits: {hugepages-2Mi: 64Mi, cpu: 1}}
+      podLevel: {limits: {cpu: 1}, podlaw: {requests: {hugepages-2Mi: 2Mi}}}
+    fills: {podLevel.limits.hugepages-2Mi: 64Mi}
 
 - name: pod-level request from the containers
   source: v1.defaultPodRequests

@@ -27,6 +27,11 @@ rules:
     kubernetes: "1.36"
     given: {container: {limits: {cpu: 1}}, podLevel: {limits: {cpu: 1}}, limitRange: {default: {hugepages-2Mi: 2Mi}}}
     silent: true
+  - about: a field that Kubernetes does not know plays no part
+    given:
+      container: {limits: {hugepages-2Mi: 64Mi, cpu: 1}}
+      podLevel: {limits: {cpu: 1}, podlaw: {requests: {hugepages-2Mi: 2Mi}}}
+    fills: {podLevel.limits.hugepages-2Mi: 64Mi}
 
 - name: prepared request from the containers
   source: pod.defaultPodLevelRequests
@@ -78,6 +83,9 @@ rules:
     fills: {podLevel.limits.cpu: 2}
   - given: {container: {limits: {cpu: 1}}, podLevel: {requests: {cpu: 3}}}
     fills: {podLevel.limits.cpu: 3}
+  - about: a field that Kubernetes does not know plays no part
+    given: {container: {limits: {cpu: 2}}, podLevel: {requests: {cpu: 1}, podlaw: {requests: {cpu: 1}}}}
+    fills: {podLevel.limits.cpu: 2}
   - about: one container without the limit is enough
     given: {container: {limits: {cpu: 1}}, sidecar: {}, podLevel: {requests: {cpu: 3}}}
     silent: true

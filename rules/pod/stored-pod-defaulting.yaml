@@ -39,6 +39,12 @@ rules:
     kubernetes: "1.37"
     given: {container: {}, oldContainer: {limits: {hugepages-2Mi: 64Mi, cpu: 1}}, oldPodLevel: {limits: {cpu: 1}}}
     silent: true
+  - about: a field that Kubernetes does not know plays no part
+    given:
+      container: {}
+      oldContainer: {limits: {hugepages-2Mi: 64Mi, cpu: 1}}
+      oldPodLevel: {limits: {cpu: 1}, podlaw: {requests: {hugepages-2Mi: 2Mi}}}
+    fills: {oldPodLevel.limits.hugepages-2Mi: 64Mi}
 
 - name: stored pod-level request from the containers
   source: v1.defaultPodRequests

@@ -41,6 +41,11 @@ rules:
     silent: true
   - given: {other: {limits: {memory: 4Mi}}, otherPodLevel: {requests: {cpu: 1}}}
     silent: true
+  - about: a field that Kubernetes does not know plays no part
+    given:
+      other: {limits: {hugepages-2Mi: 64Mi, cpu: 1}}
+      otherPodLevel: {limits: {cpu: 1}, podlaw: {requests: {hugepages-2Mi: 2Mi}}}
+    fills: {otherPodLevel.limits.hugepages-2Mi: 64Mi}
   - about: the limits count, not the requests
     given: {other: {requests: {hugepages-2Mi: 2Mi}, limits: {hugepages-2Mi: 4Mi}}, otherPodLevel: {requests: {cpu: 1}}}
     fills: {otherPodLevel.limits.hugepages-2Mi: 4Mi}
@@ -135,6 +140,9 @@ rules:
   - {kubernetes: "1.36", given: {other: {limits: {cpu: 1}}, otherPodLevel: {requests: {cpu: 2}}}, silent: true}
   - given: {other: {limits: {cpu: 1}}, nodePods.0.spec.containers.1: {resources: {requests: {cpu: 1}}}, otherPodLevel: {requests: {cpu: 2}}}
     silent: true
+  - about: a field that Kubernetes does not know plays no part
+    given: {other: {limits: {cpu: 1}}, otherPodLevel: {requests: {cpu: 2}, podlaw: {requests: {cpu: 1}}}}
+    fills: {otherPodLevel.limits.cpu: 2}
 
 define:
   sumOfRequests:

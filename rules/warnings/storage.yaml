@@ -112,6 +112,22 @@ rules:
     - >-
       spec.volumes[0] can hold 100Mi in memory, but its files count against the memory limit of init container proxy,
       which is killed at 100Mi. Raise that limit, or lower the sizeLimit; if the container only reads, mount the volume readOnly
+  - about: the limit kills, not the request
+    given:
+      container: {requests: {memory: 16Mi}, limits: {memory: 32Mi}}
+      pod.spec.containers.0.volumeMounts: [{name: scratch}]
+      volume: {emptyDir: {medium: Memory, sizeLimit: 31Mi}}
+    silent: true
+  - about: without a limit of its own, a container has that of the Pod
+    given:
+      container: {requests: {memory: 16Mi}}
+      podLevel: {limits: {memory: 32Mi}}
+      pod.spec.containers.0.volumeMounts: [{name: scratch}]
+      volume: {emptyDir: {medium: Memory, sizeLimit: 1Gi}}
+    warns:
+    - >-
+      spec.volumes[0] can hold 1Gi in memory, but its files count against the memory limit of container app,
+      which is killed at 32Mi. Raise that limit, or lower the sizeLimit
   - about: a limit of 0 is none
     given:
       container: {limits: {memory: 0}}
@@ -165,6 +181,9 @@ rules:
     - >-
       spec.volumes[0] gets the pod evicted when it is full: the kernel rounds its sizeLimit of 1 up to whole pages,
       so it can hold more than that. Use a multiple of 4Ki, such as 1Mi
+  - about: a negative size is invalid, so nothing is evicted
+    given: {container: {}, volume: {emptyDir: {medium: Memory, sizeLimit: -500m}}}
+    silent: true
   - {given: {container: {}, volume: {emptyDir: {medium: Memory, sizeLimit: 4Ki}}}, silent: true}
   - {given: {container: {}, volume: {emptyDir: {medium: Memory}}}, silent: true}
   - {given: {container: {}, volume: {emptyDir: {sizeLimit: 5M}}}, silent: true}
