@@ -145,6 +145,7 @@ NAMES = {
     "cli.commands.evaluate:exit_status": "podlaw.cli.evaluation:exit_status",
     "cli.commands.upgrade:Change": "podlaw.cli.commands.upgrade:ShownDifference",
     "cli.formats:SARIF": "podlaw.cli.output.sarif:SCHEMA",
+    "cli.junit:Tested": "_podlaw_retired.junit:Tested",
     "cli.nodes.text:overview_text": "_podlaw_retired.node_text:overview_text",
     "cli.serve_options:add": "podlaw.cli.commands.serve_arguments:add_arguments",
     "cli.serve_options:add_ui": "podlaw.cli.commands.ui_arguments:add_arguments",

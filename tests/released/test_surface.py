@@ -169,3 +169,13 @@ def test_the_json_keys_of_44580e0(podlaw, tmp_path):
         "cpu max limit to request ratio per Container is 4, but provided ratio is 9.000000"
     ]
     assert verdict["unreported"] == verdict["warnings"] == []
+
+
+def test_a_junit_entry_with_its_place_as_text():
+    program = """
+from cli import junit
+print(junit.text([junit.Tested("a", "s", "a.yaml:7:2", "wrong"), junit.Tested("b", "s", "b.yaml")]))
+"""
+    report = python("-c", program)
+    assert 'file="a.yaml" line="7"><failure message="wrong"' in report
+    assert 'file="b.yaml" />' in report

@@ -72,9 +72,14 @@ def exclusive(before: Iterable[_Item], after: Iterable[_Item]) -> tuple[list[_It
     return [item for item in old if item not in common], [item for item in new if item not in common]
 
 
+def by_stage(stage: str, code: int) -> str:
+    """Return the words for what rejects a request, such as ``by validation (422)``."""
+    return f"by {stage} ({code})"
+
+
 def statements(verdict: Verdict) -> Iterator[Statement]:
     """Yield everything that is compared."""
-    outcome = "admitted" if verdict.allowed else f"refused by {verdict.stage} ({verdict.code})"
+    outcome = "admitted" if verdict.allowed else f"refused {by_stage(verdict.stage, verdict.code)}"
     yield Statement("outcome", "outcome", outcome)
     yield from rejections((_message(finding), finding.rule) for finding in verdict.refusals)
     for finding in verdict.warnings:

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TypeGuard
 
-from podlaw.analysis.comparison import Statement, differing, differing_rules, statements
+from podlaw.analysis.comparison import Statement, by_stage, differing, differing_rules, statements
 from podlaw.engine.errors import EvaluationFault, RequestError, UnsupportedRequest
 from podlaw.engine.policy import Policy
 from podlaw.engine.verdict import Finding, Request, Verdict
@@ -28,6 +28,8 @@ class PolicyResult:
     """What is compared, each with its text; "" for the outcome."""
     lists: Mapping[str, Sequence[str]] = field(default_factory=dict, compare=False)
     """The conclusions that are lists of names, such as a ranking."""
+    rejected_by: str = field(default="", compare=False)
+    """The stage and the status code of a rejection."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,7 +59,8 @@ def answer(policy: Policy, request: Request) -> PolicyResult:
     findings = frozenset(one.name for one in (*verdict.refusals, *verdict.warnings))
     shown = _shown(verdict)
     lists = {name: list(value) for name, value in verdict.conclusions.items() if _is_list_of_names(value)}
-    return PolicyResult(ADMITTED if verdict.allowed else REJECTED, tuple(_texts(shown)), findings, shown, lists)
+    outcome, by = (ADMITTED, "") if verdict.allowed else (REJECTED, by_stage(verdict.stage, verdict.code))
+    return PolicyResult(outcome, tuple(_texts(shown)), findings, shown, lists, by)
 
 
 def _is_list_of_names(value: object) -> TypeGuard[list[str]]:
@@ -77,11 +80,15 @@ def difference(old: Policy, new: Policy, request: Request, answers: tuple[Policy
     lost, added = differing(before.statements, after.statements, by_rule=True)
     only = [{key: side.statements[key] for key in keys} for side, keys in ((before, lost), (after, added))]
     if set(_texts(only[0])) == set(_texts(only[1])):  # the short texts hide a stage, a status code or a type of error
-        only = [{key: key.text.removeprefix("refused ") for key in side} for side in only]
+        only = [{key: _long_text(key, side) for key in own} for side, own in zip(answers, only, strict=True)]
     orders = Difference(before, after, ()).reordered
     only = [dict(sorted(side.items(), key=lambda pair: pair[0].name not in orders)) for side in only]
     before, after = (replace(side, texts=tuple(_texts(own))) for side, own in zip(answers, only, strict=True))
     return Difference(before, after, _rules(old, new, request))
+
+
+def _long_text(statement: Statement, result: PolicyResult) -> str:
+    return result.rejected_by if statement.kind == "outcome" and result.rejected_by else statement.text
 
 
 def noticeable(verdict: Verdict) -> Iterator[tuple[str, str]]:

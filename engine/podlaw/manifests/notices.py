@@ -1,10 +1,10 @@
 """What reading or rendering has to say about the input, apart from errors."""
 
-from dataclasses import dataclass
-from typing import Final
+from dataclasses import asdict, dataclass, field
+from typing import Any, Final
 
 NOT_RENDERED: Final = "unit/not-rendered"
-"""The name of a notice about a chart or kustomization; the message of the program follows its text in brackets."""
+"""The name of a notice about a chart or kustomization that could not be rendered."""
 UNUSED_LIMITS: Final = "unit/not-deployed"
 """The name of a notice about a LimitRange or ResourceQuota that nothing deploys."""
 
@@ -24,6 +24,14 @@ class Notice:
     column: int = 0
     name: str = ""
     unit: str = ""
+    kind: str = field(default="", compare=False)
+    """For an object that is left out because of its variables, its kind."""
+    reason: str = field(default="", compare=False)
+    """For a unit that is not rendered, the text without the message of the program."""
+
+    def data(self) -> dict[str, Any]:
+        """Return the notice as JSON and YAML output have it."""
+        return {name: value for name, value in asdict(self).items() if name not in ("kind", "reason")}
 
     @property
     def place(self) -> str:

@@ -1,7 +1,7 @@
 """What people must know before they apply a fix: its risks, an alternative, and the quota that it needs."""
 
 from collections.abc import Iterable, Sequence
-from typing import Final
+from typing import Final, NamedTuple
 
 from podlaw.analysis.fixes import Fix
 from podlaw.v1 import policy_pb2 as pb
@@ -12,6 +12,17 @@ RISK: Final = "risk"
 _CAUSE: Final = "houseValues"
 _ALTERNATIVE: Final = "alternative"
 """The keys of the notes in ``Explanation.more``."""
+
+
+class Advice(NamedTuple):
+    """One line of advice; ``is_fix`` says that it is the harmless change."""
+
+    label: str
+    text: str
+    is_fix: bool = False
+
+    def __str__(self) -> str:
+        return f"{self.label}: {self.text}"
 
 
 def add_notes(finding: pb.Finding, fix: Fix) -> None:
@@ -39,18 +50,23 @@ def is_risky(findings: Iterable[pb.Finding]) -> bool:
 
 
 def fix_lines(changes: str, findings: Iterable[pb.Finding]) -> list[str]:
-    """Return the advice as it is shown, given the text of the changes. A cut is never called the fix."""
+    """Return the advice as it is shown, given the text of the changes."""
+    return list(map(str, fix_advice(changes, findings)))
+
+
+def fix_advice(changes: str, findings: Iterable[pb.Finding]) -> list[Advice]:
+    """Return the lines of advice, given the text of the changes. A cut is never called the fix."""
     notes = {key: text for finding in findings for key, text in finding.explanation.more.items()}
     label = "Risky alternative" if _ALTERNATIVE in notes else "Risky change" if RISK in notes else "Fix"
     lines = (
-        ("Cause", notes.get(_CAUSE)),
-        ("Fix", notes.get(_ALTERNATIVE)),
-        ("Quota", notes.get(ALTERNATIVE_QUOTA_NEEDED)),
-        (label, changes),
-        ("Risk", notes.get(RISK)),
-        ("Quota", notes.get(QUOTA_NEEDED)),
+        Advice("Cause", notes.get(_CAUSE, "")),
+        Advice("Fix", notes.get(_ALTERNATIVE, ""), is_fix=True),
+        Advice("Quota", notes.get(ALTERNATIVE_QUOTA_NEEDED, "")),
+        Advice(label, changes, is_fix=_ALTERNATIVE not in notes and RISK not in notes),
+        Advice("Risk", notes.get(RISK, "")),
+        Advice("Quota", notes.get(QUOTA_NEEDED, "")),
     )
-    return [f"{label}: {text}" for label, text in lines if text]
+    return [line for line in lines if line.text]
 
 
 def own_changes(finding: pb.Finding, findings: Sequence[pb.Finding]) -> Sequence[pb.Finding]:

@@ -274,7 +274,8 @@ class Assembly:
     def _note_failure(self, job: Job, error: RenderError, documents: Documents) -> None:
         """Note that a folder is not checked. If a broken manifest is the cause, that is an error."""
         title = f"{'Kustomization' if job.parts else 'Chart'} {self._files.label(job.folder)}"
-        documents.unchecked.append(Notice(title, str(error), self._files.label(job.file), name=NOT_RENDERED))
+        label = self._files.label(job.file)
+        documents.unchecked.append(Notice(title, str(error), label, name=NOT_RENDERED, reason=error.reason))
         documents.state.add_gap(LIMIT_RANGE, f"{title} is not rendered, and may contain limits")
         files = [file for part in job.parts for file in part.resources] if error.detail else []
         broken = (file for file in files if self._files.data(file) and not self._files.documents(file))

@@ -5,7 +5,7 @@ from typing import Final
 
 from podlaw.manifests.subjects import CLAIM, POD, Subject
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.webhook.messages import MAX_DENIAL, AdmissionResponse
+from podlaw.webhook.messages import MAX_DENIAL, AdmissionResponse, Heading
 
 _MAX_LINE: Final = 120
 """How long a warning should be at most, as Kubernetes recommends."""
@@ -52,7 +52,7 @@ def _lines(texts: Iterable[Text]) -> Iterator[str]:
         groups.setdefault(heading, []).append(text)
     for heading, group in groups.items():
         lines = [f"{heading}: {text}" for text in group]
-        yield from lines if max(map(len, lines)) <= _MAX_LINE else (f"{heading}:", *group)
+        yield from lines if max(map(len, lines)) <= _MAX_LINE else (Heading(f"{heading}:"), *group)
 
 
 def _denial(texts: tuple[str, ...]) -> str:

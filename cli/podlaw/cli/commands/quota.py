@@ -48,7 +48,7 @@ def run(options: argparse.Namespace) -> int:
         sys.stdout.writelines(f"# {printable(remark)}\n" for remark in remarks)
         sys.stdout.write("---\n".join(_manifests(namespaces)))
     elif options.output == "json":
-        data = {"namespaces": list(map(asdict, namespaces)), "caveats": list(map(asdict, notices))}
+        data = {"namespaces": list(map(asdict, namespaces)), "caveats": [notice.data() for notice in notices]}
         sys.stdout.write(printable_json(json.dumps(data, indent=2, default=str)) + "\n")
     else:
         sys.stdout.write("".join(f"{line}\n" for line in _lines(namespaces, notices, Style.of(sys.stdout))))

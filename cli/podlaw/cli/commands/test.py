@@ -10,7 +10,6 @@ from podlaw.authoring.observer import Observer
 from podlaw.authoring.policy_tests import TestResult, run_tests
 from podlaw.cli.output import junit
 from podlaw.cli.output.frames import framed
-from podlaw.cli.output.junit import Tested
 from podlaw.cli.output.text import printable, write_errors
 from podlaw.cli.rules_folder import rules_folder
 from podlaw.conformance.accounting import ask_all
@@ -80,11 +79,11 @@ def _covered(covered: Coverage) -> Iterator[str]:
     yield f"tried: {summary}; {covered.percent:.1f} %"
 
 
-def _junit(results: list[TestResult], examples: list[Problem]) -> Iterator[Tested]:
+def _junit(results: list[TestResult], examples: list[Problem]) -> Iterator[junit.Entry]:
     """Yield the entries of a JUnit report: each test, and each example that does not hold."""
     for result in results:
-        place = f"{result.file}:{result.line}"
-        yield Tested(f"{result.name} on {result.kubernetes}", result.suite, place, result.failure, place)
+        name, place = f"{result.name} on {result.kubernetes}", f"{result.file}:{result.line}"
+        yield junit.Entry(name, result.suite, file=result.file, line=result.line, failure=result.failure, text=place)
     for problem in examples:
-        place = f"{problem.file}:{problem.line}"
-        yield Tested(place, "examples of rules", place, problem.message, str(problem))
+        name, suite = f"{problem.file}:{problem.line}", "examples of rules"
+        yield junit.Entry(name, suite, file=problem.file, line=problem.line, failure=problem.message, text=str(problem))

@@ -11,6 +11,7 @@ from podlaw.v1 import policy_pb2 as pb
 
 _USERS: Final = 3
 _PARTS: Final = 2
+_OUTCOME: Final = "outcome"
 _PLACES: Final = 4
 _EVICTIONS: Final = 4
 _EARLIER: Final = 2
@@ -62,7 +63,7 @@ class Causes:
             return
         shown = self._order[:_PLACES]
         heading = "Order of eviction, if it runs short" if self._is_plenty else "Order of eviction"
-        rows = [(heading, "uses", "request", "priority", "outcome"), *map(self._row, shown)]
+        rows = [(heading, "uses", "request", "priority", _OUTCOME), *map(self._row, shown)]
         yield from self._columns([row[:-1] if self._is_plenty else row for row in rows])
         if len(shown) < len(self._order):
             yield f"  and {len(self._order) - len(shown)} more; --signal {signal} explains each place"
@@ -128,7 +129,7 @@ class Causes:
         for name, *cells in places:
             yield name
             yield "     " + ", ".join(
-                f"{title} {cell}".removeprefix("outcome ") for title, cell in zip(titles, cells, strict=True)
+                cell if title == _OUTCOME else f"{title} {cell}" for title, cell in zip(titles, cells, strict=True)
             )
 
     def _row(self, place: Place) -> tuple[str, ...]:

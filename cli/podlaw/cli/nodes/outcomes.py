@@ -33,9 +33,14 @@ class Place:
     is_tied: bool
 
     @property
-    def label(self) -> str:
+    def cell(self) -> str:
         """The number, marked if other Pods share it."""
-        return f"{self.number}{'=' if self.is_tied else '.'}"
+        return f"{self.number}{'=' if self.is_tied else ''}"
+
+    @property
+    def label(self) -> str:
+        """The same before a name in a list."""
+        return self.cell if self.is_tied else f"{self.cell}."
 
 
 def order_of(pods: Sequence[pb.PodOnNode], signal: str) -> list[Place]:

@@ -2,7 +2,6 @@
 
 import json
 from collections.abc import Sequence
-from dataclasses import asdict
 from typing import Any, Final
 
 import yaml
@@ -70,8 +69,8 @@ def answers_data(found: Sequence[Answer], documents: Documents, more: Sequence[d
         "notes": list(documents.notes),
         "errors": list(map(str, documents.errors)),
         "outcome": overall_outcome(found, documents).value,
-        "notChecked": list(map(asdict, documents.unchecked)),
-        "warnings": list(map(asdict, input_warnings(documents))),
+        "notChecked": [notice.data() for notice in documents.unchecked],
+        "warnings": [notice.data() for notice in input_warnings(documents)],
     }
 
 

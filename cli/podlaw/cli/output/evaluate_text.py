@@ -25,7 +25,7 @@ from podlaw.manifests.documents import Documents
 from podlaw.manifests.names import counted, listed
 from podlaw.manifests.notices import NOT_RENDERED
 from podlaw.manifests.subjects import LIMITING, POD, container_names
-from podlaw.messages.fix_notes import fix_lines
+from podlaw.messages.fix_notes import Advice, fix_advice
 from podlaw.v1 import policy_pb2 as pb
 
 MAX_WARNED: Final = 10
@@ -161,9 +161,9 @@ def _brief(group: Sequence[Answer], style: Style) -> Iterator[str]:
     first, *others = dict.fromkeys(line for member in group for line in lines_of(member)) or [answer.subject.place]
     yield style.heading("refused", answer.title + and_more(len(group) - 1), first)
     yield from _cause_lines(answer, style, 0)
-    fixes = fix_lines(fix_text(answer, answer.findings), answer.findings)
-    for line in fixes[:1] if any(finding.alternative_steps for finding in answer.findings) else fixes:
-        yield from style.paragraph(line, 2, 5 if line.startswith("Fix") else 2)
+    fixes = fix_advice(fix_text(answer, answer.findings), answer.findings)
+    has_steps = any(finding.alternative_steps for finding in answer.findings)
+    yield from _advice_lines(fixes[:1] if has_steps else fixes, style)
     if len({lines_of(member) for member in group}) > 1:
         yield f"  The same in {counted(len({*others} - {*lines_of(answer)}), 'more line')}"
     yield ""
@@ -257,11 +257,15 @@ def _details(finding: pb.Finding, style: Style) -> Iterator[str]:
 
 def _fix(answer: Answer, style: Style) -> Iterator[str]:
     """Yield the changes that make an object admitted, or why there are none."""
-    for line in fix_lines(fix_text(answer, answer.findings), answer.findings):
-        yield from style.paragraph(line, 2, 5 if line.startswith("Fix") else 2)
+    yield from _advice_lines(fix_advice(fix_text(answer, answer.findings), answer.findings), style)
     for finding in answer.findings:
         if finding.no_fix and finding.no_fix != finding.summary:
             yield from style.paragraph(f"No request or limit can satisfy both: {finding.no_fix}", 2)
+
+
+def _advice_lines(advice: Iterable[Advice], style: Style) -> Iterator[str]:
+    for line in advice:
+        yield from style.paragraph(str(line), 2, 5 if line.is_fix else 2)
 
 
 def fix_text(answer: Answer, findings: Iterable[pb.Finding]) -> str:

@@ -66,25 +66,25 @@ def junit_report(answers: Sequence[Answer], _: Documents, *, is_strict: bool = F
         for result in input_results(documents)
     ]
     if notes := "\n".join(documents.notes):
-        tests.append(junit.Tested("notes", "podlaw", "", output=notes))
+        tests.append(junit.Entry("notes", "podlaw", output=notes))
     return junit.text(tests)
 
 
-def _test(name: str, about: Subject | Notice, own: Sequence[Result], *, is_strict: bool) -> junit.Tested:
+def _test(name: str, about: Subject | Notice, own: Sequence[Result], *, is_strict: bool) -> junit.Entry:
     def messages(*levels: Level) -> list[str]:
         return [result.message for result in own if result.level in levels]
 
     failures = messages(Level.REJECTION, *((Level.WARNING, Level.NOT_CHECKED) if is_strict else ()))
-    return junit.Tested(
+    return junit.Entry(
         name,
         about.file or about.place or "podlaw",
-        about.place,
+        file=about.file or about.place,
+        line=about.line,
         failure="; ".join(failures),
         text="\n".join(failures),
         error="; ".join(result.notice.text for result in own if result.level is Level.ERROR),
         skipped="" if failures else "; ".join(messages(Level.NOT_CHECKED)),
         output="\n".join(messages(Level.WARNING)),
-        position=(about.file or about.place, about.line),
     )
 
 

@@ -1,8 +1,7 @@
 """JUnit reports, as CI systems show them."""
 
-import re
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import KW_ONLY, dataclass
 from pathlib import Path
 from xml.etree import ElementTree
 
@@ -10,22 +9,22 @@ from podlaw.cli.output.text import printable, printable_lines
 
 
 @dataclass(frozen=True, slots=True)
-class Tested:
+class Entry:
     """One test of a report: its name, suite and place; the message and text of its failure, if it failed.
 
-    ``error`` says why there is no result, and ``skipped`` why the test was not run.
+    ``line`` is 0 if unknown. ``error`` says why there is no result, and ``skipped`` why the test was not run.
     """
 
     name: str
     suite: str
-    place: str
+    _: KW_ONLY
+    file: str = ""
+    line: int = 0
     failure: str = ""
     text: str = ""
     error: str = ""
     skipped: str = ""
     output: str = ""
-    position: tuple[str, int] | None = None
-    """The file and the line; by default, ``place`` is ``file`` or ``file:line``."""
 
 
 def prepare(file: Path | None) -> None:
@@ -34,14 +33,14 @@ def prepare(file: Path | None) -> None:
         file.open("ab").close()
 
 
-def write(tests: Iterable[Tested], file: Path) -> None:
+def write(tests: Iterable[Entry], file: Path) -> None:
     """Write a report to a file."""
     file.write_text(text(tests), "utf-8")
 
 
-def text(tests: Iterable[Tested]) -> str:
+def text(tests: Iterable[Entry]) -> str:
     """Return a report with one suite per suite name; characters that XML does not allow are escaped."""
-    suites: dict[str, list[Tested]] = {}
+    suites: dict[str, list[Entry]] = {}
     for test in tests:
         suites.setdefault(test.suite, []).append(test)
     root = ElementTree.Element("testsuites", name="podlaw")
@@ -56,12 +55,11 @@ def text(tests: Iterable[Tested]) -> str:
             root, "testsuite", {"name": printable(name)} | {what: str(count) for what, count in counts.items()}
         )
         for test in own:
-            file, line = test.position or _position(test.place)
             case = ElementTree.SubElement(
-                suite, "testcase", name=printable(test.name), classname=printable(name), file=printable(file)
+                suite, "testcase", name=printable(test.name), classname=printable(name), file=printable(test.file)
             )
-            if line:
-                case.set("line", str(line))
+            if test.line:
+                case.set("line", str(test.line))
             if test.failure:
                 failure = ElementTree.SubElement(case, "failure", message=printable(test.failure))
                 failure.text = "\n".join(map(printable, test.text.splitlines()))
@@ -72,8 +70,3 @@ def text(tests: Iterable[Tested]) -> str:
             if test.output:
                 ElementTree.SubElement(case, "system-out").text = printable_lines(test.output)
     return ElementTree.tostring(root, "unicode", xml_declaration=True) + "\n"
-
-
-def _position(place: str) -> tuple[str, int]:
-    match = re.fullmatch(r"(.*?):(\d{1,9})(?::\d{1,9})?", place, re.DOTALL)
-    return (match[1], int(match[2])) if match else (place, 0)

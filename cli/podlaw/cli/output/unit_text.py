@@ -52,7 +52,7 @@ def failure_lines(documents: Documents, style: Style, detail: int, room: int | N
     is_complete = detail or len(notices) <= _MAX_FAILURES
     groups: dict[str, list[Notice]] = defaultdict(list)
     for notice in notices:
-        groups[notice.label if is_complete else notice.text.partition(" (")[0]].append(notice)
+        groups[notice.label if is_complete else notice.reason or notice.text].append(notice)
     blocks = []
     for reason, (first, *others) in groups.items():
         text = f"{first.label}{and_more(len(others))}: not checked: {first.text if is_complete else reason}"
