@@ -99,8 +99,15 @@ define:
     about: The earlier Pod on the node of which a Pod is a duplicate.
     given: {listed: Pod}
     is: >-
-      (if listed.uid is empty then absent else (first other in before(nodePods, listed) where other.uid = listed.uid))
-      otherwise (first other in before(nodePods, listed) where other.name = listed.name and areNamesakes(other, listed))
+      (if nodeRepeatsUids and listed.uid is not empty then (first other in before(nodePods, listed) where other.uid = listed.uid) else absent)
+      otherwise (if nodeRepeatsNames
+      then (first other in before(nodePods, listed) where other.name = listed.name and areNamesakes(other, listed)) else absent)
+  nodeRepeatsUids:
+    about: Whether two Pods on the node have the same UID. On most nodes, this saves a search for each Pod.
+    is: size(distinct(list of other.uid for other in nodePods)) != size(nodePods)
+  nodeRepeatsNames:
+    about: The same for names.
+    is: size(distinct(list of other.name for other in nodePods)) != size(nodePods)
   areNamesakes:
     about: Whether two unfinished Pods have the same namespace and name.
     given: {left: Pod, right: Pod}

@@ -66,17 +66,18 @@ rules:
 - name: rank by memory
   source: eviction.rankMemoryPressure
   let:
-    usage: exact(memoryOf(pod.statistics))
+    stats: pod.statistics
+    usage: exact(memoryOf(stats))
     request: amount(rankingRequest(pod, "memory"))
-    isAbove: pod.statistics is present and usage > request
-    above: if pod.statistics is present then usage - request else 0
+    isAbove: stats is present and usage > request
+    above: if stats is present then usage - request else 0
   when: resourceOf[pressure] = "memory"
   rank: >-
     Ranked(name: pod.nameOnNode, signal: pressure, pod: pod, usage: plain(usage), isAboveRequest: isAbove, excess: plain(above))
   into: ranked
   ties: rankingTies
   by:
-  - {first: pod.statistics is absent, name: unmeasured}
+  - {first: stats is absent, name: unmeasured}
   - {first: isAbove, name: aboveRequest}
   - {lowest: pod.priority, name: priority, says: "has priority {pod.priority}"}
   - {highest: above, name: excess}
@@ -119,13 +120,22 @@ rules:
       secondStatistics: {memory: {workingSetBytes: 1000}}
       signal: memory.available
     concludes: {ranking: [api, web]}
+  - about: a pod-level request is enough for that
+    given:
+      first: {spec: {containers: [{name: app, resources: {requests: {memory: 1Mi}}}]}}
+      second: {spec: {resources: {requests: {cpu: 1}}, containers: [{name: app, resources: {requests: {memory: 1Gi}}}]}}
+      statistics: {memory: {workingSetBytes: 1000}}
+      secondStatistics: {memory: {workingSetBytes: 1000}}
+      signal: memory.available
+    concludes: {ranking: [api, web]}
   - about: Pods with equal names are shown with their namespaces
     given:
       first: {metadata: {name: web, namespace: a, uid: web}, spec: {priority: 1}}
       second: {metadata: {name: web, namespace: b, uid: api}}
+      nodePods.2: {metadata: {name: db, namespace: a, uid: db}, spec: {priority: 2}}
       summary: {}
       signal: memory.available
-    concludes: {ranking: [b/web, a/web]}
+    concludes: {ranking: [b/web, a/web, db]}
   - about: a Pod without statistics comes first, whatever its priority
     given: {first: {}, second: {spec: {priority: 5}}, statistics: {memory: {workingSetBytes: 1}}, signal: memory.available}
     concludes: {ranking: [api, web]}
@@ -140,15 +150,18 @@ rules:
 
 - name: rank by processes
   source: eviction.rankPIDPressure
+  let:
+    stats: pod.statistics
+    usage: stats.processes otherwise 0
   when: resourceOf[pressure] = "pids"
   rank: >-
-    Ranked(name: pod.nameOnNode, signal: pressure, pod: pod, usage: exact(pod.statistics.processes otherwise 0), isAboveRequest: false, excess: 0)
+    Ranked(name: pod.nameOnNode, signal: pressure, pod: pod, usage: exact(usage), isAboveRequest: false, excess: 0)
   into: ranked
   ties: rankingTies
   by:
   - {lowest: pod.priority, name: priority, says: "has priority {pod.priority}"}
-  - {first: pod.statistics is absent, name: unmeasured}
-  - {highest: pod.statistics.processes otherwise 0, name: usage}
+  - {first: stats is absent, name: unmeasured}
+  - {highest: usage, name: usage}
   examples:
   - about: the Pod with more processes comes first; requests do not matter
     given:
@@ -172,17 +185,18 @@ rules:
 - name: rank by bytes on disk
   source: eviction.rankDiskPressureFunc
   let:
+    stats: pod.statistics
     usage: diskBytes(pod, pressure)
     request: amount(rankingRequest(pod, "ephemeral-storage"))
-    isAbove: pod.statistics is present and usage > request
-    above: if pod.statistics is present then usage - request else 0
+    isAbove: stats is present and usage > request
+    above: if stats is present then usage - request else 0
   when: resourceOf[pressure] = "ephemeral-storage"
   rank: >-
     Ranked(name: pod.nameOnNode, signal: pressure, pod: pod, usage: plain(usage), isAboveRequest: isAbove, excess: plain(above))
   into: ranked
   ties: rankingTies
   by:
-  - {first: pod.statistics is absent, name: unmeasured}
+  - {first: stats is absent, name: unmeasured}
   - {first: isAbove, name: aboveRequest}
   - {lowest: pod.priority, name: priority, says: "has priority {pod.priority}"}
   - {highest: above, name: excess}
@@ -260,16 +274,17 @@ rules:
     excess. Then it subtracts the storage request in bytes from the number of inodes.
   source: eviction.rankDiskPressureFunc
   let:
+    stats: pod.statistics
     usage: diskInodes(pod, pressure)
-    isAbove: pod.statistics is present and usage > amount(rankingRequest(pod, "inodes"))
-    above: 'if pod.statistics is present then plain(usage) - plain(amount(rankingRequest(pod, "ephemeral-storage"))) else 0'
+    isAbove: stats is present and usage > amount(rankingRequest(pod, "inodes"))
+    above: 'if stats is present then plain(usage) - plain(amount(rankingRequest(pod, "ephemeral-storage"))) else 0'
   when: resourceOf[pressure] = "inodes"
   rank: >-
     Ranked(name: pod.nameOnNode, signal: pressure, pod: pod, usage: plain(usage), isAboveRequest: isAbove, excess: above)
   into: ranked
   ties: rankingTies
   by:
-  - {first: pod.statistics is absent, name: unmeasured}
+  - {first: stats is absent, name: unmeasured}
   - {first: isAbove, name: aboveRequest}
   - {lowest: pod.priority, name: priority, says: "has priority {pod.priority}"}
   - {highest: above, name: excess}
@@ -334,11 +349,11 @@ define:
   countsRootfs:
     about: Whether the writable layers of containers are on the file system that runs short.
     given: {pressure: text}
-    is: '"rootfs" in measuredParts[layout, upTo(pressure, ".")]'
+    is: any part in measuredParts[layout, upTo(pressure, ".")] where part = "rootfs"
   countsVolumes:
     about: Whether logs and volumes are on the file system that runs short.
     given: {pressure: text}
-    is: '"volumes" in measuredParts[layout, upTo(pressure, ".")]'
+    is: any part in measuredParts[layout, upTo(pressure, ".")] where part = "volumes"
   layout:
     about: >-
       The layout of file systems - one for everything, a separate one for images and containers, or a separate one
@@ -397,5 +412,5 @@ define:
     about: The same without overhead.
     given: {pod: Pod}
     is: >-
-      if pod.podLevelRequests is not empty or pod.podLevelLimits is not empty then pod.podLevelRequests
-      else pod.effectiveRequests
+      if pod.resources is present and (pod.podLevelRequests is not empty or pod.podLevelLimits is not empty)
+      then pod.podLevelRequests else pod.effectiveRequests
