@@ -4,7 +4,6 @@ from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 
-from podlaw.analysis.fixes import find_fix
 from podlaw.analysis.handover import Arrival, for_question, hand_over
 from podlaw.analysis.orders import order_finding, try_orders
 from podlaw.engine import Policy, Request, RequestError
@@ -122,6 +121,8 @@ def _with_verdict(
             if has_namespace_rules(policy):
                 response.verdict.has_namespace_rules = True
         if message.advice and not verdict.allowed:
+            from podlaw.analysis.fixes import find_fix
+
             fix = find_fix(policy, request, verdict, is_cancelled)
             add_changes(findings, fix)
             if message.advice_verdicts and fix.after_changes is not None:

@@ -2,13 +2,15 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from functools import lru_cache
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
-from podlaw.analysis.fixes import Fix
 from podlaw.engine.verdict import Comparison, Finding, RuleReference
 from podlaw.manifests.names import ObjectName, object_name
 from podlaw.messages.fix_notes import add_notes
 from podlaw.v1 import policy_pb2 as pb
+
+if TYPE_CHECKING:
+    from podlaw.analysis.fixes import Fix
 
 _KINDS: Final = {
     "pod": "Pod",
@@ -36,7 +38,7 @@ def name_objects(response: pb.EvaluateResponse, inputs: Mapping[str, Any]) -> No
         named.kind, named.namespace, named.name = objects[root]
 
 
-def add_changes(findings: Sequence[pb.Finding], fix: Fix) -> None:
+def add_changes(findings: Sequence[pb.Finding], fix: "Fix") -> None:
     """Add the changes of a fix to the findings that they solve; without changes, say why there is no fix."""
     refused = [one for one in findings if one.severity == pb.SEVERITY_REFUSED]
     own = {(_holder(one.explanation.at), one.explanation.resource): one for one in reversed(refused)}

@@ -1,10 +1,12 @@
 """What people must know before they apply a fix: its risks, an alternative, and the quota that it needs."""
 
 from collections.abc import Iterable, Sequence
-from typing import Final, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 
-from podlaw.analysis.fixes import Fix
 from podlaw.v1 import policy_pb2 as pb
+
+if TYPE_CHECKING:
+    from podlaw.analysis.fixes import Fix
 
 QUOTA_NEEDED: Final = "quotaNeeded"
 ALTERNATIVE_QUOTA_NEEDED: Final = "alternativeQuotaNeeded"
@@ -25,7 +27,7 @@ class Advice(NamedTuple):
         return f"{self.label}: {self.text}"
 
 
-def add_notes(finding: pb.Finding, fix: Fix) -> None:
+def add_notes(finding: pb.Finding, fix: "Fix") -> None:
     """Add the notes on a fix to a finding."""
     notes = {
         _CAUSE: "; ".join(fix.causes),

@@ -10,7 +10,6 @@ from collections.abc import Callable, Hashable, Mapping
 from dataclasses import replace
 from typing import Any, Final
 
-from podlaw.analysis.fixes.preferences import SURROUNDINGS
 from podlaw.engine import Policy, Request
 from podlaw.engine.runtime.kept import Kept
 from podlaw.engine.runtime.relevance import Relevant, encoded
@@ -116,6 +115,8 @@ def _relevant(message: pb.EvaluateRequest, request: Request, policy: Policy) -> 
     if not wanted(settings.get("facets", ()))("object"):
         relevant = policy.relevant(request)
         if "advice" in settings:
+            from podlaw.analysis.fixes.preferences import SURROUNDINGS
+
             whole = {name: request.inputs[name] for name in SURROUNDINGS if name in request.inputs}
             relevant = relevant._replace(inputs={**relevant.inputs, **whole}, key={**relevant.key, **whole})
         covered = encoded((settings, relevant.key))

@@ -58,8 +58,9 @@ def listing(folder: Path) -> Listing:
             for link in filter(Path.is_symlink, (Path(parent, name) for name in folders)):
                 (found.unfollowed if top.is_relative_to(link.resolve()) else waiting).append(link)
             for path in (Path(parent, name) for name in names if not name.startswith(("._", ".#"))):
-                is_dead = not os.path.exists(path)  # noqa: PTH110 - Path.exists raises without permission
-                if path.name.lower().endswith(_SUFFIXES) and (is_dead or path.is_file()):
+                is_file = os.path.isfile(path)  # noqa: PTH113 - Path raises without permission
+                is_dead = not (is_file or os.path.exists(path))  # noqa: PTH110 - the same
+                if path.name.lower().endswith(_SUFFIXES) and (is_dead or is_file):
                     found.files.append(path)
                 elif is_dead:
                     found.unfollowed.append(path)
@@ -98,8 +99,10 @@ def is_unrelated_yml(path: str, data: bytes) -> bool:
 
     The first release read only `.yaml`, so its folders can have any `.yml` file. One key of a rule file is not enough.
     """
+    if not path.lower().endswith(".yml"):
+        return False
     keys = set(_TOP_KEY.findall(data))
-    if not path.lower().endswith(".yml") or b"ruleset" in keys or not data.strip() or b"<<<<<<<" in data:
+    if b"ruleset" in keys or not data.strip() or b"<<<<<<<" in data:
         return False
     if path.rpartition("/")[2] in _FIXED_NAMES:
         return not re.search(rb"""\b(?:stages|extends|facts|kinds)["']?:""", data)
