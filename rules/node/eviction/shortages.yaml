@@ -122,7 +122,9 @@ rules:
       then Consumer(name: if isComplete then "outside Pods" else "outside Pods, or in unknown Pods", pod: absent, isNeeded: absent, usage: outside,
       parts: list of part for part in outsideParts(seen.signal) where part.usage <= outside) else absent,
       advice: if state = "none" or (places is empty and not isComplete) then []
-      else (if isOutside then ["At least half is used outside Pods. " + searchOutside[resource]] else [])
+      else (if isOutside then ["At least half is used outside Pods. " + searchOutside[resource]]
+      else if outside > inPods
+      then ["The measured Pods use less than half. Find the rest first: pass all Pods of the node and its complete summary."] else [])
       + (if victim is present and not (isEndless and isOutside and victim.isAboveRequest) then [adviceFor(victim)] else []))
   keep: each
   examples:
@@ -306,7 +308,9 @@ rules:
           Pods are evicted to free 11 bytes.
         pods: [{name: web, pod: web, usage: 1, isNeeded: true, parts: [{name: logs of app, usage: 1, parts: []}]}]
         outsidePods: {name: "outside Pods, or in unknown Pods", usage: 95, parts: []}
-        advice: ["Make web use less, or raise its ephemeral-storage request above 1 bytes: Pods within their requests go last."]
+        advice:
+        - "The measured Pods use less than half. Find the rest first: pass all Pods of the node and its complete summary."
+        - "Make web use less, or raise its ephemeral-storage request above 1 bytes: Pods within their requests go last."
   - about: a Pod that has not started hides nothing, and no request helps if all Pods go
     question: outlook
     given:
@@ -368,6 +372,22 @@ rules:
       - {signal: pid.available, signals: [pid.available], resource: pids, title: process IDs, state: evicting, available: 1, capacity: 9, threshold: 5, isAssumed: false,
          summary: "pid.available is 1 of 9, below the hard threshold of 5. Pods are evicted to free 4.", pods: [{name: web, pod: web, usage: 1, isNeeded: true, parts: []}],
          outsidePods: {name: "outside Pods, or in unknown Pods", usage: 7, parts: []},
+         advice: ["The measured Pods use less than half. Find the rest first: pass all Pods of the node and its complete summary.",
+           Make web use fewer process IDs. No request protects against this; a higher priority does.]}
+  - about: the measured Pods use half
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "5"}}
+      measured: {rlimit: {maxpid: 9, curproc: 8}}
+      first: {}
+      statistics: {process_stats: {process_count: 4}}
+      secondStatistics: {process_stats: {process_count: 4}}
+    concludes:
+      shortages:
+      - {signal: pid.available, signals: [pid.available], resource: pids, title: process IDs, state: evicting, available: 1, capacity: 9, threshold: 5, isAssumed: false,
+         summary: "pid.available is 1 of 9, below the hard threshold of 5. Pods are evicted to free 4.", pods: [{name: web, pod: web, usage: 4, isNeeded: true, parts: []}],
+         outsidePods: {name: "outside Pods, or in unknown Pods", usage: 4, parts: []},
          advice: [Make web use fewer process IDs. No request protects against this; a higher priority does.]}
   - about: the signal of the request has details without pressure
     question: outlook
