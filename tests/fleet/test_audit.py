@@ -631,3 +631,17 @@ def test_mistakes(podlaw, options, text):
 
 def test_strict_fails_if_all_workloads_are_idle(audit):
     assert of(audit([workload("Deployment", "apps", {"replicas": 0})], "--strict", status=1), "answered") == []
+
+
+def test_a_rejected_limit_range_is_not_called_a_pod(podlaw, tmp_path):
+    file = tmp_path / "objects.json"
+    file.write_text(json.dumps(limit_range(min={"memory": "2Gi"})))
+    assert "1 object would be rejected" in podlaw("audit", "-f", file).out
+
+
+def test_a_pod_is_a_pod_whatever_its_owner_is_called(podlaw, tmp_path):
+    owners = [{"kind": "LimitRangeTest", "name": "web", "controller": True}]
+    large = pod("a", metadata={"ownerReferences": owners}, resources={"limits": {"memory": "2Gi"}})
+    file = tmp_path / "objects.jsonl"
+    file.write_text(f"{json.dumps(large)}\n{json.dumps(limit_range())}\n")
+    assert "1 Pod or claim would be rejected" in podlaw("audit", "-f", file).out

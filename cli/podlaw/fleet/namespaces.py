@@ -14,7 +14,7 @@ import re2
 from podlaw.answers.local_client import LocalClient
 from podlaw.answers.pipeline import namespaces_of, single_answers
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
-from podlaw.fleet.counting import PLANNED, Fact, Tally
+from podlaw.fleet.counting import PLANNED, Fact, LimitTitle, Tally
 from podlaw.fleet.files import Part, records
 from podlaw.fleet.objects import Found, decoded, found, items
 from podlaw.fleet.question import Place, Question, Side
@@ -148,11 +148,14 @@ def _facts(documents: Documents, wanted: pb.EvaluateRequest, policy: Policy, clu
     singles, within = list(single_answers(documents, wanted, ask)), f" in {cluster}" if cluster else ""
     for answer in singles:
         if answer.refused and answer.subject.kind in LIMITING:
-            yield from _rejections(answer.refusals, answer.title + within, answer.subject.namespace + within)
+            yield from _rejections(
+                answer.refusals, LimitTitle(answer.title + within), answer.subject.namespace + within
+            )
         elif answer.subject.kind in LIMITING:
             yield from (("warning", answer.title + within, finding.summary) for finding in answer.warnings)
     for member in namespaces_of(singles, documents, ask).checked():
         title, namespace = member.subject.title + within, member.subject.namespace + within
+        title = LimitTitle(title) if member.subject.kind in LIMITING else title
         is_reported = any(singles[position].refused or singles[position].errors for position in member.positions)
         if member.gap and not is_reported:
             yield "unchecked", title, member.gap
@@ -170,4 +173,4 @@ def _rejections(findings: Iterable[pb.Finding], title: str, namespace: str) -> I
 
 def _identity(fact: Fact) -> Fact:
     """Return a fact without its text, in which amounts differ from side to side."""
-    return fact[:-1] if fact[0] == "warning" else (fact[0].removeprefix("also "), *fact[1:4])
+    return fact[:-1] if fact[0] == "warning" else ("refused" if fact[0] == "also refused" else fact[0], *fact[1:4])

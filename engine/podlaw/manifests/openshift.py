@@ -12,12 +12,13 @@ _AS_TEXT: Final = re.compile(r"\$\{(\w+)\}", re.ASCII)
 _AS_JSON: Final = re.compile(r"\$\{\{(\w+)\}\}", re.ASCII)
 _NAMESPACE: Final = ("metadata", "namespace")
 _LABELS: Final = ("metadata", "labels")
+TEMPLATE: Final = "Template"
 MAX_INSERTED: Final = 3 * 1024 * 1024
 
 
 def is_template(value: Any) -> bool:
     """Whether an object is a Template."""
-    return text_at(value, "kind") == "Template" and text_at(value, "apiVersion") in ("template.openshift.io/v1", "v1")
+    return text_at(value, "kind") == TEMPLATE and text_at(value, "apiVersion") in ("template.openshift.io/v1", "v1")
 
 
 class Templates:
