@@ -175,7 +175,7 @@ class RuleServer:
             number = min(max(problem.line, 1), len(lines)) - 1
             column = problem.column + lines[number].startswith("\ufeff")  # problems do not count a byte order mark
             start = max(0, min(column - 1, len(lines[number]) - 1))
-            end = start + token_length(lines[number], start, problem.message)
+            end = start + token_length(lines[number], start, problem.written)
             message = "\n".join(filter(None, (problem.message, problem.hint)))
             diagnostics.append(
                 types.Diagnostic(self._range(lines, number, start, end), message, severity, source="podlaw")

@@ -32,4 +32,6 @@ def status_hints(tree: PolicyTree) -> Iterator[Problem]:
         tested = {part.parts[0].written for part in parts if part.form == "test"}
         for part in parts:
             if part.form == "field" and part.written in fields.keys() - tested:
-                yield part.place.problem(f"hint: `{part.written}` is empty on creation", fields[part.written].about)
+                yield part.place.problem(
+                    f"hint: `{part.written}` is empty on creation", fields[part.written].about, written=part.written
+                )

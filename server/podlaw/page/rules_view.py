@@ -2,7 +2,6 @@
 
 import pickle
 import re
-from dataclasses import asdict
 from pathlib import Path
 from typing import Any, Final
 
@@ -64,7 +63,8 @@ class RulesView:
             except PolicyError:
                 texts = {}
             described = [
-                {**asdict(each), "source": "".join(texts.get(each.file, "").split("\n")[each.line - 1 : each.line])}
+                {key: getattr(each, key) for key in ("file", "line", "column", "message", "hint")}
+                | {"source": "".join(texts.get(each.file, "").split("\n")[each.line - 1 : each.line])}
                 for each in problems
             ]
             self._described = error, described if error else []

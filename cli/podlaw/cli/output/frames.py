@@ -12,7 +12,6 @@ _WIDTH: Final = 100
 _MAX_BYTES: Final = 2_000_000
 _MAX_MESSAGE: Final = 400
 _TOKEN: Final = re.compile(r""""(?:[^"\\]|\\.)*"|'[^']*'|[A-Za-z0-9_]+(?:\.[0-9]+)?|[<>!]=|\S""")
-_QUOTED: Final = re.compile(r"`([^`]+)`")
 
 
 def framed(problems: Iterable[Problem], places: Sequence[Path], texts: Mapping[str, str] | None = None) -> str:
@@ -30,16 +29,16 @@ def _framed(problem: Problem, files: "_Files") -> str:
     lines = [f"{problem.file}:{problem.line}:{problem.column}: {message}"]
     source = files.line(problem.file, problem.line)
     if source.strip():
-        lines += _frame(source, problem.column - 1, problem.message)
+        lines += _frame(source, problem.column - 1, problem.written)
     if problem.hint:
         lines.append(f"    {_short(problem.hint)}")
     return "".join(f"{printable(line)}\n" for line in lines)
 
 
-def _frame(source: str, at: int, message: str) -> list[str]:
+def _frame(source: str, at: int, written: str) -> list[str]:
     """Return the source line, shortened if it is long, and the carets under the token."""
     at = max(0, min(at, len(source)))
-    length = max(1, min(token_length(source, at, message), _WIDTH // 2))
+    length = max(1, min(token_length(source, at, written), _WIDTH // 2))
     start = max(0, min(at - _WIDTH // 3, len(source) - _WIDTH)) if len(source) > _WIDTH else 0
     cut = source[start : start + _WIDTH]
     before, after = "..." if start else "", "..." if start + _WIDTH < len(source) else ""
@@ -48,11 +47,10 @@ def _frame(source: str, at: int, message: str) -> list[str]:
     return [f"    {text}", f"    {' ' * offset}^{'~' * (length - 1)}"]
 
 
-def token_length(source: str, at: int, message: str) -> int:
-    """Return the length of the token: text that the message quotes, else one word, string or sign."""
-    for quoted in _QUOTED.findall(message):
-        if source.startswith(quoted, at):
-            return len(quoted)
+def token_length(source: str, at: int, written: str) -> int:
+    """Return the length of the token: ``written`` if the line has all of it there, else one word, string or sign."""
+    if written and source.startswith(written, at):
+        return len(written)
     token = _TOKEN.match(source, at)
     return len(token[0]) if token else 1
 

@@ -91,7 +91,9 @@ class CheckerBase(ABC):
         """Return the term of a condition; reject any other expression."""
         term = self.term(tree, scope)
         if term.type != BOOL:
-            raise fail(tree, f"`{tree}` is {article(term.type)}, not a condition", "compare it with something")
+            raise fail(
+                tree, f"`{tree}` is {article(term.type)}, not a condition", "compare it with something", written=tree
+            )
         return self.certain(term)
 
     def certain(self, term: Term) -> Term:
@@ -105,7 +107,7 @@ class CheckerBase(ABC):
         if term.optional and not self.unsure:
             default = "[]" if term.type.of else _DEFAULTS.get(term.type, "...")
             hint = f"test `{term.tree} is present` first, or write `{term.tree} otherwise {default}`"
-            raise fail(term.tree, f"`{term.tree}` may be absent here", hint)
+            raise fail(term.tree, f"`{term.tree}` may be absent here", hint, written=term.tree)
         return term
 
     def want(self, term: Term, wanted: Type) -> Term:
@@ -113,7 +115,12 @@ class CheckerBase(ABC):
         term = _as_map(term, wanted)
         if not fits(term.type, wanted):
             hint = conversion_hint(term, wanted)
-            raise fail(term.tree, f"`{term.tree}` is {article(term.type)}, but {article(wanted)} belongs here", hint)
+            raise fail(
+                term.tree,
+                f"`{term.tree}` is {article(term.type)}, but {article(wanted)} belongs here",
+                hint,
+                written=term.tree,
+            )
         return coerce(term, wanted) if term.type != wanted else term
 
     def alike(self, tree: Tree, left: Term, right: Term) -> tuple[Term, Term]:
@@ -129,7 +136,7 @@ class CheckerBase(ABC):
             right = replace(right, type=left.type)
         if left.type != right.type:
             message = f"`{left.tree}` is {article(left.type)}, but `{right.tree}` is {article(right.type)}"
-            raise fail(tree, message, _alike_hint(tree.word, left.type, right.type), at_name=True)
+            raise fail(tree, message, _alike_hint(tree.word, left.type, right.type), at_name=True, written=left.tree)
         return left, right
 
 
@@ -236,5 +243,5 @@ def _number(term: Term, wanted: Type) -> object:
     if wanted == EXACT:
         return exact
     if exact.denominator != 1 or not -(2**63) <= exact < 2**63:
-        raise fail(term.tree, f"`{text}` is not an int64", "write a whole number within 64 bits")
+        raise fail(term.tree, f"`{text}` is not an int64", "write a whole number within 64 bits", written=text)
     return int(exact)

@@ -8,10 +8,10 @@ from podlaw.engine.syntax.expression_tree import ExpressionError, Tree
 from podlaw.engine.syntax.types import Type
 
 
-def fail(tree: Tree, message: str, hint: str = "", at_name: bool = False) -> ExpressionError:
+def fail(tree: Tree, message: str, hint: str = "", at_name: bool = False, written: object = "") -> ExpressionError:
     """Return an error at a tree or, with ``at_name``, at its field name or operator."""
     place = tree.named if at_name and tree.named is not None else tree.place
-    return ExpressionError(place.problem(message, hint))
+    return ExpressionError(place.problem(message, hint, written))
 
 
 def article(type_: Type) -> str:

@@ -92,7 +92,7 @@ class Operators(CheckerBase):
     def _otherwise(self, tree: Tree, left: Term, right: Term) -> Term:
         left, right = self.alike(tree, left, right)
         if not left.optional and not self.again:
-            raise fail(tree.parts[0], f"`{left.tree}` is never absent here", "leave `otherwise` out")
+            raise fail(tree.parts[0], f"`{left.tree}` is never absent here", "leave `otherwise` out", written=left.tree)
         return Term("otherwise", left.type, right.optional, tree, (left, right))
 
     def _compare(self, tree: Tree, scope: Scope) -> Term:
@@ -114,7 +114,7 @@ class Operators(CheckerBase):
             self.want(left, TEXT)
         elif right.type.of and left.type == right.type:
             hint = f"write `any one in {left.tree} where one in {right.tree}`"
-            raise fail(left.tree, f"`{left.tree}` is a list, but `in` looks for one element", hint)
+            raise fail(left.tree, f"`{left.tree}` is a list, but `in` looks for one element", hint, written=left.tree)
         elif right.type.of:
             element = right.type.of
             if element == NUMBER and settle(left).type.numeric:
@@ -123,7 +123,7 @@ class Operators(CheckerBase):
             left = self.want(left, element)
         else:
             hint = "write `=`" if left.type == right.type else ""
-            raise fail(right.tree, f"`{right.tree}` is {article(right.type)}, not a list", hint)
+            raise fail(right.tree, f"`{right.tree}` is {article(right.type)}, not a list", hint, written=right.tree)
         return Term("compare", BOOL, False, tree, (self.certain(left), self.certain(right)), "in")
 
     def _test(self, tree: Tree, scope: Scope) -> Term:
@@ -131,13 +131,15 @@ class Operators(CheckerBase):
             part = self.present(tree.parts[0], scope)
             if not (part.type.of or entry_of(part.type) or part.type == TEXT):
                 hint = f"write `{part.tree} = 0`" if part.type.numeric else ""
-                raise fail(tree, f"`{part.tree}` is {article(part.type)}, which is never empty", hint)
+                raise fail(
+                    tree, f"`{part.tree}` is {article(part.type)}, which is never empty", hint, written=part.tree
+                )
             return Term("test", BOOL, False, tree, (part,), "empty")
         part = self.term(tree.parts[0], replace(scope, present=frozenset()))
         if not part.optional:
             can_be_empty = part.type.of or entry_of(part.type) or part.type == TEXT
             hint = f"write `{part.tree} is empty`, or leave the test out" if can_be_empty else "leave the test out"
-            raise fail(tree, f"`{part.tree}` is never absent", hint)
+            raise fail(tree, f"`{part.tree}` is never absent", hint, written=part.tree)
         return Term("test", BOOL, False, tree, (part,), tree.word)
 
     def _and(self, tree: Tree, scope: Scope) -> Term:

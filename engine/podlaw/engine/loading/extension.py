@@ -110,7 +110,7 @@ def _check_range(reader: Reader, top: Mapping, old: Mapping) -> None:
     name, bounds = match.groups()
     if name != known:
         hint = f"write `{known}`, which includes the rules about nodes"
-        reader.problem(node.place, f"the policy `{name}` cannot be extended", hint)
+        reader.problem(node.place, f"the policy `{name}` cannot be extended", hint, written=name)
     elif bounds and not any(is_in_range(served, bounds) for served in (version, *reader.texts(old.get("also serves")))):
         message = f"this podlaw has {known} {version}, outside the range of `extends`"
         reader.problem(
@@ -129,7 +129,7 @@ def _switched_off(reader: Reader, node: Node | None, base: Files[str, ParsedFile
             found.append(SwitchedOff(name.value, rules[name.value], reader.text(reason)))
         else:
             hint = nearest(name.value, rules) or "write the name of its finding: `podlaw evaluate -v` shows it"
-            reader.problem(name.place, f"the extended policy has no rule `{name.value}`", hint)
+            reader.problem(name.place, f"the extended policy has no rule `{name.value}`", hint, written=name.value)
     return found
 
 
@@ -137,7 +137,7 @@ def _add_to_stage(reader: Reader, stages: list[Mapping], stage: Text, rule_set: 
     names = [reader.text(one.get("stage")) for one in stages]
     if stage.value not in names:
         hint = nearest(stage.value, names) or "declare it under `stages` in policy.yaml"
-        reader.problem(stage.place, f"there is no stage `{stage.value}`", hint)
+        reader.problem(stage.place, f"there is no stage `{stage.value}`", hint, written=stage.value)
         return
     added = Text("rulesets", stage.place), Sequence((Text(rule_set, stage.place),), stage.place)
     at = names.index(stage.value)
@@ -173,17 +173,17 @@ def _is_misplaced(reader: Reader, stage: Mapping, names: list[str], new: set[str
     near = reader.text(node)
     if node is None:
         hint = nearest(name, names) or "add `after:` or `before:` with the name of a stage"
-        reader.problem(stage.place, f"it is not known when stage `{name}` runs", hint)
+        reader.problem(stage.place, f"it is not known when stage `{name}` runs", hint, written=name)
     elif name in names:
-        reader.problem(stage.place, f"there is a stage `{name}` already", "give this one another name")
+        reader.problem(stage.place, f"there is a stage `{name}` already", "give this one another name", written=name)
     elif near in names:
         return False
     elif near in new:
         hint = "name a stage of the extended policy, or a new one that is above"
-        reader.problem(node.place, f"there is no stage `{near}` above this one", hint)
+        reader.problem(node.place, f"there is no stage `{near}` above this one", hint, written=near)
     else:
         hint = nearest(near, names) or f"known: {', '.join(names)}"
-        reader.problem(node.place, f"there is no stage `{near}`", hint)
+        reader.problem(node.place, f"there is no stage `{near}`", hint, written=near)
     return True
 
 
@@ -191,7 +191,9 @@ def _with_rule_sets(reader: Reader, old: Mapping, added: Mapping) -> Mapping:
     for key, _ in added.entries:
         if key.value not in ("stage", "rulesets"):
             message = f"`{key.value}` of stage `{reader.text(old.get('stage'))}` cannot be changed"
-            reader.problem(key.place, message, "leave it out, or say `after:` and give the stage another name")
+            reader.problem(
+                key.place, message, "leave it out, or say `after:` and give the stage another name", written=key.value
+            )
     both = Sequence((*reader.items(old.get("rulesets")), *reader.items(added.get("rulesets"))), added.place)
     kept = tuple(one for one in old.entries if one[0].value != "rulesets")
     return Mapping((*kept, (Text("rulesets", added.place), both)), old.place)
@@ -225,5 +227,10 @@ def _with(reader: Reader, old: Mapping, added: Mapping, section: str = "") -> Ma
             entries[key.value] = key, value
         elif key.value != "about" and declared_meaning(there[1]) != declared_meaning(value):
             place = there[0].place
-            reader.problem(key.place, f"`{key.value}` is declared already, at {place.file}:{place.line}", "rename it")
+            reader.problem(
+                key.place,
+                f"`{key.value}` is declared already, at {place.file}:{place.line}",
+                "rename it",
+                written=key.value,
+            )
     return Mapping(tuple(entries.values()), added.place)

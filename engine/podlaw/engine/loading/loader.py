@@ -311,14 +311,14 @@ def _check_operations(reader: Reader, policy: PolicyFile, rule_sets: dict[str, R
             for one, place in zip(rule.on, rule.on_at, strict=False):
                 if one not in policy.operations:
                     hint = nearest(one, policy.operations) or f"it answers {', '.join(policy.operations)}"
-                    reader.problem(place, f"the policy does not answer operation `{one}`", hint)
+                    reader.problem(place, f"the policy does not answer operation `{one}`", hint, written=one)
 
 
 def _check_rule_set_names(reader: Reader, policy: PolicyFile, rule_sets: dict[str, RuleSet]) -> None:
     """Report unknown rule sets in ``policy.yaml``."""
     for name, place in (pair for stage in policy.stages for pair in stage.named_at.items()):
         if name and name not in rule_sets:
-            reader.problem(place, f"there is no rule set `{name}`", nearest(name, rule_sets))
+            reader.problem(place, f"there is no rule set `{name}`", nearest(name, rule_sets), written=name)
 
 
 def _check_stages(reader: Reader, policy: PolicyFile, rule_sets: dict[str, RuleSet], fact_schema: FactSchema) -> None:
@@ -338,7 +338,9 @@ def _check_stages(reader: Reader, policy: PolicyFile, rule_sets: dict[str, RuleS
             reader.problem(stage.place, f"there is no input `{stage.of}`", nearest(stage.of, fact_schema.inputs))
         for name in stage.rule_sets:
             if name in used:
-                reader.problem(stage.named_at[name], f"rule set `{name}` stands in two stages", "take it out of one")
+                reader.problem(
+                    stage.named_at[name], f"rule set `{name}` stands in two stages", "take it out of one", written=name
+                )
             used.add(name)
 
 

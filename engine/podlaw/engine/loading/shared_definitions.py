@@ -25,7 +25,7 @@ def shared_rule_sets(
         bodies.setdefault(definition.name, []).extend(expressions(definition, Tree, ()))
     for name, place in policy.shares.items():
         if name not in bodies:
-            reader.problem(place, f"the main policy does not define `{name}`", nearest(name, bodies))
+            reader.problem(place, f"the main policy does not define `{name}`", nearest(name, bodies), written=name)
         elif name in defined:
             reader.problem(defined[name].place, f"`{name}` is shared with the main policy", "give it another name")
     available = bodies.keys() - defined.keys()

@@ -97,7 +97,7 @@ def message_parts(source: Text, text: str, offset: int) -> tuple[Tree, ...]:
         expression, _, form = piece["value"].partition(" as ")
         if not expression.strip():
             raise ExpressionError(
-                source.at(at).problem("`{}` holds no value", "write `{{}}` for braces of the message")
+                source.at(at).problem("`{}` holds no value", "write `{{}}` for braces of the message", written="{}")
             )
         try:
             tree = parse(source.part(expression, at + 1))

@@ -63,7 +63,7 @@ class _FactReader:
         try:
             parse(text)
         except QuantityError as error:
-            self.reader.problem((node or unit).place, f"`{text}` is not a quantity: {error}")
+            self.reader.problem((node or unit).place, f"`{text}` is not a quantity: {error}", written=text)
             return "0"
         return text
 
@@ -116,7 +116,9 @@ class _FactReader:
         fields = {}
         for key, value in self.reader.mapping(top.get("fields")).entries:
             if key.value in BUILT_IN:
-                self.reader.problem(key.place, f"every fact has `{key.value}` already", "use another name")
+                self.reader.problem(
+                    key.place, f"every fact has `{key.value}` already", "use another name", written=key.value
+                )
             fields[key.value] = self.field(key.value, value)
         return Kind(name.value, self.reader.text(top.get("about")), fields, name.place)
 
@@ -132,7 +134,9 @@ class _FactReader:
         for reading in readings:
             if reading not in READINGS:
                 hint = nearest(reading, READINGS) or f"known: {', '.join(READINGS)}"
-                reader.problem((top.get("reading") or top).place, f"`{reading}` is not a way to read", hint)
+                reader.problem(
+                    (top.get("reading") or top).place, f"`{reading}` is not a way to read", hint, written=reading
+                )
         about, words = reader.text(top.get("about")), reader.texts(top.get("words"))
         reported = reader.text(top.get("reported")) == "true"
         unit, since = self.unit(top.get("unit"), type_), reader.text(top.get("since"))
@@ -145,7 +149,7 @@ class _FactReader:
         unordered = reader.text(top.get("unordered")) == "true"
         if unordered and type_.of is None:
             message = f"`{name.value}` is a {type_} and has no order"
-            reader.problem(name.place, message, "only a list can be `unordered`")
+            reader.problem(name.place, message, "only a list can be `unordered`", written=name.value)
         return Input(
             name.value,
             type_,
@@ -170,7 +174,7 @@ class _FactReader:
         found = types.named(name, self.kinds)
         if found is None:
             hint = type_hint(words[-1] if words else "", [*BASIC, *sorted(self.kinds)])
-            self.reader.problem((top.get("type") or top).place, f"`{name}` is not a type", hint)
+            self.reader.problem((top.get("type") or top).place, f"`{name}` is not a type", hint, written=name)
         return found or types.TEXT, optional
 
     def unit(self, node: Node | None, type_: Type) -> str:
@@ -180,7 +184,7 @@ class _FactReader:
         held = type_.of or entry_of(type_) or type_
         if unit not in self.units:
             hint = nearest(unit, self.units) or "list it under `units` in facts.yaml"
-            self.reader.problem(node.place, f"there is no unit `{unit}`", hint)
+            self.reader.problem(node.place, f"there is no unit `{unit}`", hint, written=unit)
         elif not held.numeric:
             self.reader.problem(node.place, f"a {held} counts nothing", "give a unit to numbers and quantities only")
         return unit

@@ -67,7 +67,7 @@ class _SetReader:
         stop = self.reader.text(node)
         if node is not None and stop and stop not in loops:
             hint = nearest(stop, loops) or f"write {' or '.join(f'`{loop}`' for loop in loops)}"
-            self.reader.problem(node.place, f"no rule has a loop `{stop}`", hint)
+            self.reader.problem(node.place, f"no rule has a loop `{stop}`", hint, written=stop)
 
     def range(self, node: Mapping, what: str) -> tuple[str, str]:
         """Return since and until; report a range that contains no minor version."""

@@ -100,7 +100,7 @@ def _unknown(error: Any, node: Node, title: str) -> Iterator[Problem]:
     for name in error.instance:
         if name not in known:
             hint = nearest(name, known) or f"known here: {', '.join(known)}"
-            yield _key_place(node, name).problem(f"`{name}` is not known in {title}", hint)
+            yield _key_place(node, name).problem(f"`{name}` is not known in {title}", hint, written=name)
 
 
 def _missing(error: Any, node: Node, title: str) -> Iterator[Problem]:
@@ -136,7 +136,7 @@ def _enum(error: Any, node: Node, title: str) -> Iterator[Problem]:
     given = str(error.instance)
     words = ", ".join(known)
     hint = nearest(given, known) or (f"write one of {words}" if len(known) > 1 else f"write {words}")
-    yield node.place.problem(f"`{given}` cannot be {title}", hint)
+    yield node.place.problem(f"`{given}` cannot be {title}", hint, written=given)
 
 
 def _pattern(error: Any, node: Node, title: str) -> Iterator[Problem]:
@@ -147,12 +147,14 @@ def _pattern(error: Any, node: Node, title: str) -> Iterator[Problem]:
         "a day": "write the year, the month and the day: 2027-03-31",
         "the extended policy": "write its name and a range, such as `kubernetes-resources >=0.1.0 <1.0.0`",
     }
-    yield node.place.problem(f"`{error.instance}` cannot be {title}", hints.get(title, ""))
+    yield node.place.problem(f"`{error.instance}` cannot be {title}", hints.get(title, ""), written=error.instance)
 
 
 def _name(error: Any, node: Node) -> Iterator[Problem]:
     hint = "a name is made of letters and digits, and begins with a letter"
-    yield _key_place(node, str(error.instance)).problem(f"`{error.instance}` cannot be a name", hint)
+    yield _key_place(node, str(error.instance)).problem(
+        f"`{error.instance}` cannot be a name", hint, written=error.instance
+    )
 
 
 def _alternatives(error: Any, root: Node, node: Node) -> Iterator[Problem]:
@@ -185,7 +187,9 @@ def _few_or_many(error: Any, node: Node, title: str) -> Iterator[Problem]:
 
 def _beyond(error: Any, node: Node, title: str) -> Iterator[Problem]:
     bounds = f"{error.schema.get('minimum')} to {error.schema.get('maximum')}"
-    yield node.place.problem(f"`{error.instance}` cannot be {title}", f"write a number from {bounds}")
+    yield node.place.problem(
+        f"`{error.instance}` cannot be {title}", f"write a number from {bounds}", written=error.instance
+    )
 
 
 def _other(error: Any, node: Node, title: str) -> Iterator[Problem]:

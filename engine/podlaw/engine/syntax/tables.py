@@ -52,7 +52,7 @@ def _table(reader: Reader, name: Text, node: Node) -> Table | None:
         known, given = [str(type_) for type_ in WRITTEN], top.get("gives")
         if given is not None:
             hint = nearest(reader.text(given), known) or f"write one of {', '.join(known)}"
-            reader.problem(given.place, f"a table cannot give `{reader.text(given)}`", hint)
+            reader.problem(given.place, f"a table cannot give `{reader.text(given)}`", hint, written=reader.text(given))
         return None
     otherwise = top.get("otherwise")
     rows = dict(_rows(reader, top.get("rows"), keys, gives))
