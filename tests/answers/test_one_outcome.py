@@ -21,6 +21,7 @@ from podlaw.v1.policy_pb2_grpc import PolicyServiceStub
 from podlaw.webhook.view import View
 from tests.cli.situations import CPU, DEFAULT, SITUATIONS, in_shop, pod, quota, workload
 from tests.cluster.fake_cluster import fake_cluster
+from tests.repetition import long_except
 from tests.serving import wait_until
 from tests.webhook.in_process import answered
 
@@ -64,7 +65,10 @@ def in_cluster(podlaw, policy, folder, situation, forbidden=()):
     }
 
 
-@pytest.mark.parametrize("name", SITUATIONS)
+ONE_OF_EACH_OUTCOME = {situation.outcome: name for name, situation in reversed(SITUATIONS.items())}.values()
+
+
+@pytest.mark.parametrize("name", long_except(SITUATIONS, ONE_OF_EACH_OUTCOME))
 def test_one_outcome(podlaw, policy, server, tmp_path, name):
     situation = SITUATIONS[name]
     file = saved(tmp_path, *situation.around, situation.subject)

@@ -10,6 +10,7 @@ import yaml
 
 from tests.golden import golden
 from tests.places import ROOT, RULES
+from tests.repetition import long_except
 
 EXAMPLES = ROOT / "examples"
 GOLDEN = ROOT / "tests" / "cli" / "golden"
@@ -68,7 +69,9 @@ def test_all_examples_as_text(podlaw):
     assert ran.out == golden(GOLDEN / "examples.txt", ran.out)
 
 
-@pytest.mark.parametrize("arguments", [(), ("-v",), ("-o", "json"), ("-o", "yaml")], ids=" ".join)
+@pytest.mark.parametrize(
+    "arguments", long_except([(), ("-v",), ("-o", "json"), ("-o", "yaml")], [(), ("-o", "json")]), ids=" ".join
+)
 def test_a_server_says_the_same(podlaw, address, arguments):
     here = podlaw("evaluate", "-f", "examples", *arguments)
     assert podlaw("evaluate", "-f", "examples", *arguments, "--server", address) == here

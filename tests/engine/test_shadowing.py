@@ -2,6 +2,7 @@
 
 import json
 import shutil
+from itertools import pairwise, product
 
 import pytest
 import yaml
@@ -10,9 +11,11 @@ from podlaw.authoring.checks import check
 from podlaw.engine import Policy, Request
 from podlaw.engine.syntax import rule_files
 from tests.places import ROOT
+from tests.repetition import long_except
 
 POD = {"metadata": {"name": "web", "ours": "ours", "theirs": "theirs"}, "spec": {"containers": [{"name": "app"}]}}
 SORTS = ["field", "input", "definition", "member", "function", "table", "conclusion", "note", "kind"]
+SHORT_PAIRS = {*zip(SORTS, SORTS, strict=True), *pairwise(SORTS)}
 
 
 def declare(sort, side, facts):
@@ -67,10 +70,10 @@ def base(tmp_path, monkeypatch):
     return folder
 
 
-@pytest.mark.parametrize("theirs", SORTS)
-@pytest.mark.parametrize("ours", SORTS)
-def test_each_side_reads_its_own_declaration(base, ours, theirs):
+@pytest.mark.parametrize("sorts", long_except(product(SORTS, SORTS), SHORT_PAIRS), ids="-".join)
+def test_each_side_reads_its_own_declaration(base, sorts):
     """Both also have a stage and a rule set `teams`, and a variable `team`."""
+    ours, theirs = sorts
     inputs = {"pod": POD, **({"team": {"ours": "ours", "theirs": "theirs"}} if "input" in (ours, theirs) else {})}
     stage = {"stage": "teams", "about": "Teams.", "rulesets": ["teams"]}
     manifest, facts = (yaml.safe_load((base / name).read_bytes()) for name in ("policy.yaml", "facts.yaml"))

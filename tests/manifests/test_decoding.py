@@ -134,8 +134,8 @@ def test_json_scalars(written, read_as):
         (b"- a", "is not an object"),
         (b"text", "is not an object"),
         (b"a: " + b"x" * REQUEST.size, "larger than"),
-        (b"a:\n---\n" * 110_000, "holds more than"),
-        (b"---\n" * 200_000, "holds more than"),
+        pytest.param(b"a:\n---\n" * 110_000, "holds more than", marks=pytest.mark.long),
+        pytest.param(b"---\n" * 200_000, "holds more than", marks=pytest.mark.long),
         (b"a: [" + b"1," * 300_000 + b"]", "holds more than 200000 values"),
     ],
 )

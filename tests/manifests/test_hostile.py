@@ -5,6 +5,7 @@ import random
 import pytest
 
 from tests.places import ROOT
+from tests.repetition import long_except
 
 ALIASES = b"a: &a [1,1,1,1,1,1,1,1,1,1]\n" + b"".join(
     b"%c: &%c [%s]\n" % (98 + level, 98 + level, b",".join([b"*%c" % (97 + level)] * 10)) for level in range(9)
@@ -86,9 +87,9 @@ def asked(podlaw, tmp_path, data, suffix=".yaml", command="evaluate"):
     return ran, file
 
 
-@pytest.mark.parametrize("data", BROKEN.values(), ids=BROKEN)
-def test_broken(podlaw, tmp_path, data):
-    ran, file = asked(podlaw, tmp_path, data)
+@pytest.mark.parametrize("name", long_except(BROKEN, BROKEN.keys() - {"200,000 documents"}))
+def test_broken(podlaw, tmp_path, name):
+    ran, file = asked(podlaw, tmp_path, BROKEN[name])
     assert (ran.status, ran.out) == (2, "")
     assert ran.err.startswith(("podlaw: nothing to evaluate", f"podlaw: {file}"))
     assert len(ran.err) < 1000

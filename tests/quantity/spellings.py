@@ -22,9 +22,10 @@ _suffixes = st.one_of(
     st.sampled_from(["n", "u", "m", "", "k", "M", "G", "T", "P", "E", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"]),
     _exponents.map(lambda parts: f"{parts[0]}{parts[1]}{parts[2]}"),
 )
+_characters = st.characters(exclude_categories=["Cs"])  # those of UTF-8, without trying to encode each
 
 spellings = st.tuples(st.sampled_from(["", "", "-", "+"]), _digits, _fractions, _suffixes).map("".join)
 """Texts that are quantities."""
 
-anything = st.one_of(spellings, st.text("0123456789.+-eEinumkKMGTP x", max_size=12), st.text(max_size=12))
+anything = st.one_of(spellings, st.text("0123456789.+-eEinumkKMGTP x", max_size=12), st.text(_characters, max_size=12))
 """Texts that may be quantities."""

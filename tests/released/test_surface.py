@@ -101,7 +101,7 @@ def test_the_options_of_44580e0_are_aliases(old, new):
 
 
 def command_parser(command):
-    chosen = parser()
+    chosen = parser(only=command.split())
     for word in command.split():
         chosen = next(action for action in chosen._actions if action.nargs == argparse.PARSER).choices[word]  # noqa: SLF001
     return chosen

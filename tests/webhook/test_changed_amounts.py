@@ -59,6 +59,7 @@ def test_only_copied_requests_are_halved(house, metadata, wanted):
     assert jsonpatch.apply_patch(review["request"]["object"], patch)["spec"] == spec(**wanted)
 
 
+@pytest.mark.long
 def test_their_examples_hold(podlaw, house):
     assert podlaw("rules", "check", house).out.startswith("2 rules in 2 rule sets: all are sound")
     ran = podlaw("rules", "test", house)
