@@ -34,6 +34,7 @@ def test_recorded_cases(policy, file, every):
     assert [text for case in cases for text in differing(policy, case)][:5] == []
 
 
+@pytest.mark.long
 def test_cases_of_every_minor_and_operation_are_there(policy):
     cases = [json.loads(line) for file in FILES for line in file.read_bytes().splitlines()]
     operations = {"/".join(filter(None, map(case["input"].get, ("operation", "subresource")))) for case in cases}

@@ -28,7 +28,7 @@ class Asked:
 
     def connection(self) -> http.client.HTTPSConnection:
         """Return a new connection."""
-        context = ssl.create_default_context()
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)  # without the system's certificates, which are slow to load
         self.authority.configure_trust(context)
         return http.client.HTTPSConnection(urlsplit(self.running.address).netloc, timeout=DEADLINE, context=context)
 
