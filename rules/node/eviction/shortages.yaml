@@ -124,7 +124,7 @@ rules:
       advice: if state = "none" or (places is empty and not isComplete) then []
       else (if isOutside then ["At least half is used outside Pods. " + searchOutside[resource]]
       else if outside > inPods
-      then ["The measured Pods use less than half. Find the rest first: pass all Pods of the node and its complete summary."] else [])
+      then ["The measured Pods use less than half. Pass all Pods and their statistics."] else [])
       + (if victim is present and not (isEndless and isOutside and victim.isAboveRequest) then [adviceFor(victim)] else []))
   keep: each
   examples:
@@ -309,7 +309,7 @@ rules:
         pods: [{name: web, pod: web, usage: 1, isNeeded: true, parts: [{name: logs of app, usage: 1, parts: []}]}]
         outsidePods: {name: "outside Pods, or in unknown Pods", usage: 95, parts: []}
         advice:
-        - "The measured Pods use less than half. Find the rest first: pass all Pods of the node and its complete summary."
+        - "The measured Pods use less than half. Pass all Pods and their statistics."
         - "Make web use less, or raise its ephemeral-storage request above 1 bytes: Pods within their requests go last."
   - about: a Pod that has not started hides nothing, and no request helps if all Pods go
     question: outlook
@@ -372,7 +372,7 @@ rules:
       - {signal: pid.available, signals: [pid.available], resource: pids, title: process IDs, state: evicting, available: 1, capacity: 9, threshold: 5, isAssumed: false,
          summary: "pid.available is 1 of 9, below the hard threshold of 5. Pods are evicted to free 4.", pods: [{name: web, pod: web, usage: 1, isNeeded: true, parts: []}],
          outsidePods: {name: "outside Pods, or in unknown Pods", usage: 7, parts: []},
-         advice: ["The measured Pods use less than half. Find the rest first: pass all Pods of the node and its complete summary.",
+         advice: ["The measured Pods use less than half. Pass all Pods and their statistics.",
            Make web use fewer process IDs. No request protects against this; a higher priority does.]}
   - about: the measured Pods use half
     question: outlook
