@@ -40,3 +40,8 @@ def test_a_caller_who_changes_the_patch_changes_nothing_else(policy):
         operation["value"].clear()
     assert json.dumps(answer.patches["pod"]) == before
     assert answer.objects["pod"]["spec"]["containers"][0]["resources"]["limits"] == LIMITS["default"]
+
+
+def test_an_input_that_is_a_map_has_an_empty_patch(policy):
+    inputs = {"nodePods": [], "summary": {}, "assumedUsage": {"memory": "1Gi"}}
+    assert policy.evaluate(Request(inputs, question="outlook")).patches["assumedUsage"] == []
