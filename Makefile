@@ -162,7 +162,7 @@ pictures: install
 
 # Builds the wheel, and tries it and the git URL of the last commit outside the checkout. It needs the package index.
 wheel: install
-	timeout 15m $(BIN)/python -m pytest -m wheel tests/packaging
+	timeout 25m $(BIN)/python -m pytest -m wheel tests/packaging
 
 # The same with the oldest and the newest Python. It needs micromamba.
 test-install: install
