@@ -7,12 +7,9 @@ define:
     about: The name of a Pod, with its namespace if the name is not unique on the node.
     given: {pod: Pod}
     is: >-
-      if nodeHasNamesakes
+      if nodeRepeatsNames
       and (any other in nodePods where other.name = pod.name and other.namespace != pod.namespace and other.presence != "duplicate")
       then message "{pod.namespace}/{pod.name}" else pod.name
-  nodeHasNamesakes:
-    about: Whether two Pods on the node have the same name. On most nodes, this saves a search for each Pod.
-    is: size(distinct(list of pod.name for pod in nodePods)) != size(nodePods)
   isProtected:
     about: >-
       Whether the Pod is protected from eviction. This applies to static Pods, mirror Pods and Pods with the

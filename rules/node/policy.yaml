@@ -24,6 +24,7 @@ shares:
 - isClassedAsAWhole
 - isCapped
 - isFinished
+- nodeRepeatsNames
 - largestMemoryVolume
 - memoryForPods
 - namespaceOrDefault

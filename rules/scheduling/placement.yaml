@@ -103,10 +103,10 @@ define:
       otherwise (if nodeRepeatsNames
       then (first other in before(nodePods, listed) where other.name = listed.name and areNamesakes(other, listed)) else absent)
   nodeRepeatsUids:
-    about: Whether two Pods on the node have the same UID. On most nodes, this saves a search for each Pod.
+    about: Whether two Pods on the node have the same UID.
     is: size(distinct(list of other.uid for other in nodePods)) != size(nodePods)
   nodeRepeatsNames:
-    about: The same for names.
+    about: Whether two Pods on the node have the same name. On most nodes, this saves a search for each Pod.
     is: size(distinct(list of other.name for other in nodePods)) != size(nodePods)
   areNamesakes:
     about: Whether two unfinished Pods have the same namespace and name.

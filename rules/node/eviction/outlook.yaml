@@ -486,8 +486,8 @@ define:
       if place.pod.statistics is absent then "has no statistics"
       else if not hasFigure(place.pod.statistics, resourceOf[place.signal])
       then message "has no figure for {resourceOf[place.signal]} (the kubelet counts 0)"
-      else if resourceOf[place.signal] = "pids" then message "uses {whole(place.usage)} process IDs"
-      else if resourceOf[place.signal] = "inodes" then message "uses {whole(place.usage)} inodes"
+      else if resourceOf[place.signal] = "pids" then "uses " + howMany(whole(place.usage), "process ID")
+      else if resourceOf[place.signal] = "inodes" then "uses " + howMany(whole(place.usage), "inode")
       + (if place.excess = place.usage then "" else ", from which the kubelet subtracts its storage request in bytes")
       else if place.excess = place.usage then message "uses {inBytes(whole(place.usage))} and requests nothing"
       else if place.isAboveRequest
@@ -524,7 +524,11 @@ define:
     given: {number: int64}
     is: >-
       if number >= value(1Gi) then inUnit(number, 1Gi) + "Gi" else if number >= value(1Mi) then inUnit(number, 1Mi) + "Mi"
-      else if number >= value(1Ki) then inUnit(number, 1Ki) + "Ki" else message "{number} bytes"
+      else if number >= value(1Ki) then inUnit(number, 1Ki) + "Ki" else howMany(number, "byte")
+  howMany:
+    about: A number with its noun, in the singular or plural.
+    given: {number: int64, noun: text}
+    is: if number = 1 then message "1 {noun}" else message "{number} {noun}s"
   inUnit:
     about: A number in a unit, rounded to tenths.
     given: {number: int64, unit: quantity}

@@ -310,7 +310,7 @@ rules:
         outsidePods: {name: "outside Pods, or in unknown Pods", usage: 95, parts: []}
         advice:
         - "The measured Pods use less than half. Pass all Pods and their statistics."
-        - "Make web use less, or raise its ephemeral-storage request above 1 bytes: Pods within their requests go last."
+        - "Make web use less, or raise its ephemeral-storage request above 1 byte: Pods within their requests go last."
   - about: a Pod that has not started hides nothing, and no request helps if all Pods go
     question: outlook
     given:

@@ -130,7 +130,7 @@ rules:
     concludes:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 7, canBeFirst: true, firstFrom: 2,
-         reason: "within its request up to 7 bytes; the first to go above 1 bytes, before api"}
+         reason: "within its request up to 7 bytes; the first to go above 1 byte, before api"}
   - question: outlook
     given:
       first: {podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {memory: 6}}}]}}
@@ -181,7 +181,7 @@ rules:
     concludes:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 1, canBeFirst: false,
-         reason: "within its request up to 1 bytes; api goes before it at any usage: it has no statistics"}
+         reason: "within its request up to 1 byte; api goes before it at any usage: it has no statistics"}
   - question: outlook
     given:
       first: {podlaw: {presence: new}, spec: {priority: 1}}
