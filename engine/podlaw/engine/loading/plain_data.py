@@ -3,9 +3,9 @@
 import hashlib
 import marshal
 import sys
+from collections.abc import Callable
 from dataclasses import fields, is_dataclass
 from functools import cache
-from operator import attrgetter
 from typing import Any, Final
 
 from podlaw.engine.values.frozen import constructor
@@ -23,20 +23,13 @@ def to_data(value: Any, left_out: frozenset[str] = frozenset()) -> Any:
     if kind in _PLAIN:
         return value
     if kind is tuple or kind is list:
-        name, data = "", []
-    elif kind is dict:
+        return [part if type(part) in _PLAIN else to_data(part, left_out) for part in value] if value else []
+    if kind is dict:
         return {key: to_data(item, left_out) for key, item in value.items()}
-    elif left_out and kind.__name__ in left_out:
-        return None
-    elif kind is Quantity:
+    if kind is Quantity:
         *spelled, notation, kept = value.__reduce__()[1][0]
         return _QUANTITY, *spelled, notation.value, kept
-    else:
-        name, parts = _parts(kind, left_out)
-        data, value = [name], parts(value)
-    for part in value:
-        data.append(part if type(part) in _PLAIN else to_data(part, left_out))
-    return tuple(data) if name else data
+    return _converter(kind, left_out)(value, left_out)
 
 
 def from_data(data: Any) -> Any:
@@ -61,11 +54,15 @@ def meaning(*values: Any, without: frozenset[str] = frozenset()) -> bytes:
 
 
 @cache
-def _parts(kind: Any, left_out: frozenset[str]) -> tuple[str, Any]:
-    """Return the name of a dataclass, and a function that returns the values of its fields."""
+def _converter(kind: Any, left_out: frozenset[str]) -> Callable[[Any, frozenset[str]], Any]:
+    """Return :func:`to_data` for one dataclass: its name and the values of its fields. A loop takes twice as long."""
+    if kind.__name__ in left_out:
+        return lambda *_: None
     names = [one.name for one in fields(kind) if left_out.isdisjoint((one.name, f"{kind.__name__}.{one.name}"))]
-    parts = attrgetter(*names) if len(names) > 1 else lambda value: (getattr(value, names[0]),)
-    return f"{kind.__module__.removeprefix('podlaw.')}:{kind.__name__}", parts
+    values = "".join(f"v if type(v := value.{name}) in _PLAIN else to_data(v, left_out), " for name in names)
+    title = f"{kind.__module__.removeprefix('podlaw.')}:{kind.__name__}"
+    converter: Callable[[Any, frozenset[str]], Any] = eval(f"lambda value, left_out: ({title!r}, {values})")  # noqa: S307
+    return converter
 
 
 @cache

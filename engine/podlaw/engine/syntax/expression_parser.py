@@ -27,6 +27,7 @@ Grammar, weakest binding first (the words are those of the rules; ``X*`` repeats
 import re
 from collections.abc import Callable
 from dataclasses import replace
+from operator import attrgetter
 from typing import Any, TypeVar
 
 from podlaw.engine.errors import Problem
@@ -38,6 +39,9 @@ from podlaw.engine.values.frozen import constructor
 P = TypeVar("P")
 
 _new_tree = constructor(Tree)
+_DEPTH = attrgetter("depth")
+_STRENGTHS = {"otherwise": 1, "+": 2, "-": 2, "*": 3, "/": 3, "div": 3, "mod": 3}
+"""How strongly the operators of a fallback, a sum and a product bind."""
 
 MAX_LENGTH = 10_000
 MAX_DEPTH = 40
@@ -113,17 +117,13 @@ def message_parts(source: Text, text: str, offset: int) -> tuple[Tree, ...]:
 
 class _Parser(Cursor):
     def tree(self, form: str, word: str, parts: tuple[Tree, ...], start: int, **rest: Any) -> Tree:
-        end = self.tokens[self.at - 1].end
-        place, written = self.place(start), self.source.value[start:end]
-        loops, where, named = rest.get("loops", ()), rest.get("where"), rest.get("named")
-        tree = _new_tree(form, word, parts, place, loops, where, written, named, 1)
-        depth = 1
-        for part in tree.below():
-            depth = max(depth, part.depth + 1)
+        place, written = self.source.at(start), self.source.value[start : self.tokens[self.at - 1].end]
+        loops, where = rest.get("loops", ()), rest.get("where")
+        below = Tree(form, word, parts, place, loops, where).below() if loops or where else parts
+        depth = 1 + max(map(_DEPTH, below)) if below else 1
         if depth > MAX_DEPTH:
-            raise ExpressionError(tree.place.problem(*TOO_DEEP))
-        object.__setattr__(tree, "depth", depth)  # nothing else refers to the tree yet
-        return tree
+            raise ExpressionError(place.problem(*TOO_DEEP))
+        return _new_tree(form, word, parts, place, loops, where, written, rest.get("named"), depth)
 
     def expression(self) -> Tree:
         self.depth += 1
@@ -198,18 +198,14 @@ class _Parser(Cursor):
         self.foreign(at, f"nothing can be compared with `{right.word}`", f"write `{left} is {word}`")
         return self.tree("test", word, (left,), start)
 
-    def fallback(self) -> Tree:
-        return self.left(
-            ("otherwise",), lambda: self.left(("+", "-"), lambda: self.left(("*", "/", "div", "mod"), self.unary))
-        )
-
-    def left(self, words: tuple[str, ...], part: Callable[[], Tree]) -> Tree:
+    def fallback(self, above: int = 0) -> Tree:
+        """Read operands, and the operators between them that bind more strongly than ``above``."""
         start = self.token.start
-        result = part()
-        while self.token.kind in ("name", "sign") and self.token.text in words:
-            word, named = self.token.text, self.place(self.token.start)
+        result = self.unary()
+        while (strength := _STRENGTHS.get(word := self.token.text, 0)) > above:
+            named = self.place(self.token.start)
             self.at += 1
-            result = self.tree("binary", word, (result, part()), start, named=named)
+            result = self.tree("binary", word, (result, self.fallback(strength)), start, named=named)
         return result
 
     def unary(self) -> Tree:

@@ -13,7 +13,7 @@ _UNITS = {
     "'": re.compile(r"''|.", re.DOTALL),
 }
 _WHITE = frozenset(" \t\r\n\x85\u2028\u2029\xa0")
-_NOT_WHITE = re.compile(f"[^{''.join(_WHITE)}]")
+_WORD = re.compile(f"[^{''.join(_WHITE)}]+")
 _WHITE_ESCAPES = frozenset("t\tn_NLPr \r\n")
 
 
@@ -39,6 +39,8 @@ class Layout:
 
     def _aligned(self) -> list[int]:
         """Return the offset in the source of every character of the text, and of its end."""
+        if self.style not in _UNITS:
+            return self._aligned_by_words()
         units = self._units()
         offsets, end = [], self._start()
         for character in self.value:
@@ -49,6 +51,16 @@ class Layout:
                 offsets.append(start)
         return [*offsets, end]
 
+    def _aligned_by_words(self) -> list[int]:
+        """Return the same for a scalar without escapes: its words are those of the source."""
+        offsets: list[int] = []
+        end = self._start()
+        for word, written in zip(_WORD.finditer(self.value), _WORD.finditer(self.source, end), strict=False):
+            offsets += [end] * (word.start() - len(offsets))
+            offsets += range(*written.span())
+            end = written.end()
+        return offsets + [end] * (len(self.value) + 1 - len(offsets))
+
     def _start(self) -> int:
         """Return where the text begins: after the quote, or after the line that contains ``>-``."""
         if self.style in ("|", ">"):
@@ -57,10 +69,7 @@ class Layout:
 
     def _units(self) -> Iterator[tuple[int, int]]:
         """Return start and end of each piece of the source that represents one character other than white space."""
-        pattern = _UNITS.get(self.style)
-        if pattern is None:
-            return map(re.Match.span, _NOT_WHITE.finditer(self.source, self._start()))
-        units = pattern.finditer(self.source, self._start(), len(self.source) - 1)
+        units = _UNITS[self.style].finditer(self.source, self._start(), len(self.source) - 1)
         return (unit.span() for unit in units if not self._is_white(unit[0]))
 
     def _is_white(self, unit: str) -> bool:

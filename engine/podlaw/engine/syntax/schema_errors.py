@@ -3,6 +3,7 @@
 import json
 import re
 from collections.abc import Callable, Iterable, Iterator
+from copy import deepcopy
 from functools import cache, reduce
 from importlib.resources import files
 from operator import getitem
@@ -39,14 +40,17 @@ def schema_named(name: str) -> Any:
 
 @cache
 def _validator(schema: str) -> Any:
-    root = schema_named(schema)
+    root = deepcopy(schema_named(schema))
 
-    def reference(validator: Any, pointer: str, instance: Any, _: Any) -> Any:
-        """Follow a reference within the file; resolving it as a URL takes far longer."""
-        return validator.descend(instance, reduce(getitem, pointer.split("/")[1:], root))
+    def followed(part: Any) -> Any:
+        """Put their targets in the place of references; following them for each value takes far longer."""
+        if isinstance(part, dict) and "$ref" in part:
+            return reduce(getitem, part["$ref"].split("/")[1:], root)
+        for key in part if isinstance(part, dict) else range(len(part)) if isinstance(part, list) else ():
+            part[key] = followed(part[key])
+        return part
 
-    extended = validators.extend(Draft7Validator, {"pattern": _whole, "$ref": reference})  # type: ignore[no-untyped-call]
-    return extended(root)
+    return validators.extend(Draft7Validator, {"pattern": _whole})(followed(root))  # type: ignore[no-untyped-call]
 
 
 def problems(node: Node, schema: str) -> list[Problem]:
