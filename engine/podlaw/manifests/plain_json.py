@@ -1,7 +1,6 @@
 """Decodes and encodes ordinary JSON with msgspec; ``decoder`` handles everything that needs care, and all errors."""
 
 import re
-from itertools import accumulate
 from typing import Any, Final
 
 import msgspec
@@ -14,8 +13,8 @@ _encode: Final = msgspec.json.Encoder(decimal_format="number").encode
 _encode_roughly: Final = msgspec.json.Encoder(enc_hook=str).encode
 
 _NO_MARKS: Final = bytes(set(range(256)) - set(b":-{["))
-_LEVELS: Final = {ord("{"): 1, ord("["): 1, ord("]"): -1, ord("}"): -1}
-_NO_STRUCTURE: Final = bytes(set(range(256)) - {*_LEVELS, ord('"')})
+_BRACES: Final = bytes.maketrans(b"[]", b"{}")
+_NO_STRUCTURE: Final = bytes(set(range(256)) - set(b'{}[]"'))
 _ESCAPED_MARK: Final = re.compile(rb"\\u00(?:3a|2d|[57]b)", re.IGNORECASE)
 _FOUR_DIGITS: Final = re.compile(rb"[0-9]{4}")
 _ZEROS: Final = bytes.maketrans(b"123456789", b"0" * 9)
@@ -37,7 +36,7 @@ def _plain_object(data: bytes) -> dict[str, Any] | None:
     if len(data) > limits.size or may_have_long_number or (b"\\" in data and _ESCAPED_MARK.search(data)):
         return None
     marks = data.translate(None, _NO_MARKS)
-    if marks.count(b"{") + marks.count(b"[") > limits.depth and _depth(data) > limits.depth:
+    if marks.count(b"{") + marks.count(b"[") > limits.depth and not _is_within(data, limits.depth):
         return None
     try:
         value = _decode(data)
@@ -47,10 +46,14 @@ def _plain_object(data: bytes) -> dict[str, Any] | None:
     return value if again == data or again.translate(None, _NO_MARKS) == marks else None
 
 
-def _depth(data: bytes) -> int:
-    """Return the levels of nesting in JSON."""
-    outline = data.replace(b"\\\\", b"").replace(b'\\"', b"").translate(None, _NO_STRUCTURE).replace(b'""', b"")
-    return max(accumulate(map(_LEVELS.__getitem__, b"".join(outline.split(b'"')[::2]))), default=0)
+def _is_within(data: bytes, levels: int) -> bool:
+    """Whether the brackets of JSON are balanced, and nested to at most so many levels."""
+    if b"\\" in data:
+        data = data.replace(b"\\\\", b"").replace(b'\\"', b"")
+    outline = b"".join(data.translate(_BRACES, _NO_STRUCTURE).replace(b'""', b"").split(b'"')[::2])
+    while outline and levels:
+        outline, levels = outline.replace(b"{}", b""), levels - 1  # this removes the innermost level
+    return not outline
 
 
 def encode(value: Any) -> bytes:

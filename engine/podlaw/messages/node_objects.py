@@ -1,6 +1,6 @@
 """Lends the objects of a node to one call, with all that earlier calls have derived from them."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any, Final, Protocol
 
 from podlaw.engine.errors import FieldViolation
@@ -15,11 +15,11 @@ _OVERHEAD: Final = 1024
 class Store(Protocol):
     """Holds objects between calls."""
 
-    def take_object(self, key: bytes) -> Kept | None:
-        """Remove an object, and return it."""
+    def take_objects(self, keys: Iterable[bytes]) -> list[Kept | None]:
+        """Remove objects, and return them; None for those that are not there."""
 
-    def keep_object(self, key: bytes, value: Kept, size: int) -> None:
-        """Add an object that takes about ``size`` bytes."""
+    def keep_objects(self, objects: Iterable[tuple[bytes, Kept, int]]) -> None:
+        """Add objects, each with its key and about how many bytes it takes."""
 
 
 class NodeObjects:
@@ -29,22 +29,21 @@ class NodeObjects:
         self._store = store
         self._lent: dict[bytes, Kept] = {}
 
-    def get(self, key: bytes, decode: Callable[[], Any], errors: list[FieldViolation]) -> Any:
-        """Return the object for the bytes that were sent; one with errors is not kept."""
-        value = self._store.take_object(key) if self._store else None
-        if value is None:
-            plain = decode()
-            if errors or type(plain) is not dict:
-                return plain
-            value = Kept(plain)
-        self._lent[key] = value
-        return value
+    def get(self, keys: Sequence[bytes], decode: Callable[[int], Any], errors: list[FieldViolation]) -> list[Any]:
+        """Return the objects for the bytes that were sent; ``decode`` takes an index. One with errors is not kept."""
+        values: list[Any] = self._store.take_objects(keys) if self._store else [None] * len(keys)
+        for index, value in enumerate(values):
+            if value is None:
+                plain = decode(index)
+                values[index] = plain if errors or type(plain) is not dict else Kept(plain)
+            if type(values[index]) is Kept:
+                self._lent[keys[index]] = values[index]
+        return values
 
     def give_back(self) -> None:
         """Return all objects to the store."""
         if self._store:
-            for key, value in self._lent.items():
-                self._store.keep_object(key, value, _size(value, len(key)))
+            self._store.keep_objects([(key, value, _size(value, len(key))) for key, value in self._lent.items()])
 
 
 def _size(value: Kept, sent: int) -> int:

@@ -1,7 +1,6 @@
 """Converts the state of a node in a request to JSON values, by the names of the policy's inputs."""
 
 from collections.abc import Callable, Collection
-from functools import partial
 from typing import Any, Final
 
 from podlaw.engine.errors import FieldViolation
@@ -47,27 +46,26 @@ def node_inputs(
 def _objects(state: pb.NodeState, errors: list[FieldViolation], kept: NodeObjects | None) -> dict[str, Any]:
     """Return the Node, its Pods, and the documents of its kubelet. A summary is too short-lived to be kept."""
 
-    def decoded(kind: bytes, data: bytes, decode: Callable[[], Any]) -> Any:
-        return kept.get(kind + data, decode, errors) if kept else decode()
+    def decoded(kind: bytes, sent: list[bytes], decode: Callable[[int], Any]) -> list[Any]:
+        return kept.get([kind + data for data in sent], decode, errors) if kept else [*map(decode, range(len(sent)))]
 
     inputs: dict[str, Any] = {}
     if state.HasField("node"):
-        node = partial(read, state.node, "node.node", "Node", errors)
-        inputs["node"] = decoded(b"N", state.node.SerializeToString(), node)
+        sent = [state.node.SerializeToString()]
+        (inputs["node"],) = decoded(b"N", sent, lambda _: read(state.node, "node.node", "Node", errors))
     if len(state.pods) > MAX_PODS:
         errors.append(FieldViolation("node.pods", f"has {len(state.pods)} Pods; the maximum is {MAX_PODS}", TOO_MANY))
     else:
-        inputs["nodePods"] = [
-            decoded(b"P", sent.SerializeToString(), partial(read, sent, f"node.pods[{index}]", "Pod", errors))
-            for index, sent in enumerate(state.pods)
-        ]
+        pods = state.pods[:]  # a slice is faster to loop over
+        sent = [pod.SerializeToString() for pod in pods]
+        inputs["nodePods"] = decoded(b"P", sent, lambda index: read(pods[index], f"node.pods[{index}]", "Pod", errors))
     for name, data in (("summary", state.summary), ("summaryAfterReclaim", state.summary_after_reclaim)):
         if data:
             summary = _document(data, f"node.{name}", errors)
             inputs[name] = Kept(summary) if kept else summary
     if settings := state.kubelet_config:
-        inputs["kubeletConfig"] = decoded(
-            b"C", settings.encode(), lambda: configuration(_document(settings, "node.kubeletConfig", errors))
+        (inputs["kubeletConfig"],) = decoded(
+            b"C", [settings.encode()], lambda _: configuration(_document(settings, "node.kubeletConfig", errors))
         )
     return inputs
 

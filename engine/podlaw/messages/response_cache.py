@@ -6,8 +6,9 @@ Requests are equal if the rules cannot tell them apart: those about the replicas
 import hashlib
 import threading
 from collections import OrderedDict
-from collections.abc import Callable, Hashable, Mapping
+from collections.abc import Callable, Hashable, Iterable, Mapping
 from dataclasses import replace
+from operator import itemgetter
 from typing import Any, Final
 
 from podlaw.engine import Policy, Request
@@ -24,6 +25,9 @@ _OVERHEAD: Final = 256
 
 _ANY_VOLUME: Final = "JQXZ-JQXZ-JQXZ-JQXZ-Q"
 """Stands for the name of the volume with the token in keys and responses; it is as long."""
+
+_NO_ENTRY: Final = None, 0
+_SIZE: Final = itemgetter(1)
 
 _SPEC: Final = ("pod", "spec")
 _MOUNTS: Final = (*_SPEC, "containers", "volumeMounts", "name")
@@ -42,15 +46,17 @@ class Memory:
         self._known: OrderedDict[Hashable, tuple[Any, int]] = OrderedDict()
         self._lock = threading.Lock()
 
-    def take_object(self, key: bytes) -> Kept | None:
-        """Remove an object of a node, and return it."""
+    def take_objects(self, keys: Iterable[bytes]) -> list[Kept | None]:
+        """Remove objects of a node, and return them; None for those that are not there."""
         with self._lock:
-            return self._removed((key,)) if (key,) in self._known else None
+            entries = [self._known.pop((key,), _NO_ENTRY) for key in keys]
+            self._count(-sum(map(_SIZE, entries)), is_of_node=True)
+        return [value for value, _ in entries]
 
-    def keep_object(self, key: bytes, value: Kept, size: int) -> None:
-        """Add an object of a node that takes about ``size`` bytes."""
+    def keep_objects(self, objects: Iterable[tuple[bytes, Kept, int]]) -> None:
+        """Add objects of a node, each with its key and about how many bytes it takes."""
         with self._lock:
-            self._add((key,), value, size)
+            self._add({(key,): (value, size) for key, value, size in objects}, is_of_node=True)
 
     def response(
         self,
@@ -92,21 +98,21 @@ class Memory:
     def _keep(self, key: bytes, data: bytes) -> None:
         with self._lock:
             self.counts = self.counts[0], self.counts[1] + 1
-            self._add(key, data, len(data) + _OVERHEAD)
+            self._add({key: (data, len(data) + _OVERHEAD)}, is_of_node=False)
 
-    def _add(self, key: Hashable, value: bytes | Kept, size: int) -> None:
-        if key not in self._known and size <= self._max_bytes:
-            self._known[key] = value, size
-            self.size += size
-            self.size_of_nodes += size if type(value) is Kept else 0
+    def _add(self, entries: Mapping[Hashable, tuple[Any, int]], *, is_of_node: bool) -> None:
+        known, added = self._known, 0
+        for key, entry in entries.items():
+            if entry[1] <= self._max_bytes and known.setdefault(key, entry) is entry:
+                added += entry[1]
+        self._count(added, is_of_node=is_of_node)
         while self.size > self._max_bytes:
-            self._removed(next(iter(self._known)))
+            value, size = known.popitem(last=False)[1]
+            self._count(-size, is_of_node=type(value) is Kept)
 
-    def _removed(self, key: Hashable) -> Any:
-        value, size = self._known.pop(key)
-        self.size -= size
-        self.size_of_nodes -= size if type(value) is Kept else 0
-        return value
+    def _count(self, size: int, *, is_of_node: bool) -> None:
+        self.size += size
+        self.size_of_nodes += size if is_of_node else 0
 
 
 def _relevant(message: pb.EvaluateRequest, request: Request, policy: Policy) -> tuple[Relevant, bytes, bytes]:
