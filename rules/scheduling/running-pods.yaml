@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: running-pods
-version: 0.3.0
+version: 0.3.1
 about: >-
   The defaults of the Pods on the node. Requests come from limits, and pod-level requests from containers. Up to 1.36,
   the API server sets them whenever it reads a Pod; from 1.37, only when it creates one.
@@ -10,7 +10,7 @@ rules:
 - name: limit of a running container becomes request
   source: v1.SetDefaults_Pod
   for each:
-    other: nodePods
+    other: nodePods where other.hasLoneLimit
     container: other.allContainers
     resource: keys of container.limits
   when: container.requests[resource] is absent
@@ -145,6 +145,10 @@ rules:
     fills: {otherPodLevel.limits.cpu: 2}
 
 define:
+  hasLoneLimit:
+    about: Whether a container has a limit without a request. A Pod that the API server has stored has none.
+    given: {pod: Pod}
+    is: any container in pod.allContainers where (any name in keys of container.limits where name not in container.requests)
   sumOfRequests:
     about: The effective requests from which pod-level requests are set. Up to 1.36, they are added before rounding.
     given: {pod: Pod}

@@ -349,11 +349,11 @@ define:
   countsRootfs:
     about: Whether the writable layers of containers are on the file system that runs short.
     given: {pressure: text}
-    is: any part in measuredParts[layout, upTo(pressure, ".")] where part = "rootfs"
+    is: '"rootfs" in measuredParts[layout, upTo(pressure, ".")]'
   countsVolumes:
     about: Whether logs and volumes are on the file system that runs short.
     given: {pressure: text}
-    is: any part in measuredParts[layout, upTo(pressure, ".")] where part = "volumes"
+    is: '"volumes" in measuredParts[layout, upTo(pressure, ".")]'
   layout:
     about: >-
       The layout of file systems - one for everything, a separate one for images and containers, or a separate one

@@ -28,17 +28,18 @@ _FOLDS = {
     "map": Fold("entries = {}", "entries[{1}] = {0}", "entries"),
 }
 _NONE = Fold("", "return False", "True", "True")
-_RESULTS = {"list": "tuple(items)", "sum": "sum(items)", "max": "largest(items)", "min": "min(items, default=None)"}
-_SUMS = {QUANTITY: "sum_quantities(items)", INT64: "wrapped(sum(items))", NUMBER: "wrapped(sum(items))"}
+_RESULTS = {"list": "tuple(items)", "max": "largest(items)", "min": "min(items, default=None)"}
+_SUMS_OF_ITEMS = {QUANTITY: ("sum_quantities(items)", ""), QUANTITIES: ("sum_by_resource(items)", "{}")}
 
 
 def fold_of(term: Term) -> Fold:
     """Return how an aggregate or quantifier combines its elements."""
     if term.data in _FOLDS or term.operation == "quantifier":
         return _FOLDS.get(term.data, _NONE)
-    if term.type == QUANTITIES and term.data != "sum":
-        return Fold("total = {}", "total = combined(total, {0}, larger) if total else {{**{0}}}", "total", "{}")
+    if term.data == "sum" and term.type in _SUMS_OF_ITEMS:
+        return Fold("items = []", "items.append({0})", *_SUMS_OF_ITEMS[term.type])
+    if term.data == "sum":
+        return Fold("total = 0", "total += {0}", "wrapped(total)" if term.type in (INT64, NUMBER) else "total")
     if term.type == QUANTITIES:
-        return Fold("items = []", "items.append({0})", "sum_by_resource(items)", "{}")
-    result = _SUMS[term.type] if term.data == "sum" and term.type in _SUMS else _RESULTS[term.data]
-    return Fold("items = []", "items.append({0})", result, "()" if term.data == "list" else "")
+        return Fold("total = {}", "total = combined(total, {0}, larger)", "total", "{}")
+    return Fold("items = []", "items.append({0})", _RESULTS[term.data], "()" if term.data == "list" else "")

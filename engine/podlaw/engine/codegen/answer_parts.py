@@ -31,5 +31,13 @@ def with_parts_marked(rules: list[CheckedRule], question: Question | None, facts
     return [replace(rule, shape=replace(rule.shape, part=marked.get(at, DETAILS))) for at, rule in enumerate(rules)]
 
 
+def unused_conclusions(rules: list[CheckedRule], question: Question | None) -> set[str]:
+    """Return the conclusions that rules draw, but that a question does not answer with and no rule reads."""
+    if question is None or not question.answers:
+        return set()
+    unread = {place for rule in rules for place in rule.writes}.difference(*(rule.reads for rule in rules))
+    return {name for kind, name in unread if kind == "conclusions"}.difference(question.answers)
+
+
 def _is_needed(rule: CheckedRule, optional: Collection[str], wanted: set[tuple[str, str]]) -> bool:
     return any(case.effect.kind not in optional for case in rule.cases) or not wanted.isdisjoint(rule.writes)

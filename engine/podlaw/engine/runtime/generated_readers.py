@@ -6,7 +6,7 @@ from types import CodeType
 from typing import Any, NoReturn
 
 from podlaw.engine.runtime.facts import Reading, Record, Top
-from podlaw.engine.runtime.field_readers import MAX_ENTRIES, field_reader
+from podlaw.engine.runtime.field_readers import MAX_ENTRIES, absent_value, field_reader, is_always_read
 from podlaw.engine.syntax.facts import FactSchema, Field
 from podlaw.engine.syntax.types import INT64, QUANTITIES, QUANTITY, TEXT, map_of
 from podlaw.engine.values.functions import Memo
@@ -54,9 +54,8 @@ def _amounts(value: Any, top: Top) -> dict[str, Quantity] | None:
         return None
     amounts = {}
     try:
-        for name in sorted(value):
-            text = value[name]
-            if type(text) is not str or not str.isascii(name):
+        for name in (names := sorted(value)):
+            if type(text := value[name]) is not str or not str.isascii(name):
                 return None
             amount = amounts[name] = parse(text)
             if not amount.is_ordinary and (amount.is_big or amount.exponent < MILLI):
@@ -65,7 +64,7 @@ def _amounts(value: Any, top: Top) -> dict[str, Quantity] | None:
                 top.is_respelled = True
     except (TypeError, QuantityError):
         return None
-    if [*amounts] != [*value]:
+    if names != [*value]:
         top.is_reordered = True
     return amounts
 
@@ -87,21 +86,21 @@ class GeneratedReaders:
         return self._functions[kind]
 
     def _generated(self, kind: str) -> Read:
-        fields = [field for field in self._kinds[kind].fields.values() if field.path]
-        known = [field for field in fields if covers(field.since, "", self._minor)]
+        fields = self._kinds[kind].fields.values()
+        known = [one for one in fields if one.path and covers(one.since, "", self._minor) and not _is_own_names(one)]
         lines = [
             "def read(v0, root, path, position, outer):",
             "if type(v0) is not dict: raise Unusual",
-            "fact = Kind(); fact.root = root; fact.path = path; fact.position = position; fact.source = v0",
-            "fact.top = top = outer or Top(fact.kind, v0, False)",
+            "top = outer or Top(Kind.kind, v0, False)",
             *(self._absent(field) for field in fields if field not in known),
             *self._within(known, 0),
+            f"fact = Kind(root, path, position, v0, top, {', '.join(f'f_{field.name}' for field in fields)})",
             "if outer is None: top.title = fact.title",
             "return fact",
         ]
         names: dict[str, Any] = {used.__name__: used for used in (Unusual, Top, _are_ascii, _names, _amounts)}
-        names |= {"Kind": self._classes[kind], "readers": self._functions, "strict": _Strict()}
-        plain = (field for field in fields if not (field.type.of or field.type).kind)
+        names |= {"Kind": self._classes[kind], "readers": self._functions, "nowhere": Record(), "strict": _Strict()}
+        plain = (field for field in known if not (field.type.of or field.type).kind)
         names |= {f"read_{field.name}": field_reader(field, self._as_given) for field in plain}
         exec(_compiled("\n ".join(lines)), names)  # noqa: S102 - names are checked, and texts are quoted
         read: Read = names["read"]
@@ -132,22 +131,20 @@ class GeneratedReaders:
         for field in fields:
             first = firsts.setdefault((field.type, field.reading), field)
             if first is not field and field.type in (INT64, TEXT):
-                yield f"fact.f_{field.name} = fact.f_{first.name}"
+                yield f"f_{field.name} = f_{first.name}"
             else:
-                yield from self._present(field, value)
+                yield from self._present(field, value, "amounts" if field is fields[-1] else "amounts.copy()")
 
     def _absent(self, field: Field) -> str:
-        type_ = field.type
-        if (type_.kind and not field.optional) or _is_own_names(field):
-            return "; ".join(self._present(field, "{}"))
-        if (type_.of or type_).kind:
-            return f"fact.f_{field.name} = {None if type_.kind else []}"
-        return f"fact.f_{field.name} = {field_reader(field, self._as_given)(None, '', Record(), _Strict())!r}"
+        if field.path and is_always_read(field):
+            return "; ".join(self._present(field, "v0" if _is_own_names(field) else "{}"))
+        return f"f_{field.name} = {absent_value(field)!r}"
 
-    def _present(self, field: Field, value: str) -> Iterator[str]:
-        type_, words, target = field.type, ".".join(field.path), f"fact.f_{field.name}"
+    def _present(self, field: Field, value: str, amounts: str = "") -> Iterator[str]:
+        """Yield the lines for a field that has a value; ``amounts`` is the code of its plain resource list."""
+        type_, words, target = field.type, ".".join(field.path), f"f_{field.name}"
         path = f"(path + {'.' + words!r} if path else {words!r})"
-        careful = f"read_{field.name}({value}, '', fact, strict)"
+        careful = f"read_{field.name}({value}, '', nowhere, strict)"
         if type_.kind:
             yield f"{target} = readers[{type_.name!r}]({value}, root, {path}, 0, top)"
         elif type_.of and type_.of.kind:
@@ -155,17 +152,17 @@ class GeneratedReaders:
             yield f"{target} = facts = []; inner = readers[{type_.of.name!r}]; at = {path}; n = 0"
             yield f"for item in {value}: facts.append(inner(item, root, f'{{at}}[{{n}}]', n, top)); n += 1"
         elif "names" in field.reading:
-            yield f"{target} = _names({'v0' if _is_own_names(field) else value})"
+            yield f"{target} = _names({value})"
         elif type_ == TEXT and "with quotes" not in field.reading:
             yield f"{target} = {value} if type({value}) is str and {value}.isascii() else {careful}"
         elif type_ == INT64:
-            yield f"{target} = {value} if type({value}) is int and 0 <= {value} < {2**63} else {careful}"
+            yield f"{target} = {value} if type({value}) is int and not {value} >> 63 else {careful}"
         elif type_ == map_of(TEXT):
             is_map = f"type({value}) is dict and len({value}) <= {MAX_ENTRIES}"
             is_valid = f"{is_map} and _are_ascii([*{value}, *{value}.values()])"
             yield f"{target} = dict(sorted({value}.items())) if {is_valid} else {careful}"
         elif type_ == QUANTITIES and set(field.reading) <= {"rounded to milli"}:
-            yield f"{target} = {careful} if amounts is None else amounts.copy()"
+            yield f"{target} = {careful} if amounts is None else {amounts}"
         else:
             yield f"{target} = {careful}{'; top.is_respelled = True' if type_ in (QUANTITY, QUANTITIES) else ''}"
 

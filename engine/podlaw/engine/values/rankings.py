@@ -1,12 +1,12 @@
 """Rankings: sorted lists that know which key put one element before another."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 Keys = tuple[tuple[str, Any, str | None], ...]
 """The name, the value and the wording of each key of an element."""
-RankEntry = tuple[tuple[Any, ...], Any, Callable[[Any], Keys]]
-"""What an element is sorted by, the element, and a function of the environment that describes its keys."""
+RankEntry = tuple[Any, ...]
+"""What an element is sorted by, the element, a function that describes its keys, and its arguments after the first."""
 
 
 class Ranking(list[Any]):
@@ -30,18 +30,23 @@ def _entry(ranking: Sequence[Any], element: Any) -> RankEntry | None:
     return ranking.entry(element) if isinstance(ranking, Ranking) else None
 
 
+def _keys(environment: Any, entry: RankEntry) -> Keys:
+    keys: Keys = entry[2](environment, *entry[3:])
+    return keys
+
+
 def key_between(environment: Any, ranking: Sequence[Any], one: Any, other: Any) -> str | None:
     """Return the name of the first key in which two elements differ; absent if they are equal or not ranked."""
     first, second = _entry(ranking, one), _entry(ranking, other)
     if first is not None and second is not None:
         for number, (mine, theirs) in enumerate(zip(first[0], second[0], strict=False)):
             if mine != theirs:
-                return first[2](environment)[number][0]
+                return _keys(environment, first)[number][0]
     return None
 
 
 def ranking_key(environment: Any, ranking: Sequence[Any], element: Any, name: str) -> tuple[Any, str | None]:
     """Return the value and the wording of an element's key; both are absent if it has no such key."""
     entry = _entry(ranking, element)
-    keys = entry[2](environment) if entry is not None else ()
+    keys = _keys(environment, entry) if entry is not None else ()
     return next(((value, wording) for own, value, wording in keys if own == name), (None, None))
