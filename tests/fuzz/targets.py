@@ -174,6 +174,7 @@ SEEDS = {
         *(b'{"a": 1, "a": 2}', b'{"a": 1, "a": "\\u003A"}', b'{"a": -0}', b'{"a": -0, "b": "\\u002d"}'),
         *(b'{"a": -0, "b": 0.00000001}', b'{"a": "\\ud800"}', b'{"a": NaN}', b"{} {}", b'{"a": %s}' % (b"1" * 513)),
         *(b'{"]\\"]": %s%s}' % (b"[" * depth, b"]" * depth) for depth in (99, 100)),
+        *(b'{"a": %s"",%s"", [%s}' % (b"[" * depth, b"[]," * 9, b"]" * (depth + 1)) for depth in (98, 99)),
     ],
     fact_readers: [b"abc"],
     patches: [b"abc"],

@@ -12,9 +12,9 @@ _decode: Final = msgspec.json.Decoder(dict, float_hook=number).decode
 _encode: Final = msgspec.json.Encoder(decimal_format="number").encode
 _encode_roughly: Final = msgspec.json.Encoder(enc_hook=str).encode
 
+_NOT_IN_OUTLINE: Final = bytes(set(range(256)) - set(b':-{}[]"'))
 _NO_MARKS: Final = bytes(set(range(256)) - set(b":-{["))
 _BRACES: Final = bytes.maketrans(b"[]", b"{}")
-_NO_STRUCTURE: Final = bytes(set(range(256)) - set(b'{}[]"'))
 _ESCAPED_MARK: Final = re.compile(rb"\\u00(?:3a|2d|[57]b)", re.IGNORECASE)
 _FOUR_DIGITS: Final = re.compile(rb"[0-9]{4}")
 _ZEROS: Final = bytes.maketrans(b"123456789", b"0" * 9)
@@ -35,8 +35,10 @@ def _plain_object(data: bytes) -> dict[str, Any] | None:
     may_have_long_number = _FOUR_DIGITS.search(data[:: MAX_DIGITS // 4]) and _LONG in data.translate(_ZEROS)
     if len(data) > limits.size or may_have_long_number or (b"\\" in data and _ESCAPED_MARK.search(data)):
         return None
-    marks = data.translate(None, _NO_MARKS)
-    if marks.count(b"{") + marks.count(b"[") > limits.depth and not _is_within(data, limits.depth):
+    unescaped = data.replace(b"\\\\", b"").replace(b'\\"', b"") if b"\\" in data else data
+    outline = unescaped.translate(None, _NOT_IN_OUTLINE)
+    marks = outline.translate(None, _NO_MARKS)
+    if marks.count(b"{") + marks.count(b"[") > limits.depth and not _is_within(outline, limits.depth):
         return None
     try:
         value = _decode(data)
@@ -46,14 +48,16 @@ def _plain_object(data: bytes) -> dict[str, Any] | None:
     return value if again == data or again.translate(None, _NO_MARKS) == marks else None
 
 
-def _is_within(data: bytes, levels: int) -> bool:
-    """Whether the brackets of JSON are balanced, and nested to at most so many levels."""
-    if b"\\" in data:
-        data = data.replace(b"\\\\", b"").replace(b'\\"', b"")
-    outline = b"".join(data.translate(_BRACES, _NO_STRUCTURE).replace(b'""', b"").split(b'"')[::2])
-    while outline and levels:
-        outline, levels = outline.replace(b"{}", b""), levels - 1  # this removes the innermost level
-    return not outline
+def _is_within(outline: bytes, levels: int) -> bool:
+    """Whether the brackets outside of quotes are balanced, and nested to at most so many levels."""
+    braces = outline.translate(_BRACES, b":-")
+    if braces.count(b'""') * 2 == braces.count(b'"'):  # no text contains one
+        braces = braces.translate(None, b'"')
+    else:
+        braces = b"".join(braces.replace(b'""', b"").split(b'"')[::2])
+    while braces and levels:
+        braces, levels = braces.replace(b"{}", b""), levels - 1  # this removes the innermost level
+    return not braces
 
 
 def encode(value: Any) -> bytes:
