@@ -1,6 +1,8 @@
 ruleset: eviction
 version: 0.3.0
-about: The kubelet evicts the first Pod of the ranking that is not protected.
+about: >-
+  Which Pod would go first for the signal of a request: the first of the ranking that is not protected. Whether the
+  kubelet evicts one now is decided in node-pressure-eviction.yaml.
 
 rules:
 - name: eviction
