@@ -6,14 +6,14 @@
 - Others for at most one fact and some texts are cached in the environment, until a pass changes what they read.
 """
 
-from collections.abc import Container, Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 
 from podlaw.engine.checker.base import CheckedDefinition
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.codegen.expressions import Code
 from podlaw.engine.codegen.writer import Writer
-from podlaw.engine.syntax.effects import Conclude, Fill, Take
+from podlaw.engine.syntax.effects import Conclude, Fill, Take, fact_left
 from podlaw.engine.syntax.types import EXACT, QUANTITY, TEXT, entry_of
 
 MAX_INLINED = 40
@@ -24,6 +24,8 @@ Place = tuple[str, str]
 
 _ANY_VALUE: Place = ("values", "any")
 """Stands for the values that an effect can change under another name, such as the entries of a map."""
+_ANY_LIST: Place = ("lists", "any")
+"""Stands for the lists that rules have stored: each may be the notes or a conclusion, to which later rules add."""
 _OF_REQUEST = frozenset(("input", "notes", "conclusions"))
 _SELECTING = frozenset(("field", "if", "otherwise"))
 """The operations that give a list which exists already."""
@@ -32,11 +34,19 @@ _SELECTING = frozenset(("field", "if", "otherwise"))
 class Definitions:
     """The definitions of a module, each after those that it uses."""
 
-    def __init__(self, checked: Iterable[CheckedDefinition], code: Code, lasting_kinds: Container[str]) -> None:
-        """``lasting_kinds`` are the kinds of facts that several evaluations may read."""
+    def __init__(
+        self,
+        checked: Iterable[CheckedDefinition],
+        code: Code,
+        rules: Sequence[CheckedRule],
+        lasting_kinds: Container[str],
+    ) -> None:
+        """``rules`` are those that use them; ``lasting_kinds`` the kinds of facts that several evaluations may read."""
         self.by_name = {one.name: one for one in sorted(checked, key=lambda one: one.number)}
         self._code = code
         self._lasting_kinds = lasting_kinds
+        self._written = _written_by(rules)
+        self._made_kinds = _made_kinds(rules, (one.body for one in self.by_name.values()))
         self._reads: dict[str, set[Place]] = {}  # of those that are cached
 
     def write(self, writer: Writer) -> None:
@@ -44,7 +54,7 @@ class Definitions:
         for name, definition in self.by_name.items():
             body, kinds = definition.body, set(definition.kinds)
             is_small = _is_small(body, self._code.inlined if definition.slots else {})
-            if kinds <= {TEXT} and (kinds or not is_small) and self.is_pure(body):
+            if kinds <= {TEXT} and (kinds or not is_small) and self._needs_no_environment(body):
                 parameters = ", ".join((*definition.slots, "e=None"))
                 writer.line(0, f"m{definition.number} = Memo(lambda {parameters}: {self._code.of(body)})")
                 self._code.memoized.add(name)
@@ -58,8 +68,7 @@ class Definitions:
         facts = {slot: kind.name for slot, kind in zip(definition.slots, definition.kinds, strict=True) if kind.kind}
         texts = [slot for slot, kind in zip(definition.slots, definition.kinds, strict=True) if kind == TEXT]
         has_key = len(facts) <= 1 and len(facts) + len(texts) == len(definition.slots)
-        is_cached = has_key and (not facts or not texts or self._has_loops(body))
-        if is_cached:
+        if is_cached := has_key and (not texts or self._has_loops(body) or (not facts and self._never_changes(body))):
             self._reads[definition.name] = self._read_by(body)
         writer.line(0, f"def {name}({', '.join(('e', *definition.slots))}):")
         if is_cached and any(kind in self._lasting_kinds for kind in facts.values()) and self._stays_with_object(body):
@@ -82,7 +91,7 @@ class Definitions:
 
     def outdated_by(self, rules: Iterable[CheckedRule]) -> list[int]:
         """Return the numbers of the definitions whose results in the environment some rules can make wrong."""
-        written = {place for rule in rules for place in _writes(rule)}
+        written = _written_by(rules)
         return [self.by_name[name].number for name, read in self._reads.items() if not written.isdisjoint(read)]
 
     def _read_by(self, body: Term) -> set[Place]:
@@ -93,7 +102,17 @@ class Definitions:
                 places.add(term.data if term.operation == "field" else (term.operation, term.data))
             if term.operation == "fact" or entry_of(term.type) or _takes_facts(term):
                 places.add(_ANY_VALUE)
+            is_stored = term.operation == "field" and term.data[0] in self._made_kinds
+            if term.type.of and (is_stored or term.operation == "conclusions"):
+                places.add(_ANY_LIST)
         return places
+
+    def _never_changes(self, body: Term) -> bool:
+        return self._written.isdisjoint(self._read_by(body))
+
+    def _needs_no_environment(self, body: Term) -> bool:
+        applied = (term.data for term in self._terms(body) if term.operation == "apply")
+        return self.is_pure(body) and self._reads.keys().isdisjoint(applied)
 
     def _terms(self, body: Term) -> Iterator[Term]:
         """Yield the terms of a body, and those of each definition that it leads to."""
@@ -106,10 +125,7 @@ class Definitions:
                     pending.append(self.by_name[term.data].body)
 
     def _has_loops(self, body: Term) -> bool:
-        """Whether a term runs a loop each time that it is computed."""
-        applied = (term.data for term in body.all() if term.operation == "apply" and term.data not in self._reads)
-        bodies = (self.by_name[name].body for name in applied if name not in self._code.memoized)
-        return any(term.loops for term in body.all()) or any(map(self._has_loops, bodies))
+        return any(term.loops for term in self._terms(body))
 
     def _stays_with_object(self, body: Term) -> bool:
         """Whether a result holds wherever the object is in a request; one with facts would form a cycle with it."""
@@ -123,11 +139,23 @@ class Definitions:
         return not any(term.operation in _OF_REQUEST or term.operation == "fact" for term in self._terms(body))
 
 
-def _writes(rule: CheckedRule) -> frozenset[Place]:
-    effects = [case.effect for case in rule.cases]
-    sets_entries = any(one.key for effect in effects if isinstance(effect, Conclude) for one in effect.conclusions)
-    sets_fields = any(isinstance(effect, Fill | Take) for effect in effects)
-    return rule.writes | {_ANY_VALUE} if sets_entries or sets_fields else rule.writes
+def _written_by(rules: Iterable[CheckedRule]) -> set[Place]:
+    written: set[Place] = set()
+    for rule in rules:
+        written |= rule.writes
+        for effect in (case.effect for case in rule.cases):
+            if isinstance(effect, Fill | Take) or (
+                isinstance(effect, Conclude) and any(one.key for one in effect.conclusions)
+            ):
+                written.add(_ANY_VALUE)
+    return written | {_ANY_LIST} if written else written
+
+
+def _made_kinds(rules: Sequence[CheckedRule], bodies: Iterable[Term]) -> set[str]:
+    """Return the kinds of the facts that rules create."""
+    terms = (term for whole in (*bodies, *(term for rule in rules for term in rule.terms())) for term in whole.all())
+    notes = (fact_left(case.effect) for rule in rules for case in rule.cases)
+    return {term.data[0] for term in terms if term.operation == "fact"} | {note.kind for note in notes if note}
 
 
 def _takes_facts(term: Term) -> bool:
