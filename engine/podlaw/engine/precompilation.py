@@ -16,5 +16,3 @@ def precompile(policy: Policy) -> Iterator[str]:
             if minor in part.minors:
                 part.rules.precompile(minor, question, part.operations[0])
                 yield question.name
-    for part in (policy, *policy.parts.values()):
-        part.rules.drop_tree()
