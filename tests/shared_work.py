@@ -3,6 +3,7 @@
 import contextlib
 import fcntl
 import hashlib
+import marshal
 import subprocess
 import sys
 from collections.abc import Callable, Iterator, Sequence
@@ -91,7 +92,7 @@ def sharing(folder: Path) -> Iterator[None]:
     def parsed(file: RuleFile) -> ParsedFile:
         key = hashlib.sha256(f"{file.name}\0".encode() + file.data).digest()
         if key in known:
-            return from_data(known.pop(key))
+            return from_data(marshal.loads(known.pop(key)))  # noqa: S302 - from our cache
         return entries.kept(f"file {file.path} {key.hex()}", lambda: to_data(parse_file(file)), from_data)
 
     def shared_files(path: Path, name: str, unsaved: dict[Path, bytes]) -> RuleFiles:
