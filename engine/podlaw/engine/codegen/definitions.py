@@ -4,6 +4,7 @@
 - A small one is not cached: its code is repeated where it is used.
 - One that depends only on one fact and some texts is cached with the object, if the object outlives the evaluation.
 - Others for at most one fact and some texts are cached in the environment, until a pass changes what they read.
+  One with texts is cached only if it has a loop, or takes no fact and reads nothing that rules change.
 """
 
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
@@ -19,12 +20,12 @@ from podlaw.engine.syntax.types import EXACT, QUANTITY, TEXT, entry_of
 MAX_INLINED = 40
 """The most operations of a definition whose code is repeated where it is used."""
 
-Place = tuple[str, str]
+_Access = tuple[str, str]
 """What rules read and write: a kind and its field, or `input`, `notes` or `conclusions` and a name."""
 
-_ANY_VALUE: Place = ("values", "any")
+_ANY_VALUE: _Access = ("values", "any")
 """Stands for the values that an effect can change under another name, such as the entries of a map."""
-_ANY_LIST: Place = ("lists", "any")
+_ANY_LIST: _Access = ("lists", "any")
 """Stands for the lists that rules have stored: each may be the notes or a conclusion, to which later rules add."""
 _OF_REQUEST = frozenset(("input", "notes", "conclusions"))
 _SELECTING = frozenset(("field", "if", "otherwise"))
@@ -47,7 +48,7 @@ class Definitions:
         self._lasting_kinds = lasting_kinds
         self._written = _written_by(rules)
         self._made_kinds = _made_kinds(rules, (one.body for one in self.by_name.values()))
-        self._reads: dict[str, set[Place]] = {}  # of those that are cached
+        self._reads: dict[str, set[_Access]] = {}  # of those that are cached
 
     def write(self, writer: Writer) -> None:
         """Write all definitions, and tell the code how to use each."""
@@ -94,9 +95,9 @@ class Definitions:
         written = _written_by(rules)
         return [self.by_name[name].number for name, read in self._reads.items() if not written.isdisjoint(read)]
 
-    def _read_by(self, body: Term) -> set[Place]:
+    def _read_by(self, body: Term) -> set[_Access]:
         """Return what a term reads that an effect can change."""
-        places: set[Place] = set()
+        places: set[_Access] = set()
         for term in self._terms(body):
             if term.operation in ("field", "notes", "conclusions"):
                 places.add(term.data if term.operation == "field" else (term.operation, term.data))
@@ -139,8 +140,8 @@ class Definitions:
         return not any(term.operation in _OF_REQUEST or term.operation == "fact" for term in self._terms(body))
 
 
-def _written_by(rules: Iterable[CheckedRule]) -> set[Place]:
-    written: set[Place] = set()
+def _written_by(rules: Iterable[CheckedRule]) -> set[_Access]:
+    written: set[_Access] = set()
     for rule in rules:
         written |= rule.writes
         for effect in (case.effect for case in rule.cases):

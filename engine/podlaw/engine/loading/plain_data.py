@@ -55,7 +55,7 @@ def meaning(*values: Any, without: frozenset[str] = frozenset()) -> bytes:
 
 @cache
 def _converter(kind: Any, left_out: frozenset[str]) -> Callable[[Any, frozenset[str]], Any]:
-    """Return :func:`to_data` for one dataclass: its name and the values of its fields. A loop takes twice as long."""
+    """Return a generated :func:`to_data` for one dataclass; it gives the name and the values of the fields."""
     if kind.__name__ in left_out:
         return lambda *_: None
     names = [one.name for one in fields(kind) if left_out.isdisjoint((one.name, f"{kind.__name__}.{one.name}"))]

@@ -6,7 +6,7 @@ from types import CodeType
 from typing import Any, NoReturn
 
 from podlaw.engine.runtime.facts import Reading, Record, Top
-from podlaw.engine.runtime.field_readers import MAX_ENTRIES, absent_value, field_reader, is_always_read
+from podlaw.engine.runtime.field_readers import MAX_ENTRIES, absent_value, field_reader, is_always_read, is_own_names
 from podlaw.engine.syntax.facts import FactSchema, Field
 from podlaw.engine.syntax.types import INT64, QUANTITIES, QUANTITY, TEXT, map_of
 from podlaw.engine.values.functions import Memo
@@ -87,7 +87,7 @@ class GeneratedReaders:
 
     def _generated(self, kind: str) -> Read:
         fields = self._kinds[kind].fields.values()
-        known = [one for one in fields if one.path and covers(one.since, "", self._minor) and not _is_own_names(one)]
+        known = [one for one in fields if one.path and covers(one.since, "", self._minor) and not is_own_names(one)]
         lines = [
             "def read(v0, root, path, position, outer):",
             "if type(v0) is not dict: raise Unusual",
@@ -137,7 +137,7 @@ class GeneratedReaders:
 
     def _absent(self, field: Field) -> str:
         if field.path and is_always_read(field):
-            return "; ".join(self._present(field, "v0" if _is_own_names(field) else "{}"))
+            return "; ".join(self._present(field, "v0" if is_own_names(field) else "{}"))
         return f"f_{field.name} = {absent_value(field)!r}"
 
     def _present(self, field: Field, value: str, amounts: str = "") -> Iterator[str]:
@@ -165,10 +165,6 @@ class GeneratedReaders:
             yield f"{target} = {careful} if amounts is None else {amounts}"
         else:
             yield f"{target} = {careful}{'; top.is_respelled = True' if type_ in (QUANTITY, QUANTITIES) else ''}"
-
-
-def _is_own_names(field: Field) -> bool:
-    return field.path == (".",) and "names" in field.reading
 
 
 def overlap(field: Field, other: Field) -> bool:

@@ -43,11 +43,13 @@ def _validator(schema: str) -> Any:
     root = deepcopy(schema_named(schema))
 
     def followed(part: Any) -> Any:
-        """Put their targets in the place of references; following them for each value takes far longer."""
+        """Replace each reference with its target; resolving it for every value takes far longer."""
         if isinstance(part, dict) and "$ref" in part:
             return reduce(getitem, part["$ref"].split("/")[1:], root)
-        for key in part if isinstance(part, dict) else range(len(part)) if isinstance(part, list) else ():
-            part[key] = followed(part[key])
+        if isinstance(part, dict):
+            part.update({key: followed(inner) for key, inner in part.items()})
+        elif isinstance(part, list):
+            part[:] = map(followed, part)
         return part
 
     return validators.extend(Draft7Validator, {"pattern": _whole})(followed(root))  # type: ignore[no-untyped-call]
