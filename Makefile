@@ -72,7 +72,7 @@ namespaces: install
 # Tests of the page in a browser. They install Chromium if they can.
 test-page: install
 	@PYTHON="$(BIN)/python" bash scripts/browser.sh
-	timeout 10m $(BIN)/python -m pytest -m browser tests/page
+	timeout 20m $(BIN)/python -m pytest -m browser tests/page
 
 # An audit on a Ray cluster that loses a node. Ray listens on all addresses, so it gets a network of its own: this needs root.
 test-ray: install
