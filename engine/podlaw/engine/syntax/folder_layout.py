@@ -11,7 +11,7 @@ _SUFFIXES: Final = (".yaml", ".yml")
 _FOREIGN_FOLDERS: Final = frozenset({".git", "node_modules", "site-packages", "lost+found"})
 _FIXED_NAMES: Final = ("policy.yml", "facts.yml")
 _RULE_KEY: Final = re.compile(rb"""(?:^|[{,])[ \t]*["']?(?:ruleset|for each|given)["']?[ \t]*:""", re.MULTILINE)
-_TOP_KEY: Final = re.compile(rb"""^\{?["']?([A-Za-z][\w -]{0,63})["']?:""", re.MULTILINE)
+_TOP_KEY: Final = re.compile(rb"""\n\{?["']?([A-Za-z][\w -]{0,63})["']?:""")
 _OWN_KEYS: Final = frozenset(
     {b"ruleset", b"about", b"stage", b"define", b"tables", b"cases", b"kinds", b"facts", b"policy"}
 )
@@ -82,16 +82,21 @@ def is_foreign(path: str, data: bytes) -> bool:
     """Whether a file is meant for another program. A damaged rule file is not: its errors must be reported."""
     if data.startswith(b"ruleset:") or b"\nruleset:" in data:  # most files: finding all their keys is slow
         return False
-    keys = set(_TOP_KEY.findall(data))
+    keys = _top_keys(data)
     if b"apiVersion" in keys and b"ruleset" not in keys:
         return True
-    if path in ("policy.yaml", "facts.yaml") or _RULE_KEY.search(data):
+    is_hidden = "/." in f"/{path}"
+    if path in ("policy.yaml", "facts.yaml") or (keys & _OWN_KEYS and not is_hidden) or _RULE_KEY.search(data):
         return False
-    if "/." in f"/{path}":
+    if is_hidden:
         return True
-    if keys & _OWN_KEYS or _OWN_LIST.search(data) or any(map(_MISSPELT.fullmatch, keys)):
+    if _OWN_LIST.search(data) or any(map(_MISSPELT.fullmatch, keys)):
         return False
     return bool(keys - {b"version"} or _LIST_OR_TEMPLATE.search(data)) or path.endswith("values.yaml")
+
+
+def _top_keys(data: bytes) -> set[bytes]:
+    return set(_TOP_KEY.findall(b"\n" + data))  # a search for line breaks is faster than one for `^`
 
 
 def is_unrelated_yml(path: str, data: bytes) -> bool:
@@ -101,7 +106,7 @@ def is_unrelated_yml(path: str, data: bytes) -> bool:
     """
     if not path.lower().endswith(".yml"):
         return False
-    keys = set(_TOP_KEY.findall(data))
+    keys = _top_keys(data)
     if b"ruleset" in keys or not data.strip() or b"<<<<<<<" in data:
         return False
     if path.rpartition("/")[2] in _FIXED_NAMES:
