@@ -42,5 +42,5 @@ def choose(tab: Any, example: Path) -> None:
     from playwright.sync_api import expect
 
     tab.get_by_label("Example").select_option(f"examples/{example.name}")
-    expect(tab.locator("#editor")).to_have_value(example.read_text())
+    expect(tab.locator("#editor")).to_have_value(example.read_text(), timeout=DEADLINE * 1000)
     tab.locator("#answer[aria-busy=false]").wait_for()

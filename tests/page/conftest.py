@@ -5,14 +5,11 @@ from http import HTTPStatus
 
 import pytest
 
-from podlaw.engine import Policy
-from podlaw.engine.precompilation import precompile
 from tests.page.browsing import chromium, page_server
-from tests.places import RULES
-from tests.serving import wait_until
+from tests.serving import DEADLINE, wait_until
 from tests.web.asking import call
 
-TIMEOUT = 30_000
+TIMEOUT = DEADLINE * 1000
 """How many milliseconds the page can take for anything."""
 
 
@@ -24,8 +21,6 @@ def browser() -> Iterator:
 
 @pytest.fixture(scope="session")
 def url(_compile_once) -> Iterator[str]:
-    # The page repeats a call that times out while rules are compiled or described, but browsers log that as an error.
-    list(precompile(Policy.load(RULES)))
     with page_server() as found:
         wait_until(lambda: call(found, "DescribePolicy", {}).status == HTTPStatus.OK)
         yield found
