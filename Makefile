@@ -14,7 +14,7 @@ COMPILE := $(BIN)/pip-compile --quiet --generate-hashes --no-emit-index-url --no
 # durable_rules calls a function that Python 3.13 no longer has under this name.
 RENAMED := CPPFLAGS="$${CPPFLAGS:-} -DPyEval_CallObject=PyObject_CallObject"
 
-.PHONY: install example test test-all test-long test-install test-cluster test-kubelet namespaces test-repositories test-page test-clients test-image test-ray lint types check bench mutate second-opinion fuzz record differential triples proto picture pictures wheel image lock clean
+.PHONY: install example test test-all test-long recorders test-install test-cluster test-kubelet namespaces test-repositories test-page test-clients test-image test-ray lint types check bench mutate second-opinion fuzz record differential triples proto picture pictures wheel image lock clean
 
 install: $(READY)
 
@@ -38,13 +38,19 @@ test: install
 test-all: test test-long
 
 # Long tests, mutants and comparisons, with fixed seeds and a time limit for each part. It needs Go, whose first build takes
-# minutes.
+# minutes. PART=short takes half as many mutants, and half as many requests for the second opinion.
+IS_SHORT = $(filter short,$(PART))
+
 test-long: install
-	timeout 15m $(MAKE) mutate SHARD=1/24
-	timeout 6m $(MAKE) second-opinion COUNT=5000 SECONDS=120
+	timeout 15m $(MAKE) mutate SHARD=1/$(if $(IS_SHORT),48,24)
+	timeout 6m $(MAKE) second-opinion COUNT=$(if $(IS_SHORT),2500,5000) SECONDS=120
 	timeout 20m $(MAKE) differential COUNT=4000 SECONDS=300 MINORS=1.35,1.37
 	timeout 5m $(MAKE) triples COUNT=800 MINORS=1.35,1.37
 	timeout 30m $(PYTEST) -m "long and not kubelet and not cluster and not browser and not clients and not ray and not wheel"
+
+# The programs that `test-long` compares with, ahead of their use.
+recorders:
+	recorder/build.sh 1.35 1.37
 
 # Tests with a real API server. It needs Go. It also needs micromamba, unless PODLAW_API_SERVER names a folder with
 # the programs of Kubernetes, and PODLAW_POLICY_ENGINES one with opa and kyverno.
@@ -57,7 +63,7 @@ test-cluster: install
 # Tests with a real kubelet in a QEMU guest: see tests/kubelet/README.md. PART=short leaves out the long ones.
 test-kubelet: install
 	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && PODLAW_API_SERVER="$$programs" \
-		timeout 60m $(BIN)/python -m pytest -m "kubelet$(if $(filter short,$(PART)), and not long)" tests/kubelet
+		timeout 60m $(BIN)/python -m pytest -m "kubelet$(if $(IS_SHORT), and not long)" tests/kubelet
 
 # Tests with the real Helm and Kustomize.
 test-repositories: install
