@@ -37,10 +37,10 @@ test: install
 
 test-all: test test-long
 
-# Long tests, mutants and comparisons, with fixed seeds and a time limit for each part. It needs Go, whose first build takes
-# minutes. PART=short takes half as many mutants, and half as many requests for the second opinion.
 IS_SHORT = $(filter short,$(PART))
 
+# Long tests, mutants and comparisons, with fixed seeds and a time limit for each part. It needs Go, whose first build takes
+# minutes. PART=short takes half as many mutants, and half as many requests for the second opinion.
 test-long: install
 	timeout 15m $(MAKE) mutate SHARD=1/$(if $(IS_SHORT),48,24)
 	timeout 6m $(MAKE) second-opinion COUNT=$(if $(IS_SHORT),2500,5000) SECONDS=120
@@ -48,9 +48,9 @@ test-long: install
 	timeout 5m $(MAKE) triples COUNT=800 MINORS=1.35,1.37
 	timeout 30m $(PYTEST) -m "long and not kubelet and not cluster and not browser and not clients and not ray and not wheel"
 
-# The programs that `test-long` compares with, ahead of their use.
+# Builds the Go programs that `test-long` compares podlaw with.
 recorders:
-	recorder/build.sh 1.35 1.37
+	timeout 20m recorder/build.sh 1.35 1.37
 
 # Tests with a real API server. It needs Go. It also needs micromamba, unless PODLAW_API_SERVER names a folder with
 # the programs of Kubernetes, and PODLAW_POLICY_ENGINES one with opa and kyverno.

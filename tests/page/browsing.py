@@ -11,6 +11,9 @@ from typing import Any
 from tests.places import ROOT
 from tests.serving import DEADLINE
 
+TIMEOUT = DEADLINE * 1000
+"""How many milliseconds the page can take for anything."""
+
 
 @contextmanager
 def chromium() -> Iterator:
@@ -42,5 +45,5 @@ def choose(tab: Any, example: Path) -> None:
     from playwright.sync_api import expect
 
     tab.get_by_label("Example").select_option(f"examples/{example.name}")
-    expect(tab.locator("#editor")).to_have_value(example.read_text(), timeout=DEADLINE * 1000)
+    expect(tab.locator("#editor")).to_have_value(example.read_text(), timeout=TIMEOUT)
     tab.locator("#answer[aria-busy=false]").wait_for()

@@ -5,12 +5,9 @@ from http import HTTPStatus
 
 import pytest
 
-from tests.page.browsing import chromium, page_server
-from tests.serving import DEADLINE, wait_until
+from tests.page.browsing import TIMEOUT, chromium, page_server
+from tests.serving import wait_until
 from tests.web.asking import call
-
-TIMEOUT = DEADLINE * 1000
-"""How many milliseconds the page can take for anything."""
 
 
 @pytest.fixture(scope="session")

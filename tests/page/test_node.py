@@ -6,6 +6,7 @@ import sys
 
 import pytest
 
+from tests.page.browsing import TIMEOUT
 from tests.page.test_page import MARKUP, findings, heading, write
 from tests.places import ROOT
 from tests.serving import DEADLINE
@@ -19,7 +20,7 @@ POTATO = ROOT / "server/podlaw/page/examples/potato.yaml"
 def wait_for_order(tab, *names):
     from playwright.sync_api import expect
 
-    expect(tab.locator(".order div > b")).to_have_text([f"shop/{name}" for name in names], timeout=DEADLINE * 1000)
+    expect(tab.locator(".order div > b")).to_have_text([f"shop/{name}" for name in names], timeout=TIMEOUT)
 
 
 def test_the_order_follows_the_usage(tab):
