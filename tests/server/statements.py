@@ -1,53 +1,21 @@
-"""Short ways to write the objects that statements about Kubernetes speak of, and to send them over gRPC."""
+"""Short ways to ask over gRPC about the objects that statements about Kubernetes speak of."""
 
 import json
 
 from podlaw.v1 import policy_pb2 as pb
+from tests import builders
 from tests.serving import DEADLINE
-
-MI, GI = 2**20, 2**30
-ROOM = {"cpu": "4", "memory": "4Gi", "ephemeral-storage": "100Gi", "pods": "110"}
 
 
 def sent(value):
     return pb.KubernetesObject(text=json.dumps(value))
 
 
-def container(name="app", **resources):
-    return {"name": name, "image": "app:1", "resources": resources}
-
-
-def pod(*containers, name="web", **spec):
-    metadata = {"name": name, "namespace": "shop"}
-    return {"kind": "Pod", "metadata": metadata, "spec": {"containers": containers or [container()], **spec}}
-
-
-def limit_range(name="bounds", **item):
-    return {"kind": "LimitRange", "metadata": {"name": name}, "spec": {"limits": [{"type": "Container", **item}]}}
-
-
-def usage(name="web", memory=0, layers=None, logs=None, volumes=None):
-    """The statistics of a Pod; bytes on disk are by the name of the container or volume."""
-    layers, logs, volumes = layers or {}, logs or {}, volumes or {}
-    return {
-        "podRef": {"name": name, "namespace": "shop"},
-        "memory": {"workingSetBytes": memory},
-        "containers": [
-            {"name": key, "rootfs": {"usedBytes": layers.get(key, 0)}, "logs": {"usedBytes": logs.get(key, 0)}}
-            for key in layers | logs
-        ],
-        "volume": [{"name": key, "usedBytes": used} for key, used in volumes.items()],
-        "ephemeral-storage": {"usedBytes": sum([*layers.values(), *logs.values(), *volumes.values()])},
-    }
-
-
 def node(*statistics, pods=(), allocatable=None, measured=None, **fields):
-    status = {"capacity": ROOM, "allocatable": ROOM | (allocatable or {})}
-    summary = {"node": {"nodeName": "node-1", **(measured or {})}, "pods": statistics}
     return pb.NodeState(
-        node=sent({"kind": "Node", "metadata": {"name": "node-1"}, "status": status}),
+        node=sent(builders.node(allocatable=allocatable)),
         pods=map(sent, pods),
-        summary=json.dumps(summary) if statistics else "",
+        summary=json.dumps(builders.summary(*statistics, **(measured or {}))) if statistics else "",
         **fields,
     )
 

@@ -4,7 +4,8 @@ import json
 
 import pytest
 
-from tests.server.statements import container, evaluate, limit_range, names, pod, rejections, sent
+from tests.builders import container, limit_range, pod
+from tests.server.statements import evaluate, names, rejections, sent
 
 BOUNDS = limit_range(
     defaultRequest={"cpu": "120m", "memory": "384Mi"},

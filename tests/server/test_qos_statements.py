@@ -3,7 +3,8 @@
 import pytest
 
 from podlaw.v1 import policy_pb2 as pb
-from tests.server.statements import GI, MI, container, evaluate, node, on_node, order, pod, rejections, sent, usage
+from tests.builders import GI, MI, container, pod, usage
+from tests.server.statements import evaluate, node, on_node, order, rejections, sent
 
 BOTH = {"cpu": "1", "memory": "1Gi"}
 A = pod(name="a")

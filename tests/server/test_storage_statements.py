@@ -3,7 +3,8 @@
 import pytest
 
 from podlaw.v1 import policy_pb2 as pb
-from tests.server.statements import GI, MI, container, evaluate, names, node, on_node, order, pod, usage
+from tests.builders import GI, MI, container, pod, usage
+from tests.server.statements import evaluate, names, node, on_node, order
 
 DISK = "ephemeral-storage"
 FOO = container("foo", requests={DISK: "14Gi"})
