@@ -467,16 +467,16 @@ type EvaluateRequest struct {
 	OldObject *KubernetesObject `protobuf:"bytes,8,opt,name=old_object,json=oldObject,proto3" json:"old_object,omitempty"`
 	// The Namespace.
 	Namespace *KubernetesObject `protobuf:"bytes,16,opt,name=namespace,proto3" json:"namespace,omitempty"`
-	// The time of the request in RFC 3339, such as "2026-12-24T18:00:00Z". An evaluation never reads the clock.
+	// The time of the request in RFC 3339, such as "2026-12-24T18:00:00Z". Default: now, see EvaluateResponse.time.
 	Time string `protobuf:"bytes,17,opt,name=time,proto3" json:"time,omitempty"`
 	// Who makes the request.
 	User *User `protobuf:"bytes,18,opt,name=user,proto3" json:"user,omitempty"`
 	// The workload that creates the pod, such as a Deployment. Default: the kind and the name of the owner in the
 	// metadata of the pod.
 	Owner *KubernetesObject `protobuf:"bytes,19,opt,name=owner,proto3" json:"owner,omitempty"`
-	// The PriorityClass of the pod.
+	// The PriorityClass of the pod. A class with another name, or with none, says that the cluster lacks the pod's.
 	PriorityClass *KubernetesObject `protobuf:"bytes,20,opt,name=priority_class,json=priorityClass,proto3" json:"priority_class,omitempty"`
-	// The RuntimeClass of the pod. Its overhead counts as requests of the pod.
+	// The RuntimeClass of the pod. Its overhead counts as requests of the pod. Another name means the same as above.
 	RuntimeClass *KubernetesObject `protobuf:"bytes,21,opt,name=runtime_class,json=runtimeClass,proto3" json:"runtime_class,omitempty"`
 	// The ResourceQuotas of the namespace, in the order in which they apply. What counts is their status, as in
 	// Kubernetes: hard and used. Each is validated as LimitRanges are.
@@ -1147,7 +1147,9 @@ type NodeState struct {
 	// "onNode" implies it.
 	OnlyPod bool `protobuf:"varint,11,opt,name=only_pod,json=onlyPod,proto3" json:"only_pod,omitempty"`
 	// Internal. Whether the rules about nodes take all pods exactly as they are sent, without admission and defaults.
-	Stored        bool `protobuf:"varint,12,opt,name=stored,proto3" json:"stored,omitempty"`
+	Stored bool `protobuf:"varint,12,opt,name=stored,proto3" json:"stored,omitempty"`
+	// Internal. How many of the last pods come from manifests and name no node. They take room only if they have statistics.
+	UnboundPods   uint32 `protobuf:"varint,14,opt,name=unbound_pods,json=unboundPods,proto3" json:"unbound_pods,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1273,6 +1275,13 @@ func (x *NodeState) GetStored() bool {
 	return false
 }
 
+func (x *NodeState) GetUnboundPods() uint32 {
+	if x != nil {
+		return x.UnboundPods
+	}
+	return 0
+}
+
 // Advanced. Which file systems of a node are separate from the main one.
 type DiskInfo struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1335,6 +1344,8 @@ type EvaluateResponse struct {
 	Outcome Admission `protobuf:"varint,5,opt,name=outcome,proto3,enum=podlaw.v1.Admission" json:"outcome,omitempty"`
 	// Why the object is not checked.
 	Reason string `protobuf:"bytes,6,opt,name=reason,proto3" json:"reason,omitempty"`
+	// The time that the rules saw, if the request has none and they read it. Send it to get the same answer again.
+	Time string `protobuf:"bytes,9,opt,name=time,proto3" json:"time,omitempty"`
 	// The verdict on the object.
 	Verdict *Verdict `protobuf:"bytes,1,opt,name=verdict,proto3" json:"verdict,omitempty"`
 	// Advanced. The answers for other orders of the LimitRanges. Only if the request asks for them.
@@ -1393,6 +1404,13 @@ func (x *EvaluateResponse) GetOutcome() Admission {
 func (x *EvaluateResponse) GetReason() string {
 	if x != nil {
 		return x.Reason
+	}
+	return ""
+}
+
+func (x *EvaluateResponse) GetTime() string {
+	if x != nil {
+		return x.Time
 	}
 	return ""
 }
@@ -1666,8 +1684,10 @@ type EvaluateManifestsRequest struct {
 	// Whether the nearest version may answer for an unknown `kubernetes`, as in EvaluateRequest. The warning is in
 	// EvaluateManifestsResponse.warnings.
 	AllowNearestKubernetes bool `protobuf:"varint,12,opt,name=allow_nearest_kubernetes,json=allowNearestKubernetes,proto3" json:"allow_nearest_kubernetes,omitempty"`
-	unknownFields          protoimpl.UnknownFields
-	sizeCache              protoimpl.SizeCache
+	// Who creates the objects, as in EvaluateRequest.
+	User          *User `protobuf:"bytes,13,opt,name=user,proto3" json:"user,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *EvaluateManifestsRequest) Reset() {
@@ -1782,6 +1802,13 @@ func (x *EvaluateManifestsRequest) GetAllowNearestKubernetes() bool {
 		return x.AllowNearestKubernetes
 	}
 	return false
+}
+
+func (x *EvaluateManifestsRequest) GetUser() *User {
+	if x != nil {
+		return x.User
+	}
+	return nil
 }
 
 // A file with manifests.
@@ -6091,8 +6118,10 @@ type PolicyDescription struct {
 	RuleSets []*RuleSetDescription `protobuf:"bytes,8,rep,name=rule_sets,json=ruleSets,proto3" json:"rule_sets,omitempty"`
 	// Those of `facets` that are internal: podlaw's own commands use them, or they reach you in typed fields.
 	InternalFacets []string `protobuf:"bytes,9,rep,name=internal_facets,json=internalFacets,proto3" json:"internal_facets,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// The inputs that house rules of admission read, sorted, such as "namespace", "pod" and "user".
+	HouseInputs   []string `protobuf:"bytes,10,rep,name=house_inputs,json=houseInputs,proto3" json:"house_inputs,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *PolicyDescription) Reset() {
@@ -6184,6 +6213,13 @@ func (x *PolicyDescription) GetRuleSets() []*RuleSetDescription {
 func (x *PolicyDescription) GetInternalFacets() []string {
 	if x != nil {
 		return x.InternalFacets
+	}
+	return nil
+}
+
+func (x *PolicyDescription) GetHouseInputs() []string {
+	if x != nil {
+		return x.HouseInputs
 	}
 	return nil
 }
@@ -6463,7 +6499,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\vlimit_range\x18\x04 \x01(\v2\x1a.podlaw.core.v1.LimitRangeH\x00R\n" +
 	"limitRange\x12*\n" +
 	"\x04node\x18\x05 \x01(\v2\x14.podlaw.core.v1.NodeH\x00R\x04nodeB\x06\n" +
-	"\x04form\"\x93\x05\n" +
+	"\x04form\"\xb6\x05\n" +
 	"\tNodeState\x12/\n" +
 	"\x04node\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x04node\x12/\n" +
 	"\x04pods\x18\x02 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\x04pods\x12\x18\n" +
@@ -6478,7 +6514,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\bmemories\x18\n" +
 	" \x03(\v2\".podlaw.v1.NodeState.MemoriesEntryR\bmemories\x12\x19\n" +
 	"\bonly_pod\x18\v \x01(\bR\aonlyPod\x12\x16\n" +
-	"\x06stored\x18\f \x01(\bR\x06stored\x1a?\n" +
+	"\x06stored\x18\f \x01(\bR\x06stored\x12!\n" +
+	"\funbound_pods\x18\x0e \x01(\rR\vunboundPods\x1a?\n" +
 	"\x11AssumedUsageEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a;\n" +
@@ -6487,10 +6524,11 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"|\n" +
 	"\bDiskInfo\x123\n" +
 	"\x16has_dedicated_image_fs\x18\x01 \x01(\bR\x13hasDedicatedImageFs\x12;\n" +
-	"\x1ahas_dedicated_container_fs\x18\x02 \x01(\bR\x17hasDedicatedContainerFs\"\x88\x03\n" +
+	"\x1ahas_dedicated_container_fs\x18\x02 \x01(\bR\x17hasDedicatedContainerFs\"\x9c\x03\n" +
 	"\x10EvaluateResponse\x12.\n" +
 	"\aoutcome\x18\x05 \x01(\x0e2\x14.podlaw.v1.AdmissionR\aoutcome\x12\x16\n" +
-	"\x06reason\x18\x06 \x01(\tR\x06reason\x12,\n" +
+	"\x06reason\x18\x06 \x01(\tR\x06reason\x12\x12\n" +
+	"\x04time\x18\t \x01(\tR\x04time\x12,\n" +
 	"\averdict\x18\x01 \x01(\v2\x12.podlaw.v1.VerdictR\averdict\x12)\n" +
 	"\x06orders\x18\x02 \x01(\v2\x11.podlaw.v1.OrdersR\x06orders\x12+\n" +
 	"\aanswers\x18\x03 \x03(\v2\x11.podlaw.v1.AnswerR\aanswers\x126\n" +
@@ -6507,7 +6545,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\vBatchResult\x129\n" +
 	"\bresponse\x18\x01 \x01(\v2\x1b.podlaw.v1.EvaluateResponseH\x00R\bresponse\x12*\n" +
 	"\x05error\x18\x02 \x01(\v2\x12.google.rpc.StatusH\x00R\x05errorB\b\n" +
-	"\x06result\"\xcb\x03\n" +
+	"\x06result\"\xf0\x03\n" +
 	"\x18EvaluateManifestsRequest\x12-\n" +
 	"\x05files\x18\x01 \x03(\v2\x17.podlaw.v1.ManifestFileR\x05files\x12\x1c\n" +
 	"\tnamespace\x18\x02 \x01(\tR\tnamespace\x12\x1e\n" +
@@ -6523,7 +6561,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\fcompare_with\x18\n" +
 	" \x01(\tR\vcompareWith\x12\x16\n" +
 	"\x06policy\x18\v \x01(\tR\x06policy\x128\n" +
-	"\x18allow_nearest_kubernetes\x18\f \x01(\bR\x16allowNearestKubernetes\"6\n" +
+	"\x18allow_nearest_kubernetes\x18\f \x01(\bR\x16allowNearestKubernetes\x12#\n" +
+	"\x04user\x18\r \x01(\v2\x0f.podlaw.v1.UserR\x04user\"6\n" +
 	"\fManifestFile\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04text\x18\x02 \x01(\tR\x04text\"\xd0\x03\n" +
@@ -6958,7 +6997,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x06policy\x18\x01 \x01(\tR\x06policy\"j\n" +
 	"\x16DescribePolicyResponse\x124\n" +
 	"\x06policy\x18\x01 \x01(\v2\x1c.podlaw.v1.PolicyDescriptionR\x06policy\x12\x1a\n" +
-	"\bversions\x18\x02 \x03(\tR\bversions\"\x84\x03\n" +
+	"\bversions\x18\x02 \x03(\tR\bversions\"\xa7\x03\n" +
 	"\x11PolicyDescription\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12\x16\n" +
 	"\x06digest\x18\x02 \x01(\tR\x06digest\x123\n" +
@@ -6970,7 +7009,9 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\tquestions\x18\x06 \x03(\v2\x1e.podlaw.v1.QuestionDescriptionR\tquestions\x12\x16\n" +
 	"\x06facets\x18\a \x03(\tR\x06facets\x12:\n" +
 	"\trule_sets\x18\b \x03(\v2\x1d.podlaw.v1.RuleSetDescriptionR\bruleSets\x12'\n" +
-	"\x0finternal_facets\x18\t \x03(\tR\x0einternalFacets\"J\n" +
+	"\x0finternal_facets\x18\t \x03(\tR\x0einternalFacets\x12!\n" +
+	"\fhouse_inputs\x18\n" +
+	" \x03(\tR\vhouseInputs\"J\n" +
 	"\x10MinorDescription\x12\x1e\n" +
 	"\n" +
 	"kubernetes\x18\x01 \x01(\tR\n" +
@@ -7178,116 +7219,117 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	18,  // 44: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
 	1,   // 45: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
 	11,  // 46: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
-	21,  // 47: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
-	72,  // 48: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
-	26,  // 49: podlaw.v1.EvaluateManifestsResponse.node_report:type_name -> podlaw.v1.NodeReport
-	2,   // 50: podlaw.v1.EvaluateManifestsResponse.outcome:type_name -> podlaw.v1.Admission
-	20,  // 51: podlaw.v1.EvaluateManifestsResponse.not_checked:type_name -> podlaw.v1.Notice
-	20,  // 52: podlaw.v1.EvaluateManifestsResponse.warnings:type_name -> podlaw.v1.Notice
-	54,  // 53: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
-	54,  // 54: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
-	46,  // 55: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
-	44,  // 56: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
-	24,  // 57: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
-	25,  // 58: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
-	22,  // 59: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
-	2,   // 60: podlaw.v1.ObjectAnswer.outcome:type_name -> podlaw.v1.Admission
-	23,  // 61: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
-	47,  // 62: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
-	54,  // 63: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
-	46,  // 64: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
-	29,  // 65: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
-	50,  // 66: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
-	27,  // 67: podlaw.v1.NodeReport.pressures:type_name -> podlaw.v1.Pressure
-	28,  // 68: podlaw.v1.Pressure.pods:type_name -> podlaw.v1.Consumer
-	28,  // 69: podlaw.v1.Pressure.outside_pods:type_name -> podlaw.v1.Consumer
-	28,  // 70: podlaw.v1.Consumer.parts:type_name -> podlaw.v1.Consumer
-	52,  // 71: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
-	33,  // 72: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
-	73,  // 73: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
-	74,  // 74: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
-	34,  // 75: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
-	37,  // 76: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	36,  // 77: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
-	75,  // 78: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
-	38,  // 79: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
-	42,  // 80: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
-	43,  // 81: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
-	50,  // 82: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
-	32,  // 83: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
-	29,  // 84: podlaw.v1.PodOnNode.after_fix:type_name -> podlaw.v1.PodOnNode
-	31,  // 85: podlaw.v1.PodOnNode.remarks:type_name -> podlaw.v1.Remark
-	30,  // 86: podlaw.v1.PodOnNode.usage_thresholds:type_name -> podlaw.v1.UsageThreshold
-	3,   // 87: podlaw.v1.UsageThreshold.can_be_first:type_name -> podlaw.v1.Decision
-	3,   // 88: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
-	35,  // 89: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
-	37,  // 90: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	76,  // 91: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
-	77,  // 92: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
-	39,  // 93: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
-	40,  // 94: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
-	39,  // 95: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
-	41,  // 96: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
-	3,   // 97: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
-	45,  // 98: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
-	50,  // 99: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
-	56,  // 100: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
-	57,  // 101: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
-	50,  // 102: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
-	56,  // 103: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
-	57,  // 104: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
-	10,  // 105: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
-	59,  // 106: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
-	10,  // 107: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
-	10,  // 108: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	60,  // 109: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
-	29,  // 110: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
-	56,  // 111: podlaw.v1.Verdict.removed:type_name -> podlaw.v1.Value
-	78,  // 112: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
-	4,   // 113: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
-	47,  // 114: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
-	49,  // 115: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
-	48,  // 116: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
-	52,  // 117: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
-	53,  // 118: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
-	54,  // 119: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
-	51,  // 120: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
-	54,  // 121: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
-	5,   // 122: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
-	47,  // 123: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
-	55,  // 124: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
-	54,  // 125: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
-	55,  // 126: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
-	79,  // 127: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
-	80,  // 128: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
-	81,  // 129: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	82,  // 130: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	83,  // 131: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
-	84,  // 132: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
-	47,  // 133: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
-	85,  // 134: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
-	48,  // 135: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
-	47,  // 136: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
-	49,  // 137: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
-	48,  // 138: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
-	63,  // 139: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
-	64,  // 140: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
-	65,  // 141: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
-	66,  // 142: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
-	58,  // 143: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
-	6,   // 144: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
-	14,  // 145: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
-	17,  // 146: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
-	61,  // 147: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
-	13,  // 148: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
-	15,  // 149: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
-	19,  // 150: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
-	62,  // 151: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
-	148, // [148:152] is the sub-list for method output_type
-	144, // [144:148] is the sub-list for method input_type
-	144, // [144:144] is the sub-list for extension type_name
-	144, // [144:144] is the sub-list for extension extendee
-	0,   // [0:144] is the sub-list for field type_name
+	9,   // 47: podlaw.v1.EvaluateManifestsRequest.user:type_name -> podlaw.v1.User
+	21,  // 48: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
+	72,  // 49: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	26,  // 50: podlaw.v1.EvaluateManifestsResponse.node_report:type_name -> podlaw.v1.NodeReport
+	2,   // 51: podlaw.v1.EvaluateManifestsResponse.outcome:type_name -> podlaw.v1.Admission
+	20,  // 52: podlaw.v1.EvaluateManifestsResponse.not_checked:type_name -> podlaw.v1.Notice
+	20,  // 53: podlaw.v1.EvaluateManifestsResponse.warnings:type_name -> podlaw.v1.Notice
+	54,  // 54: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
+	54,  // 55: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
+	46,  // 56: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
+	44,  // 57: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
+	24,  // 58: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
+	25,  // 59: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
+	22,  // 60: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
+	2,   // 61: podlaw.v1.ObjectAnswer.outcome:type_name -> podlaw.v1.Admission
+	23,  // 62: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
+	47,  // 63: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
+	54,  // 64: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
+	46,  // 65: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
+	29,  // 66: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
+	50,  // 67: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
+	27,  // 68: podlaw.v1.NodeReport.pressures:type_name -> podlaw.v1.Pressure
+	28,  // 69: podlaw.v1.Pressure.pods:type_name -> podlaw.v1.Consumer
+	28,  // 70: podlaw.v1.Pressure.outside_pods:type_name -> podlaw.v1.Consumer
+	28,  // 71: podlaw.v1.Consumer.parts:type_name -> podlaw.v1.Consumer
+	52,  // 72: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
+	33,  // 73: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
+	73,  // 74: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
+	74,  // 75: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
+	34,  // 76: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
+	37,  // 77: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	36,  // 78: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
+	75,  // 79: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
+	38,  // 80: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
+	42,  // 81: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
+	43,  // 82: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
+	50,  // 83: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
+	32,  // 84: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
+	29,  // 85: podlaw.v1.PodOnNode.after_fix:type_name -> podlaw.v1.PodOnNode
+	31,  // 86: podlaw.v1.PodOnNode.remarks:type_name -> podlaw.v1.Remark
+	30,  // 87: podlaw.v1.PodOnNode.usage_thresholds:type_name -> podlaw.v1.UsageThreshold
+	3,   // 88: podlaw.v1.UsageThreshold.can_be_first:type_name -> podlaw.v1.Decision
+	3,   // 89: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
+	35,  // 90: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
+	37,  // 91: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	76,  // 92: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
+	77,  // 93: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
+	39,  // 94: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
+	40,  // 95: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
+	39,  // 96: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
+	41,  // 97: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
+	3,   // 98: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
+	45,  // 99: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
+	50,  // 100: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
+	56,  // 101: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
+	57,  // 102: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
+	50,  // 103: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
+	56,  // 104: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
+	57,  // 105: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
+	10,  // 106: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
+	59,  // 107: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
+	10,  // 108: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
+	10,  // 109: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	60,  // 110: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
+	29,  // 111: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
+	56,  // 112: podlaw.v1.Verdict.removed:type_name -> podlaw.v1.Value
+	78,  // 113: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
+	4,   // 114: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
+	47,  // 115: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
+	49,  // 116: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
+	48,  // 117: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
+	52,  // 118: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
+	53,  // 119: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
+	54,  // 120: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
+	51,  // 121: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
+	54,  // 122: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
+	5,   // 123: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
+	47,  // 124: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
+	55,  // 125: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
+	54,  // 126: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
+	55,  // 127: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
+	79,  // 128: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
+	80,  // 129: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
+	81,  // 130: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	82,  // 131: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	83,  // 132: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
+	84,  // 133: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
+	47,  // 134: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
+	85,  // 135: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
+	48,  // 136: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
+	47,  // 137: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
+	49,  // 138: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
+	48,  // 139: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
+	63,  // 140: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
+	64,  // 141: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
+	65,  // 142: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
+	66,  // 143: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
+	58,  // 144: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
+	6,   // 145: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
+	14,  // 146: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
+	17,  // 147: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
+	61,  // 148: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
+	13,  // 149: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
+	15,  // 150: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
+	19,  // 151: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
+	62,  // 152: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
+	149, // [149:153] is the sub-list for method output_type
+	145, // [145:149] is the sub-list for method input_type
+	145, // [145:145] is the sub-list for extension type_name
+	145, // [145:145] is the sub-list for extension extendee
+	0,   // [0:145] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_v1_policy_proto_init() }

@@ -204,7 +204,7 @@ class KubernetesObject(_message.Message):
     def __init__(self, manifest: _Optional[bytes] = ..., text: _Optional[str] = ..., pod: _Optional[_Union[_core_pb2.Pod, _Mapping]] = ..., persistent_volume_claim: _Optional[_Union[_core_pb2.PersistentVolumeClaim, _Mapping]] = ..., limit_range: _Optional[_Union[_core_pb2.LimitRange, _Mapping]] = ..., node: _Optional[_Union[_core_pb2.Node, _Mapping]] = ...) -> None: ...
 
 class NodeState(_message.Message):
-    __slots__ = ("node", "pods", "summary", "assumed_usage", "signal", "kubelet_config", "disk_info", "at", "summary_after_reclaim", "fill_in", "memories", "only_pod", "stored")
+    __slots__ = ("node", "pods", "summary", "assumed_usage", "signal", "kubelet_config", "disk_info", "at", "summary_after_reclaim", "fill_in", "memories", "only_pod", "stored", "unbound_pods")
     class AssumedUsageEntry(_message.Message):
         __slots__ = ("key", "value")
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -232,6 +232,7 @@ class NodeState(_message.Message):
     MEMORIES_FIELD_NUMBER: _ClassVar[int]
     ONLY_POD_FIELD_NUMBER: _ClassVar[int]
     STORED_FIELD_NUMBER: _ClassVar[int]
+    UNBOUND_PODS_FIELD_NUMBER: _ClassVar[int]
     node: KubernetesObject
     pods: _containers.RepeatedCompositeFieldContainer[KubernetesObject]
     summary: str
@@ -245,7 +246,8 @@ class NodeState(_message.Message):
     memories: _containers.ScalarMap[str, str]
     only_pod: bool
     stored: bool
-    def __init__(self, node: _Optional[_Union[KubernetesObject, _Mapping]] = ..., pods: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., summary: _Optional[str] = ..., assumed_usage: _Optional[_Mapping[str, str]] = ..., signal: _Optional[str] = ..., kubelet_config: _Optional[str] = ..., disk_info: _Optional[_Union[DiskInfo, _Mapping]] = ..., at: _Optional[str] = ..., summary_after_reclaim: _Optional[str] = ..., fill_in: bool = ..., memories: _Optional[_Mapping[str, str]] = ..., only_pod: bool = ..., stored: bool = ...) -> None: ...
+    unbound_pods: int
+    def __init__(self, node: _Optional[_Union[KubernetesObject, _Mapping]] = ..., pods: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., summary: _Optional[str] = ..., assumed_usage: _Optional[_Mapping[str, str]] = ..., signal: _Optional[str] = ..., kubelet_config: _Optional[str] = ..., disk_info: _Optional[_Union[DiskInfo, _Mapping]] = ..., at: _Optional[str] = ..., summary_after_reclaim: _Optional[str] = ..., fill_in: bool = ..., memories: _Optional[_Mapping[str, str]] = ..., only_pod: bool = ..., stored: bool = ..., unbound_pods: _Optional[int] = ...) -> None: ...
 
 class DiskInfo(_message.Message):
     __slots__ = ("has_dedicated_image_fs", "has_dedicated_container_fs")
@@ -256,9 +258,10 @@ class DiskInfo(_message.Message):
     def __init__(self, has_dedicated_image_fs: bool = ..., has_dedicated_container_fs: bool = ...) -> None: ...
 
 class EvaluateResponse(_message.Message):
-    __slots__ = ("outcome", "reason", "verdict", "orders", "answers", "node_report", "after_changes", "without_cuts")
+    __slots__ = ("outcome", "reason", "time", "verdict", "orders", "answers", "node_report", "after_changes", "without_cuts")
     OUTCOME_FIELD_NUMBER: _ClassVar[int]
     REASON_FIELD_NUMBER: _ClassVar[int]
+    TIME_FIELD_NUMBER: _ClassVar[int]
     VERDICT_FIELD_NUMBER: _ClassVar[int]
     ORDERS_FIELD_NUMBER: _ClassVar[int]
     ANSWERS_FIELD_NUMBER: _ClassVar[int]
@@ -267,13 +270,14 @@ class EvaluateResponse(_message.Message):
     WITHOUT_CUTS_FIELD_NUMBER: _ClassVar[int]
     outcome: Admission
     reason: str
+    time: str
     verdict: Verdict
     orders: Orders
     answers: _containers.RepeatedCompositeFieldContainer[Answer]
     node_report: NodeReport
     after_changes: Verdict
     without_cuts: Verdict
-    def __init__(self, outcome: _Optional[_Union[Admission, str]] = ..., reason: _Optional[str] = ..., verdict: _Optional[_Union[Verdict, _Mapping]] = ..., orders: _Optional[_Union[Orders, _Mapping]] = ..., answers: _Optional[_Iterable[_Union[Answer, _Mapping]]] = ..., node_report: _Optional[_Union[NodeReport, _Mapping]] = ..., after_changes: _Optional[_Union[Verdict, _Mapping]] = ..., without_cuts: _Optional[_Union[Verdict, _Mapping]] = ...) -> None: ...
+    def __init__(self, outcome: _Optional[_Union[Admission, str]] = ..., reason: _Optional[str] = ..., time: _Optional[str] = ..., verdict: _Optional[_Union[Verdict, _Mapping]] = ..., orders: _Optional[_Union[Orders, _Mapping]] = ..., answers: _Optional[_Iterable[_Union[Answer, _Mapping]]] = ..., node_report: _Optional[_Union[NodeReport, _Mapping]] = ..., after_changes: _Optional[_Union[Verdict, _Mapping]] = ..., without_cuts: _Optional[_Union[Verdict, _Mapping]] = ...) -> None: ...
 
 class BatchEvaluateRequest(_message.Message):
     __slots__ = ("requests", "limit_ranges", "max_answer_bytes")
@@ -300,7 +304,7 @@ class BatchResult(_message.Message):
     def __init__(self, response: _Optional[_Union[EvaluateResponse, _Mapping]] = ..., error: _Optional[_Union[_status_pb2.Status, _Mapping]] = ...) -> None: ...
 
 class EvaluateManifestsRequest(_message.Message):
-    __slots__ = ("files", "namespace", "kubernetes", "trace", "advice", "orders", "max_answer_bytes", "questions", "node", "compare_with", "policy", "allow_nearest_kubernetes")
+    __slots__ = ("files", "namespace", "kubernetes", "trace", "advice", "orders", "max_answer_bytes", "questions", "node", "compare_with", "policy", "allow_nearest_kubernetes", "user")
     FILES_FIELD_NUMBER: _ClassVar[int]
     NAMESPACE_FIELD_NUMBER: _ClassVar[int]
     KUBERNETES_FIELD_NUMBER: _ClassVar[int]
@@ -313,6 +317,7 @@ class EvaluateManifestsRequest(_message.Message):
     COMPARE_WITH_FIELD_NUMBER: _ClassVar[int]
     POLICY_FIELD_NUMBER: _ClassVar[int]
     ALLOW_NEAREST_KUBERNETES_FIELD_NUMBER: _ClassVar[int]
+    USER_FIELD_NUMBER: _ClassVar[int]
     files: _containers.RepeatedCompositeFieldContainer[ManifestFile]
     namespace: str
     kubernetes: str
@@ -325,7 +330,8 @@ class EvaluateManifestsRequest(_message.Message):
     compare_with: str
     policy: str
     allow_nearest_kubernetes: bool
-    def __init__(self, files: _Optional[_Iterable[_Union[ManifestFile, _Mapping]]] = ..., namespace: _Optional[str] = ..., kubernetes: _Optional[str] = ..., trace: _Optional[_Union[TraceLevel, str]] = ..., advice: bool = ..., orders: bool = ..., max_answer_bytes: _Optional[int] = ..., questions: _Optional[_Iterable[str]] = ..., node: _Optional[_Union[NodeState, _Mapping]] = ..., compare_with: _Optional[str] = ..., policy: _Optional[str] = ..., allow_nearest_kubernetes: bool = ...) -> None: ...
+    user: User
+    def __init__(self, files: _Optional[_Iterable[_Union[ManifestFile, _Mapping]]] = ..., namespace: _Optional[str] = ..., kubernetes: _Optional[str] = ..., trace: _Optional[_Union[TraceLevel, str]] = ..., advice: bool = ..., orders: bool = ..., max_answer_bytes: _Optional[int] = ..., questions: _Optional[_Iterable[str]] = ..., node: _Optional[_Union[NodeState, _Mapping]] = ..., compare_with: _Optional[str] = ..., policy: _Optional[str] = ..., allow_nearest_kubernetes: bool = ..., user: _Optional[_Union[User, _Mapping]] = ...) -> None: ...
 
 class ManifestFile(_message.Message):
     __slots__ = ("name", "text")
@@ -1182,7 +1188,7 @@ class DescribePolicyResponse(_message.Message):
     def __init__(self, policy: _Optional[_Union[PolicyDescription, _Mapping]] = ..., versions: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class PolicyDescription(_message.Message):
-    __slots__ = ("version", "digest", "minors", "default_kubernetes", "operations", "questions", "facets", "rule_sets", "internal_facets")
+    __slots__ = ("version", "digest", "minors", "default_kubernetes", "operations", "questions", "facets", "rule_sets", "internal_facets", "house_inputs")
     VERSION_FIELD_NUMBER: _ClassVar[int]
     DIGEST_FIELD_NUMBER: _ClassVar[int]
     MINORS_FIELD_NUMBER: _ClassVar[int]
@@ -1192,6 +1198,7 @@ class PolicyDescription(_message.Message):
     FACETS_FIELD_NUMBER: _ClassVar[int]
     RULE_SETS_FIELD_NUMBER: _ClassVar[int]
     INTERNAL_FACETS_FIELD_NUMBER: _ClassVar[int]
+    HOUSE_INPUTS_FIELD_NUMBER: _ClassVar[int]
     version: str
     digest: str
     minors: _containers.RepeatedCompositeFieldContainer[MinorDescription]
@@ -1201,7 +1208,8 @@ class PolicyDescription(_message.Message):
     facets: _containers.RepeatedScalarFieldContainer[str]
     rule_sets: _containers.RepeatedCompositeFieldContainer[RuleSetDescription]
     internal_facets: _containers.RepeatedScalarFieldContainer[str]
-    def __init__(self, version: _Optional[str] = ..., digest: _Optional[str] = ..., minors: _Optional[_Iterable[_Union[MinorDescription, _Mapping]]] = ..., default_kubernetes: _Optional[str] = ..., operations: _Optional[_Iterable[str]] = ..., questions: _Optional[_Iterable[_Union[QuestionDescription, _Mapping]]] = ..., facets: _Optional[_Iterable[str]] = ..., rule_sets: _Optional[_Iterable[_Union[RuleSetDescription, _Mapping]]] = ..., internal_facets: _Optional[_Iterable[str]] = ...) -> None: ...
+    house_inputs: _containers.RepeatedScalarFieldContainer[str]
+    def __init__(self, version: _Optional[str] = ..., digest: _Optional[str] = ..., minors: _Optional[_Iterable[_Union[MinorDescription, _Mapping]]] = ..., default_kubernetes: _Optional[str] = ..., operations: _Optional[_Iterable[str]] = ..., questions: _Optional[_Iterable[_Union[QuestionDescription, _Mapping]]] = ..., facets: _Optional[_Iterable[str]] = ..., rule_sets: _Optional[_Iterable[_Union[RuleSetDescription, _Mapping]]] = ..., internal_facets: _Optional[_Iterable[str]] = ..., house_inputs: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class MinorDescription(_message.Message):
     __slots__ = ("kubernetes", "digest")
