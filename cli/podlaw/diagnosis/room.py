@@ -1,6 +1,5 @@
 """Asks the rules how much room the nodes of a cluster have for a Pod."""
 
-import json
 from collections.abc import Iterator
 from fractions import Fraction
 from typing import Any, NamedTuple
@@ -41,7 +40,7 @@ class NodeRoom:
 
     def __init__(self, inventory: Inventory, ask: Ask, kubernetes: str) -> None:
         self._inventory, self._ask, self._kubernetes = inventory, ask, kubernetes
-        self._rooms: dict[tuple[str, ...], list[dict[str, str]]] = {}
+        self._rooms: dict[tuple[str, ...], list[pb.ResourceFit]] = {}
 
     def causes(self, pod: Any) -> Iterator[str]:
         """Yield which resources are short on the node of a Pod, or on all that it may use."""
@@ -53,7 +52,7 @@ class NodeRoom:
         if not nodes:
             yield f"Node {bound} is gone." if bound else "No node matches its node selector, affinity and tolerations."
             return
-        requested = {room["resource"]: room["requested"] for room in self._fit(pod, nodes[0], [])}
+        requested = {room.resource: room.requested for room in self._fit(pod, nodes[0], [])}
         if not requested:
             yield "The room on the nodes was not checked: the rules have no answer for this Pod."
             return
@@ -86,7 +85,7 @@ class NodeRoom:
             return
         own = text_at(old, "spec", "nodeName")  # its taint ends with the pressure
         nodes = [node for node in listing.items if name_of(node) == own or is_eligible(new, node)]
-        requested = {room["resource"]: room["requested"] for room in self._fit(new, nodes[0], [])} if nodes else {}
+        requested = {room.resource: room.requested for room in self._fit(new, nodes[0], [])} if nodes else {}
         found = []
         for node in nodes if requested else ():
             found.append(self._shortages(new, node, requested, uid_of(old)))
@@ -101,15 +100,15 @@ class NodeRoom:
             on_node = self._inventory.listing(PODS).where(("spec", "nodeName"), name)
             self._rooms[key] = self._fit(pod, node, [other for other in on_node if uid_of(other) != gone])
         return [
-            _Shortage(name, room["resource"], requested[room["resource"]], room["free"], room["allocatable"])
+            _Shortage(name, room.resource, requested[room.resource], room.free, room.allocatable)
             for room in self._rooms[key]
-            if parse(requested[room["resource"]]).exact > max(parse(room["free"]).exact, Fraction())
+            if parse(requested[room.resource]).exact > max(parse(room.free).exact, Fraction())
         ]
 
-    def _fit(self, pod: Any, node: Any, others: list[Any]) -> list[dict[str, str]]:
-        state = pb.NodeState(stored=not text_at(pod, "spec", "nodeName"))  # the kubelet counts what it has allocated
-        wanted = pb.EvaluateRequest(kubernetes=self._kubernetes, question="fit", node=state)
+    def _fit(self, pod: Any, node: Any, others: list[Any]) -> list[pb.ResourceFit]:
+        is_bound = bool(text_at(pod, "spec", "nodeName"))  # then the kubelet counts what it has allocated
+        state = pb.NodeState(stored=not is_bound, only_pod=True)
+        wanted = pb.EvaluateRequest(kubernetes=self._kubernetes, node=state)
         wanted.node.node.manifest = encode(node)
         wanted.node.pods.extend(pb.KubernetesObject(manifest=encode(other)) for other in others)
-        conclusions = self._ask(request_with({"pod": {**pod, "status": {}}}, wanted)).verdict.conclusions
-        return list(json.loads(conclusions.more["fitResources"].json or "[]"))
+        return list(self._ask(request_with({"pod": {**pod, "status": {}}}, wanted)).verdict.on_node.fit.resources)

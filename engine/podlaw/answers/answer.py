@@ -9,7 +9,7 @@ from podlaw.answers.namespaces import shortages_among
 from podlaw.manifests.json_path import changed, steps_of
 from podlaw.manifests.notices import in_unit
 from podlaw.manifests.subjects import LIMIT_RANGE, Subject
-from podlaw.messages.request_builder import is_own
+from podlaw.messages.outcome import is_own
 from podlaw.v1 import policy_pb2 as pb
 
 if TYPE_CHECKING:
@@ -118,8 +118,8 @@ class Answer:
     @property
     def warnings(self) -> list[pb.Finding]:
         """Return the warnings about the subject itself; those about what limits it belong to other answers."""
-        warnings = [finding for finding in self.findings if finding.severity == pb.SEVERITY_WARNING]
-        return warnings if self.subject.kind == LIMIT_RANGE else list(filter(is_own, warnings))
+        warnings = (finding for finding in self.findings if finding.severity == pb.SEVERITY_WARNING)
+        return [one for one in warnings if is_own(one.name, "" if self.subject.kind == LIMIT_RANGE else one.root)]
 
     @property
     def shortages(self) -> list[str]:

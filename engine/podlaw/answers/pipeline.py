@@ -15,7 +15,7 @@ from podlaw.engine import FieldViolation, RequestError
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.fix_notes import ALTERNATIVE_QUOTA_NEEDED, QUOTA_NEEDED
-from podlaw.messages.request_builder import request_with, unchecked_inputs
+from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
 if TYPE_CHECKING:
@@ -179,7 +179,7 @@ def _unit_answers(
         if subject.unknown_resources:
             _drop_uncertain(answered, subject.unknown_resources)
         orders = answered.orders if answered.HasField("orders") else None
-        gap = unchecked_inputs(answered.verdict) or _gap(subject, documents)
+        gap = answered.reason or _gap(subject, documents)
         verdict = _without(answered.verdict, documents.ignored)
         fixed = answered.after_changes if answered.HasField("after_changes") else None
         uncut = answered.without_cuts if answered.HasField("without_cuts") else None

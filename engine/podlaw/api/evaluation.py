@@ -3,17 +3,19 @@
 from collections.abc import Iterable
 from os import PathLike
 from pathlib import Path
-from typing import NamedTuple
 
 from podlaw.api.inputs import Manifest, object_in, objects_in
 from podlaw.api.nodes import node_state
 from podlaw.engine import Policy, PolicyError, Problem
 from podlaw.engine.policy import shipped_policy
-from podlaw.manifests.state import NOT_CHECKED, ClusterState
+from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import LIMIT_RANGE, POD, Subject
 from podlaw.messages import evaluation
-from podlaw.messages.request_builder import request_with, unchecked_inputs
+from podlaw.messages.outcome import Outcome, outcome_of
+from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
+
+__all__ = ["Outcome", "evaluate", "load_rules", "outcome_of"]
 
 
 def load_rules(folder: str | PathLike[str] | None = None) -> Policy:
@@ -50,26 +52,7 @@ def evaluate(  # noqa: PLR0913 - three arguments and their options
     if node is not None:
         request.node.CopyFrom(node if isinstance(node, pb.NodeState) else node_state(node))
         request.node.only_pod = True
-    response = evaluation.evaluate(request, rules if isinstance(rules, Policy) else load_rules(rules))
-    if response.reason and not unchecked_inputs(response.verdict):
-        text = response.reason
-        response.verdict.findings.add(name=NOT_CHECKED, severity=pb.SEVERITY_WARNING, summary=text, message=text)
-    return response.verdict
-
-
-class Outcome(NamedTuple):
-    """Whether a Pod is admitted, rejected or not checked, and why it is not checked."""
-
-    outcome: "pb.Admission"
-    reason: str = ""
-
-
-def outcome_of(verdict: pb.Verdict) -> Outcome:
-    """Return the outcome of a result of :func:`evaluate`; ``allowed`` only says that no rule rejects the Pod."""
-    if not verdict.allowed:
-        return Outcome(pb.ADMISSION_REJECTED)
-    reason = unchecked_inputs(verdict)
-    return Outcome(pb.ADMISSION_NOT_CHECKED if reason else pb.ADMISSION_ADMITTED, reason)
+    return evaluation.evaluate(request, rules if isinstance(rules, Policy) else load_rules(rules)).verdict
 
 
 def _shipped_rules() -> Policy:

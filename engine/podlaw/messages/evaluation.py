@@ -8,14 +8,15 @@ from podlaw.analysis.handover import Arrival, for_question, hand_over
 from podlaw.analysis.orders import order_finding, try_orders
 from podlaw.engine import Policy, Request, RequestError
 from podlaw.engine.verdict import Verdict
+from podlaw.manifests.state import NOT_CHECKED
 from podlaw.messages.facets import ON_NODE
 from podlaw.messages.findings import add_changes, finding_message, name_objects
 from podlaw.messages.misspelt_limits import misspelt_limits
 from podlaw.messages.namespace_inputs import answering, has_namespace_rules
 from podlaw.messages.nearest_version import add_notice, version_for
 from podlaw.messages.node_objects import NodeObjects
+from podlaw.messages.outcome import outcome_of
 from podlaw.messages.request import admission_inputs, engine_request, to_proto_fields
-from podlaw.messages.request_builder import unchecked_inputs
 from podlaw.messages.response_cache import Memory
 from podlaw.messages.short_answer import shorten
 from podlaw.messages.verdict import orders_message, verdict_message
@@ -53,8 +54,10 @@ def evaluate(
         else:
             response = memory.response(message, request, policy, partial(_evaluated, message, policy, is_cancelled))
     name_objects(response, request.inputs)
-    if (reason := misspelt_limits(request.inputs)) and response.outcome == pb.ADMISSION_ADMITTED:
-        response.outcome, response.reason = pb.ADMISSION_NOT_CHECKED, reason
+    if not request.question and response.HasField("verdict"):
+        if response.verdict.allowed and (text := misspelt_limits(request.inputs)):  # cache keys lack unknown fields
+            response.verdict.findings.add(name=NOT_CHECKED, severity=pb.SEVERITY_WARNING, summary=text, message=text)
+        response.outcome, response.reason = outcome_of(response.verdict)
     if has_node and response.verdict.HasField("on_node"):
         response.verdict.findings.extend(response.verdict.on_node.findings)
     if is_short:
@@ -116,10 +119,8 @@ def _with_verdict(
         if message.objects:  # an object whose finding is left out would count as admitted
             findings.extend(map(finding_message, verdict.findings[len(findings) :]))
             response.verdict.findings_left_out = 0
-        if not request.question:
-            _set_outcome(response, verdict)
-            if has_namespace_rules(policy):
-                response.verdict.has_namespace_rules = True
+        if not request.question and has_namespace_rules(policy):
+            response.verdict.has_namespace_rules = True
         if message.advice and not verdict.allowed:
             from podlaw.analysis.fixes import find_fix
 
@@ -176,12 +177,3 @@ def _with_node(
         pod.findings.extend(report.findings)
         response.verdict.on_node.CopyFrom(pod)
     return response
-
-
-def _set_outcome(response: pb.EvaluateResponse, verdict: Verdict) -> None:
-    if verdict.allowed:
-        if verdict.findings:
-            response.reason = unchecked_inputs(response.verdict)
-        response.outcome = pb.ADMISSION_NOT_CHECKED if response.reason else pb.ADMISSION_ADMITTED
-    else:
-        response.outcome = pb.ADMISSION_REJECTED

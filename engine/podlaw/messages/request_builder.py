@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 from typing import Any, Final
 
 from podlaw.manifests.decoder import encode
-from podlaw.manifests.state import NOT_CHECKED, OBJECT_INPUTS
+from podlaw.manifests.state import OBJECT_INPUTS
 from podlaw.v1 import policy_pb2 as pb
 
 _FIELDS: Final = {field.json_name: field.name for field in pb.EvaluateRequest.DESCRIPTOR.fields}
@@ -31,13 +31,3 @@ def request_with(inputs: Mapping[str, Any], wanted: pb.EvaluateRequest) -> pb.Ev
     if _KINDS.keys() & inputs.keys():
         request.orders = wanted.orders and len(request.limit_ranges) > 1
     return request
-
-
-def is_own(finding: pb.Finding) -> bool:
-    """Whether a finding is about the requested object, not about a LimitRange or ResourceQuota of its namespace."""
-    return not finding.root.startswith(("limitRanges", "resourceQuotas"))
-
-
-def unchecked_inputs(verdict: pb.Verdict) -> str:
-    """Return which inputs were not applied, for example by a copy of older rules; "" if none."""
-    return "; ".join(finding.summary for finding in verdict.findings if finding.name == NOT_CHECKED)

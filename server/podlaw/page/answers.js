@@ -15,16 +15,15 @@ const ORDER = Object.keys(STATES);
 
 /** Returns "failed", "refused", "warned" or "admitted". */
 export function stateOf(object) {
-  const { verdict, shortages, reason } = object;
-  if (!verdict || reason) return "failed";
-  if (!verdict.allowed) return "refused";
-  return ownFindings(object).length || shortages.length ? "warned" : "admitted";
+  if (object.outcome !== "ADMISSION_ADMITTED") return object.outcome === "ADMISSION_REJECTED" ? "refused" : "failed";
+  return ownFindings(object).length || object.shortages.length ? "warned" : "admitted";
 }
 
 /** Returns the findings about an object itself; warnings about what limits it are in other answers. */
 export function ownFindings({ kind, verdict: { findings, onNode } }) {
-  const isOwn = ({ severity, root }) =>
-    severity !== "SEVERITY_WARNING" || LIMITING.includes(kind) || !/^(limitRanges|resourceQuotas)/.test(root);
+  const isOwn = ({ name, severity, root }) =>
+    name !== "inputs/not-checked" &&
+    (severity !== "SEVERITY_WARNING" || LIMITING.includes(kind) || !/^(limitRanges|resourceQuotas)/.test(root));
   // Without a Node in the manifests, only the memory of the node is known.
   const isGuess = ({ name }) => !onNode?.nodeName && name.startsWith("node-fit/");
   return findings.filter((finding) => isOwn(finding) && !isGuess(finding));

@@ -10,7 +10,8 @@ from google.rpc import error_details_pb2, status_pb2
 from podlaw.answers.namespace_request import AMOUNTS
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import Subject
-from podlaw.messages.request_builder import is_own, request_with
+from podlaw.messages.outcome import is_own
+from podlaw.messages.request_builder import request_with
 from podlaw.server.access import Caller
 from podlaw.server.calls import Calls
 from podlaw.v1 import policy_pb2 as pb
@@ -93,4 +94,4 @@ class Evaluation:
 def findings_of(verdict: pb.Verdict | None, severity: "pb.Severity" = pb.SEVERITY_REFUSED) -> list[pb.Finding]:
     """Return the findings of a severity that are about the object itself."""
     findings = verdict.findings if verdict is not None else ()
-    return [finding for finding in findings if finding.severity == severity and is_own(finding)]
+    return [finding for finding in findings if finding.severity == severity and is_own(finding.name, finding.root)]

@@ -4,7 +4,7 @@ from podlaw.answers.namespaces import shortages_among
 from podlaw.manifests.names import listed
 from podlaw.manifests.subjects import POD
 from podlaw.manifests.workloads import subjects_of
-from podlaw.messages.request_builder import unchecked_inputs
+from podlaw.messages.outcome import outcome_of
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.evaluation import Evaluation, findings_of
 from podlaw.webhook.messages import AdmissionResponse
@@ -30,7 +30,8 @@ async def limits_answer(evaluation: Evaluation, view: View) -> AdmissionResponse
         if new is not None and old is not None
     ]
     problems = {str(pod.owner): new for pod, new, old in checked if new and not old}
-    gaps = {*map(after.gap_for, pods), *map(unchecked_inputs, filter(None, verdicts)), *(pod.error for pod in created)}
+    gaps = {outcome_of(verdict).reason for verdict in verdicts if verdict}
+    gaps.update(map(after.gap_for, pods), (pod.error for pod in created))
     notes = [f"Some workloads are not checked: {gap}" for gap in sorted(gaps - {""})]
     if len(checked) < len(pods):
         notes.append(f"podlaw had time to check {len(checked)} of {len(pods)} workloads under {review.kind} {name}")

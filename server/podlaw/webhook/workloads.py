@@ -7,10 +7,9 @@ from itertools import islice
 from typing import Any, Final
 
 from podlaw.cluster.errors import ClusterError, UnreadableError
-from podlaw.manifests.state import NOT_CHECKED
 from podlaw.manifests.subjects import CLAIM, POD, QUOTA, RANDOM, Subject
 from podlaw.manifests.workloads import subjects_of
-from podlaw.messages.request_builder import unchecked_inputs
+from podlaw.messages.outcome import outcome_of
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.certainty import UNREAD_MUTATORS, doubt_about, is_step_towards_fix
 from podlaw.webhook.evaluation import Evaluation, NoAnswerError, findings_of
@@ -75,8 +74,8 @@ class WorkloadReview:
         evaluated = [pair for pair in zip(created, verdicts, strict=True) if is_growing or pair[0] in self._changed]
         texts = list(_texts(evaluated, limits))
         for subject, verdict in evaluated:
-            gap = "there was an error or no time" if verdict is None else unchecked_inputs(verdict)
-            if (gap := gap or state.gap_for(subject)) and subject.owner:
+            gap = outcome_of(verdict, state.gap_for(subject)).reason if verdict else "there was an error or no time"
+            if gap and subject.owner:
                 texts.append(gap_text(subject, gap))
         rejected = (subject for subject, verdict in evaluated if findings_of(verdict) and subject in self._changed)
         return texts, [subject for subject in rejected if _is_wanted(subject)]
@@ -142,5 +141,4 @@ def _texts(evaluated: Templates, limits: Limits) -> Iterator[Text]:
                 yield rejection_text(subject, finding, is_certain=not doubt)
     yield from doubts
     for subject, verdict in evaluated:
-        warnings = findings_of(verdict, pb.SEVERITY_WARNING)
-        yield from ((title_of(subject), finding.summary) for finding in warnings if finding.name != NOT_CHECKED)
+        yield from ((title_of(subject), finding.summary) for finding in findings_of(verdict, pb.SEVERITY_WARNING))

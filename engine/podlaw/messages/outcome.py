@@ -1,0 +1,27 @@
+"""Decides whether an object is admitted, rejected or not checked. Every way to ask reads the result."""
+
+from typing import NamedTuple
+
+from podlaw.engine.verdict import Verdict
+from podlaw.manifests.state import NOT_CHECKED
+from podlaw.v1 import policy_pb2 as pb
+
+
+class Outcome(NamedTuple):
+    """Whether an object is admitted, rejected or not checked, and why it is not checked."""
+
+    outcome: "pb.Admission"
+    reason: str = ""
+
+
+def outcome_of(verdict: pb.Verdict | Verdict, gap: str = "") -> Outcome:
+    """Return the outcome of a verdict; ``gap`` says what the caller knows to be missing from its request."""
+    if not verdict.allowed:
+        return Outcome(pb.ADMISSION_REJECTED)
+    reason = "; ".join([finding.summary for finding in verdict.findings if finding.name == NOT_CHECKED]) or gap
+    return Outcome(pb.ADMISSION_NOT_CHECKED if reason else pb.ADMISSION_ADMITTED, reason)
+
+
+def is_own(name: str, root: str) -> bool:
+    """Whether a finding is about the object itself: not about its limits, nor the reason why it is not checked."""
+    return name != NOT_CHECKED and not root.startswith(("limitRanges", "resourceQuotas"))
