@@ -3,6 +3,7 @@ ruleset: names
 version: 0.1.0
 about: The names that Kubernetes accepts. Each definition returns the error messages for one kind of name.
 
+internal: true
 define:
   entry:
     about: The path of an entry in a list of amounts.
@@ -102,6 +103,7 @@ define:
     given: {name: text}
     is: not contains(name, "/") or contains(name, "kubernetes.io/")
   isExtended:
+    internal: false
     about: Whether a resource comes from a device plugin.
     given: {name: text}
     is: not isNative(name) and not startsWith(name, "requests.") and qualifiedNameErrors("requests." + name) is empty

@@ -121,12 +121,15 @@ stages:
   about: Settings that Kubernetes accepts, but that cause trouble later.
   rulesets: [fields, amounts, storage, quality-of-service, default-limits, lone-max, overhead]
 - stage: defaultsInForce
+  internal: true
   about: Which requests and limits of a stored Pod are defaults of LimitRanges.
   rulesets: [defaults-in-force]
 - stage: runningPods
+  internal: true
   about: The Pods on the node get the same defaults as when they were created.
   rulesets: [running-pods]
 - stage: placement
+  internal: true
   about: Each Pod is on the node once, with its class, its priority and its allocated resources.
   of: nodePods
   questions only: true

@@ -1,24 +1,52 @@
-"""Records the rules in ``tests/released``, so that copies of them do not count as house rules."""
+"""Records what the releases in ``tests/released`` offered.
+
+Copies of their rules do not count as house rules, and their words can be used even if they are internal today.
+"""
 
 import json
 import tarfile
 import tempfile
 import textwrap
+from collections.abc import Iterator
 from pathlib import Path
 
-from podlaw.engine.loading.house_rules import RELEASED, fingerprint
-from podlaw.engine.loading.loader import load
+from podlaw.engine.loading import house_rules
+from podlaw.engine.loading.loader import PolicyTree, load
+from podlaw.engine.syntax import internal_words
+from podlaw.engine.syntax.internal_words import Declaration
+
+
+def offered(tree: PolicyTree) -> Iterator[str]:
+    """Yield the public words of a policy or subpolicy."""
+    schema = tree.fact_schema
+    words: dict[str, Declaration] = {**schema.inputs, **schema.notes, **schema.conclusions, **tree.tables()}
+    words |= {one.name: one for rule_set in tree.rule_sets.values() for one in rule_set.definitions}
+    words |= {f"{kind.name}.{name}": field for kind in schema.kinds.values() for name, field in kind.fields.items()}
+    words |= {f"stage {stage.name}": stage for stage in tree.policy.stages}
+    return (word for word, declared in words.items() if not declared.internal_to)
+
+
+def wrapped(value: object) -> str:
+    """Return JSON in long lines."""
+    text = json.dumps(value).replace("stage ", "stage\0")
+    return textwrap.fill(text, 120, break_on_hyphens=False).replace("\0", " ") + "\n"
 
 
 def main() -> None:
-    """Write the fingerprints."""
+    """Write the fingerprints of the rules, and the words."""
     fingerprints: set[str] = set()
+    words: dict[str, set[str]] = {}
     for path in Path(__file__).resolve().parent.parent.glob("tests/released/*/rules.tar.xz"):
         with tempfile.TemporaryDirectory() as folder, tarfile.open(path) as archive:
             archive.extractall(folder, filter="data")
             tree = load(Path(folder, "rules"))
-        fingerprints.update(fingerprint(rule) for part in (tree, *tree.parts.values()) for rule in part.rules())
-    RELEASED.write_text(textwrap.fill(json.dumps(sorted(fingerprints)), 120) + "\n", "ascii")
+        for part in (tree, *tree.parts.values()):
+            fingerprints.update(map(house_rules.fingerprint, part.rules()))
+            # 44580e0 could not be extended, and 13b3c2b only in its main policy.
+            if path.parent.name != "44580e0" and (path.parent.name != "13b3c2b" or part is tree):
+                words.setdefault(tree.policy.name, set()).update(offered(part))
+    house_rules.RELEASED.write_text(wrapped(sorted(fingerprints)), "ascii")
+    internal_words.RELEASED.write_text(wrapped({name: sorted(each) for name, each in words.items()}), "ascii")
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@ about: >-
   Which fix of a rejected object to prefer, and what to say about it. These rules are podlaw's judgement, not the
   behaviour of Kubernetes. Only the search for a fix uses them.
 kubernetes: ["1.35", "1.34", "1.36", "1.37"]
+internal: true
 operations: [CREATE]
 
 questions:

@@ -5,6 +5,7 @@ about: >-
   How LimitRanger computes. It compares amounts as int64, in thousandths unless one is too large for that, and it divides
   in float64. This differs from exact arithmetic only for huge amounts, and for a ratio at its very bound.
 
+internal: true
 define:
   maxMilliValue:
     about: The largest amount whose thousandths fit into int64.

@@ -87,8 +87,10 @@ rules:
   - given: {container: {}}
     concludes: {annotation: ""}
 
+internal: true
 define:
   isBeingDeleted:
+    internal: false
     about: >-
       Whether the object was being deleted before the update. LimitRanger then neither sets defaults nor checks. A
       new Pod cannot be in this state.

@@ -95,6 +95,7 @@ rules:
   - given: {limitRange: {type: PersistentVolumeClaim, min: {storage: 1Gi}}}
     silent: true
 
+internal: true
 define:
   amountsIn:
     about: The amounts in one list of an item. An item for Pods has no defaults.

@@ -169,6 +169,7 @@ rules:
     denies:
     - "memory max limit to request ratio per Container is 9223372036854775, but provided ratio is 9223372036854776.000000"
 
+internal: true
 define:
   containerUsages:
     about: Every container and init container by itself. Unlike `usages`, this needs no totals.

@@ -441,6 +441,7 @@ rules:
       second: {kind: Pod, templates: [{object: {kind: Pod}, quotaUsage: {q/cpu: 1}}]}
     denies: ["exceeded quota: q, requested: cpu=1, used: cpu=2, limited: cpu=2"]
 
+internal: true
 define:
   templateErrors:
     about: Why the templates of a workload are invalid. Nothing validates those of custom resources, or the name of a future Pod.

@@ -150,6 +150,7 @@ rules:
   - given: {podSpec: {containers: [{name: app}]}, autoscaler: {metrics: [{resource: {name: cpu, target: {averageValue: 1}}}]}}
     silent: true
 
+internal: true
 define:
   autoscalerTitle:
     about: The kind and the name of what scales a workload.

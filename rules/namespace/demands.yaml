@@ -359,6 +359,7 @@ rules:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 2, duringUpdates: 3, atFullScale: 3, peak: 4, raiseTo: 4}
 
+internal: true
 tables:
   controlledResource:
     by: [kind]
@@ -445,6 +446,7 @@ define:
       or owner.kind in ["ReplicaSet", "Job"]
       and isWorkload(if owner.kind = "Job" then "CronJob" else "Deployment", withoutEnd(stemOf(owner.name), "-")))
   isWorkload:
+    internal: false
     about: Whether the input has such an object, and it creates Pods or claims.
     given: {kind: text, name: text}
     is: any other in objects where other.kind = kind and other.name = name and other.templates is not empty
@@ -453,6 +455,7 @@ define:
     given: {object: Object}
     is: if object.stored is present or object.uid is empty and object.currentReplicas = 0 then object.stored else object
   autoscaler:
+    internal: false
     about: What scales a workload. A HorizontalPodAutoscaler leaves one with 0 replicas alone.
     given: {object: Object}
     is: >-
@@ -494,14 +497,17 @@ define:
     given: {object: Object}
     is: list of template for template in object.templates where template.kind != object.kind
   replicas:
+    internal: false
     about: How many Pods a workload has at rest.
     given: {object: Object}
     is: sum of copiesOf(object, template) for template in object.created where template.kind != "PersistentVolumeClaim"
   mostReplicas:
+    internal: false
     about: How many it has at full scale.
     given: {object: Object}
     is: object.autoscaler.most otherwise object.replicas
   usage:
+    internal: false
     about: What a Pod or claim adds to the ResourceQuotas and to the whole namespace.
     given: {template: Template}
     is: >-

@@ -10,9 +10,9 @@ inputs:
   nodeCount: {type: optional int64, about: How many nodes run a Pod of each DaemonSet.}
 
 notes:
-  autoscalers: {type: list of Autoscaler, about: The autoscalers.}
-  numberedClaims: {type: list of NumberedClaim, about: The claims whose names end in a number.}
-  demands: {type: list of Demand, about: What each object needs.}
+  autoscalers: {type: list of Autoscaler, internal: true, about: The autoscalers.}
+  numberedClaims: {type: list of NumberedClaim, internal: true, about: The claims whose names end in a number.}
+  demands: {type: list of Demand, internal: true, about: What each object needs.}
 
 conclusions:
   quotaNeeds: {type: list of QuotaNeed, about: What the namespace needs of each resource.}
@@ -31,25 +31,25 @@ kinds:
       owners: {type: list of Reference, path: metadata.ownerReferences, about: Its owners.}
       stored: {type: optional Object, path: stored, about: The stored object that it replaces.}
       templates: {type: list of Template, path: templates, about: "The Pods and claims that it creates. For a Pod or claim, also itself."}
-      hasUnknownUsage: {type: boolean, path: unknownUsage, about: Whether it may create Pods or claims that these do not show in full.}
-      writtenPod: {type: WrittenPod, path: spec.template.spec, about: Its template before any defaults.}
-      writtenJobPod: {type: optional WrittenPod, path: spec.jobTemplate.spec.template.spec, about: The same for a CronJob.}
+      hasUnknownUsage: {type: boolean, path: unknownUsage, internal: true, about: Whether it may create Pods or claims that these do not show in full.}
+      writtenPod: {type: WrittenPod, path: spec.template.spec, internal: true, about: Its template before any defaults.}
+      writtenJobPod: {type: optional WrittenPod, path: spec.jobTemplate.spec.template.spec, internal: true, about: The same for a CronJob.}
       strategy: {type: Strategy, path: spec.strategy, about: How a Deployment replaces its Pods.}
       updateStrategy: {type: Strategy, path: spec.updateStrategy, about: How a DaemonSet does.}
       revisionHistoryLimit: {type: optional int64, path: spec.revisionHistoryLimit, about: How many old revisions it keeps.}
-      writtenReplicas: {type: text, path: spec.replicas, reading: number or text, about: Its replicas as they are written.}
-      minReady: {type: text, path: spec.minReadySeconds, reading: number or text, about: How long a new Pod must be ready.}
-      progressDeadline: {type: text, path: spec.progressDeadlineSeconds, reading: number or text, about: How long a step of an update may take.}
+      writtenReplicas: {type: text, path: spec.replicas, reading: number or text, internal: true, about: Its replicas as they are written.}
+      minReady: {type: text, path: spec.minReadySeconds, reading: number or text, internal: true, about: How long a new Pod must be ready.}
+      progressDeadline: {type: text, path: spec.progressDeadlineSeconds, reading: number or text, internal: true, about: How long a step of an update may take.}
       selectedLabels: {type: map of text, path: spec.selector.matchLabels, about: The labels that its Pods must have.}
-      requirements: {type: list of Requirement, path: spec.selector.matchExpressions, about: The same as expressions.}
-      controllerSelector: {type: map of text, path: byKind.ReplicationController.spec.selector, about: The same for a ReplicationController.}
-      jobPodLabels: {type: map of text, path: spec.jobTemplate.spec.template.metadata.labels, about: The labels of the template of a CronJob.}
+      requirements: {type: list of Requirement, path: spec.selector.matchExpressions, internal: true, about: The same as expressions.}
+      controllerSelector: {type: map of text, path: byKind.ReplicationController.spec.selector, internal: true, about: The same for a ReplicationController.}
+      jobPodLabels: {type: map of text, path: spec.jobTemplate.spec.template.metadata.labels, internal: true, about: The labels of the template of a CronJob.}
       podManagement: {type: text, path: spec.podManagementPolicy, about: Whether a StatefulSet starts its Pods in order.}
       firstOrdinal: {type: text, path: spec.ordinals.start, reading: number or text, about: The number of its first Pod.}
       serviceName: {type: text, path: spec.serviceName, about: Its headless Service.}
       podLabels: {type: map of text, path: spec.template.metadata.labels, about: The labels of its template.}
-      ownSettings: {type: JobSettings, path: spec, about: The numbers of a Job.}
-      jobSettings: {type: JobSettings, path: spec.jobTemplate.spec, about: The same for a CronJob.}
+      ownSettings: {type: JobSettings, path: spec, internal: true, about: The numbers of a Job.}
+      jobSettings: {type: JobSettings, path: spec.jobTemplate.spec, internal: true, about: The same for a CronJob.}
       concurrency: {type: text, path: spec.concurrencyPolicy, about: Whether the runs of a CronJob may overlap.}
       schedule: {type: text, path: spec.schedule, about: When a CronJob runs.}
       successfulJobsKept: {type: optional int64, path: spec.successfulJobsHistoryLimit, about: How many successful Jobs it keeps.}
@@ -65,10 +65,10 @@ kinds:
       minReplicas: {type: optional int64, path: spec.minReplicas, about: Its minimum.}
       maxReplicas: {type: optional int64, path: spec.maxReplicas, about: Its maximum.}
       metrics: {type: list of Metric, path: spec.metrics, about: Its metrics.}
-      keda: {type: optional ScaledObject, path: byKind.ScaledObject.spec, about: The spec of a ScaledObject.}
-      scaledJob: {type: optional ScaledJob, path: byKind.ScaledJob.spec, about: The spec of a ScaledJob.}
-      rayScales: {type: boolean, path: byKind.RayCluster.spec.enableInTreeAutoscaling, about: Whether a RayCluster adds workers itself.}
-      resized: {type: Reference, path: byKind.VerticalPodAutoscaler.spec.targetRef, about: What a VerticalPodAutoscaler resizes.}
+      keda: {type: optional ScaledObject, path: byKind.ScaledObject.spec, internal: true, about: The spec of a ScaledObject.}
+      scaledJob: {type: optional ScaledJob, path: byKind.ScaledJob.spec, internal: true, about: The spec of a ScaledJob.}
+      rayScales: {type: boolean, path: byKind.RayCluster.spec.enableInTreeAutoscaling, internal: true, about: Whether a RayCluster adds workers itself.}
+      resized: {type: Reference, path: byKind.VerticalPodAutoscaler.spec.targetRef, internal: true, about: What a VerticalPodAutoscaler resizes.}
       containerPolicies:
         type: list of ContainerPolicy
         path: byKind.VerticalPodAutoscaler.spec.resourcePolicy.containerPolicies
@@ -76,7 +76,7 @@ kinds:
       updateMode: {type: text, path: byKind.VerticalPodAutoscaler.spec.updatePolicy.updateMode, about: Off if a VerticalPodAutoscaler only recommends.}
       isPaused: {type: boolean, path: spec.paused, about: Whether a Deployment is paused.}
       manager: {type: text, path: spec.managedBy, about: "The controller of a Job, if it names one."}
-      replicatedJobs: {type: list of ReplicatedJob, path: byKind.JobSet.spec.replicatedJobs, about: The groups of a JobSet.}
+      replicatedJobs: {type: list of ReplicatedJob, path: byKind.JobSet.spec.replicatedJobs, internal: true, about: The groups of a JobSet.}
       currentReplicas: {type: int64, path: status.replicas, about: How many Pods a workload has.}
       currentNodes: {type: int64, path: status.currentNumberScheduled, about: How many Pods a DaemonSet has.}
       desiredNodes: {type: optional int64, path: status.desiredNumberScheduled, about: How many it wants.}
@@ -195,7 +195,7 @@ kinds:
       quotaUsage: {type: quantities, path: quotaUsage, about: "What it adds to the ResourceQuotas, by key."}
       rejection: {type: text, path: rejection, about: The name of the finding that rejects it. Empty if it is admitted.}
       defaults: {type: list of Default, path: defaults, about: The amounts that LimitRanges have filled in.}
-      errors: {type: list of Error, path: errors, about: Why it would be rejected without LimitRanges.}
+      errors: {type: list of Error, path: errors, internal: true, about: Why it would be rejected without LimitRanges.}
   Default:
     about: An amount that a container has from a LimitRange.
     fields:

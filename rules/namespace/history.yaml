@@ -182,6 +182,7 @@ rules:
   - given: {hard: {count/replicasets.apps: 12}, used: {count/replicasets.apps: 11}, object: {metadata: {name: web, uid: a}}}
     silent: true
 
+internal: true
 define:
   keptRevisions:
     about: How many old ReplicaSets or ControllerRevisions a workload keeps.

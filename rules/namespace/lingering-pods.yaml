@@ -123,6 +123,7 @@ rules:
   - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "* * * * *"}}
     silent: true
 
+internal: true
 define:
   mayOverlap:
     about: Whether a CronJob can run twice at once. A run without a deadline is taken to end within an hour.

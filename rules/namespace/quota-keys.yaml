@@ -52,6 +52,7 @@ rules:
   - given: {hard: {cpu: 2}, used: {cpu: 2}}
     silent: true
 
+internal: true
 tables:
   groupOfResource:
     by: [plural]

@@ -57,6 +57,7 @@ rules:
       quotaNeeds:
       - {quota: q, resource: cpu, hard: 2, atRest: 0, duringUpdates: 1, atFullScale: 0, peak: 1}
 
+internal: true
 define:
   amountOf:
     about: The amount of a key, or 0.

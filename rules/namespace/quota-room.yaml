@@ -215,6 +215,7 @@ rules:
   - given: {object: {kind: DaemonSet}, template: {}}
     silent: true
 
+internal: true
 define:
   firstOf:
     about: The first of some keys.

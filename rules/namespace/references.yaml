@@ -68,6 +68,7 @@ rules:
     given: {template: {}, second: {metadata: {uid: a}}, autoscaler: {scaleTargetRef: {kind: Rollout, name: web}}}
     silent: true
 
+internal: true
 define:
   podVolumes:
     about: The volumes of the Pods of an object.

@@ -106,6 +106,7 @@ rules:
   - given: {hard: {cpu: 4}, object: {kind: Rollout}, template: {copies: 2}}
     silent: true
 
+internal: true
 define:
   maxSurge:
     about: How many extra Pods an update may create, as a number or percentage.

@@ -66,6 +66,7 @@ rules:
     given: {object: {kind: Pod, metadata: {name: web, uid: a}}, podMetadata: {annotations: {linkerd.io/inject: enabled}}}
     silent: true
 
+internal: true
 tables:
   sidecarOf:
     by: [injector]

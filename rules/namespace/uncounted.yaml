@@ -171,6 +171,7 @@ rules:
   - given: {hard: {secrets: 10}, object: {metadata: {labels: {app.kubernetes.io/managed-by: Helm}}}}
     silent: true
 
+internal: true
 tables:
   dependentsOf:
     by: [kind]

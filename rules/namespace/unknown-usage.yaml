@@ -139,6 +139,7 @@ rules:
   - given: {hard: {count/replicasets.apps: 20}, template: {}, second: {kind: HelmRelease, unknownUsage: true}}
     silent: true
 
+internal: true
 define:
   excludes:
     about: Whether an amount of cpu or one of memory is outside of bounds.

@@ -164,6 +164,7 @@ rules:
         resourcePolicy: {containerPolicies: [{containerName: app, maxAllowed: {memory: 1Gi}}]}
     silent: true
 
+internal: true
 define:
   chosenPolicy:
     about: The policy for a container, else that for all.

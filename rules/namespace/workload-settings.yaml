@@ -5,6 +5,7 @@ about: >-
   How the API server validates the fields of workloads and autoscalers that podlaw reads. Each definition returns error messages,
   for the rule `invalid setting` of apply.yaml. A value with a variable is valid.
 
+internal: true
 define:
   settingError:
     about: The first error in the settings of an object, or empty.

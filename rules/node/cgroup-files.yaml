@@ -53,6 +53,7 @@ rules:
         app: {cpuMax: 50000 100000, memoryMax: 2Gi, cpuQuota: 50000, cpuPeriod: 100000, cpuShares: 512, cpuWeight: 59,
          memoryMaxBytes: 2147483648, memoryLowBytes: 1073741824, memoryHighBytes: 2040107008}
 
+internal: true
 define:
   cgroupFiles:
     about: The files of a cgroup with these values.

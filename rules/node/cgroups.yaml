@@ -269,6 +269,7 @@ rules:
     given: {container: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}, node.status: {capacity: {memory: 16Gi}}}
     concludes: {containerCgroups: {app: {cpuShares: 2, cpuWeight: 1, cpuWeightLinear: 1, cpuQuota: 0, cpuPeriod: 100000, memoryMax: 2147483648, memoryOomGroup: 1}}}
 
+internal: true
 define:
   sharesOf:
     about: CPU shares for thousandths of a CPU, from 2 to 262144.

@@ -3,6 +3,7 @@ version: 0.2.1
 about: >-
   The QoS class as the kubelet sees it - the one in the status, or else the one that the resources give. An unknown
   class in the status is treated as none of the three.
+internal: true
 tables:
   tierOf:
     about: The parent of the cgroups of Pods of a class.
@@ -45,6 +46,7 @@ rules:
 
 define:
   class:
+    internal: false
     about: The QoS class of a Pod.
     given: {pod: Pod}
     is: if pod.qosClass is not empty then pod.qosClass else pod.computedClass

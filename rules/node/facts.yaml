@@ -27,20 +27,20 @@ memories:
   observationsSeen: {type: list of SignalTime, about: The signals that the previous cycle observed.}
 
 notes:
-  refusals: {type: list of text, about: "Errors in the eviction settings, in the order in which the kubelet reads them."}
-  configured: {type: list of Threshold, about: "The configured thresholds, and those derived from them for all Pods together."}
-  inForce: {type: list of Threshold, about: The thresholds that apply to this layout of file systems.}
-  candidates: {type: list of Threshold, about: The thresholds of which the kubelet handles one.}
-  pressures: {type: list of text, about: The signals for which Pods are ranked.}
-  assumedStatistics: {type: list of PodStats, about: "The statistics that stand for the assumed usage, if there is one."}
-  addedUsage: {type: list of AddedUsage, about: How the assumed usage changes the measurements of the node.}
-  contests: {type: list of Contest, about: "For each order, what decides whether the Pod of the request goes first."}
-  orders: {type: list of Order, about: The eviction orders.}
-  gauges: {type: list of Gauge, about: "Each observation with each of its thresholds, or else without one."}
-  forecasts: {type: list of Forecast, about: One for each group of signals that measure the same.}
-  reprieves: {type: list of Reprieve, about: The Pods that are evicted when a grace period is over.}
-  tiedVictims: {type: list of text, about: The Pods that share the first place for a signal under pressure.}
-  alreadyAdmitted: {type: list of text, about: "The name of the Pod of the request, if it has statistics."}
+  refusals: {type: list of text, internal: true, about: "Errors in the eviction settings, in the order in which the kubelet reads them."}
+  configured: {type: list of Threshold, internal: true, about: "The configured thresholds, and those derived from them for all Pods together."}
+  inForce: {type: list of Threshold, internal: true, about: The thresholds that apply to this layout of file systems.}
+  candidates: {type: list of Threshold, internal: true, about: The thresholds of which the kubelet handles one.}
+  pressures: {type: list of text, internal: true, about: The signals for which Pods are ranked.}
+  assumedStatistics: {type: list of PodStats, internal: true, about: "The statistics that stand for the assumed usage, if there is one."}
+  addedUsage: {type: list of AddedUsage, internal: true, about: How the assumed usage changes the measurements of the node.}
+  contests: {type: list of Contest, internal: true, about: "For each order, what decides whether the Pod of the request goes first."}
+  orders: {type: list of Order, internal: true, about: The eviction orders.}
+  gauges: {type: list of Gauge, internal: true, about: "Each observation with each of its thresholds, or else without one."}
+  forecasts: {type: list of Forecast, internal: true, about: One for each group of signals that measure the same.}
+  reprieves: {type: list of Reprieve, internal: true, about: The Pods that are evicted when a grace period is over.}
+  tiedVictims: {type: list of text, internal: true, about: The Pods that share the first place for a signal under pressure.}
+  alreadyAdmitted: {type: list of text, internal: true, about: "The name of the Pod of the request, if it has statistics."}
   ranked: {type: list of Ranked, about: The Pods of the node in the order of eviction.}
 
 conclusions:
@@ -48,18 +48,18 @@ conclusions:
   qosReason: {type: text, about: Why the Pod has its class.}
   cgroupTier: {type: text, about: The parent of the cgroup of the Pod.}
   containerResources: {type: list of ContainerResources, about: The requests and limits of each container.}
-  podCgroupFiles: {type: CgroupFiles, about: The cgroup files of the Pod.}
-  containerCgroupFiles: {type: map of CgroupFiles, about: The cgroup files by container.}
-  unknown: {type: list of Unknown, about: What the input cannot decide.}
+  podCgroupFiles: {type: CgroupFiles, internal: true, about: The cgroup files of the Pod.}
+  containerCgroupFiles: {type: map of CgroupFiles, internal: true, about: The cgroup files by container.}
+  unknown: {type: list of Unknown, internal: true, about: What the input cannot decide.}
   ranks: {type: list of Rank, about: The places of Pods in the eviction orders.}
-  usageThresholds: {type: list of UsageThreshold, about: From which usage the Pod of the request is the first to go.}
-  missingUsage: {type: list of UnknownOfPod, about: What stays unknown because the summary lacks figures.}
-  outlooks: {type: list of Outlook, about: "For each Pod, whether the kubelet evicts it."}
+  usageThresholds: {type: list of UsageThreshold, internal: true, about: From which usage the Pod of the request is the first to go.}
+  missingUsage: {type: list of UnknownOfPod, internal: true, about: What stays unknown because the summary lacks figures.}
+  outlooks: {type: list of Outlook, internal: true, about: "For each Pod, whether the kubelet evicts it."}
   shortages: {type: list of Shortage, about: "What is left of each resource, and who uses it."}
   obstacle: {type: Obstacle, about: Why the node does not take the Pod of the request.}
   conditionsOfNode: {type: list of text, about: The conditions of pressure in the status of the Node.}
-  evictedWith: {type: text, about: "The kubelet's message, if it has evicted the Pod."}
-  remarks: {type: list of Remark, about: Where the node differs from what the spec of the Pod suggests.}
+  evictedWith: {type: text, internal: true, about: "The kubelet's message, if it has evicted the Pod."}
+  remarks: {type: list of Remark, internal: true, about: Where the node differs from what the spec of the Pod suggests.}
   isFinished: {type: boolean, about: "Whether the Pod has finished. Finished Pods use nothing, and are neither ranked nor evicted."}
   podRequests: {type: quantities, about: The requests of the Pod.}
   podLimits: {type: quantities, about: The limits of the Pod.}
@@ -79,7 +79,7 @@ conclusions:
   rankingTies: {type: map of list of text, about: "Groups of two or more Pods with equal rank, sorted by name."}
   configError: {type: text, about: Why the kubelet does not start with these settings.}
   thresholds: {type: list of Threshold, about: "The thresholds, in the order in which the kubelet reads them."}
-  filledIn: {type: map of text, about: "The defaults that the kubelet added, by setting."}
+  filledIn: {type: map of text, internal: true, about: "The defaults that the kubelet added, by setting."}
   observations: {type: map of Observation, about: The available amount and the capacity by signal.}
   quantities: {type: map of int64, about: "The amount that must stay free, by threshold."}
   observed: {type: list of text, about: "The thresholds that are crossed, or were met and are not yet relieved."}
@@ -105,8 +105,8 @@ kinds:
       configSource: {type: optional text, path: [metadata, annotations, kubernetes.io/config.source], about: The source from which the kubelet got the Pod.}
       mirror: {type: optional text, path: [metadata, annotations, kubernetes.io/config.mirror], about: "The annotation of a mirror Pod, which represents a static Pod in the API."}
       priority: {type: int64, path: spec.priority, about: The priority. The default is 0.}
-      presence: {type: text, path: podlaw.presence, about: "Set by podlaw. The Pod of the request is new or running; another Pod can be replaced by it, a duplicate, or unbound."}
-      givenPriority: {type: optional int64, path: spec.priority, about: "The priority, if the Pod has one."}
+      presence: {type: text, path: podlaw.presence, internal: true, about: "Set by podlaw. The Pod of the request is new or running; another Pod can be replaced by it, a duplicate, or unbound."}
+      givenPriority: {type: optional int64, path: spec.priority, internal: true, about: "The priority, if the Pod has one."}
       terminationGrace: {type: optional int64, path: spec.terminationGracePeriodSeconds, about: The termination grace period in seconds.}
       tolerations: {type: list of Toleration, path: spec.tolerations, about: The tolerations.}
       priorityClass: {type: text, path: spec.priorityClassName, about: The name of the priority class.}
@@ -119,7 +119,7 @@ kinds:
       phase: {type: text, path: status.phase, about: "The phase - Pending, Running, Succeeded or Failed."}
       generation: {type: int64, path: metadata.generation, about: "The number of its spec: 1 at first, and one more for each change."}
       boundNode: {type: text, path: spec.nodeName, about: The node that it is bound to. Empty until it is scheduled.}
-      isDaemon: {type: boolean, path: podlaw.isDaemon, about: Set by podlaw for the Pod of a DaemonSet in the request.}
+      isDaemon: {type: boolean, path: podlaw.isDaemon, internal: true, about: Set by podlaw for the Pod of a DaemonSet in the request.}
       statusReason: {type: text, path: status.reason, about: "Why it is in its phase, such as Evicted."}
       statusMessage: {type: text, path: status.message, about: The same in words.}
   Ranked:
@@ -283,8 +283,8 @@ kinds:
       restartPolicy: {type: text, path: restartPolicy, about: "`Always` makes an init container a sidecar."}
       requests: {type: quantities, path: resources.requests, about: "Its requests, by resource."}
       limits: {type: quantities, path: resources.limits, about: "Its limits, by resource."}
-      wantedRequests: {type: quantities, path: podlaw.requests, about: "Set by podlaw: the requests that a resize waits for."}
-      wantedLimits: {type: quantities, path: podlaw.limits, about: The same for limits.}
+      wantedRequests: {type: quantities, path: podlaw.requests, internal: true, about: "Set by podlaw: the requests that a resize waits for."}
+      wantedLimits: {type: quantities, path: podlaw.limits, internal: true, about: The same for limits.}
   PodCgroup:
     about: The cgroup values of a Pod, by file name. Absent values are not written.
     fields:
@@ -317,8 +317,8 @@ kinds:
     fields:
       requests: {type: quantities, path: requests, about: "The requests, by resource."}
       limits: {type: quantities, path: limits, about: "The limits, by resource."}
-      wantedRequests: {type: quantities, path: podlaw.requests, about: "Set by podlaw: the requests that a resize waits for."}
-      wantedLimits: {type: quantities, path: podlaw.limits, about: The same for limits.}
+      wantedRequests: {type: quantities, path: podlaw.requests, internal: true, about: "Set by podlaw: the requests that a resize waits for."}
+      wantedLimits: {type: quantities, path: podlaw.limits, internal: true, about: The same for limits.}
   Volume:
     about: A volume of a Pod.
     fields:
@@ -340,7 +340,7 @@ kinds:
     fields:
       name: {type: text, path: metadata.name, about: Its name.}
       capacity: {type: quantities, path: status.capacity, about: "The capacity, by resource."}
-      allocatableList: {type: optional AmountList, path: status.allocatable, about: "The allocatable resources, present even if the list is empty."}
+      allocatableList: {type: optional AmountList, path: status.allocatable, internal: true, about: "The allocatable resources, present even if the list is empty."}
       allocatable: {type: quantities, path: status.allocatable, about: "The allocatable resources, by name."}
       conditions: {type: list of NodeCondition, path: status.conditions, about: The conditions that it reports.}
       taints: {type: list of Taint, path: spec.taints, about: Its taints.}
@@ -480,29 +480,29 @@ kinds:
       name: {type: text, path: podRef.name, about: The name of the Pod.}
       namespace: {type: text, path: podRef.namespace, about: The namespace of the Pod.}
       uid: {type: text, path: podRef.uid, about: The UID of the Pod.}
-      isAssumed: {type: boolean, path: podlaw.assumed, about: Set by podlaw. Whether they stand for an assumed usage.}
+      isAssumed: {type: boolean, path: podlaw.assumed, internal: true, about: Set by podlaw. Whether they stand for an assumed usage.}
       containers: {type: list of ContainerStats, path: containers, about: The statistics of its containers.}
       volumes: {type: list of VolumeStats, path: volume, about: The statistics of its volumes.}
-      memoryBlock: {type: optional Other, path: memory, about: "Its memory statistics, if there are any."}
+      memoryBlock: {type: optional Other, path: memory, internal: true, about: "Its memory statistics, if there are any."}
       memory: {type: int64, path: memory.workingSetBytes, unit: bytes, reading: unsigned, about: The memory in use.}
-      measuredMemory: {type: optional int64, path: memory.workingSetBytes, unit: bytes, reading: unsigned, about: "The same, if measured."}
+      measuredMemory: {type: optional int64, path: memory.workingSetBytes, unit: bytes, reading: unsigned, internal: true, about: "The same, if measured."}
       storage: {type: int64, path: ephemeral-storage.usedBytes, unit: bytes, reading: unsigned, about: The local storage in use.}
-      measuredStorage: {type: optional int64, path: ephemeral-storage.usedBytes, unit: bytes, reading: unsigned, about: "The same, if measured."}
+      measuredStorage: {type: optional int64, path: ephemeral-storage.usedBytes, unit: bytes, reading: unsigned, internal: true, about: "The same, if measured."}
       processes: {type: int64, path: process_stats.process_count, reading: unsigned, about: The number of processes.}
-      measuredProcesses: {type: optional int64, path: process_stats.process_count, reading: unsigned, about: "The same, if measured."}
+      measuredProcesses: {type: optional int64, path: process_stats.process_count, reading: unsigned, internal: true, about: "The same, if measured."}
   ContainerStats:
     about: The statistics of a container.
     fields:
       name: {type: text, path: name, about: The name of the container.}
       memory: {type: optional int64, path: memory.workingSetBytes, unit: bytes, reading: unsigned, about: The memory in use.}
-      measuredRootfs: {type: optional int64, path: rootfs.usedBytes, unit: bytes, reading: unsigned, about: "The bytes in its writable layer, if measured."}
-      measuredLogs: {type: optional int64, path: logs.usedBytes, unit: bytes, reading: unsigned, about: "The bytes of its logs, if measured."}
+      measuredRootfs: {type: optional int64, path: rootfs.usedBytes, unit: bytes, reading: unsigned, internal: true, about: "The bytes in its writable layer, if measured."}
+      measuredLogs: {type: optional int64, path: logs.usedBytes, unit: bytes, reading: unsigned, internal: true, about: "The bytes of its logs, if measured."}
       rootfsBytes: {type: int64, path: rootfs.usedBytes, unit: bytes, reading: unsigned, about: The bytes in its writable layer.}
       rootfsInodes: {type: int64, path: rootfs.inodesUsed, unit: files, reading: unsigned, about: The inodes in its writable layer.}
-      measuredRootfsInodes: {type: optional int64, path: rootfs.inodesUsed, unit: files, reading: unsigned, about: "The same, if measured."}
+      measuredRootfsInodes: {type: optional int64, path: rootfs.inodesUsed, unit: files, reading: unsigned, internal: true, about: "The same, if measured."}
       logsBytes: {type: int64, path: logs.usedBytes, unit: bytes, reading: unsigned, about: The bytes of its logs.}
       logsInodes: {type: int64, path: logs.inodesUsed, unit: files, reading: unsigned, about: The inodes of its logs.}
-      measuredLogsInodes: {type: optional int64, path: logs.inodesUsed, unit: files, reading: unsigned, about: "The same, if measured."}
+      measuredLogsInodes: {type: optional int64, path: logs.inodesUsed, unit: files, reading: unsigned, internal: true, about: "The same, if measured."}
   VolumeStats:
     about: The statistics of a volume.
     fields:

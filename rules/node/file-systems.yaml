@@ -5,6 +5,7 @@ about: >-
   Which file systems of a node are separate. The kubelet compares devices (stats.HasDedicatedImageFs), which its
   summary does not name. Without `diskInfo`, file systems of different capacity count as separate.
 
+internal: true
 define:
   hasImageFs:
     about: Whether images have a separate file system.

@@ -34,6 +34,7 @@ rules:
   - given: {kubeletConfig: {cpuCFSQuotaPeriod: 5ms}}
     silent: true
 
+internal: true
 define:
   cfsPeriodText:
     about: The configured period of CPU quotas.

@@ -110,6 +110,7 @@ rules:
     given: {container: {requests: {memory: 500}}, podLevel: {requests: {memory: 400}}, node.status: {capacity: {memory: 1000}}}
     concludes: {oomScoreAdj: {app: 500}}
 
+internal: true
 define:
   score:
     about: The score for a memory request. The calculation can overflow int64.

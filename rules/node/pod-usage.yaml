@@ -29,6 +29,7 @@ rules:
     given: {first: {podlaw: {presence: new}}, summary: {}, assumedUsage: {memory: 1Mi}}
     concludes: {usage: [{pod: web, amounts: {memory: 1Mi, ephemeral-storage: "0", pids: "0"}}]}
 
+internal: true
 define:
   usedBy:
     about: The usage of a resource.

@@ -2,8 +2,10 @@ ruleset: pods
 version: 0.4.0
 about: Definitions about Pods, as the kubelet sees them.
 
+internal: true
 define:
   nameOnNode:
+    internal: false
     about: The name of a Pod, with its namespace if the name is not unique on the node.
     given: {pod: Pod}
     is: >-
@@ -11,12 +13,14 @@ define:
       and (any other in nodePods where other.name = pod.name and other.namespace != pod.namespace and other.presence != "duplicate")
       then message "{pod.namespace}/{pod.name}" else pod.name
   isProtected:
+    internal: false
     about: >-
       Whether the Pod is protected from eviction. This applies to static Pods, mirror Pods and Pods with the
       highest priorities.
     given: {pod: Pod}
     is: (pod.configSource otherwise "api") != "api" or pod.mirror is present or pod.priority >= 2000000000
   isNodeCritical:
+    internal: false
     about: Whether the Pod is protected and has the priority class system-node-critical.
     given: {pod: Pod}
     is: pod.isProtected and pod.priorityClass = "system-node-critical"
@@ -28,6 +32,7 @@ define:
     given: {pod: Pod}
     is: if gate then pod.resources else absent
   activePods:
+    internal: false
     about: The Pods that run on the node.
     is: list of pod for pod in nodePods where pod.isActive
   isActive:
@@ -35,6 +40,7 @@ define:
     given: {pod: Pod}
     is: not pod.isFinished and pod.presence != "duplicate" and (pod.presence not in ["new", "unbound"] or pod.statistics is present)
   statistics:
+    internal: false
     about: The statistics of a Pod, or those that stand for its assumed usage.
     given: {pod: Pod}
     is: if pod.hasAssumedUsage then item(assumedStatistics, 0) else pod.summaryEntry

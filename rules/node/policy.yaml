@@ -135,16 +135,20 @@ stages:
   about: The kubelet checks its settings.
   rulesets: [kubelet-settings]
 - stage: summaryOrigin
+  internal: true
   about: The statistics must be those of this node.
   rulesets: [summary-origin]
 - stage: assumedUsage
+  internal: true
   about: The assumed usage must make sense.
   rulesets: [assumed-usage]
 - stage: assumedLimits
+  internal: true
   about: The assumed usage is compared with the limits that the kernel enforces.
   questions only: true
   rulesets: [assumed-limits]
 - stage: statistics
+  internal: true
   about: Statistics are matched with Pods.
   rulesets: [statistics]
 - stage: totals
@@ -175,6 +179,7 @@ stages:
   about: The eviction manager compares measurements with thresholds, and tries to reclaim resources.
   rulesets: [thresholds-in-force, observations, node-pressure]
 - stage: everySignal
+  internal: true
   about: Pods are ranked for all signals.
   questions only: true
   rulesets: [every-signal]
@@ -192,10 +197,12 @@ stages:
   of: nodePods
   rulesets: [evicted]
 - stage: outlook
+  internal: true
   about: What all this means for each Pod.
   questions only: true
   rulesets: [shortages, outlook, missing-usage, usage-thresholds]
 - stage: newPod
+  internal: true
   about: A node under pressure keeps new Pods away.
   of: nodePods
   questions only: true

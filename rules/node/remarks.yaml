@@ -118,6 +118,7 @@ rules:
       remarks: [{kind: pageRounding, part: volume ram, bytes: 10002432, text: "the kernel rounds the size of volume ram up to whole pages: 10002432 bytes"}]
   - {given: {container: {}, pod.spec.volumes: [{name: ram, emptyDir: {medium: Memory}}], node.status: {capacity: {memory: 1Gi}}}, silent: true}
 
+internal: true
 define:
   waitingAmounts:
     about: The amounts of a Pod that a resize has not changed yet, in words.

@@ -29,6 +29,7 @@ rules:
     warns: [the summary has no statistics of Pod web; the kubelet ranks such a Pod first]
   - {given: {first: {podlaw: {presence: new}}, second: {podlaw: {presence: duplicate}}, summary: {}}, silent: true}
 
+internal: true
 define:
   matchedEntries:
     about: The positions of the statistics that belong to a Pod.

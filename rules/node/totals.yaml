@@ -67,6 +67,7 @@ rules:
     concludes: {evictedWith: "The node was low on resource: memory."}
   - {given: {container: {}, pod.status: {phase: Failed, reason: DeadlineExceeded}}, silent: true}
 
+internal: true
 define:
   requestsOfPod:
     about: The requests of the Pod. Pod-level requests replace the totals of the containers, and overhead is added.

@@ -3,28 +3,35 @@ ruleset: containers
 version: 0.2.0
 about: Definitions about containers and their place in the Pod.
 
+internal: true
 define:
   allContainers:
+    internal: false
     about: The regular containers, then the init containers including sidecars. No ephemeral containers.
     given: {pod: Pod}
     is: pod.containers + pod.initContainers
   everyContainer:
+    internal: false
     about: All containers. Ephemeral ones come last.
     given: {pod: Pod}
     is: pod.allContainers + pod.ephemeralContainers
   sidecar:
+    internal: false
     about: Whether an init container is a sidecar, which keeps running beside the regular containers.
     given: {container: Container}
     is: container.restartPolicy = "Always"
   sidecars:
+    internal: false
     about: The sidecars.
     given: {pod: Pod}
     is: list of container for container in pod.initContainers where container.sidecar
   title:
+    internal: false
     about: What people call a container.
     given: {container: Container}
     is: container.role + " " + container.name
   role:
+    internal: false
     about: What messages call a container.
     given: {container: Container}
     is: 'if any other in pod.initContainers where other = container then "init container" else "container"'

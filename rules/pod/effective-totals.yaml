@@ -31,8 +31,10 @@ rules:
       runtimeClass: {metadata: {name: kata}, overhead: {podFixed: {memory: 1Mi}}}
     concludes: {podRequests: {memory: 1Mi}}
 
+internal: true
 define:
   effectiveRequests:
+    internal: false
     about: Per resource, the larger of all regular containers and sidecars together, and the largest init step.
     given: {pod: Pod}
     is: >-
@@ -40,6 +42,7 @@ define:
       max of (if container.sidecar then standing else container.requests + standing) for container in pod.initContainers
       with standing as running sum of container.requests where container.sidecar)
   effectiveLimits:
+    internal: false
     about: The same for limits.
     given: {pod: Pod}
     is: >-
@@ -47,30 +50,36 @@ define:
       max of (if container.sidecar then standing else container.limits + standing) for container in pod.initContainers
       with standing as running sum of container.limits where container.sidecar)
   totalRequests:
+    internal: false
     about: The requests of the Pod. Pod-level requests replace the totals of the containers, and overhead is added.
     given: {pod: Pod}
     is: replaced(pod.effectiveRequests, pod.podLevelRequests) + pod.overheadInForce
   totalLimits:
+    internal: false
     about: The limits of the Pod. Overhead is added only to existing limits.
     given: {pod: Pod}
     is: pod.limitsBeforeOverhead + only(pod.overheadInForce, pod.limitedResources)
   podLevelRequests:
+    internal: false
     about: The pod-level requests with a valid name.
     given: {pod: Pod}
     is: >-
       map of name: (pod.podLevelBlock.requests otherwise {})[name] for name in keys of (pod.podLevelBlock.requests otherwise {})
       where isPodLevelName(name)
   podLevelLimits:
+    internal: false
     about: The pod-level limits with a valid name.
     given: {pod: Pod}
     is: >-
       map of name: (pod.podLevelBlock.limits otherwise {})[name] for name in keys of (pod.podLevelBlock.limits otherwise {})
       where isPodLevelName(name)
   limitRangerRequests:
+    internal: false
     about: The requests as LimitRanger computes them, without overhead. Pod-level cpu and memory replace the totals.
     given: {pod: Pod}
     is: replaced(pod.effectiveRequests, only(pod.podLevelRequests, ["cpu", "memory"]))
   limitRangerLimits:
+    internal: false
     about: The limits as LimitRanger computes them.
     given: {pod: Pod}
     is: replaced(pod.effectiveLimits, only(pod.podLevelLimits, ["cpu", "memory"]))

@@ -73,8 +73,10 @@ rules:
   - given: {container: {}, podLevel: {limits: {cpu: 1}}}
     fills: {podLevel.requests.cpu: 1}
 
+internal: true
 define:
   hasOwnResources:
+    internal: false
     about: Whether the Pod has any pod-level request or limit.
     given: {pod: Pod}
     is: pod.resources is present and (pod.resources.requests is not empty or pod.resources.limits is not empty)

@@ -67,8 +67,10 @@ rules:
       "pod.spec.containers.1": {name: b, image: b, resources: {requests: {cpu: 1}, limits: {cpu: 2, memory: 1}}}
     concludes: {qosClass: Guaranteed}
 
+internal: true
 define:
   computedClass:
+    internal: false
     about: The class that the resources give.
     given: {pod: Pod}
     versions:

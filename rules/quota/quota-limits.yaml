@@ -73,6 +73,7 @@ rules:
       used: count/persistentvolumeclaims=0,fast.storageclass.storage.k8s.io/persistentvolumeclaims=0,fast.storageclass.storage.k8s.io/requests.storage=0,persistentvolumeclaims=0,requests.storage=0,
       limited: count/persistentvolumeclaims=0,fast.storageclass.storage.k8s.io/persistentvolumeclaims=0,fast.storageclass.storage.k8s.io/requests.storage=0,persistentvolumeclaims=0,requests.storage=0
 
+internal: true
 define:
   isBeyond:
     about: Whether an added amount is more than what is left. Adding nothing is always possible.

@@ -36,6 +36,7 @@ rules:
   - given: {container: {}, quota: {hard: {pods: 4}}}
     denies: ["status unknown for quota: compute, resources: pods"]
 
+internal: true
 define:
   missingIn:
     about: >-

@@ -412,6 +412,7 @@ rules:
     given: {container: {}, quota: {hard: {pods: 4}}}
     silent: true
 
+internal: true
 define:
   timesFitting:
     about: How often something fits into what is left.

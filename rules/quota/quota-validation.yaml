@@ -204,6 +204,7 @@ rules:
           matchExpressions: [{scopeName: PriorityClass, operator: Exists}, {scopeName: Terminating, operator: Exists}]
     silent: true
 
+internal: true
 define:
   quotaNameErrors:
     about: The errors in the name of a resource that a ResourceQuota limits.

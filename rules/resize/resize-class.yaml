@@ -26,6 +26,7 @@ rules:
   - given: {container: {}, oldContainer: {}, oldPod.status: {containerStatuses: [{name: app, state: {running: {}}, resources: {}}]}}
     silent: true
 
+internal: true
 define:
   knownClass:
     about: The class in the status of the Pod, or else the one that its resources give.

@@ -161,6 +161,7 @@ rules:
       - {name: a, image: b, resources: {requests: {cpu: 1}}, resizePolicy: [{resourceName: cpu, restartPolicy: RestartContainer}]}
     silent: true
 
+internal: true
 define:
   resizableInitContainers:
     about: The init containers that a resize can change.

@@ -135,6 +135,7 @@ rules:
       oldPod.spec.initContainers: [{name: a, image: b}]
     silent: true
 
+internal: true
 define:
   restartsInitContainers:
     about: Whether a plain init container has a resize policy that restarts it.

@@ -53,6 +53,7 @@ rules:
   - given: {container: {}, oldContainer: {}, limitRange: {default: {cpu: 1}}}
     concludes: {annotation: ""}
 
+internal: true
 define:
   hasAsManyContainers:
     about: Whether a resize has as many regular and init containers as the stored Pod.

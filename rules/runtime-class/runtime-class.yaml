@@ -78,6 +78,7 @@ rules:
       runtimeClass: {metadata: {name: other}, overhead: {podFixed: {cpu: 250m}}}
     silent: true
 
+internal: true
 define:
   usesRuntimeClass:
     about: Whether the RuntimeClass in the request is that of the Pod.

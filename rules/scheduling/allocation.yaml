@@ -190,6 +190,7 @@ rules:
       nodePods.0.status: {resources: {limits: {memory: 1Gi}}, conditions: [{type: PodResizePending}]}
     fills: {otherPodLevel.limits.memory: 1Gi}
 
+internal: true
 define:
   isResizing:
     about: >-

@@ -116,6 +116,7 @@ rules:
     given: {container: {}, volume: {emptyDir: {medium: Memory}}, node.status: {capacity: {memory: 16Gi}}}
     concludes: {emptyDirMemorySize: {scratch: 16Gi}}
 
+internal: true
 define:
   limitOfMemory:
     about: The memory limit of the Pod in bytes.

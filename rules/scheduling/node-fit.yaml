@@ -529,6 +529,7 @@ rules:
   - {given: {container: {}, node.metadata: {name: a}, nodePods: [{spec: {nodeName: a}}]}, silent: true}
   - {given: {container: {}, node.metadata: {name: ""}, pod.spec: {nodeName: b}}, silent: true}
 
+internal: true
 define:
   shortResources:
     about: The resources of which the node is known to have too little.
@@ -677,6 +678,7 @@ define:
       else if name in ["memory", "ephemeral-storage"] or startsWith(name, "hugepages-") then binaryQuantity(number)
       else decimalQuantity(number)
   isFinished:
+    internal: false
     about: Whether the Pod has finished. It then needs no room, and the kubelet neither ranks nor evicts it.
     given: {pod: Pod}
     is: pod.phase in ["Succeeded", "Failed"]

@@ -89,6 +89,7 @@ rules:
     warns: [Pod b is listed twice on the node; only the first counts]
   - {question: placement, given: {nodePods: [{metadata: {name: a}}, {metadata: {name: a, namespace: shop}}, {}, {}]}, silent: true}
 
+internal: true
 define:
   twin:
     about: The Pod on the node that has the UID of the Pod of the request, or else its namespace and name.
@@ -115,6 +116,7 @@ define:
       left.name is not empty and left.name = right.name and not left.isFinished and not right.isFinished
       and namespaceOrDefault(left.namespace) = namespaceOrDefault(right.namespace)
   namespaceOrDefault:
+    internal: false
     about: The namespace of an object that may name none.
     given: {name: text}
     is: if name is empty then "default" else name

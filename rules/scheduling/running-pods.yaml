@@ -144,6 +144,7 @@ rules:
     given: {other: {limits: {cpu: 1}}, otherPodLevel: {requests: {cpu: 2}, podlaw: {requests: {cpu: 1}}}}
     fills: {otherPodLevel.limits.cpu: 2}
 
+internal: true
 define:
   hasLoneLimit:
     about: Whether a container has a limit without a request. A Pod that the API server has stored has none.

@@ -213,6 +213,7 @@ rules:
     - name part must be non-empty
     - "name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')"
 
+internal: true
 define:
   modeOfVolume:
     about: Whether the volume is used as a file system or as a block device.

@@ -76,6 +76,7 @@ rules:
   - given: {claim: {requests: {storage: 1}}}
     silent: true
 
+internal: true
 define:
   asOftenAsChecked:
     about: The errors, as often as Kubernetes reports them. 1.34 validates a claim twice on an update.

@@ -104,6 +104,7 @@ rules:
   - given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu, request: a}]}}
     silent: true
 
+internal: true
 define:
   claimants:
     about: Everything in a Pod that can claim devices.

@@ -226,6 +226,7 @@ rules:
   - given: {container: {}, pod.spec.activeDeadlineSeconds: 2147483647}
     silent: true
 
+internal: true
 define:
   labelErrors:
     about: The errors in a DNS label.

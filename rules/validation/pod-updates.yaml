@@ -134,6 +134,7 @@ rules:
   - given: {container: {}, oldContainer: {}, oldPod.status: {qosClass: Burstable}}
     silent: true
 
+internal: true
 define:
   keepsRegularContainers:
     about: Whether the update has as many regular containers as the stored Pod.

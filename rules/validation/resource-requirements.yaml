@@ -258,6 +258,7 @@ rules:
   - given: {container: {limits: {hugepages-2Mi: 4Mi, memory: 1Gi}}}
     silent: true
 
+internal: true
 define:
   requirements:
     about: Everything in a Pod that has requests and limits.

@@ -74,6 +74,7 @@ rules:
   - given: {container: {}, limitRange: {default: {cpu: 1}}, secondLimitRange: {default: {cpu: 1, memory: 1Gi}}}
     silent: true
 
+internal: true
 define:
   amountOf:
     about: The request or limit of a container.

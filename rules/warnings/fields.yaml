@@ -30,6 +30,7 @@ rules:
   - given: {container: {limits: {memory: 1Gi}, requests: {memory: 1Gi}, claims: []}}
     silent: true
 
+internal: true
 define:
   containerFields:
     about: All fields of a container, in all versions.

@@ -101,6 +101,7 @@ rules:
   - given: {claim: {requests: {storage: 1Gi}}, limitRange: {max: {memory: 768Mi}}}
     silent: true
 
+internal: true
 define:
   isLoneMax:
     about: >-

@@ -62,6 +62,7 @@ rules:
     warns:
     - the pod is Burstable instead of Guaranteed, because container logs does not have equal requests and limits of cpu
 
+internal: true
 define:
   isMeantToBeGuaranteed:
     about: >-

@@ -191,8 +191,10 @@ rules:
     given: {container: {limits: {memory: 5M}}, volume: {emptyDir: {medium: Memory, sizeLimit: 5M}}}
     silent: true
 
+internal: true
 define:
   isInMemory:
+    internal: false
     about: Whether a volume is an emptyDir in memory.
     given: {volume: Volume}
     is: volume.emptyDir is present and volume.emptyDir.medium = "Memory"

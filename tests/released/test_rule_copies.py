@@ -21,7 +21,7 @@ CONTAINER = {"name": "app", "image": "app", "resources": {"requests": {"cpu": "2
 POD = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web"}, "spec": {"containers": [CONTAINER]}}
 QUOTA = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "q"}, "spec": {"hard": {"cpu": "1"}}}
 NOW = "2026-01-01T00:00:00Z"
-each_release = pytest.mark.parametrize("release", ["44580e0", "13b3c2b", "28000ff"])
+each_release = pytest.mark.parametrize("release", ["44580e0", "13b3c2b", "28000ff", "9dbc305"])
 
 
 @pytest.fixture(scope="module")

@@ -33,7 +33,9 @@ def test_every_setting_takes_effect(podlaw, monkeypatch):
     assert "storage/lone-limit" not in [finding["name"] for finding in quiet["findings"]]
 
 
-@pytest.mark.parametrize(("release", "options"), [("13b3c2b", ()), ("28000ff", ("--locked",))])
+@pytest.mark.parametrize(
+    ("release", "options"), [("13b3c2b", ()), ("28000ff", ("--locked",)), ("9dbc305", ("--locked",))]
+)
 @pytest.mark.long
 def test_a_folder_that_extends_the_shipped_rules_is_sound(podlaw, release, options):
     ran = podlaw("check", STORED.parent / release / "own-rules", *options)

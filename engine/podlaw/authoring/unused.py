@@ -58,6 +58,7 @@ def _definitions(sets: list[RuleSet]) -> Iterator[Problem]:
     for definition in (one for rule_set in sets for one in rule_set.definitions):
         by_name.setdefault(definition.name, []).append(definition)
     words = words_in(*((rule_set.rules, rule_set.explain) for rule_set in sets))
+    words |= {one.name for rule_set in sets if rule_set.is_retired for one in rule_set.definitions}
     used = reached(words, lambda name: words_in(*by_name.get(name, ())))
     for name, definitions in by_name.items():
         if name not in used:
@@ -65,7 +66,7 @@ def _definitions(sets: list[RuleSet]) -> Iterator[Problem]:
 
 
 def _tables(sets: list[RuleSet], read: set[str]) -> Iterator[Problem]:
-    for table in (one for rule_set in sets for one in rule_set.tables):
+    for table in (one for rule_set in sets if not rule_set.is_retired for one in rule_set.tables):
         if table.name not in read:
             yield table.place.problem(f"nothing reads the table `{table.name}`", "read it, or leave it out")
 

@@ -64,6 +64,7 @@ rules:
   - {given: {first: {podlaw: {presence: new}}, summary: {}, assumedUsage: {memory: "1"}}, concludes: {}}
   - {given: {first: {}, summary: {}, assumedUsage: {memory: "1"}}, silent: true}
 
+internal: true
 define:
   isOfRequest:
     about: Whether a Pod on the node is the Pod of the request.

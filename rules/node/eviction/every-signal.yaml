@@ -29,6 +29,7 @@ rules:
     given: {at: 0s, settings: {evictionHard: {pid.available: "5"}}, measured: {rlimit: {maxpid: 9, curproc: 8}}, first: {}}
     silent: true
 
+internal: true
 define:
   askedSignals:
     about: The signal of the request, or else all.

@@ -53,6 +53,7 @@ rules:
   - given: {at: 0s, fillIn: true, measured: {memory: {availableBytes: 104857600, workingSetBytes: 1}}, first: {}}
     silent: true
 
+internal: true
 define:
   underPressure:
     about: A possible eviction of a Pod for node pressure.

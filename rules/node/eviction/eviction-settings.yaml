@@ -5,6 +5,7 @@ about: >-
   How the kubelet reads its eviction settings, which ones it rejects, and the resulting thresholds. It reads the maps
   in a fixed order. If one map has several errors, it reports any of them.
 
+internal: true
 tables:
   defaultHard:
     about: The default hard thresholds of the kubelet.

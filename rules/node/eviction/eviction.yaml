@@ -35,6 +35,7 @@ rules:
   - {given: {first: {}, statistics: {process_stats: {process_count: 0}}, signal: pid.available}, silent: true}
   - {given: {summary: {}, signal: pid.available}, silent: true}
 
+internal: true
 define:
   firstEvictable:
     about: The first Pod of the ranking that is not protected.

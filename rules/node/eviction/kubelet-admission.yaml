@@ -111,6 +111,7 @@ rules:
   - given: {settings: {evictionHard: {pid.available: "0"}}, at: 0s, measured: {}, first: {spec: {}}}
     silent: true
 
+internal: true
 define:
   isAdmittedUnder:
     about: Whether the kubelet admits a Pod while the node has these conditions.

@@ -73,6 +73,7 @@ rules:
     given: {first: {podlaw: {presence: new}}, second: {}, statistics: {podRef: {uid: api}, memory: {workingSetBytes: 1}}, assumedUsage: {ephemeral-storage: "1"}, signal: memory.available, onlyPod: true}
     concludes: {missingUsage: [{index: 0, unknown: [{part: ranks, input: "assumedUsage[memory]", reason: is missing}]}]}
 
+internal: true
 tables:
   figureOf:
     about: Where the statistics of a Pod have the usage of a resource.

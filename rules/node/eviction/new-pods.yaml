@@ -5,6 +5,7 @@ about: >-
   A node under pressure keeps new Pods away twice - the kubelet rejects them, and the scheduler avoids the taints of the
   conditions. A condition counts if the Node reports it, or the summary causes it.
 
+internal: true
 tables:
   taintOf:
     about: The taint that the control plane sets for a condition.

@@ -126,6 +126,7 @@ rules:
       first: {spec: {containers: [{name: app}]}}
     concludes: {evictions: [{signal: memory.available, pod: web, message: "The node was low on resource: memory. Threshold quantity: 1Gi, available: 1Mi. ", gracePeriodSeconds: 0}]}
 
+internal: true
 define:
   softGracePeriod:
     about: The grace period of the Pod, up to the configured maximum. Negative values pass unchanged.

@@ -6,6 +6,7 @@ about: >-
   tries to reclaim. The caller passes the state of each cycle to the next one. A threshold without an observation
   loses its history.
 
+internal: true
 tables:
   conditionOf:
     about: The node condition for a resource.

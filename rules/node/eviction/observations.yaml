@@ -118,6 +118,7 @@ rules:
   - given: {at: 0s, settings: {localStorageCapacityIsolation: false}, measured: {rlimit: {maxpid: 10, curproc: 2}}}
     silent: true
 
+internal: true
 define:
   manages:
     about: Whether the eviction manager does anything. Without thresholds and limits on local storage, it does not.

@@ -448,6 +448,7 @@ rules:
         storage: {checks: []}
         unknown: [{part: eviction, input: "assumedUsage[memory]", reason: is missing}]
 
+internal: true
 define:
   isAskedAbout:
     about: Whether the answer covers a Pod.

@@ -72,6 +72,7 @@ rules:
     given: {first: {}, second: {}, summary: {}, signal: pid.available}
     concludes: {rankingReasons: [{signal: pid.available, first: web, second: api, key: none, firstValue: "", secondValue: ""}]}
 
+internal: true
 define:
   decidingKey:
     about: The name of the first key of `rank` in which two Pods differ, or `none`.

@@ -4,8 +4,10 @@ about: >-
   The order in which the kubelet evicts Pods when a resource runs short. Pods without statistics come first, then Pods
   that use more than they request, then those with lower priority, then those with the largest excess.
 
+internal: true
 tables:
   resourceOf:
+    internal: false
     about: The resource of a signal.
     by: [signal]
     gives: text
@@ -401,6 +403,7 @@ define:
     given: {stats: optional PodStats, volume: Volume}
     is: first entry in measured(stats) where entry.name = volume.name
   rankingRequest:
+    internal: false
     about: >-
       The request that the ranking uses. If the Pod has pod-level resources, only these count. Overhead is added
       if there is a request.

@@ -5,6 +5,7 @@ about: >-
   What is left of each resource, who uses it, and what to do if it runs short. Signals that share an eviction order
   count as one, with the threshold that matters most.
 
+internal: true
 tables:
   shortageTitle:
     about: What people call a resource that runs short.

@@ -112,6 +112,7 @@ rules:
     given: {settings: {evictionHard: {memory.available: 100Mi}}, measured: {runtime: {containerFs: {availableBytes: 1000, capacityBytes: 2000, inodesFree: 10, inodes: 20}}}, at: 0s}
     silent: true
 
+internal: true
 tables:
   followed:
     about: The signal whose thresholds apply to the file system of containers.

@@ -341,6 +341,7 @@ rules:
       signal: pid.available
     silent: true
 
+internal: true
 define:
   usageToPass:
     about: The smallest usage with which a Pod ranks before its rival. Absent if there is none.

@@ -47,6 +47,7 @@ rules:
         - {part: volume small, isCounted: true, because: an emptyDir on disk, most: "1"}
         - {part: volume free, isCounted: true, because: an emptyDir on disk}
 
+internal: true
 define:
   containerUses:
     about: The containers, each with its own limit if the kubelet checks it.

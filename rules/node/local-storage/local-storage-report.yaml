@@ -190,6 +190,7 @@ rules:
         - {check: emptyDir, part: volume c, most: 1Ei, used: "1152921504606846977", left: "-1", isOver: true,
            toChange: "1Ki less in use, or a limit of at least 1152921504606846977"}
 
+internal: true
 define:
   budgetTerms:
     about: What the limits of the containers and the overhead add to the limit of the Pod.

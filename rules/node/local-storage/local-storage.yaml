@@ -149,6 +149,7 @@ rules:
       statistics: {ephemeral-storage: {usedBytes: 2}}
     silent: true
 
+internal: true
 define:
   measured:
     about: The volumes with statistics.
@@ -170,6 +171,7 @@ define:
       and exact((last entry in measured(stats) where entry.name = volume.name).usedBytes otherwise 0)
       > amount(volume.emptyDir.sizeLimit otherwise 0)
   storageBudget:
+    internal: false
     about: The sum of the containers' limits, with overhead if there is any.
     given: {pod: Pod}
     is: >-

@@ -13,6 +13,7 @@ from podlaw.authoring.editing.vocabulary_words import Role, Vocabulary, Word
 from podlaw.engine.loading.loader import PolicyTree
 from podlaw.engine.loading.parsed_files import SCHEMAS
 from podlaw.engine.syntax import types
+from podlaw.engine.syntax.internal_words import is_shown
 from podlaw.engine.syntax.schema_errors import schema_named
 from podlaw.engine.values.own_names import unqualified
 
@@ -34,6 +35,12 @@ class Suggestion:
 
 def suggestions(folder: OpenFolder, file: str, lines: list[str], line: int, column: int) -> list[Suggestion]:
     """Return the words that fit at a line and column (from 0) of a file, which is named as in problems."""
+    found = _candidates(folder, file, lines, line, column)
+    return [each for each in found if is_shown(each.word.internal_to, file)]
+
+
+def _candidates(folder: OpenFolder, file: str, lines: list[str], line: int, column: int) -> list[Suggestion]:
+    """Return the same with the internal words of other folders, which a rule may have used since a release."""
     cursor = cursor_at(lines, line, column) if folder.tree and 0 <= line < len(lines) else None
     if folder.tree is None or cursor is None:
         return []
@@ -49,7 +56,7 @@ def suggestions(folder: OpenFolder, file: str, lines: list[str], line: int, colu
 
 def word_at(folder: OpenFolder, file: str, lines: list[str], line: int, column: int) -> list[Suggestion]:
     """Return the word that is at a place; none if nothing is known about it."""
-    found = suggestions(folder, file, lines, line, column)
+    found = _candidates(folder, file, lines, line, column)
     return [each for each in found if lines[line][each.start : each.end] == each.word.name]
 
 
@@ -128,7 +135,8 @@ class _Words:
     def _stages(self) -> Iterator[Word]:
         for name, part in {**self.whole.parts, "": self.whole}.items():
             type_ = f"stage of {name}/" if name else "stage"
-            yield from (Word(stage.name, Role.VALUE, type_, stage.about, stage.place) for stage in part.policy.stages)
+            for stage in part.policy.stages:
+                yield Word(stage.name, Role.VALUE, type_, stage.about, stage.place, internal_to=stage.internal_to)
 
     def _values(self, schema: _Schema) -> Iterator[Word]:
         title, cursor = schema.get("title"), self.cursor

@@ -47,6 +47,7 @@ class Word:
     about: str = ""
     place: Place | None = None
     parameters: str = ""
+    internal_to: str = ""
 
     @property
     def signature(self) -> str:
@@ -68,7 +69,7 @@ class Vocabulary:
         definitions = {
             name: each for minor in tree.policy.minors[::-1] for name, each in tree.definitions(minor).items()
         }
-        self.checker = Checker(schema, definitions, tree.tables())
+        self.checker = Checker(schema, definitions, tree.tables(), tree.replacing_files)
         self.checker.unsure = 1  # a value has its type, whether or not the rule has tested that it is present
         fields = (name for kind in schema.kinds.values() for name in kind.fields)
         self._declared = {*schema.inputs, *schema.notes, *schema.conclusions, *definitions, *tree.tables(), *fields}
@@ -94,7 +95,7 @@ class Vocabulary:
     def facts(self, *sections: dict[str, Input]) -> Iterator[Word]:
         """Yield the declarations of some sections of ``facts.yaml``."""
         for fact in (fact for section in sections for fact in section.values()):
-            yield Word(fact.name, Role.FACT, type_text(fact), _about(fact), fact.place)
+            yield Word(fact.name, Role.FACT, type_text(fact), _about(fact), fact.place, "", fact.internal_to)
 
     def names(self) -> Iterator[Word]:
         """Yield what an expression can begin with, except for its variables."""
@@ -104,7 +105,8 @@ class Vocabulary:
             yield self._defined(definition, f"({given})" if given else "")
         for table in self.checker.tables.values():
             gives = f"{'optional ' if table.otherwise is None else ''}{table.gives}"
-            yield Word(table.name, Role.DEFINITION, gives, table.about, table.place, f"[{', '.join(table.keys)}]")
+            keys = f"[{', '.join(table.keys)}]"
+            yield Word(table.name, Role.DEFINITION, gives, table.about, table.place, keys, table.internal_to)
         for function in FUNCTIONS.values():
             gives = f"{'optional ' if function.may_be_absent else ''}{function.gives}"
             takes = f"({', '.join(map(str, function.takes))})"
@@ -118,7 +120,8 @@ class Vocabulary:
         """Yield the declared fields of a fact."""
         for field in self.schema.kinds[owner.name].fields.values() if owner.kind else ():
             about = _about(field) + (f" In the object: `{'.'.join(field.path)}`." if field.path else "")
-            yield Word(field.name, Role.FIELD, type_text(field), about, self._field_place(owner.name, field.name))
+            place = self._field_place(owner.name, field.name)
+            yield Word(field.name, Role.FIELD, type_text(field), about, place, "", field.internal_to)
 
     def members(self, owner: Type) -> Iterator[Word]:
         """Yield what can follow a value and a dot."""
@@ -136,7 +139,15 @@ class Vocabulary:
             type_ = type_text(self.checker.definition(definition.name, definition.body).body)
         except ExpressionError:
             type_ = ""
-        return Word(definition.name, Role.DEFINITION, type_, definition.about, definition.place, parameters)
+        return Word(
+            definition.name,
+            Role.DEFINITION,
+            type_,
+            definition.about,
+            definition.place,
+            parameters,
+            definition.internal_to,
+        )
 
     def _field_place(self, kind: str, field: str) -> Place:
         for top in self._facts:

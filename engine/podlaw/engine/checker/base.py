@@ -1,7 +1,7 @@
 """The base class of the expression checker, with shared helpers."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
@@ -9,9 +9,10 @@ from fractions import Fraction
 from podlaw.engine.checker.errors import all_of, article, fail
 from podlaw.engine.checker.scope import Scope
 from podlaw.engine.checker.terms import Term
-from podlaw.engine.errors import Problem
-from podlaw.engine.syntax.expression_tree import Tree
+from podlaw.engine.errors import Place, Problem
+from podlaw.engine.syntax.expression_tree import ExpressionError, Tree
 from podlaw.engine.syntax.facts import FactSchema
+from podlaw.engine.syntax.internal_words import Declaration, misuse
 from podlaw.engine.syntax.rule_tree import Definition
 from podlaw.engine.syntax.tables import Table
 from podlaw.engine.syntax.types import (
@@ -47,9 +48,17 @@ class CheckerBase(ABC):
     """Checks expressions against one fact schema and the definitions active for one minor version."""
 
     def __init__(
-        self, fact_schema: FactSchema, definitions: dict[str, Definition], tables: Mapping[str, Table]
+        self,
+        fact_schema: FactSchema,
+        definitions: dict[str, Definition],
+        tables: Mapping[str, Table],
+        replacing_files: Collection[str] = (),
     ) -> None:
-        """Take the fact schema, and the definitions and tables by name; definitions are checked when first used."""
+        """Take the fact schema, and the definitions and tables by name; definitions are checked when first used.
+
+        ``replacing_files`` contain copies of rules of the extended policy, and may use its internal words as these do.
+        """
+        self.replacing_files = replacing_files
         self.fact_schema = fact_schema
         self.tables = tables
         self.sources = definitions
@@ -68,6 +77,12 @@ class CheckerBase(ABC):
         """Return a new name for generated code."""
         self.slots += 1
         return f"v{self.slots}"
+
+    def check_offered(self, word: str, declared: Declaration, place: Place) -> None:
+        """Reject a word that is internal to another folder."""
+        problem = misuse(word, declared.internal_to, place) if declared.internal_to else None
+        if problem is not None and place.file not in self.replacing_files:
+            raise ExpressionError(problem)
 
     @abstractmethod
     def term(self, tree: Tree, scope: Scope) -> Term:

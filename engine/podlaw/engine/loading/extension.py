@@ -6,12 +6,14 @@ from collections.abc import Mapping as Files
 from dataclasses import replace
 from functools import partial
 
+from podlaw.engine.loading.former_names import with_present_names
 from podlaw.engine.loading.gained_fields import completed
 from podlaw.engine.loading.parsed_files import ParsedFile
 from podlaw.engine.loading.qualifying import qualify, rewritten
 from podlaw.engine.loading.replacing import SwitchedOff, add_rule_sets
 from podlaw.engine.loading.shadowing import FACTS, declared_meaning, shadows_of
 from podlaw.engine.syntax.fact_schema import read_fact_schema
+from podlaw.engine.syntax.internal_words import is_shown, misuse, owner_of
 from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.rule_files import MANIFEST
 from podlaw.engine.syntax.rule_tree import RuleSet
@@ -31,6 +33,7 @@ def extended(files: Files[str, ParsedFile]) -> tuple[dict[str, ParsedFile], tupl
     """
     base = {name: file for name, file in files.items() if not name.startswith(OWN)}
     written = {name.removeprefix(OWN): file for name, file in files.items() if name.startswith(OWN)}
+    written = with_present_names(base, written)
     shadows = shadows_of(base, written)
     own = {OWN + path: qualify(path, file, shadows) for path, file in written.items()}
     manifest, added = own.pop(OWN + MANIFEST), own.pop(OWN + FACTS, None)
@@ -72,9 +75,11 @@ def _policy(reader: Reader, old: Mapping, top: Mapping, staged: Iterable[tuple[T
 
     ``staged`` are the stages that added rule sets name themselves, with these rule sets.
     """
-    all_stages = _stages(reader, old.get("stages"), top.get("stages"))
+    old_stages = map(reader.mapping, reader.items(old.get("stages")))
+    owners = {reader.text(stage.get("stage")): owner_of(stage, owner_of(old)) for stage in old_stages}
+    all_stages = _stages(reader, old.get("stages"), top.get("stages"), owners)
     for stage, rule_set in staged:
-        _add_to_stage(reader, all_stages, stage, rule_set)
+        _add_to_stage(reader, all_stages, stage, rule_set, owners)
     stages = Sequence(tuple(all_stages), top.place)
     questions = Sequence(tuple(_questions(reader, old, top.get("stages"))), top.place)
     about = (one for one in top.entries if one[0].value in FROM_OWN)
@@ -133,10 +138,11 @@ def _switched_off(reader: Reader, node: Node | None, base: Files[str, ParsedFile
     return found
 
 
-def _add_to_stage(reader: Reader, stages: list[Mapping], stage: Text, rule_set: str) -> None:
+def _add_to_stage(reader: Reader, stages: list[Mapping], stage: Text, rule_set: str, owners: dict[str, str]) -> None:
     names = [reader.text(one.get("stage")) for one in stages]
+    _check_offered(reader, stage, owners)
     if stage.value not in names:
-        hint = nearest(stage.value, names) or "declare it under `stages` in policy.yaml"
+        hint = nearest(stage.value, _offered(names, owners, stage)) or "declare it under `stages` in policy.yaml"
         reader.problem(stage.place, f"there is no stage `{stage.value}`", hint, written=stage.value)
         return
     added = Text("rulesets", stage.place), Sequence((Text(rule_set, stage.place),), stage.place)
@@ -144,7 +150,18 @@ def _add_to_stage(reader: Reader, stages: list[Mapping], stage: Text, rule_set: 
     stages[at] = _with_rule_sets(reader, stages[at], Mapping((added,), stage.place))
 
 
-def _stages(reader: Reader, old: Node | None, added: Node | None) -> list[Mapping]:
+def _offered(names: list[str], owners: dict[str, str], where: Node) -> list[str]:
+    """Return the stages that a hint may name; ``owners`` has the ``internal_to`` of those of the extended policy."""
+    return [name for name in names if is_shown(owners.get(name, ""), where.place.file)]
+
+
+def _check_offered(reader: Reader, stage: Node | None, owners: dict[str, str]) -> None:
+    name = reader.text(stage)
+    if stage is not None and (problem := misuse(f"stage {name}", owners.get(name, ""), stage.place)):
+        reader.problems.append(problem)
+
+
+def _stages(reader: Reader, old: Node | None, added: Node | None, owners: dict[str, str]) -> list[Mapping]:
     """Return all stages in order; a stage that is there already gets more rule sets.
 
     A new stage with a problem comes last, so that its rule sets are checked too.
@@ -155,9 +172,10 @@ def _stages(reader: Reader, old: Node | None, added: Node | None) -> list[Mappin
     for stage in new:
         names = [reader.text(one.get("stage")) for one in stages]
         name, near = reader.text(stage.get("stage")), reader.text(stage.get("after") or stage.get("before"))
+        _check_offered(reader, stage.get("after") or stage.get("before") or stage.get("stage"), owners)
         if not near and name in names:
             stages[names.index(name)] = _with_rule_sets(reader, stages[names.index(name)], stage)
-        elif _is_misplaced(reader, stage, names, {reader.text(one.get("stage")) for one in new}):
+        elif _is_misplaced(reader, stage, names, {reader.text(one.get("stage")) for one in new}, owners):
             stages.append(stage)
         elif stage.get("after") is None:
             stages.insert(names.index(near), stage)
@@ -167,12 +185,12 @@ def _stages(reader: Reader, old: Node | None, added: Node | None) -> list[Mappin
     return stages
 
 
-def _is_misplaced(reader: Reader, stage: Mapping, names: list[str], new: set[str]) -> bool:
+def _is_misplaced(reader: Reader, stage: Mapping, names: list[str], new: set[str], owners: dict[str, str]) -> bool:
     """Report a new stage that has no place among the stages so far; ``new`` are all that the file adds."""
     name, node = reader.text(stage.get("stage")), stage.get("after") or stage.get("before")
-    near = reader.text(node)
+    near, offered = reader.text(node), _offered(names, owners, stage)
     if node is None:
-        hint = nearest(name, names) or "add `after:` or `before:` with the name of a stage"
+        hint = nearest(name, offered) or "add `after:` or `before:` with the name of a stage"
         reader.problem(stage.place, f"it is not known when stage `{name}` runs", hint, written=name)
     elif name in names:
         reader.problem(stage.place, f"there is a stage `{name}` already", "give this one another name", written=name)
@@ -182,7 +200,7 @@ def _is_misplaced(reader: Reader, stage: Mapping, names: list[str], new: set[str
         hint = "name a stage of the extended policy, or a new one that is above"
         reader.problem(node.place, f"there is no stage `{near}` above this one", hint, written=near)
     else:
-        hint = nearest(near, names) or f"known: {', '.join(names)}"
+        hint = nearest(near, offered) or f"known: {', '.join(offered)}"
         reader.problem(node.place, f"there is no stage `{near}`", hint, written=near)
     return True
 

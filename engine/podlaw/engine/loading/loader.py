@@ -87,6 +87,12 @@ class PolicyTree:
             if self.is_own(one.place.file) or any(self.is_own(rule.place.file) for rule in one.rules)
         ]
 
+    @property
+    def replacing_files(self) -> frozenset[str]:
+        """The files that replace rules of the extended policy."""
+        extended_sets = (one for one in self.rule_sets.values() if not self.is_own(one.place.file))
+        return frozenset(rule.place.file for one in extended_sets for rule in self.own_rules(one))
+
     def own_rules(self, rule_set: RuleSet) -> list[Rule]:
         """Return the rules of a rule set without those of the extended policy."""
         return [rule for rule in rule_set.rules if self.is_own(rule.place.file)]

@@ -29,7 +29,7 @@ def qualify(path: str, file: ParsedFile, shadows: Shadows) -> ParsedFile:
     if not any(names):
         return file
     if file.node is not None and path in (MANIFEST, FACTS):
-        return replace(file, node=_yaml(file.node, (), partial(_in_yaml, shadows)))
+        return replace(file, node=renamed_yaml(file.node, (), partial(_in_yaml, shadows)))
     stage = file.stage and replace(file.stage, value=_name(file.stage.value, shadows.stages))
     return replace(file, rule_set=rewritten(file.rule_set, partial(_changes, shadows=shadows)), stage=stage)
 
@@ -42,17 +42,17 @@ def _type(words: str, shadows: Shadows) -> str:
     return " ".join(_name(word, shadows.kinds) for word in words.split())
 
 
-def _yaml(node: Node, path: _Path, rename: Callable[[_Path, str], str]) -> Node:
+def renamed_yaml(node: Node, path: _Path, rename: Callable[[_Path, str], str]) -> Node:
     """Return a node with its keys and texts renamed; the path of a key is that of its mapping."""
     if isinstance(node, Mapping):
         entries = (
-            (replace(key, value=rename(path, key.value)), _yaml(value, (*path, key.value), rename))
+            (replace(key, value=rename(path, key.value)), renamed_yaml(value, (*path, key.value), rename))
             for key, value in node.entries
         )
         renamed = replace(node, entries=tuple(entries))
         return _beside_namesake(renamed) if path == ("stages",) else renamed
     if isinstance(node, Sequence):
-        return replace(node, items=tuple(_yaml(item, path, rename) for item in node.items))
+        return replace(node, items=tuple(renamed_yaml(item, path, rename) for item in node.items))
     return replace(node, value=rename(path, node.value)) if isinstance(node, Text) else node
 
 

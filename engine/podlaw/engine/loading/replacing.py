@@ -10,6 +10,7 @@ from podlaw.engine.loading.plain_data import meaning
 from podlaw.engine.syntax.effects import Rank
 from podlaw.engine.syntax.expression_tree import Tree, expressions
 from podlaw.engine.syntax.facts import reached
+from podlaw.engine.syntax.internal_words import VISIBILITY
 from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.rule_tree import Case, Rule, RuleSet
 
@@ -101,8 +102,8 @@ def _names(part: object) -> set[str]:
 
 def _joined(old: tuple[T, ...], new: tuple[T, ...]) -> tuple[T, ...]:
     """Return declarations of both, without the copies of old ones."""
-    known = {meaning(one) for one in old}
-    return (*old, *(one for one in new if meaning(one) not in known))
+    known = {meaning(one, without=VISIBILITY) for one in old}
+    return (*old, *(one for one in new if meaning(one, without=VISIBILITY) not in known))
 
 
 def _reason(rule: Rule, old: RuleSet, new: RuleSet) -> str:

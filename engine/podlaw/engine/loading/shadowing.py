@@ -10,6 +10,7 @@ from typing import Any
 from podlaw.engine.loading.parsed_files import ParsedFile
 from podlaw.engine.loading.plain_data import meaning
 from podlaw.engine.syntax.expression_tree import Tree, expressions
+from podlaw.engine.syntax.internal_words import VISIBILITY
 from podlaw.engine.syntax.reader import Reader
 from podlaw.engine.syntax.rule_files import MANIFEST
 from podlaw.engine.syntax.rule_tree import Definition
@@ -106,7 +107,7 @@ def _add_facts(shadows: Shadows, base: _Declarations, own: _Declarations, origin
 def _add_definitions(shadows: Shadows, base: _Declarations, own: _Declarations, original: dict[str, list[str]]) -> None:
     """Add definitions and tables; a copy in a replaced rule set is shared, unless it uses a qualified name."""
     copies = {
-        (rule_set, meaning(definition))
+        (rule_set, meaning(definition, without=VISIBILITY))
         for rule_set, definition in base.definitions
         if definition.name in own.defined and rule_set not in shadows.rule_sets
     }
@@ -121,7 +122,8 @@ def _add_definitions(shadows: Shadows, base: _Declarations, own: _Declarations, 
             if name not in base.names and (field_wins or name not in base.fields.get(kind, ())):
                 continue
             changed = shadows.kinds.union(*shadows.words.values())
-            if (rule_set, meaning(definition)) in copies and changed.isdisjoint(_words(definition)):
+            is_copy = (rule_set, meaning(definition, without=VISIBILITY)) in copies
+            if is_copy and changed.isdisjoint(_words(definition)):
                 continue
             shadows.definitions.add(name)
             if isinstance(definition, Definition):
@@ -133,9 +135,11 @@ def _add_definitions(shadows: Shadows, base: _Declarations, own: _Declarations, 
 
 
 def declared_meaning(node: Node) -> Any:
-    """Return a declaration without its text for readers."""
+    """Return a declaration without its text for readers, and without who may use it."""
     value = plain_value(node)
-    return {key: part for key, part in value.items() if key != "about"} if isinstance(value, dict) else value
+    if not isinstance(value, dict):
+        return value
+    return {key: part for key, part in value.items() if key not in ("about", "internal")}
 
 
 def _differs(own: Node, shipped: Node, shadows: Shadows) -> bool:

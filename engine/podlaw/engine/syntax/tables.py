@@ -6,6 +6,7 @@ from typing import Any
 
 from podlaw.engine.errors import Place
 from podlaw.engine.syntax import types
+from podlaw.engine.syntax.internal_words import owner_of
 from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.types import BOOL, INT64, QUANTITY, TEXT, Type, list_of
 from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
@@ -36,15 +37,16 @@ class Table:
     rows: Mapping[tuple[str, ...], Any]
     otherwise: Any
     place: Place
+    internal_to: str = ""
 
 
-def read_tables(reader: Reader, node: Node | None) -> tuple[Table, ...]:
+def read_tables(reader: Reader, node: Node | None, internal_to: str = "") -> tuple[Table, ...]:
     """Read the tables of a rule file; problems go to the reader."""
-    found = (_table(reader, name, value) for name, value in reader.mapping(node).entries)
+    found = (_table(reader, name, value, internal_to) for name, value in reader.mapping(node).entries)
     return tuple(table for table in found if table is not None)
 
 
-def _table(reader: Reader, name: Text, node: Node) -> Table | None:
+def _table(reader: Reader, name: Text, node: Node, around: str) -> Table | None:
     top = reader.mapping(node)
     keys = reader.texts(top.get("by"))
     gives = types.named(reader.text(top.get("gives")), ())
@@ -57,7 +59,7 @@ def _table(reader: Reader, name: Text, node: Node) -> Table | None:
     otherwise = top.get("otherwise")
     rows = dict(_rows(reader, top.get("rows"), keys, gives))
     whole = _value(reader, otherwise, gives) if otherwise is not None else None
-    return Table(name.value, reader.text(top.get("about")), keys, gives, rows, whole, name.place)
+    return Table(name.value, reader.text(top.get("about")), keys, gives, rows, whole, name.place, owner_of(top, around))
 
 
 def _rows(

@@ -1,0 +1,65 @@
+"""Internal words: definitions, tables, facts, fields and stages that belong to the folder which declares them.
+
+Each declaration has ``internal_to``, the name of that folder; it is empty for a public word.
+"""
+
+import json
+from collections.abc import Mapping as ByName
+from functools import cache
+from pathlib import Path
+from typing import Final, Protocol
+
+from podlaw.engine.errors import Place, Problem
+from podlaw.engine.syntax.reader import Reader
+from podlaw.engine.syntax.yaml_nodes import Mapping
+from podlaw.engine.values.own_names import unqualified
+
+RELEASED: Final = Path(__file__).parent / "schema" / "released_words.json"
+"""The words that releases of a policy offered; ``python -m scripts.released_rules`` writes them."""
+VISIBILITY: Final = frozenset({"internal_to"})
+"""What a copy of a declaration may differ in."""
+
+
+class Declaration(Protocol):
+    """Anything that can be internal."""
+
+    @property
+    def internal_to(self) -> str:
+        """The folder that may use it; empty for all."""
+
+
+def owner_of(declaration: Mapping, around: str = "") -> str:
+    """Return the ``internal_to`` of a declaration; ``around`` is that of its file, which holds unless it says more."""
+    node = declaration.get("internal")
+    if node is None:
+        return around
+    return folder_of(node.place.file) if Reader().text(node) == "true" else ""
+
+
+def folder_of(file: str) -> str:
+    """Return the rules folder of a file, which is named as in problems."""
+    return file.partition("/")[0]
+
+
+def is_shown(internal_to: str, file: str) -> bool:
+    """Whether completion and hints offer a word in a file."""
+    return internal_to in ("", folder_of(file))
+
+
+def shown(declarations: ByName[str, Declaration], file: str) -> list[str]:
+    """Return the names that hints may offer in a file."""
+    return [name for name, declared in declarations.items() if is_shown(declared.internal_to, file)]
+
+
+def misuse(word: str, internal_to: str, place: Place) -> Problem | None:
+    """Return the problem with using a word at a place, if any. A field is `Kind.name`, a stage `stage NAME`."""
+    if is_shown(internal_to, place.file) or word in _released().get(internal_to, ()):
+        return None
+    name = unqualified(word.rpartition(".")[2].removeprefix("stage "))
+    hint = "it can change in any version: use a word of `podlaw rules vocabulary`, or declare your own"
+    return place.problem(f"`{name}` is internal to {internal_to}", hint, written=name)
+
+
+@cache
+def _released() -> dict[str, frozenset[str]]:
+    return {policy: frozenset(words) for policy, words in json.loads(RELEASED.read_bytes()).items()}

@@ -1,0 +1,45 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: retired-namespace
+version: 0.1.0
+about: Definitions that a release offered, and that no shipped rule needs any more.
+retired: true
+
+internal: true
+define:
+  negativeInJob:
+    about: The errors for the negative settings of a Job.
+    given: {prefix: text, job: JobSettings}
+    is: >-
+      ifNegative(prefix + "parallelism", job.parallelism) + ifNegative(prefix + "completions", job.completions)
+      + ifNegative(prefix + "backoffLimit", job.backoffLimit) + ifNegative(prefix + "activeDeadlineSeconds", job.deadline)
+      + ifNegative(prefix + "ttlSecondsAfterFinished", job.lifetime)
+  negativeNumbers:
+    about: The errors for the negative settings of any workload or autoscaler. A StatefulSet may have a negative revisionHistoryLimit.
+    given: {object: Object}
+    is: >-
+      if object.kind = "Job" then negativeInJob("spec.", object.ownSettings)
+      else if object.kind = "CronJob" then negativeInJob("spec.jobTemplate.spec.", object.jobSettings)
+      + ifNegative("spec.successfulJobsHistoryLimit", text(object.successfulJobsKept) otherwise "")
+      + ifNegative("spec.failedJobsHistoryLimit", text(object.failedJobsKept) otherwise "")
+      else ifNegative("spec.replicas", object.writtenReplicas) + ifNegative("spec.minReadySeconds", object.minReady)
+      + ifNegative("spec.minReplicas", text(object.minReplicas) otherwise "")
+      + (if object.kind = "StatefulSet" then ifNegative("spec.updateStrategy.rollingUpdate.partition", object.updateStrategy.partition)
+      else ifNegative("spec.revisionHistoryLimit", text(object.revisionHistoryLimit) otherwise ""))
+  updateErrors:
+    about: The errors in how a workload replaces its Pods.
+    given: {object: Object}
+    is: >-
+      if object.kind = "Deployment" then strategyErrors("spec.strategy", object.strategy, "Recreate")
+      + (if object.deadlineSeconds is present and object.deadlineSeconds <= (wholeNumber(object.minReady) otherwise 0)
+      then ["spec.progressDeadlineSeconds: must be greater than minReadySeconds"] else [])
+      else if object.kind = "DaemonSet" then strategyErrors("spec.updateStrategy", object.updateStrategy, "OnDelete")
+      else unlessAmong("spec.concurrencyPolicy", object.concurrency, ["Allow", "Forbid", "Replace"])
+  podErrors:
+    about: The errors for a template that its controller cannot use, although its Pod is valid.
+    given: {object: Object}
+    is: >-
+      unlessAmong("the restartPolicy of its template", object.written.restartPolicy,
+      if object.kind in ["Job", "CronJob"] then ["OnFailure", "Never"] else ["Always"])
+      + (list of "spec.template.metadata.labels: `selector` does not match template `labels`" for key in keys of object.selectedLabels
+      where object.podLabels is not empty and (object.podLabels[key] otherwise "") != object.selectedLabels[key]
+      and matches(key + object.selectedLabels[key] + (object.podLabels[key] otherwise ""), "[^${]*"))
