@@ -77,16 +77,30 @@ _ADDED: Final = {
 }
 """Those that 0.2.0 added."""
 
+_ADDED_LATER: Final = {
+    "evaluate": "fix diff assumed-usage",
+    "explain": "verbose",
+    "node": "verbose",
+    "rules try": "for-each filename namespace kubernetes rules config no-render allow-remote",
+    "lsp": "stdio",
+    "replay": "tags exclude-tags",
+}
+"""Those that 0.3.0 added."""
+
 
 def expanded(command: str, arguments: Iterable[str]) -> Iterator[str]:
     """Yield the arguments of a command, with each prefix of exactly one released option written in full."""
-    releases = [[f"--{name}" for name in table.get(command, "").split()] for table in (_RELEASED, _ADDED)]
+    tables = _RELEASED, _ADDED, _ADDED_LATER
+    releases = [[f"--{name}" for name in table.get(command, "").split()] for table in tables]
     remaining = iter(arguments)
     for argument in remaining:
         if argument == "--":
             yield from (argument, *remaining)
             return
         prefix, equals, value = argument.partition("=")
-        first, added = ([option for option in release if option.startswith(prefix)] for release in releases)
-        matches = [] if "--help".startswith(prefix) or prefix in added else first or added
+        if "--help".startswith(prefix) or any(prefix in release for release in releases):
+            yield argument
+            continue
+        found = ([option for option in release if option.startswith(prefix)] for release in releases)
+        matches = next(filter(None, found), [])  # the earliest release that knew the prefix decides
         yield matches[0] + equals + value if len(matches) == 1 else argument
