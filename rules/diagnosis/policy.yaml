@@ -2,8 +2,9 @@
 policy: diagnosis
 version: 0.2.0
 about: What the statuses and events of a cluster mean. Only `podlaw why` uses these rules.
-kubernetes: ["1.35", "1.34", "1.36", "1.37"]
 internal: true
+# podlaw loads this folder by itself, and its rules are the same for all Kubernetes versions.
+kubernetes: ["1.35"]
 operations: [CREATE]
 
 questions:

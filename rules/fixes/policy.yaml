@@ -4,8 +4,9 @@ version: 0.1.0
 about: >-
   Which fix of a rejected object to prefer, and what to say about it. These rules are podlaw's judgement, not the
   behaviour of Kubernetes. Only the search for a fix uses them.
-kubernetes: ["1.35", "1.34", "1.36", "1.37"]
 internal: true
+# podlaw loads this folder by itself, and its rules are the same for all Kubernetes versions.
+kubernetes: ["1.35"]
 operations: [CREATE]
 
 questions:

@@ -2,7 +2,6 @@
 policy: kubernetes-namespace
 version: 0.1.0
 about: Whether the workloads of a namespace get all their Pods, can be updated and can scale, and how much quota that takes.
-kubernetes: ["1.35", "1.34", "1.36", "1.37"]
 operations: [CREATE]
 
 questions:

@@ -4,7 +4,6 @@ version: 0.1.0
 about: >-
   What the kubelet does with the Pods on a node - OOM scores, cgroup values, limits on local storage, and eviction.
   Only questions about nodes use this policy.
-kubernetes: ["1.35", "1.34", "1.36", "1.37"]
 operations: [CREATE]
 
 # The Pod arrives as admission leaves it, and is one of the Pods on the node. A question of ../policy.yaml prepares both.

@@ -206,7 +206,7 @@ def _completed(tree: PolicyTree, files: dict[str, ParsedFile]) -> PolicyTree:
 def _subpolicy(main: PolicyTree, files: dict[str, ParsedFile], additions: dict[str, ParsedFile]) -> PolicyTree:
     """Return the tree of a subpolicy, with the additions of an extension and what it takes from the main policy."""
     merged, off = extended(files | additions) if additions else (files, ())
-    tree, reader = _tree(merged, main.digest), Reader()
+    tree, reader = _tree(merged, main.digest, main.policy.minors), Reader()
     shared = shared_rule_sets(reader, tree.policy, tree.rule_sets.values(), main.rule_sets.values())
     if (handover := tree.policy.handover) is not None and not main.problems and not tree.problems:
         questions = [question.name for question in main.policy.questions]
@@ -243,12 +243,17 @@ def _taken_out(nodes: dict[str, ParsedFile], folder: str) -> dict[str, ParsedFil
     return {name.removeprefix(f"{folder}/"): nodes.pop(name) for name in names}
 
 
-def _tree(files: dict[str, ParsedFile], digest: str) -> PolicyTree:
+def _tree(files: dict[str, ParsedFile], digest: str, inherited: tuple[str, ...] | None = None) -> PolicyTree:
+    """Return the tree of one policy; a subpolicy that names no Kubernetes versions has the ``inherited`` ones."""
     reader = Reader()
     top = {name: node for name in SCHEMAS if (node := files[name].node) is not None}
     reader.problems += [problem for name in top for problem in files[name].problems]
     fact_schema = read_fact_schema(reader, top["facts.yaml"])
     policy = read_policy_file(reader, top["policy.yaml"])
+    if reader.mapping(top["policy.yaml"]).get("kubernetes") is None:
+        policy = replace(policy, minors=inherited or ())
+        if inherited is None and isinstance(top["policy.yaml"], Mapping):
+            reader.problem(top["policy.yaml"].place, "the policy lacks `kubernetes`", "add a line `kubernetes: ...`")
     rule_sets: dict[str, RuleSet] = {}
     unnamed = False
     for name, file in files.items():

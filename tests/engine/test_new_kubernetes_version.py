@@ -1,0 +1,37 @@
+"""Step 2 of "Add a Kubernetes version" in CONTRIBUTING.md, followed in a copy of the rules."""
+
+import json
+import shutil
+
+import pytest
+
+from podlaw.engine.loading.loader import load
+from tests import builders
+from tests.places import RULES
+
+
+@pytest.fixture
+def rules(tmp_path):
+    copy = shutil.copytree(RULES, tmp_path / "rules")
+    manifest = copy / "policy.yaml"
+    manifest.write_text(manifest.read_text("utf-8").replace('"1.37"]', '"1.37", "1.38"]', 1), "utf-8")
+    return copy
+
+
+def test_the_subpolicies_about_kubernetes_have_the_new_version(rules):
+    assert {name for name, part in load(rules).parts.items() if "1.38" in part.policy.minors} == {"node", "namespace"}
+
+
+@pytest.mark.long
+def test_it_gives_the_answers_of_the_previous_version(podlaw, rules, tmp_path):
+    web = builders.deployment(builders.container(requests={"cpu": "600m"}), replicas=2)
+    large = builders.pod(builders.container(requests={"cpu": "1"}, limits={"cpu": "3"}), name="large")
+    items = [web, large, builders.quota({"cpu": "1"}), builders.limit_range(max={"cpu": "2"}), builders.node()]
+    (tmp_path / "all.json").write_text(json.dumps({"kind": "List", "items": items}))
+    old, new = (
+        podlaw("evaluate", "--rules", rules, "--kubernetes", minor, "-f", tmp_path / "all.json")
+        for minor in ("1.37", "1.38")
+    )
+    assert old.status == 1
+    assert "not checked" not in old.out
+    assert (new.status, new.out.replace("1.38", "1.37")) == (old.status, old.out)
