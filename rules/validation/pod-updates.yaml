@@ -177,6 +177,7 @@ define:
       if container.imagePullPolicy is not empty then container.imagePullPolicy
       else if isLatest(container.image) then "Always" else "IfNotPresent"
   isLatest:
+    internal: false
     about: >-
       Whether the image has the tag latest, or neither a tag nor a digest. An invalid image name does not count
       (ParseImageName).

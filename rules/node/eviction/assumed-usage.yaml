@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: assumed-usage
-version: 0.1.0
+version: 0.2.0
 about: >-
   A request can say what its Pod will use. That replaces the statistics of the Pod, and the node has that much less
   available. The kubelet's rules then apply as they do to measurements.
@@ -115,8 +115,8 @@ define:
     is: >-
       if resourceOf[name] = "memory" then plain(memoryOf(pod.summaryEntry))
       else if resourceOf[name] = "pids" then pod.summaryEntry.processes otherwise 0
-      else if resourceOf[name] = "inodes" then whole(plain(inodesIn(pod, pod.summaryEntry, name)))
-      else whole(plain(bytesIn(pod, pod.summaryEntry, name)))
+      else if resourceOf[name] = "inodes" then roundUp(plain(inodesIn(pod, pod.summaryEntry, name)))
+      else roundUp(plain(bytesIn(pod, pod.summaryEntry, name)))
   lacksAssumed:
     about: Whether the assumed usage of a Pod leaves out a resource.
     given: {pod: Pod, name: text}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: outlook
-version: 0.3.0
+version: 0.4.0
 about: For each Pod, whether the kubelet evicts it, and its place in each eviction order with the reason.
 rules:
 - name: order of a signal
@@ -37,7 +37,7 @@ rules:
       + ((" and " + keyInWords(place, criterion)) otherwise "") + neighbour
       + (if place.pod.isProtected then "; it is critical, so the kubelet skips it" else ""),
       resource: resourceOf[place.signal], request: place.requested, limit: place.limited, priority: place.pod.priority,
-      usage: if hasFigure(place.pod.statistics, resourceOf[place.signal]) then whole(place.usage) else absent)
+      usage: if hasFigure(place.pod.statistics, resourceOf[place.signal]) then roundUp(place.usage) else absent)
   keep: each
   examples:
   - question: outlook
@@ -487,13 +487,13 @@ define:
       if place.pod.statistics is absent then "has no statistics"
       else if not hasFigure(place.pod.statistics, resourceOf[place.signal])
       then message "has no figure for {resourceOf[place.signal]} (the kubelet counts 0)"
-      else if resourceOf[place.signal] = "pids" then "uses " + howMany(whole(place.usage), "process ID")
-      else if resourceOf[place.signal] = "inodes" then "uses " + howMany(whole(place.usage), "inode")
+      else if resourceOf[place.signal] = "pids" then "uses " + plural(roundUp(place.usage), "process ID")
+      else if resourceOf[place.signal] = "inodes" then "uses " + plural(roundUp(place.usage), "inode")
       + (if place.excess = place.usage then "" else ", from which the kubelet subtracts its storage request in bytes")
-      else if place.excess = place.usage then message "uses {inBytes(whole(place.usage))} and requests nothing"
+      else if place.excess = place.usage then message "uses {place.usage as bytes} and requests nothing"
       else if place.isAboveRequest
-      then message "uses {inBytes(whole(place.usage))}, {inBytes(whole(place.excess))} above its request of {inBytes(place.requested)}"
-      else message "uses {inBytes(whole(place.usage))}, within its request of {inBytes(place.requested)}"
+      then message "uses {place.usage as bytes}, {place.excess as bytes} above its request of {place.requested as bytes}"
+      else message "uses {place.usage as bytes}, within its request of {place.requested as bytes}"
   keyInWords:
     about: What a key of `rank` says about a Pod. Absent for the keys that the usage explains.
     given: {place: Ranked, criterion: text}
@@ -509,28 +509,6 @@ define:
       (if criterion = "none" then "ranks the same, so either may go first"
       else if criterion = "unmeasured" or resourceOf[place.signal] in ["pids", "inodes"]
       or not hasFigure(place.pod.statistics, resourceOf[place.signal]) then place.usageInWords
-      else if place.isAboveRequest then message "is {inBytes(whole(place.excess))} above its request"
+      else if place.isAboveRequest then message "is {place.excess as bytes} above its request"
       else if criterion = "aboveRequest" then "is within its request"
-      else message "is {inBytes(whole(-place.excess))} below its request")
-  inTenths:
-    about: Tenths as a decimal number.
-    given: {tenths: int64}
-    is: if tenths mod 10 = 0 then text(tenths div 10) else message "{tenths div 10}.{tenths mod 10}"
-  whole:
-    about: A number, rounded up to a whole one.
-    given: {number: exact}
-    is: value(quantity(text(number)) otherwise 0)
-  inBytes:
-    about: A number of bytes for people, such as 1.5Gi.
-    given: {number: int64}
-    is: >-
-      if number >= value(1Gi) then inUnit(number, 1Gi) + "Gi" else if number >= value(1Mi) then inUnit(number, 1Mi) + "Mi"
-      else if number >= value(1Ki) then inUnit(number, 1Ki) + "Ki" else howMany(number, "byte")
-  howMany:
-    about: A number with its noun, in the singular or plural.
-    given: {number: int64, noun: text}
-    is: if number = 1 then message "1 {noun}" else message "{number} {noun}s"
-  inUnit:
-    about: A number in a unit, rounded to tenths.
-    given: {number: int64, unit: quantity}
-    is: inTenths(int64(float64(number) / float64(value(unit)) * float64(10) + 0.5))
+      else message "is {-place.excess as bytes} below its request")

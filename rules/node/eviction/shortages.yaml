@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: shortages
-version: 0.1.0
+version: 0.2.0
 about: >-
   What is left of each resource, who uses it, and what to do if it runs short. Signals that share an eviction order
   count as one, with the threshold that matters most.
@@ -102,7 +102,7 @@ rules:
     state: gauge.pressureState
     isDetailed: state != "none" or (signal is present and measureOf(signal) = gauge.measure)
     places: if isDetailed then (list of place for place in forecast.places where hasFigure(place.pod.statistics, resource)) else []
-    inPods: whole(sum of place.usage for place in places)
+    inPods: roundUp(sum of place.usage for place in places)
     outside: larger((seen.capacity otherwise 0) - (seen.available otherwise 0) - inPods, 0)
     victim: first place in places where not place.pod.isProtected
     isComplete: >-
@@ -117,7 +117,7 @@ rules:
       resource: resource, title: shortageTitle[resource], state: state, available: seen.available, capacity: seen.capacity,
       threshold: gauge.minimum, isAssumed: gauge.isDefault, summary: gauge.inWords + consequence(forecast, state)
       + (if isEndless then " Evicting all Pods would not end it." else ""),
-      pods: list of Consumer(name: place.name, pod: place.pod.qualifiedName, usage: whole(place.usage), parts: partsOf(place),
+      pods: list of Consumer(name: place.name, pod: place.pod.qualifiedName, usage: roundUp(place.usage), parts: partsOf(place),
       isNeeded: place.pod.position in forecast.doomed) for place in places,
       outsidePods: if isDetailed and (places is not empty or isComplete)
       then Consumer(name: if isComplete then "outside Pods" else "outside Pods, or in unknown Pods", pod: absent, isNeeded: absent, usage: outside,
@@ -518,7 +518,7 @@ define:
     about: An amount of what a signal measures, for people.
     given: {gauge: Gauge, number: optional int64}
     is: >-
-      if resourceOf[gauge.seen.signal] in ["inodes", "pids"] then text(number otherwise 0) else inBytes(plain(number otherwise 0))
+      if resourceOf[gauge.seen.signal] in ["inodes", "pids"] then text(number otherwise 0) else message "{number otherwise 0 as bytes}"
   sharesMainDisk:
     about: Whether a signal about images or containers measures the main file system.
     given: {gauge: Gauge}
@@ -541,7 +541,7 @@ define:
       else if forecast.gauge.toFree is absent then ""
       else (if state = "waiting" then " Pods are evicted unless it ends within the grace period of " + (forecast.gauge.threshold.gracePeriod otherwise "")
       else (if state = "reclaiming" then " Pods are evicted unless deleting unused containers and images frees " else " Pods are evicted to free ")
-      + signalAmount(forecast.gauge, whole(forecast.gauge.toFree))) + "."
+      + signalAmount(forecast.gauge, roundUp(forecast.gauge.toFree))) + "."
   qualifiedName:
     about: The name of a Pod, with its namespace if it has one.
     given: {pod: Pod}
@@ -584,7 +584,7 @@ define:
       if resourceOf[place.signal] in ["inodes", "pids"]
       then message "Make {place.name} use fewer {shortageTitle[resourceOf[place.signal]]}. No request protects against this; a higher priority does."
       else if place.isAboveRequest
-      then message "Make {place.name} use less, or raise its {resourceOf[place.signal]} request above {inBytes(whole(place.usage))}:"
+      then message "Make {place.name} use less, or raise its {resourceOf[place.signal]} request above {place.usage as bytes rounded up}:"
       + " Pods within their requests go last."
       else message "{place.name} is within its request, so the node promises more than it has."
       + " Move Pods away, and reserve more with the kubelet's systemReserved."

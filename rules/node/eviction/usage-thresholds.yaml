@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: usage-thresholds
-version: 0.1.0
+version: 0.2.0
 about: >-
   How much the Pod of the request can use before the kubelet evicts it first, if the other Pods keep their usage.
   It must then come before its rival: the first other Pod of the order that is not protected. `usageToPass` solves the
@@ -50,7 +50,7 @@ rules:
     usageThresholds: >-
       UsageThreshold(index: pod.position, signals: signalsLike(contest.signal), resource: resource, withinRequestUpTo: within,
       canBeFirst: if contest.isKnown then least is present else absent, firstFrom: least,
-      reason: (if within is absent then "" else if within = 0 then "requests nothing; " else message "within its request up to {inBytes(within)}; ")
+      reason: (if within is absent then "" else if within = 0 then "requests nothing; " else message "within its request up to {within as bytes}; ")
       + (if not contest.isKnown then "the order is not known without the usage and the priority of all Pods"
       else if pod.isProtected then "the kubelet never evicts static and critical Pods"
       else if rival is absent then "no other Pod can be evicted"
@@ -281,7 +281,7 @@ rules:
     concludes:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 4035225266123964416, canBeFirst: true, firstFrom: 0,
-         reason: "within its request up to 3758096384Gi; no other Pod can be evicted"}
+         reason: "within its request up to 3.5Ei; no other Pod can be evicted"}
   - about: a running Pod is not its own rival
     question: outlook
     given:
@@ -292,7 +292,7 @@ rules:
     concludes:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 4611686018427387904, canBeFirst: true, firstFrom: 0,
-         reason: "within its request up to 4294967296Gi; no other Pod can be evicted"}
+         reason: "within its request up to 4Ei; no other Pod can be evicted"}
   - question: outlook
     given:
       first: {podlaw: {presence: new}}
@@ -369,7 +369,7 @@ define:
   roundedDown:
     about: A number, rounded down to a whole one of at most 4Ei.
     given: {number: exact}
-    is: if number > plain(amount(4Ei)) then plain(value(4Ei)) else whole(number) - (if exact(whole(number)) > number then 1 else 0)
+    is: if number > plain(amount(4Ei)) then plain(value(4Ei)) else roundDown(number)
   whyAhead:
     about: Why no usage puts a Pod before its rival.
     given: {contest: Contest, rival: Ranked}
@@ -383,9 +383,9 @@ define:
       "the first to go "
       + (if least <= 1 then (if least = 0 then "even without usage" else "with any usage")
       else if contest.resource = "pids" then message "from {least} process IDs"
-      else if contest.resource = "inodes" then message "from {least} inodes" else message "above {inBytes(least - 1)}")
+      else if contest.resource = "inodes" then message "from {least} inodes" else message "above {least - 1 as bytes}")
       + message ", before {rival.name}"
-      + (if contest.limit is present and least > contest.limit then message "; its own limit is {inBytes(contest.limit)}" else "")
+      + (if contest.limit is present and least > contest.limit then message "; its own limit is {contest.limit as bytes}" else "")
   limitOfPod:
     about: The limit of the whole Pod on a resource.
     given: {pod: Pod, name: text}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: local-storage-report
-version: 0.5.0
+version: 0.6.0
 about: >-
   The numbers behind the checks of local storage - the limit and the usage of each Pod as sums, the space that is
   left, and what to change.
@@ -275,4 +275,4 @@ define:
   inWhole:
     about: Bytes, rounded up to a multiple of a unit. An amount too large for that stays as it is.
     given: {size: quantity, unit: quantity}
-    is: if size > 1Ei then size else binaryQuantity(whole(amount(size) / amount(unit) otherwise 0) * value(unit))
+    is: if size > 1Ei then size else binaryQuantity(roundUp(amount(size) / amount(unit) otherwise 0) * value(unit))

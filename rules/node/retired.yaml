@@ -1,0 +1,28 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: retired-node
+version: 0.1.0
+about: Definitions that a release offered, and that no shipped rule needs any more.
+retired: true
+
+internal: true
+define:
+  inTenths:
+    about: Tenths as a decimal number.
+    given: {tenths: int64}
+    is: if tenths mod 10 = 0 then text(tenths div 10) else message "{tenths div 10}.{tenths mod 10}"
+  whole:
+    about: A number, rounded up to a whole one.
+    given: {number: exact}
+    is: roundUp(number)
+  inBytes:
+    about: A number of bytes for people, such as 1.5Gi.
+    given: {number: int64}
+    is: message "{number as bytes}"
+  howMany:
+    about: A number with its noun, in the singular or plural.
+    given: {number: int64, noun: text}
+    is: plural(number, noun)
+  inUnit:
+    about: A number in a unit, rounded to tenths.
+    given: {number: int64, unit: quantity}
+    is: inTenths(int64(float64(number) / float64(value(unit)) * float64(10) + 0.5))
