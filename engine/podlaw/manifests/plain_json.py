@@ -35,8 +35,7 @@ def _plain_object(data: bytes) -> dict[str, Any] | None:
     may_have_long_number = _FOUR_DIGITS.search(data[:: MAX_DIGITS // 4]) and _LONG in data.translate(_ZEROS)
     if len(data) > limits.size or may_have_long_number or (b"\\" in data and _ESCAPED_MARK.search(data)):
         return None
-    unescaped = data.replace(b"\\\\", b"").replace(b'\\"', b"") if b"\\" in data else data
-    outline = unescaped.translate(None, _NOT_IN_OUTLINE)
+    outline = _outline(data)
     marks = outline.translate(None, _NO_MARKS)
     if marks.count(b"{") + marks.count(b"[") > limits.depth and not _is_within(outline, limits.depth):
         return None
@@ -46,6 +45,17 @@ def _plain_object(data: bytes) -> dict[str, Any] | None:
         return None
     again = _encode_roughly(value)
     return value if again == data or again.translate(None, _NO_MARKS) == marks else None
+
+
+def is_within(data: bytes, levels: int) -> bool:
+    """Whether JSON has balanced brackets, which are nested to at most so many levels."""
+    return _is_within(_outline(data), levels)
+
+
+def _outline(data: bytes) -> bytes:
+    """Return only the brackets, colons, minus signs and unescaped quotes."""
+    unescaped = data.replace(b"\\\\", b"").replace(b'\\"', b"") if b"\\" in data else data
+    return unescaped.translate(None, _NOT_IN_OUTLINE)
 
 
 def _is_within(outline: bytes, levels: int) -> bool:

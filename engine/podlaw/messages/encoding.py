@@ -42,7 +42,8 @@ def _from_json(data: bytes, message: M) -> M:
     try:
         return json_format.Parse(data, message)
     except json_format.ParseError as error:
-        if str(error).startswith("Failed to load JSON"):  # such as a duplicate key, which the conversion would hide
+        is_deep = isinstance(error.__cause__, RecursionError)
+        if str(error).startswith("Failed to load JSON") and not is_deep:  # the conversion would hide a duplicate key
             raise
     message.Clear()
     return json_format.Parse(with_text_objects(data, message.DESCRIPTOR), message)

@@ -1,13 +1,15 @@
 """Converts the objects of a request to JSON values, and back to the form in which they were sent."""
 
 from collections.abc import Callable
+from contextlib import suppress
 from functools import lru_cache
 from typing import Any, Final
 
 from podlaw.engine.errors import FieldViolation
 from podlaw.manifests.decoder import ManifestError
+from podlaw.manifests.deep_json import decode_deep
 from podlaw.manifests.plain_json import decode, encode
-from podlaw.manifests.reasons import INVALID, REQUIRED
+from podlaw.manifests.reasons import INVALID, REQUIRED, TOO_DEEP
 from podlaw.messages import typed
 from podlaw.v1 import policy_pb2 as pb
 
@@ -70,7 +72,7 @@ def _checked(
     manifest: bytes, path: str, kind: str, errors: list[FieldViolation], decode: Callable[[bytes], Any]
 ) -> Any:
     try:
-        value = decode(manifest)
+        value = _decoded(manifest, decode)
     except ManifestError as error:
         errors.append(FieldViolation(path, str(error), error.reason))
         return {}
@@ -83,6 +85,18 @@ def _checked(
                 break
             errors.append(FieldViolation(f"{path}.{key}", text, INVALID))
     return value
+
+
+def _decoded(manifest: bytes, decode: Callable[[bytes], Any]) -> Any:
+    """Decode a manifest. A Kubernetes object in JSON can be nested to any depth, as a cluster can have stored it."""
+    try:
+        return decode(manifest)
+    except ManifestError as error:
+        if error.reason == TOO_DEEP and manifest.lstrip().startswith(b"{"):
+            with suppress(ManifestError):
+                if "spec" in (value := decode_deep(manifest)):
+                    return value
+        raise
 
 
 def is_typed(sent: pb.KubernetesObject) -> bool:

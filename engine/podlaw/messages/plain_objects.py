@@ -7,6 +7,7 @@ from typing import Any, Final
 
 import msgspec
 
+from podlaw.manifests.deep_json import join_deep, split_deep
 from podlaw.messages.status import UnreadableError
 from podlaw.v1 import policy_pb2 as pb
 
@@ -33,7 +34,13 @@ def with_text_objects(data: bytes, descriptor: Any) -> bytes:
     :raises UnreadableError: for a list that is incomplete or of another kind.
     """
     try:
-        return msgspec.json.encode(_message(msgspec.Raw(data.strip()), descriptor, ""))
+        return msgspec.json.encode(_message(msgspec.Raw(data.strip()), descriptor, "", []))
+    except msgspec.DecodeError:
+        return data
+    except RecursionError:
+        shallow, deep = split_deep(data.strip())
+    try:
+        return msgspec.json.encode(_message(msgspec.Raw(shallow), descriptor, "", deep))
     except (msgspec.DecodeError, RecursionError):
         return data
 
@@ -42,21 +49,24 @@ def _begins(value: msgspec.Raw, bracket: bytes) -> bool:
     return memoryview(value)[:1] == bracket
 
 
-def _message(value: msgspec.Raw, descriptor: Any, path: str) -> Any:
+def _message(value: msgspec.Raw, descriptor: Any, path: str, deep: list[bytes]) -> Any:
+    """Return a message with its objects as texts; ``deep`` are the values that were taken out of the request."""
     if not _begins(value, b"{"):
         return value
     members = _MEMBERS.decode(value)
     if descriptor is pb.KubernetesObject.DESCRIPTOR:
         has_form = any(_field(descriptor, name) for name in members)
-        return value if has_form or _OBJECT_KEYS.isdisjoint(members) else {"text": bytes(value).decode()}
-    return {name: _member(member, _field(descriptor, name), path + name) for name, member in members.items()}
+        if has_form or _OBJECT_KEYS.isdisjoint(members):
+            return value
+        return {"text": (join_deep(bytes(value), deep) if deep else bytes(value)).decode()}
+    return {name: _member(member, _field(descriptor, name), path + name, deep) for name, member in members.items()}
 
 
 def _field(descriptor: Any, name: str) -> Any:
     return descriptor.fields_by_camelcase_name.get(name) or descriptor.fields_by_name.get(name)
 
 
-def _member(value: msgspec.Raw, field: Any, path: str) -> Any:
+def _member(value: msgspec.Raw, field: Any, path: str, deep: list[bytes]) -> Any:
     if field is None:
         return value
     if field.message_type is None:
@@ -66,8 +76,8 @@ def _member(value: msgspec.Raw, field: Any, path: str) -> Any:
     elif field.name in _LIST_KINDS and _begins(value, b"{"):
         items = _list_items(value, _LIST_KINDS[field.name], path)
     else:
-        return _message(value, field.message_type, f"{path}.")
-    return [_message(item, field.message_type, f"{path}[{index}].") for index, item in enumerate(items)]
+        return _message(value, field.message_type, f"{path}.", deep)
+    return [_message(item, field.message_type, f"{path}[{index}].", deep) for index, item in enumerate(items)]
 
 
 def _list_items(value: msgspec.Raw, kind: str, path: str) -> list[msgspec.Raw]:

@@ -29,7 +29,7 @@ class _Strict(Reading):
     def wrong(self, *_: Any, **__: Any) -> NoReturn:
         raise Unusual
 
-    refuse = wrong
+    refuse = too_many = wrong
 
 
 def _are_ascii(texts: Collection[Any]) -> bool:
