@@ -35,6 +35,7 @@ def request_message(request: Request) -> pb.EvaluateRequest:
         operation=_OPERATIONS[request.operation],
         subresource=request.subresource,
         question=request.question,
+        without_house_values=request.without_house_values,
         limit_ranges=_objects(request, "limitRanges"),
         resource_quotas=_objects(request, "resourceQuotas"),
         time=request.inputs.get("time", ""),

@@ -57,9 +57,10 @@
 //
 // - TOO_LARGE: a manifest has more than 3 MiB or 200000 values, or the request needs more than 250000 combinations of
 //   facts, such as containers with items of LimitRanges.
-// - TOO_MANY: more than 256 LimitRanges, 10000 objects in a list, or 100 facets.
+// - TOO_MANY: more than 256 LimitRanges, 100 facets, or 10000 entries in a list or map. Lists and maps that no rule
+//   reads do not count, nor do those of the Pods on a node.
 // - TOO_LONG: a name has more than 253 characters.
-// - TOO_DEEP: a manifest has more than 100 levels.
+// - TOO_DEEP: a manifest in YAML has more than 100 levels. In JSON, deeper values are passed on unread.
 //
 // A request can have 4 MiB, and so can a response unless the request allows more. A response takes at most one second,
 // or as long as the client's deadline allows, up to 30 seconds.
@@ -500,8 +501,11 @@ type EvaluateRequest struct {
 	NodeCount uint32 `protobuf:"varint,24,opt,name=node_count,json=nodeCount,proto3" json:"node_count,omitempty"`
 	// Internal. With advice: whether to return the verdicts on the changed object, too (after_changes, without_cuts).
 	AdviceVerdicts bool `protobuf:"varint,25,opt,name=advice_verdicts,json=adviceVerdicts,proto3" json:"advice_verdicts,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// Internal. Whether house rules set and remove no values: the object is judged as it is stored if no mutating webhook
+	// changes it.
+	WithoutHouseValues bool `protobuf:"varint,40,opt,name=without_house_values,json=withoutHouseValues,proto3" json:"without_house_values,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
 }
 
 func (x *EvaluateRequest) Reset() {
@@ -712,6 +716,13 @@ func (x *EvaluateRequest) GetNodeCount() uint32 {
 func (x *EvaluateRequest) GetAdviceVerdicts() bool {
 	if x != nil {
 		return x.AdviceVerdicts
+	}
+	return false
+}
+
+func (x *EvaluateRequest) GetWithoutHouseValues() bool {
+	if x != nil {
+		return x.WithoutHouseValues
 	}
 	return false
 }
@@ -6430,7 +6441,7 @@ var File_podlaw_v1_policy_proto protoreflect.FileDescriptor
 
 const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\n" +
-	"\x16podlaw/v1/policy.proto\x12\tpodlaw.v1\x1a\x17google/rpc/status.proto\x1a\x19podlaw/core/v1/core.proto\"\xaf\t\n" +
+	"\x16podlaw/v1/policy.proto\x12\tpodlaw.v1\x1a\x17google/rpc/status.proto\x1a\x19podlaw/core/v1/core.proto\"\xe1\t\n" +
 	"\x0fEvaluateRequest\x12-\n" +
 	"\x03pod\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x03pod\x12>\n" +
 	"\flimit_ranges\x18\x02 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\vlimitRanges\x12(\n" +
@@ -6462,7 +6473,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\aobjects\x18\x17 \x03(\v2\x1a.podlaw.v1.NamespaceObjectR\aobjects\x12\x1d\n" +
 	"\n" +
 	"node_count\x18\x18 \x01(\rR\tnodeCount\x12'\n" +
-	"\x0fadvice_verdicts\x18\x19 \x01(\bR\x0eadviceVerdicts\"\xdb\x01\n" +
+	"\x0fadvice_verdicts\x18\x19 \x01(\bR\x0eadviceVerdicts\x120\n" +
+	"\x14without_house_values\x18( \x01(\bR\x12withoutHouseValues\"\xdb\x01\n" +
 	"\x0fNamespaceObject\x123\n" +
 	"\x06object\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x06object\x12:\n" +
 	"\ttemplates\x18\x02 \x03(\v2\x1c.podlaw.v1.EvaluatedTemplateR\ttemplates\x122\n" +

@@ -57,9 +57,10 @@
 //
 // - TOO_LARGE: a manifest has more than 3 MiB or 200000 values, or the request needs more than 250000 combinations of
 //   facts, such as containers with items of LimitRanges.
-// - TOO_MANY: more than 256 LimitRanges, 10000 objects in a list, or 100 facets.
+// - TOO_MANY: more than 256 LimitRanges, 100 facets, or 10000 entries in a list or map. Lists and maps that no rule
+//   reads do not count, nor do those of the Pods on a node.
 // - TOO_LONG: a name has more than 253 characters.
-// - TOO_DEEP: a manifest has more than 100 levels.
+// - TOO_DEEP: a manifest in YAML has more than 100 levels. In JSON, deeper values are passed on unread.
 //
 // A request can have 4 MiB, and so can a response unless the request allows more. A response takes at most one second,
 // or as long as the client's deadline allows, up to 30 seconds.

@@ -119,6 +119,7 @@ def engine_request(message: pb.EvaluateRequest, policy: Policy, kept: NodeObject
         trace="trace" in fields,
         decision_only=decision_only,
         with_objects=not decision_only or len(fields["facets"]) > 1,
+        without_house_values="without_house_values" in fields,
     )
     return _with_owner(request, policy)
 

@@ -10,7 +10,7 @@ from podlaw.engine.loading.former_names import with_present_names
 from podlaw.engine.loading.gained_fields import completed
 from podlaw.engine.loading.parsed_files import ParsedFile
 from podlaw.engine.loading.qualifying import qualify, rewritten
-from podlaw.engine.loading.replacing import SwitchedOff, add_rule_sets
+from podlaw.engine.loading.replacing import SwitchedOff, add_rule_sets, rules_of_kubernetes
 from podlaw.engine.loading.shadowing import FACTS, declared_meaning, shadows_of
 from podlaw.engine.syntax.fact_schema import read_fact_schema
 from podlaw.engine.syntax.internal_words import is_shown, misuse, owner_of
@@ -26,10 +26,10 @@ FROM_OWN = "policy", "version", "about", "also serves", "defaults are applied"
 _EXTENDS = re.compile(r"(\S+)((?: +>=[0-9.]+)?(?: +<[0-9.]+)?)")
 
 
-def extended(files: Files[str, ParsedFile]) -> tuple[dict[str, ParsedFile], tuple[SwitchedOff, ...]]:
+def extended(files: Files[str, ParsedFile], *, simulates: bool = True) -> tuple[dict[str, ParsedFile], tuple[SwitchedOff, ...]]:
     """Return the files of the extended policy with the added ones, and the rules that are switched off or replaced.
 
-    Problems are in the merged ``policy.yaml`` and ``facts.yaml``.
+    Unless it ``simulates``, only warnings are switched off or replaced. Problems are in the merged ``policy.yaml`` and ``facts.yaml``.
     """
     base = {name: file for name, file in files.items() if not name.startswith(OWN)}
     written = {name.removeprefix(OWN): file for name, file in files.items() if name.startswith(OWN)}
@@ -40,7 +40,8 @@ def extended(files: Files[str, ParsedFile]) -> tuple[dict[str, ParsedFile], tupl
     reader = Reader()
     top, old = reader.mapping(manifest.node), reader.mapping(base[MANIFEST].node)
     _check_range(reader, top, old)
-    off = _switched_off(reader, top.get("switch off"), base)
+    fixed = frozenset() if simulates else rules_of_kubernetes(file.rule_set for file in base.values())
+    off = [rule for rule in _switched_off(reader, top.get("switch off"), base) if rule.name not in fixed]
     merged = base | {FACTS: _facts(base[FACTS], added)}
     schema = read_fact_schema(Reader(), Reader().mapping(merged[FACTS].node))  # the loader reports its problems
     complete = partial(completed, schema, shadows.gained)
@@ -48,7 +49,7 @@ def extended(files: Files[str, ParsedFile]) -> tuple[dict[str, ParsedFile], tupl
     for name, file in base.items() if off else ():
         if file.rule_set is not None:
             merged[name] = replace(file, rule_set=_without(file.rule_set, {one.name for one in off}))
-    off += add_rule_sets(reader, merged, own)
+    off += add_rule_sets(reader, merged, own, fixed)
     staged = [(file.stage, file.rule_set.name) for file in own.values() if file.stage and file.rule_set]
     policy = _policy(reader, old, top, staged)
     merged[MANIFEST] = ParsedFile(

@@ -104,7 +104,7 @@ class PolicyTree:
         parts = {name: replace(part, policy=named[name]).outline for name, part in self.parts.items()}
         unapplied = () if self.policy.defaults_are_applied else self.house_files
         schema, has_house_rules = replace(self.fact_schema, bases={}), any(map(self.is_house, self.rules()))
-        return Outline(self.policy, schema, self.digest, parts, self.kinds, unapplied, has_house_rules)
+        return Outline(self.policy, schema, self.digest, parts, self.kinds, unapplied, has_house_rules, self.house_files)
 
     def rules(self) -> Iterator[Rule]:
         """Yield all rules, in the order of the files."""
@@ -180,7 +180,7 @@ def tree_of(files: RuleFiles, parse: Parse = parse_file) -> PolicyTree:
     if problems:
         raise PolicyError(problems)
     additions = {name: take_additions(parsed, name, part) for name, part in parts.items() if files.extends}
-    merged, off = extended(parsed) if files.extends else (parsed, ())
+    merged, off = extended(parsed, simulates=files.simulates) if files.extends else (parsed, ())
     tree = replace(_tree(merged, digest), kinds=tuple(table.kinds for table in tables), extends=files.extends)
     trees = {name: _subpolicy(tree, part, additions.get(name, {})) for name, part in parts.items()}
     off += tuple(rule for part in trees.values() for rule in part.switched_off)

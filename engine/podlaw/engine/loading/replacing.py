@@ -1,6 +1,6 @@
 """Replaces rules of the extended policy: an added rule set with the name of one of its rule sets does that."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from typing import TypeVar
 
@@ -26,8 +26,26 @@ class SwitchedOff:
     reason: str
 
 
-def add_rule_sets(reader: Reader, files: dict[str, ParsedFile], added: Mapping[str, ParsedFile]) -> list[SwitchedOff]:
-    """Add files of rules to those of the extended policy, and return the rules that they replace there."""
+def rules_of_kubernetes(rule_sets: Iterable[RuleSet | None]) -> frozenset[str]:
+    """Return the names of the shipped rules that say what Kubernetes does: all that do more than warn.
+
+    No cluster follows a change of these, so it is a simulation.
+    """
+    return frozenset(
+        rule.finding(rule_set.name)
+        for rule_set in filter(None, rule_sets)
+        for rule in rule_set.rules
+        if any(case.effect.kind != "warn" for case in rule.cases)
+    )
+
+
+def add_rule_sets(
+    reader: Reader, files: dict[str, ParsedFile], added: Mapping[str, ParsedFile], fixed: Container[str] = ()
+) -> list[SwitchedOff]:
+    """Add files of rules to those of the extended policy, and return the rules that they replace there.
+
+    The rules with the ``fixed`` names stay, and their replacements are left out.
+    """
     known = {file.rule_set.name: (name, file.rule_set) for name, file in files.items() if file.rule_set is not None}
     off: list[SwitchedOff] = []
     for name, file in added.items():
@@ -36,6 +54,7 @@ def add_rule_sets(reader: Reader, files: dict[str, ParsedFile], added: Mapping[s
             files[name] = file
             continue
         same, old = known[new.name]
+        new = replace(new, rules=tuple(rule for rule in new.rules if rule.finding(old.name) not in fixed))
         both, replaced = _with_replaced(reader, old, new)
         files[same] = replace(files[same], rule_set=both, problems=(*files[same].problems, *file.problems))
         known[new.name] = same, both
