@@ -20,6 +20,10 @@ class UnreadableError(ClusterError):
     """Objects that the cluster does not return: they do not exist, or the user has no right to read them."""
 
 
+class ForbiddenError(UnreadableError):
+    """Objects that the user has no right to read."""
+
+
 class GoneError(ClusterError):
     """Changes that the server does not have any more, because they are too old: the objects must be listed again."""
 

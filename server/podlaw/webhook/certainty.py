@@ -22,9 +22,9 @@ def doubt_about(finding: pb.Finding, subject: Subject, verdict: pb.Verdict, limi
     named = next((value for value in values if value.path == about.at), None)
     is_missing = bool(about.resource) and named is None and not about.observed
     is_declared = about.limit_range and named and named.origin.kind == pb.ORIGIN_KIND_DECLARED
-    if not is_declared and not is_house and any(value.origin.rule.house for value in values):
-        return "this depends on a house default"
     if MUTATORS not in limits:
+        if not is_declared and not is_house and any(value.origin.rule.house for value in values):
+            return "this depends on a house default"
         return f"{UNREAD_MUTATORS}, which may add what is missing" if is_missing and not is_house else ""
     namespace = limits[NAMESPACE].get(subject.namespace)
     name = mutator_of(subject, namespace, chain.from_iterable(limits[MUTATORS].values()))

@@ -1,21 +1,28 @@
 """Has the worker processes evaluate the objects of one review."""
 
 import asyncio
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
-from typing import Final
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from itertools import chain
+from typing import Any, Final
 
 from google.rpc import error_details_pb2, status_pb2
 
 from podlaw.answers.namespace_request import AMOUNTS
+from podlaw.cluster.errors import ClusterError
+from podlaw.manifests.reasons import TOO_LARGE
 from podlaw.manifests.state import ClusterState
-from podlaw.manifests.subjects import Subject
+from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.outcome import is_own
 from podlaw.messages.request_builder import request_with
+from podlaw.messages.status import reason_of
 from podlaw.server.access import Caller
 from podlaw.server.calls import Calls
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.messages import Review
+from podlaw.webhook.mutators import mutator_of
+from podlaw.webhook.owners import controller_user
+from podlaw.webhook.view import MUTATORS, NAMESPACE, Limits
 
 SECONDS: Final = 0.6
 """How long the evaluation of a review can take."""
@@ -23,21 +30,46 @@ SECONDS: Final = 0.6
 _MAX_AT_ONCE: Final = 20
 """How many requests the event loop writes without a thread: each takes a tenth of a millisecond."""
 
+_TOO_SLOW: Final = "it took too long"
+
 Check = tuple[Subject, ClusterState]
 
 
 class NoAnswerError(Exception):
-    """A review without an answer; the text says why, and ``fields`` are the invalid ones of the request."""
+    """A review without an answer. The text says why, ``reason`` says it as a word for the log."""
 
     fields: tuple[str, ...] = ()
+    """The invalid fields of the request."""
+    is_about_request = False
+    """Whether the same review would always fail, such as one beyond a limit."""
+
+    def __init__(self, text: str = "", reason: str = "") -> None:
+        super().__init__(text)
+        self.reason = reason
+
+    @classmethod
+    def beyond_limit(cls, text: str, reason: str = TOO_LARGE) -> "NoAnswerError":
+        """Return the error for an object that podlaw cannot check."""
+        error = cls(text, reason)
+        error.is_about_request = True
+        return error
 
     @classmethod
     def of(cls, status: status_pb2.Status) -> "NoAnswerError":
         """Return the error for the status of a call."""
-        error, invalid = cls(status.message), error_details_pb2.BadRequest()
+        error, invalid = cls(status.message, reason_of(status)), error_details_pb2.BadRequest()
+        error.is_about_request = error.reason in ("INVALID_REQUEST", "ANSWER_TOO_LARGE", "NOT_SUPPORTED")
         if any(detail.Unpack(invalid) for detail in status.details):
             error.fields = tuple(violation.field for violation in invalid.field_violations)
+            error.reason = invalid.field_violations[0].reason
         return error
+
+    @classmethod
+    def because_of(cls, error: "TimeoutError | ClusterError | NoAnswerError") -> "NoAnswerError":
+        """Return the error for one that ended a review."""
+        if isinstance(error, NoAnswerError):
+            return error
+        return cls(str(error), "CLUSTER_NOT_READ") if isinstance(error, ClusterError) else cls(_TOO_SLOW, "TOO_SLOW")
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,26 +80,75 @@ class Evaluation:
     calls: Calls
     kubernetes: str
     end: float
+    limits: Callable[[], Limits]
+    has_house_rules: bool
+    _recorded: list[tuple[pb.EvaluateRequest, pb.BatchResult]] = field(default_factory=list)
+
+    def own_request(self, inputs: Mapping[str, Any], facets: Sequence[str] = ()) -> pb.EvaluateRequest:
+        """Return the request about the reviewed object itself."""
+        user = pb.User(username=self.review.user, groups=self.review.groups)
+        return request_with(inputs, pb.EvaluateRequest(kubernetes=self.kubernetes, facets=["values", *facets], user=user))
 
     def request(self, check: Check, facets: Sequence[str] = (), *, orders: bool = False) -> pb.EvaluateRequest:
-        """Return the request about a Pod or claim."""
+        """Return the request about a Pod or claim; for that of a workload, as the webhook will get it later."""
         subject, state = check
-        user = pb.User(username=self.review.user, groups=self.review.groups)
-        wanted = pb.EvaluateRequest(kubernetes=self.kubernetes, facets=["values", *facets], user=user, orders=orders)
-        return request_with(state.inputs_for(subject), wanted)
+        inputs = state.inputs_for(subject)
+        if subject.owner is None:
+            request = self.own_request(inputs, facets)
+            request.without_house_values = self.has_house_rules  # it has all that it will get
+            return request
+        if subject.kind != POD:
+            del inputs["owner"]
+        wanted = pb.EvaluateRequest(
+            kubernetes=self.kubernetes,
+            facets=["values", *facets],
+            user=controller_user(subject),
+            orders=orders,
+            without_house_values=self.has_house_rules and not self._may_get_house_values(subject),
+        )
+        return request_with(inputs, wanted)
 
-    async def verdicts(self, checks: Sequence[Check], facets: Sequence[str] = (AMOUNTS,)) -> list[pb.Verdict | None]:
-        """Return the verdict for each check, None where there is no time or an error."""
+    def _may_get_house_values(self, subject: Subject) -> bool:
+        """Whether podlaw's mutating webhook selects a Pod or claim, or that is unknown."""
+        limits = self.limits()
+        if MUTATORS not in limits:
+            return True
+        mutators = chain.from_iterable(limits[MUTATORS].values())
+        return bool(mutator_of(subject, limits[NAMESPACE].get(subject.namespace), mutators, own=True))
+
+    async def verdicts(
+        self, checks: Sequence[Check], facets: Sequence[str] = (AMOUNTS,), *, required: int = 0, recorded: int = 0
+    ) -> list[pb.Verdict | None]:
+        """Return the verdict for each check, None where there is no time or an error.
+
+        So many of the first checks are ``required`` to have one, and so many are ``recorded`` for the decision log.
+        """
+        first = [self.request(check, facets) for check in checks[:recorded]]
+        requests = chain(first, (self.request(check, facets) for check in checks[recorded:]))
         try:
-            responses = await self.responses((self.request(check, facets) for check in checks), len(checks))
+            responses = await self.responses(requests, len(checks), required)
         except NoAnswerError as error:
-            if not (facets and any(field.startswith("facets[") for field in error.fields)):
+            if not (facets and any(name.startswith("facets[") for name in error.fields)):
                 raise
-            return await self.verdicts(checks, ())  # a copy of rules that know no quotas
+            return await self.verdicts(checks, (), required=required, recorded=recorded)  # rules that know no quotas
+        if first:
+            self._recorded.clear()  # the limits have changed since
+        for request, response in zip(first, responses, strict=False):
+            if response:
+                self.record(request, response)
         return [response.verdict if response else None for response in responses]
 
-    async def responses(self, requests: Iterable[pb.EvaluateRequest], count: int) -> list[pb.EvaluateResponse | None]:
-        """Return the responses to ``count`` requests; raise :class:`NoAnswerError` if all fail."""
+    async def response(self, request: pb.EvaluateRequest) -> pb.EvaluateResponse:
+        """Return the response to one request; raise :class:`NoAnswerError` if there is none."""
+        return next(filter(None, await self.responses([request], 1)))
+
+    async def responses(
+        self, requests: Iterable[pb.EvaluateRequest], count: int, required: int = 0
+    ) -> list[pb.EvaluateResponse | None]:
+        """Return the responses to ``count`` requests.
+
+        :raises NoAnswerError: if all fail, or one of the first ``required`` ones.
+        """
         if not count:
             return []
 
@@ -86,9 +167,21 @@ class Evaluation:
             raise NoAnswerError.of(status_pb2.Status.FromString(answer.status))
         results = pb.BatchEvaluateResponse.FromString(answer.data).results
         responses = [result.response if result.HasField("response") else None for result in results]
-        if not any(responses):
-            raise NoAnswerError.of(results[0].error)
+        if not any(responses) or not all(responses[:required]):
+            raise NoAnswerError.of(results[responses.index(None)].error)
         return responses
+
+    def record(self, request: pb.EvaluateRequest, response: pb.EvaluateResponse) -> None:
+        """Keep a copy of an evaluation that the answer rests on."""
+        self._recorded.append((request, pb.BatchResult(response=response)))
+
+    def decided(self) -> tuple[bytes, bytes] | None:
+        """Return the recorded evaluations as the request and the response of a batch, None if there are none."""
+        if not self._recorded:
+            return None
+        requests, results = zip(*self._recorded, strict=True)
+        batch = pb.BatchEvaluateRequest(requests=requests), pb.BatchEvaluateResponse(results=results)
+        return batch[0].SerializeToString(), batch[1].SerializeToString()
 
 
 def findings_of(verdict: pb.Verdict | None, severity: "pb.Severity" = pb.SEVERITY_REFUSED) -> list[pb.Finding]:

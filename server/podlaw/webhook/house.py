@@ -1,100 +1,181 @@
-"""Applies house rules to Pods, as Kubernetes knows neither their denials nor their defaults."""
+"""Applies house rules to the object of a review, as Kubernetes knows neither their denials nor their defaults."""
 
-import asyncio
 import json
+import re
 from collections import Counter
-from collections.abc import Iterator
-from contextlib import suppress
 from dataclasses import replace
+from functools import partial
+from http import HTTPStatus
 from typing import Any, Final
 
-from podlaw.cluster.errors import ClusterError
-from podlaw.engine.house_defaults import ASSUMED, HOUSE_DENIAL
+from podlaw.engine.house_defaults import ASSUMED
 from podlaw.manifests.json_path import at, changed, steps_of
-from podlaw.manifests.subjects import POD, Owner, Subject
-from podlaw.manifests.workloads import subjects_of
+from podlaw.manifests.state import ClusterState
+from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, POD
+from podlaw.messages.outcome import is_own
+from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.webhook.as_written import without_copied_requests
-from podlaw.webhook.evaluation import Evaluation, NoAnswerError, findings_of
-from podlaw.webhook.messages import AdmissionResponse, Review, controller_of
+from podlaw.webhook import as_written
+from podlaw.webhook.evaluation import Evaluation, NoAnswerError
+from podlaw.webhook.messages import AdmissionResponse
+from podlaw.webhook.owners import Ownership, ownership_of
 from podlaw.webhook.view import View, state_of
-from podlaw.webhook.wording import rejection_text, response_with
+from podlaw.webhook.wording import rejection_text, response_with, warning_text
 
-_OWNER_SECONDS: Final = 0.3
-_OWNER_LEVELS: Final = 2
-"""A Pod belongs to a ReplicaSet or Job, and that to a Deployment or CronJob."""
 _ROUNDING: Final = ("patched pod-level request is rounded", "patched pod-level limit is rounded")
 """The names of the rules that round what a house rule has set."""
 
-
-async def house_answer(evaluation: Evaluation, view: View, *, can_deny: bool) -> AdmissionResponse:
-    """Deny a Pod that breaks house rules, or warn. Its workload is read first, as rules may depend on it."""
-    review = evaluation.review
-    pod = Subject(POD, review.value, "", review.namespace)
-    broken = await _broken_rules(evaluation, view, replace(pod, owner=(await _workload_of(review, view))[0]))
-    return response_with((rejection_text(pod, finding) for finding in broken), is_denied=can_deny and bool(broken))
+_DEFAULTS: Final = "defaultsInForce"
+_OF_KUBERNETES: Final = ("/status", "/metadata/annotations")
+_AMOUNTS: Final = re.compile(r"/spec(/(containers|initContainers)/\d+)?/resources(/|$)")
 
 
-async def _broken_rules(evaluation: Evaluation, view: View, pod: Subject) -> list[pb.Finding]:
-    """Return the denials of house rules; for an update, of those that the Pod breaks more often than before."""
-    state, old = state_of(view.limits(pod.namespace), pod.namespace), evaluation.review.old
-    pods = [pod] if old is None else [pod, replace(pod, value=old)]
-    verdicts = await evaluation.verdicts([(subject, state) for subject in pods], ())
-    if not all(verdicts):
-        raise NoAnswerError("there was an error or no time")
-    broken = list(_house_denials(verdicts[0]))
-    counts = Counter(finding.name for finding in broken)
-    counts.subtract(finding.name for verdict in verdicts[1:] for finding in _house_denials(verdict))
-    return [finding for finding in broken if counts[finding.name] > 0]
+class HouseReview:
+    """What the house rules say about the object of a review itself."""
+
+    def __init__(self, evaluation: Evaluation, state: ClusterState, ownership: Ownership) -> None:
+        """Use :meth:`of`."""
+        self._evaluation, self._review = evaluation, evaluation.review
+        self._state, self._ownership = state, ownership
+        self._exchanges: list[tuple[pb.EvaluateRequest, pb.EvaluateResponse]] = []
+
+    @classmethod
+    async def of(cls, evaluation: Evaluation, view: View) -> "HouseReview":
+        """Read what rules may depend on: the workload, and a class that is too new for the view."""
+        review = evaluation.review
+        limits = view.limits(review.namespace)
+        state = state_of(limits, review.namespace)
+        _, *classes = state.references(Ownership().subject(review, review.value))
+        is_checked = review.kind == POD and review.old is None  # the API server has found the classes of a new Pod
+        if is_checked and any(kind in limits and name not in limits[kind] for kind, name in classes):
+            state = state_of(await view.current_limits(review.namespace), review.namespace)
+        return cls(evaluation, state, await ownership_of(review, view))
+
+    async def answer(self, *, can_deny: bool) -> AdmissionResponse:
+        """Deny an object that breaks house rules, or warn. An update must break a rule more often than before.
+
+        :raises NoAnswerError: if it is not certain that the object breaks none.
+        """
+        review = self._review
+        verdict = await self._as_stored(review.value)
+        self._record(verdict)
+        broken = self._findings(verdict, pb.SEVERITY_REFUSED)
+        if broken and review.old is not None:
+            counts = Counter(finding.name for finding in broken)
+            before = self._findings(await self._as_stored(review.old), pb.SEVERITY_REFUSED)
+            counts.subtract(finding.name for finding in before)
+            broken = [finding for finding in broken if counts[finding.name] > 0]
+        if not broken:
+            self._require_complete(verdict)
+        subject = Ownership().subject(review, review.value)
+        rejections = [rejection_text(subject, finding) for finding in broken]
+        if broken and can_deny:
+            return response_with(rejections, is_denied=True)
+        warnings = self._findings(verdict, pb.SEVERITY_WARNING) if review.old is None else []
+        if review.is_controlled:  # the workload has had these warnings
+            return replace(response_with(rejections), names=tuple(finding.name for finding in (*broken, *warnings)))
+        return response_with((*rejections, *(warning_text(subject, finding) for finding in warnings)))
+
+    async def defaults(self) -> AdmissionResponse:
+        """Answer with the JSON Patch that gives a new Pod or claim the values of its verdict.
+
+        :raises NoAnswerError: if the rules have no verdict on it.
+        """
+        _, verdict = await self._as_written(self._review.value)
+        self._record(verdict)
+        patch = _patch(self._review.value, verdict)
+        if not patch and self._ownership.failure:
+            raise NoAnswerError(self._ownership.failure, "CLUSTER_NOT_READ")
+        return AdmissionResponse(patch=json.dumps(patch) if patch else "")
+
+    def _record(self, verdict: pb.Verdict) -> None:
+        """Pass on the evaluation that decides, for the decision log."""
+        self._evaluation.record(*next(one for one in reversed(self._exchanges) if one[1].verdict == verdict))
+
+    def _findings(self, verdict: pb.Verdict, severity: "pb.Severity") -> list[pb.Finding]:
+        found = (finding for finding in verdict.findings if finding.rule.house and finding.severity == severity)
+        own = (finding for finding in found if self._review.kind in LIMITING or is_own(finding.name, finding.root))
+        return [finding for finding in own if finding.name != ASSUMED.finding]
+
+    def _require_complete(self, verdict: pb.Verdict) -> None:
+        """Raise :class:`NoAnswerError` if a verdict could lack the denial of a house rule."""
+        if verdict.findings_left_out and verdict.findings[-1].severity == pb.SEVERITY_REFUSED:
+            raise NoAnswerError.beyond_limit(f"it has more than {len(verdict.findings)} violations")
+        for finding in verdict.findings:
+            if "undecidedRule" in finding.explanation.more:
+                raise NoAnswerError(finding.summary, "UNDECIDED")
+        if self._ownership.failure:
+            raise NoAnswerError(self._ownership.failure, "CLUSTER_NOT_READ")
+
+    async def _as_stored(self, value: Any) -> pb.Verdict:
+        """Return the verdict on an object that nothing changes any more: a house value counts only if it is there."""
+        written, verdict = await self._as_written(value)
+        if not _patch(value, verdict):
+            return verdict
+        if written is not value:
+            verdict = await self._verdict(written, without_house_values=True)
+            if not _patch(value, verdict):
+                return verdict
+        return await self._verdict(value, without_house_values=True)
+
+    async def _as_written(self, value: Any) -> tuple[Any, pb.Verdict]:
+        """Return an object as its author wrote it, and the verdict on that."""
+        if self._review.kind != POD:
+            return value, await self._verdict(value)
+        changes = as_written.stated_changes(value, self._ownership.controller)
+        if changes is None:
+            changes = await self._without_range_defaults(value)
+        without = partial(self._verdict, without_house_values=True)
+        return await as_written.reconstructed(value, changes, self._verdict, without)
+
+    async def _without_range_defaults(self, pod: Any) -> as_written.Changes:
+        """Return the removal of the amounts that a LimitRange set, according to the annotation of a Pod."""
+        if not self._state.limits_in(self._review.namespace, LIMIT_RANGE) or not at(pod, ("metadata", "annotations")):
+            return {}
+        wanted = pb.EvaluateRequest(kubernetes=self._evaluation.kubernetes, question=_DEFAULTS)
+        try:
+            response = await self._evaluation.response(request_with({"pod": pod}, wanted))
+        except NoAnswerError as error:
+            if error.is_about_request:  # a copy of older rules lacks the question
+                return {}
+            raise
+        lists = json.loads(response.verdict.conclusions.more[_DEFAULTS].json or "{}")
+        listed = ((*steps_of(path), resource) for path, resources in lists.items() for resource in resources)
+        return dict.fromkeys(as_written.amounts_of(pod).keys() & set(listed))
+
+    async def _verdict(self, value: Any, *, without_house_values: bool = False) -> pb.Verdict:
+        inputs = self._state.inputs_for(self._ownership.subject(self._review, value))
+        request = self._evaluation.own_request(inputs, ["jsonPatch"])
+        request.without_house_values = without_house_values
+        response = await self._evaluation.response(request)
+        verdict = response.verdict
+        if verdict.code == HTTPStatus.BAD_REQUEST and not verdict.findings[0].rule.file:  # no rule has run
+            raise NoAnswerError.beyond_limit(verdict.findings[0].summary)
+        self._exchanges.append((request, response))
+        return verdict
 
 
-def _house_denials(verdict: pb.Verdict | None) -> Iterator[pb.Finding]:
-    """Yield the denials of house rules, also one that a house default hides: nothing will apply that any more."""
-    yield from (finding for finding in findings_of(verdict) if finding.rule.house)
-    for finding in findings_of(verdict, pb.SEVERITY_WARNING):
-        if finding.name == ASSUMED.finding and (denial := finding.explanation.more.get(HOUSE_DENIAL)):
-            yield pb.Finding(name=finding.name, rule=finding.rule, summary=denial)
-
-
-async def _workload_of(review: Review, view: View) -> tuple[Owner | None, Any]:
-    """Return the topmost workload of a Pod that can be read in time, and the manifest of its own controller."""
-    owner, controller, value = None, None, review.value
-    with suppress(TimeoutError, ClusterError):
-        async with asyncio.timeout(_OWNER_SECONDS):
-            for _ in range(_OWNER_LEVELS):
-                if not (reference := controller_of(value)):
-                    break
-                value = await view.stored(reference["kind"], reference["name"], review.namespace)
-                if not value or value["metadata"].get("uid") != reference.get("uid"):
-                    break
-                controller = controller or value
-                owner = next(subjects_of(Subject(reference["kind"], value, "", review.namespace))).owner
-    return owner, controller
-
-
-async def house_defaults(evaluation: Evaluation, view: View) -> AdmissionResponse:
-    """Answer with the JSON Patch of the verdict on a new Pod.
+def _patch(value: Any, verdict: pb.Verdict) -> list[dict[str, Any]]:
+    """Return the JSON Patch from an object to the verdict on it; the Pod of the verdict can have had other amounts.
 
     Kubernetes' own pod-level defaults are left to the API server: they must count containers that later webhooks add.
     """
-    review = evaluation.review
-    state = state_of(view.limits(review.namespace), review.namespace)
-    owner, controller = await _workload_of(review, view)
-    written, copies = without_copied_requests(review.value, controller)
-    pod = Subject(POD, written, "", review.namespace, owner=owner)
-    (verdict,) = filter(None, await evaluation.verdicts([(pod, state)], ["jsonPatch"]))
-    steps = json.loads(verdict.json_patch or "[]")
-    steps += [{"op": "remove", "path": path} for path in sorted(copies.keys() - {step["path"] for step in steps})]
-    steps = [step for step in steps if step["op"] != "add" or copies.get(step["path"]) != step["value"]]
-    patch = [step for step in steps if not step["path"].startswith(("/status", "/spec/resources"))]
-    pod_level = given = at(review.value, ("spec", "resources"))
-    for value in verdict.values:
-        rule = value.origin.rule  # only a house value can need rounding
-        if value.path.startswith("spec.resources") and (rule.house or rule.rule in _ROUNDING):
-            pod_level = changed(pod_level, steps_of(value.path)[2:], value.value)
-    for value in verdict.removed:
-        if value.path.startswith("spec.resources"):
-            pod_level = changed(pod_level, steps_of(value.path)[2:], None)
+    steps = [step for step in json.loads(verdict.json_patch or "[]") if not step["path"].startswith(_OF_KUBERNETES)]
+    if at(value, ("spec", "containers")) is None:
+        return steps
+    patch = [step for step in steps if not _AMOUNTS.match(step["path"])]
+    changes = as_written.differences(as_written.amounts_of(value), as_written.amounts_in(verdict))
+    wanted = as_written.with_changes(value, changes)
+    for path in dict.fromkeys(path[:-2] for path in changes):
+        patch.append({"op": "add", "path": "".join(f"/{step}" for step in path), "value": at(wanted, path)})
+    pod_level = given = at(value, ("spec", "resources"))
+    for amount in verdict.values:
+        rule = amount.origin.rule  # only a house value can need rounding
+        if amount.path.startswith("spec.resources") and (rule.house or rule.rule in _ROUNDING):
+            pod_level = changed(pod_level, steps_of(amount.path)[2:], amount.value)
+    for amount in verdict.removed:
+        if amount.path.startswith("spec.resources"):
+            pod_level = changed(pod_level, steps_of(amount.path)[2:], None)
     if pod_level != given:
         patch.append({"op": "add", "path": "/spec/resources", "value": pod_level})
-    return AdmissionResponse(patch=json.dumps(patch) if patch else "")
+    return patch

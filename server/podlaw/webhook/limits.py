@@ -8,8 +8,9 @@ from podlaw.messages.outcome import outcome_of
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.evaluation import Evaluation, findings_of
 from podlaw.webhook.messages import AdmissionResponse
+from podlaw.webhook.modes import DENY
 from podlaw.webhook.room import add_room
-from podlaw.webhook.view import DENY, View, as_if_empty, state_of
+from podlaw.webhook.view import View, as_if_empty, state_of
 
 
 async def limits_answer(evaluation: Evaluation, view: View) -> AdmissionResponse:

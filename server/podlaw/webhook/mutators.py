@@ -21,19 +21,27 @@ _CHANGES_RESOURCES: Final = ("metadata", "labels", "podlaw.dev/changes-resources
 
 def mutators_in(value: Any) -> list[dict[str, Any]]:
     """Return the names, rules and selectors in a MutatingWebhookConfiguration or MutatingAdmissionPolicy."""
-    if at(value, _CHANGES_RESOURCES) == "false":
-        return []
     if constraints := at(value, ("spec", "matchConstraints")):
-        return [{**constraints, "name": value["metadata"]["name"], "rules": constraints.get("resourceRules")}]
-    keys = ("name", "rules", "namespaceSelector", "objectSelector")
-    return [{key: hook.get(key) for key in keys} for hook in value.get("webhooks") or () if hook["name"] != _OWN]
+        mutators = [{**constraints, "name": value["metadata"]["name"], "rules": constraints.get("resourceRules")}]
+    else:
+        keys = ("name", "rules", "namespaceSelector", "objectSelector")
+        mutators = [{key: hook.get(key) for key in keys} for hook in value.get("webhooks") or ()]
+    return list(filter(_is_own, mutators)) if at(value, _CHANGES_RESOURCES) == "false" else mutators
 
 
-def mutator_of(subject: Subject, namespace: Any, mutators: Iterable[Mapping[str, Any]]) -> str:
-    """Return the name of a mutator that selects a new object, or "". Match conditions count as true."""
+def _is_own(mutator: Mapping[str, Any]) -> bool:
+    return str(mutator["name"]).endswith(_OWN)
+
+
+def mutator_of(subject: Subject, namespace: Any, mutators: Iterable[Mapping[str, Any]], *, own: bool = False) -> str:
+    """Return the name of another mutator, or of podlaw's ``own``, that selects a new object; "" if none does.
+
+    Match conditions count as true.
+    """
     for mutator in mutators:
         if (
-            any(_covers(rule, f"{subject.kind.lower()}s") for rule in mutator["rules"] or ())
+            _is_own(mutator) == own
+            and any(_covers(rule, f"{subject.kind.lower()}s") for rule in mutator["rules"] or ())
             and _selects(mutator.get("namespaceSelector"), namespace)
             and _selects(mutator.get("objectSelector"), subject.value)
         ):

@@ -1,7 +1,7 @@
 """Turns findings into the warnings and denials that kubectl prints."""
 
 from collections.abc import Iterable, Iterator
-from typing import Final
+from typing import Final, NamedTuple
 
 from podlaw.manifests.subjects import CLAIM, POD, Subject
 from podlaw.v1 import policy_pb2 as pb
@@ -12,8 +12,13 @@ _MAX_LINE: Final = 120
 
 _NOUNS: Final = {POD: "Pods", CLAIM: "Claims"}
 
-Text = tuple[str, str]
-"""A heading, and what is said under it."""
+
+class Text(NamedTuple):
+    """A heading, what is said under it, and the name of the finding if it is one."""
+
+    heading: str
+    text: str
+    name: str = ""
 
 
 class _Gap(str):
@@ -28,27 +33,36 @@ def title_of(subject: Subject) -> str:
 def rejection_text(subject: Subject, finding: pb.Finding, *, is_certain: bool = True) -> Text:
     """Return a rejection; Kubernetes knows nothing about those of house rules."""
     if finding.rule.house:
-        return f"{title_of(subject)} {'break' if subject.owner else 'breaks'} a house rule", finding.summary
-    return f"{title_of(subject)} {'will' if is_certain else 'may'} be rejected", finding.summary
+        verdict = f"{'break' if subject.owner else 'breaks'} a house rule"
+    else:
+        verdict = f"{'will' if is_certain else 'may'} be rejected"
+    return Text(f"{title_of(subject)} {verdict}", finding.summary, finding.name)
+
+
+def warning_text(subject: Subject, finding: pb.Finding) -> Text:
+    """Return a warning."""
+    return Text(title_of(subject) + (" (house rule)" if finding.rule.house else ""), finding.summary, finding.name)
 
 
 def gap_text(subject: Subject, reason: str) -> Text:
     """Return why the Pods or claims of a workload are not checked."""
-    return _Gap(f"{title_of(subject)} are not checked"), reason
+    return Text(_Gap(f"{title_of(subject)} are not checked"), reason)
 
 
 def response_with(texts: Iterable[Text], *, is_denied: bool = False) -> AdmissionResponse:
     """Return texts as warnings, or as a denial."""
-    distinct = list(dict.fromkeys(texts))
-    whole = tuple(": ".join(text) for text in distinct)
-    is_checked = not any(isinstance(heading, _Gap) for heading, _ in distinct)
-    return AdmissionResponse(tuple(_lines(distinct)), whole, _denial(whole) if is_denied else "", is_checked)
+    distinct = list({text[:2]: text for text in texts}.values())
+    whole = tuple(f"{heading}: {text}" for heading, text, _ in distinct)
+    is_checked = not any(isinstance(text.heading, _Gap) for text in distinct)
+    names = tuple(text.name for text in distinct if text.name)
+    denial = _denial(whole) if is_denied else ""
+    return AdmissionResponse(tuple(_lines(distinct)), whole, denial, is_checked, names=names)
 
 
 def _lines(texts: Iterable[Text]) -> Iterator[str]:
     """Yield a line for each text. Long ones share a heading, as the API server removes repeated warnings."""
     groups: dict[str, list[str]] = {}
-    for heading, text in texts:
+    for heading, text, _ in texts:
         groups.setdefault(heading, []).append(text)
     for heading, group in groups.items():
         lines = [f"{heading}: {text}" for text in group]

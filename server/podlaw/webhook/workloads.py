@@ -1,29 +1,29 @@
 """Says what will happen to the Pods and claims of a workload, and denies one that cannot work."""
 
-import asyncio
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import islice
 from typing import Any, Final
 
-from podlaw.cluster.errors import ClusterError, UnreadableError
+from podlaw.cluster.errors import UnreadableError
+from podlaw.engine.house_defaults import ASSUMED
 from podlaw.manifests.subjects import CLAIM, POD, QUOTA, RANDOM, Subject
 from podlaw.manifests.workloads import subjects_of
 from podlaw.messages.outcome import outcome_of
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.certainty import UNREAD_MUTATORS, doubt_about, is_step_towards_fix
 from podlaw.webhook.evaluation import Evaluation, NoAnswerError, findings_of
-from podlaw.webhook.messages import AdmissionResponse, Review, unchecked
+from podlaw.webhook.messages import AdmissionResponse, Review
 from podlaw.webhook.room import Templates, add_room
 from podlaw.webhook.view import MUTATORS, Limits, View, as_if_empty, state_of
-from podlaw.webhook.wording import Text, gap_text, rejection_text, response_with, title_of
+from podlaw.webhook.wording import Text, gap_text, rejection_text, response_with, title_of, warning_text
 
 _MAX_SUBJECTS: Final = 100
 """The most objects that are checked for a workload: its Pod and the claims."""
 
 
 class WorkloadReview:
-    """The review of a workload or a new Pod; of the Pod, it says only what the API server does not."""
+    """The review of a workload, or of a new Pod or claim: what neither the API server nor house rules say of these."""
 
     def __init__(self, evaluation: Evaluation, view: View) -> None:
         """Find the Pod and the claims that the object creates, before and after an update."""
@@ -35,31 +35,29 @@ class WorkloadReview:
         self._changed = [subject for subject in self._created if subject.value not in stored]
 
     async def answer(self, *, can_deny: bool) -> AdmissionResponse:
-        """Return the answer. A denial needs the current limits, which the view may not have yet."""
+        """Return the answer. A denial needs the current limits, which the view may not have yet.
+
+        :raises NoAnswerError: if nothing could be evaluated or, where it can deny, not everything.
+        :raises ClusterError: if the current limits cannot be read.
+        """
         if len(self._created) > _MAX_SUBJECTS:
-            return unchecked(self._review.kind, f"its Pod has more than {_MAX_SUBJECTS - 1} claims")
+            raise NoAnswerError.beyond_limit(f"its Pod has more than {_MAX_SUBJECTS - 1} claims")
         if errors := [subject.error for subject in self._created if subject.error]:
-            return unchecked(self._review.kind, errors[0])
+            raise NoAnswerError.beyond_limit(errors[0], "INVALID")
         limits = self._view.limits(self._review.namespace)
-        texts, rejected = await self._foreseen(limits)
+        texts, rejected = await self._foreseen(limits, needs_all=can_deny)
         if not (can_deny and rejected):
             return response_with(texts)
-        try:
-            async with asyncio.timeout_at(self._evaluation.end):
-                current = await self._view.current_limits(self._review.namespace)
-                if current != limits:
-                    texts, rejected = await self._foreseen(current)
-                denials, doubts = await self._denials(rejected, current)
-        except (TimeoutError, ClusterError, NoAnswerError) as error:
-            reason = str(error) or "it took too long"
-            notice = f"podlaw did not check whether this is up to date, so it rejects nothing: {reason}"
-            return replace(response_with(texts).with_notice(notice), is_checked=False)
+        current = await self._view.current_limits(self._review.namespace)
+        if current != limits:
+            texts, rejected = await self._foreseen(current, needs_all=True)
+        denials, doubts = await self._denials(rejected, current)
         if not denials:
             return response_with([*texts, *doubts])
         denial = response_with(denials, is_denied=True)
         return denial if MUTATORS in current else denial.with_notice(UNREAD_MUTATORS)
 
-    async def _foreseen(self, limits: Limits) -> tuple[list[Text], list[Subject]]:
+    async def _foreseen(self, limits: Limits, *, needs_all: bool) -> tuple[list[Text], list[Subject]]:
         """Return the warnings, and the new or changed Pod and claims that are wanted and rejected."""
         namespace, created = self._review.namespace, self._created
         is_growing = self._review.old is None or any(subject.owner and subject.owner.missing for subject in created)
@@ -68,7 +66,11 @@ class WorkloadReview:
         state = state_of(limits, namespace)
         checks = [(replace(subject, may_exist=subject.may_exist or not is_growing), state) for subject in created]
         stored = self._stored if self._changed and limits[QUOTA] else []
-        verdicts = await self._evaluation.verdicts([*checks, *((replace(s, may_exist=True), state) for s in stored)])
+        checks += ((replace(subject, may_exist=True), state) for subject in stored)
+        is_recorded = self._review.kind not in (POD, CLAIM) or not self._evaluation.has_house_rules
+        verdicts = await self._evaluation.verdicts(
+            checks, required=len(created) if needs_all else 0, recorded=len(created) if is_recorded else 0
+        )
         verdicts, replaced = verdicts[: len(created)], list(zip(stored, verdicts[len(created) :], strict=True))
         await add_room(self._evaluation, [(subject, state) for subject in created], verdicts, replaced)
         evaluated = [pair for pair in zip(created, verdicts, strict=True) if is_growing or pair[0] in self._changed]
@@ -90,16 +92,14 @@ class WorkloadReview:
             state = without_quotas if empty.gap_for(subject) else empty
             stored = [old for old in self._stored if (old.kind, old.name) == (subject.kind, subject.name)]
             requests = [evaluation.request((each, state), orders=each is subject) for each in (subject, *stored)]
-            responses = list(filter(None, await evaluation.responses(requests, len(requests))))
-            if len(responses) < len(requests):
-                raise NoAnswerError("there was an error or no time")
+            responses = list(filter(None, await evaluation.responses(requests, len(requests), len(requests))))
             verdict = responses[0].verdict
             if any(is_step_towards_fix(old.verdict, verdict) for old in responses[1:]):
                 continue
             if all(doubt_about(finding, subject, verdict, limits) for finding in findings_of(verdict)):
                 continue
             if doubt := await self._way_out(subject, responses[0]):
-                doubts.append((title_of(subject), doubt))
+                doubts.append(Text(title_of(subject), doubt))
             else:
                 denials += _texts([(subject, verdict)], limits)
         return denials, doubts
@@ -135,10 +135,13 @@ def _texts(evaluated: Templates, limits: Limits) -> Iterator[Text]:
     doubts = []
     for subject, verdict in evaluated:
         for finding in findings_of(verdict):
-            if verdict is not None and (subject.owner or finding.rule.house):
-                doubt = doubt_about(finding, subject, verdict, limits) if subject.owner else ""
-                doubts += [(title_of(subject), doubt)] if doubt else []
+            if verdict is not None and subject.owner:
+                doubt = doubt_about(finding, subject, verdict, limits)
+                doubts += [Text(title_of(subject), doubt)] if doubt else []
                 yield rejection_text(subject, finding, is_certain=not doubt)
     yield from doubts
     for subject, verdict in evaluated:
-        yield from ((title_of(subject), finding.summary) for finding in findings_of(verdict, pb.SEVERITY_WARNING))
+        for finding in findings_of(verdict, pb.SEVERITY_WARNING):
+            is_settled = finding.name == ASSUMED.finding and MUTATORS in limits  # it is known who gets house defaults
+            if not is_settled and (subject.owner or not finding.rule.house):
+                yield warning_text(subject, finding)

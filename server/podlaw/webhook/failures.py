@@ -1,0 +1,29 @@
+"""What a review gets if there is no answer: under ``deny``, the author of an object must gain nothing by that."""
+
+from dataclasses import replace
+from typing import Final
+
+from podlaw.manifests.subjects import LIMITING
+from podlaw.webhook.evaluation import NoAnswerError
+from podlaw.webhook.messages import AdmissionResponse, Review, unchecked
+from podlaw.webhook.modes import DENY
+
+LARGE_BYTES: Final = 32 * 1024
+"""A larger object can take all the time or memory by itself; most have a few thousand bytes."""
+
+
+def without_answer(review: Review, error: NoAnswerError, mode: str, *, has_house_rules: bool) -> AdmissionResponse:
+    """Reject an object beyond a limit, or fail so that the ``failurePolicy`` decides, or allow it."""
+    allowed = replace(unchecked(review.kind, str(error)), reason=error.reason)
+    if mode != DENY:
+        return allowed if error.is_about_request else replace(allowed, warnings=())
+    if review.only_scales or (review.kind in LIMITING and not has_house_rules):
+        return allowed  # no answer could have denied it
+    size = review.size // (1 if review.old is None else 2)
+    if has_house_rules and (error.is_about_request or size > LARGE_BYTES):
+        why = str(error)
+        if not error.is_about_request:
+            why += f", and with {size // 1024} KiB it is larger than {LARGE_BYTES // 1024} KiB"
+        text = f"{review.kind} {review.name} cannot be checked against the house rules: {why}"
+        return AdmissionResponse(found=(text,), denied=text, reason=error.reason)
+    return allowed if error.is_about_request else replace(allowed, error=allowed.found[0])

@@ -1,0 +1,85 @@
+"""Who creates a Pod or claim: the workload that owns it, and the controller that makes the request."""
+
+import asyncio
+from dataclasses import dataclass
+from typing import Any, Final
+
+from podlaw.cluster.errors import ClusterError, ForbiddenError
+from podlaw.manifests.json_path import changed, items_at, text_at
+from podlaw.manifests.subjects import CLAIM, POD, Owner, Subject
+from podlaw.manifests.workloads import CONTROLLERS, subjects_of
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.webhook.messages import Review, controller_of
+from podlaw.webhook.view import View
+
+_SECONDS: Final = 0.3
+_LEVELS: Final = 2
+"""A Pod belongs to a ReplicaSet or Job, and that to a Deployment or CronJob."""
+
+_SYSTEM_ACCOUNTS: Final = "system:serviceaccounts:kube-system"
+_CONTROLLER_MANAGER: Final = "system:kube-controller-manager"
+_ADMINISTRATORS: Final = "system:masters"
+
+_ACCOUNTS: Final = {
+    "Deployment": "replicaset-controller",
+    "ReplicaSet": "replicaset-controller",
+    "DaemonSet": "daemon-set-controller",
+    "StatefulSet": "statefulset-controller",
+    "ReplicationController": "replication-controller",
+    "Job": "job-controller",
+    "CronJob": "job-controller",
+}
+"""The service accounts that create the Pods of workloads, with ``--use-service-account-credentials``."""
+
+_EPHEMERAL_VOLUMES: Final = "ephemeral-volume-controller"
+
+
+def controller_user(subject: Subject) -> pb.User:
+    """Return the user that will create a Pod or claim of a workload."""
+    is_ephemeral = subject.kind == CLAIM and "ephemeral" in subject.path
+    account = _EPHEMERAL_VOLUMES if is_ephemeral or not subject.owner else _ACCOUNTS.get(subject.owner.kind, "")
+    groups = ["system:serviceaccounts", _SYSTEM_ACCOUNTS, "system:authenticated"]
+    return pb.User(username=f"system:serviceaccount:kube-system:{account}", groups=groups)
+
+
+@dataclass(frozen=True, slots=True)
+class Ownership:
+    """The topmost workload of a Pod, and the manifest of its own controller, as far as they could be read."""
+
+    owner: Owner | None = None
+    controller: Any = None
+    is_unproven: bool = False
+    """Whether the references of the Pod to workloads are only the claim of its author."""
+    failure: str = ""
+    """Why a workload was not read although the role allows it."""
+
+    def subject(self, review: Review, value: dict[str, Any]) -> Subject:
+        """Return a version of the reviewed object as rules see it."""
+        if self.is_unproven and (references := items_at(value, "metadata", "ownerReferences")):
+            kept = [reference for reference in references if text_at(reference, "kind") not in CONTROLLERS]
+            value = changed(value, ("metadata", "ownerReferences"), kept)
+        return Subject(review.kind, value, "", review.namespace, self.owner)
+
+
+async def ownership_of(review: Review, view: View) -> Ownership:
+    """Return what owns a Pod. Anyone can write an owner reference, so a new one counts only from a controller."""
+    if review.kind != POD:
+        return Ownership()
+    is_trusted = review.user == _CONTROLLER_MANAGER or not {_SYSTEM_ACCOUNTS, _ADMINISTRATORS}.isdisjoint(review.groups)
+    if not is_trusted and review.old is None:
+        return Ownership(is_unproven=True)
+    owner, controller, value, failure = None, None, review.value, ""
+    try:
+        async with asyncio.timeout(_SECONDS):
+            for _ in range(_LEVELS):
+                if not (reference := controller_of(value)):
+                    break
+                value = await view.stored(reference["kind"], reference["name"], review.namespace)
+                if not value or value["metadata"].get("uid") != reference.get("uid"):
+                    break
+                controller = controller or value
+                owner = next(subjects_of(Subject(reference["kind"], value, "", review.namespace))).owner
+    except (TimeoutError, ClusterError) as error:
+        if not isinstance(error, ForbiddenError):
+            failure = f"its workload could not be read: {str(error) or 'it took too long'}"
+    return Ownership(owner, controller, not is_trusted and owner is None, failure)
