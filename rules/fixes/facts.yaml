@@ -7,6 +7,7 @@ inputs:
   change: {type: Change, about: "A kind of change, without its amounts."}
   rejection: {type: Rejection, about: The rejection to solve.}
   fix: {type: Fix, about: The result of the search.}
+  edit: {type: Edit, about: What a change of files does to one object.}
 
 conclusions:
   meantAmount: {type: text, about: The amount that the author meant.}
@@ -23,6 +24,11 @@ conclusions:
   alternatives: {type: list of text, about: The changes that together make the cuts unnecessary.}
   limitChanges: {type: list of LimitChange, about: The fields of LimitRanges that the alternatives change.}
   quotaNeeds: {type: list of text, about: The changes of ResourceQuotas that all replicas need.}
+  objections: {type: list of text, about: Why an edit is left to people.}
+  homes:
+    type: list of text
+    about: "Where the amount belongs instead: in the `source` of the file, the values of the `parent` chart, or a file of the `unit` alone."
+  effects: {type: list of Effect, about: What else the changes of an edit move.}
 
 kinds:
   WrittenAmount:
@@ -40,6 +46,11 @@ kinds:
       direction: {type: text, path: direction, about: "`add`, `raise`, `lower` or `remove`."}
       old: {type: optional quantity, path: old, about: The amount before the change.}
       new: {type: optional quantity, path: new, about: The amount after it.}
+      field: {type: text, path: field, about: Its path in the Pod or claim.}
+      container: {type: text, path: container, about: The name of its container.}
+      keepsRunning: {type: boolean, path: keepsRunning, about: Whether that is a regular container or a sidecar.}
+      written: {type: text, path: written, about: The amount as the author wrote it. Empty for a default.}
+      writtenRequest: {type: optional quantity, path: writtenRequest, about: The request that the author wrote for the resource.}
   Rejection:
     about: A finding that rejects the object, with its explanation.
     fields:
@@ -104,3 +115,64 @@ kinds:
       type: {type: text, path: type, about: What it limits.}
       maximums: {type: list of text, path: max, reading: names, about: The resources with a maximum.}
       defaults: {type: list of text, path: default, reading: names, about: The resources with a default limit.}
+  Edit:
+    about: What a change of files does to one Pod or claim.
+    fields:
+      kind: {type: text, path: kind, about: "The kind of the object, or of its workload."}
+      name: {type: text, path: name, about: Its name.}
+      changes: {type: list of Change, path: changes, about: "The amounts that change, including defaults."}
+      rejections: {type: list of Rejection, path: rejections, about: Its rejections before the change.}
+      warnings: {type: list of Rejection, path: warnings, about: Its warnings before and after the change.}
+      nodes: {type: list of Node, path: nodes, about: The Nodes of the input.}
+      autoscalers: {type: list of Autoscaler, path: autoscalers, about: The autoscalers of its namespace.}
+      files: {type: list of File, path: files, about: The files to change.}
+      otherUsers: {type: list of User, path: otherUsers, about: What else uses the changed lines.}
+  Effect:
+    about: What a change moves.
+    fields:
+      field: {type: text, about: The path of the amount.}
+      words: {type: text, about: The effect.}
+  Node:
+    about: A Node.
+    fields:
+      allocatable: {type: quantities, path: status.allocatable, about: What it has for Pods.}
+  File:
+    about: A file to change.
+    fields:
+      name: {type: text, path: name, about: Its name for people.}
+      inInput: {type: text, path: inInput, about: Its path below the named folder.}
+      header: {type: text, path: header, about: The comments before its first key.}
+      hasComments: {type: boolean, path: hasComments, about: Whether it has any comment or template action.}
+      hasTemplate: {type: boolean, path: hasTemplate, about: "Whether a template such as web.yaml.j2 lies beside it."}
+      attributes: {type: list of text, path: attributes, about: The attributes that .gitattributes sets for it.}
+      above: {type: list of text, path: above, about: "The names in its folder, and in those above it up to the top of the input."}
+      upstream: {type: text, path: upstream, about: The repository from which its chart was copied.}
+  User:
+    about: "An object, unit or file that uses a changed line, and is not rejected for it."
+    fields:
+      name: {type: text, path: name, about: Its name for people.}
+      state: {type: text, path: state, about: "`changed`, `not checked` or `not rendered`."}
+  Autoscaler:
+    about: A HorizontalPodAutoscaler or ScaledObject.
+    fields:
+      ownKind: {type: text, path: kind, about: Its kind.}
+      ownName: {type: text, path: metadata.name, about: Its name.}
+      kind: {type: text, path: spec.scaleTargetRef.kind, about: The kind of its workload.}
+      name: {type: text, path: spec.scaleTargetRef.name, about: The name of its workload.}
+      cpuPercent: {type: optional int64, path: spec.targetCPUUtilizationPercentage, about: The target in autoscaling/v1.}
+      metrics: {type: list of Metric, path: spec.metrics, about: The metrics in autoscaling/v2.}
+      triggers: {type: list of Trigger, path: spec.triggers, about: The metrics of a ScaledObject.}
+  Metric:
+    about: A metric of a HorizontalPodAutoscaler.
+    fields:
+      podResource: {type: text, path: resource.name, about: A resource of the whole Pod.}
+      podPercent: {type: optional int64, path: resource.target.averageUtilization, about: Its target.}
+      containerResource: {type: text, path: containerResource.name, about: A resource of one container.}
+      container: {type: text, path: containerResource.container, about: That container.}
+      containerPercent: {type: optional int64, path: containerResource.target.averageUtilization, about: Its target.}
+  Trigger:
+    about: A metric of a ScaledObject.
+    fields:
+      type: {type: text, path: type, about: "The scaler, such as cpu."}
+      metricType: {type: text, path: metricType, about: Utilization for a share of the request.}
+      target: {type: text, path: metadata.value, reading: number or text, about: Its target.}

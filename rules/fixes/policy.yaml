@@ -30,9 +30,15 @@ questions:
   about: The risks of a fix, what would do instead, and the quota that all replicas need.
   stages: [fixAdvice]
   needs: [fix]
+- question: fixWriting
+  internal: true
+  about: Whether to write a fix into the files, what would do instead, and what else it moves.
+  stages: [fixWriting]
+  needs: [edit]
 
 stages:
 - {stage: fixSpelling, about: A misspelt amount keeps its size., rulesets: [fix-spelling]}
 - {stage: fixHarm, about: The least harmful change comes first., rulesets: [fix-harm]}
 - {stage: fixCandidates, about: The amounts that are worth trying., rulesets: [fix-candidates]}
 - {stage: fixAdvice, about: What people must know before they apply a fix., rulesets: [fix-advice]}
+- {stage: fixWriting, about: What is written without asking., rulesets: [fix-writing]}

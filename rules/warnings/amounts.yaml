@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: amounts
-version: 0.3.0
-about: Amounts that are valid, but hardly meant.
+version: 0.4.0
+about: Amounts that are valid, but hardly meant. A fix starts from the amount in `meant`, and `--fix` leaves them all alone.
 on: [CREATE]
 
 rules:
@@ -46,6 +46,7 @@ rules:
     {resource} {if list = "requests" then "request" else "limit"} {amount} of container {container.name} is in bytes:
     mebibytes are written Mi, gibibytes Gi
   explain:
+    meant: 'if amount >= 32 then message "{value(amount)}Mi" else absent'
     subject: container.name
     resource: resource
     observed: amount
@@ -81,4 +82,102 @@ rules:
   - given: {container: {requests: {cpu: 500m, memory: 500Mi}}}
     silent: true
   - given: {container: {requests: {cpu: 999999}}}
+    silent: true
+
+- name: too many cores
+  about: A container that really wants 100 cores also wants much memory.
+  source: podlaw's judgement
+  for each:
+    container: pod.allContainers
+    list: '["requests", "limits"]'
+  let:
+    amount: if list = "requests" then container.writtenRequests["cpu"] else container.writtenLimits["cpu"]
+    memory: container.limits["memory"] otherwise container.requests["memory"] otherwise 0
+  when: amount is present and amount >= 100 and amount < 1M and memory < 32Gi
+  warn: >-
+    cpu {withoutEnd(list, "s")} {amount} of container {container.name} is in whole cores: thousandths are written {value(amount)}m
+  explain:
+    subject: container.name
+    resource: '"cpu"'
+    observed: amount
+    at: entry(container.path + ".resources." + list, "cpu")
+    meant: message "{value(amount)}m"
+  examples:
+  - about: a request without its m
+    given: {container: {requests: {cpu: 100, memory: 31Gi}}}
+    warns: ["cpu request 100 of container app is in whole cores: thousandths are written 100m"]
+  - about: a limit without its m
+    given: {container: {requests: {cpu: 250m}, limits: {cpu: 500}}}
+    warns: ["cpu limit 500 of container app is in whole cores: thousandths are written 500m"]
+  - about: a large machine
+    given: {container: {requests: {cpu: 128, memory: 1Gi}, limits: {memory: 32Gi}}}
+    silent: true
+  - about: a large machine without limits
+    given: {container: {requests: {cpu: 128, memory: 32Gi}}}
+    silent: true
+  - about: below the bound, and what has its own warning
+    given: {container: {requests: {cpu: 99}, limits: {cpu: 1M}}}
+    silent: true
+
+- name: too much memory
+  about: A container that really wants 128Gi also wants more than one core.
+  source: podlaw's judgement
+  for each:
+    container: pod.allContainers
+    list: '["requests", "limits"]'
+  let:
+    amount: if list = "requests" then container.writtenRequests["memory"] else container.writtenLimits["memory"]
+    cpu: container.writtenLimits["cpu"] otherwise container.writtenRequests["cpu"]
+  when: amount is present and amount >= 128Gi and endsWith(text(amount), "Gi") and cpu is present and cpu <= 1
+  warn: >-
+    memory {withoutEnd(list, "s")} {amount} of container {container.name} is very large beside {cpu} cpu: mebibytes are written Mi
+  explain:
+    subject: container.name
+    resource: '"memory"'
+    observed: amount
+    at: entry(container.path + ".resources." + list, "memory")
+    meant: withoutEnd(text(amount), "Gi") + "Mi"
+  examples:
+  - about: Gi for Mi in a request
+    given: {container: {requests: {cpu: 1, memory: 128Gi}}}
+    warns: ["memory request 128Gi of container app is very large beside 1 cpu: mebibytes are written Mi"]
+  - about: the same in a limit
+    given: {container: {requests: {memory: 127Gi}, limits: {cpu: 500m, memory: 512Gi}}}
+    warns: ["memory limit 512Gi of container app is very large beside 500m cpu: mebibytes are written Mi"]
+  - about: a large machine
+    given: {container: {requests: {cpu: 1, memory: 512Gi}, limits: {cpu: 1001m}}}
+    silent: true
+  - about: nothing says how large the container is
+    given: {container: {requests: {memory: 512Gi}}}
+    silent: true
+  - about: a limit that stands for none
+    given: {container: {requests: {cpu: 1, memory: 1Gi}, limits: {memory: 1Ti}}}
+    silent: true
+
+- name: tiny memory limit
+  about: The runtime itself needs some megabytes to start a container. Docker refuses a limit below 6Mi.
+  source: Docker Engine, Resource constraints
+  for each: {container: pod.allContainers}
+  let:
+    amount: container.writtenLimits["memory"]
+  when: amount is present and amount >= 100k and amount < 6Mi
+  warn: >-
+    memory limit {amount} of container {container.name} is too small to start it: gibibytes are written Gi
+  explain:
+    subject: container.name
+    resource: '"memory"'
+    observed: amount
+    at: entry(container.path + ".resources.limits", "memory")
+  examples:
+  - about: Mi for Gi
+    given: {container: {limits: {memory: 2Mi}}}
+    warns: ["memory limit 2Mi of container app is too small to start it: gibibytes are written Gi"]
+  - about: the least amount that has a unit
+    given: {container: {limits: {memory: 100k}}}
+    warns: ["memory limit 100k of container app is too small to start it: gibibytes are written Gi"]
+  - about: a small request is harmless
+    given: {container: {requests: {memory: 2Mi}, limits: {memory: 6Mi}}}
+    silent: true
+  - about: a number without a unit has its own warning
+    given: {container: {limits: {memory: 512}}}
     silent: true

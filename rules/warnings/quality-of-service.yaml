@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quality-of-service
-version: 0.2.0
+version: 0.3.0
 about: Containers that cost the Pod its class.
 on: [CREATE]
 
@@ -15,7 +15,7 @@ rules:
     pod.resources is absent and pod.computedClass = "Burstable" and different is present and pod.isMeantToBeGuaranteed
   warn: >-
     the pod is Burstable instead of Guaranteed, because container {container.name} does not have equal requests and
-    limits of {different}
+    limits of {join(list of name for name in ["cpu", "memory"] where not hasEqualAmounts(container, name), " and ")}
   explain:
     subject: container.name
     resource: different
@@ -25,7 +25,7 @@ rules:
   examples:
   - given: {container: {limits: {cpu: 1, memory: 1Gi}}, sidecar: {requests: {cpu: 100m}}}
     warns:
-    - the pod is Burstable instead of Guaranteed, because container proxy does not have equal requests and limits of cpu
+    - the pod is Burstable instead of Guaranteed, because container proxy does not have equal requests and limits of cpu and memory
   - given: {container: {limits: {cpu: 1, memory: 1Gi}}, sidecar: {limits: {cpu: 1, memory: 1Gi}}}
     silent: true
   - about: the request of the sidecar is lower than its limit
@@ -60,7 +60,7 @@ rules:
       pod.spec.containers: [{name: app, image: a, resources: {limits: {cpu: 1, memory: 1Gi}}}, {name: logs, image: a}]
       limitRange: {default: {cpu: 1}, defaultRequest: {cpu: 100m}}
     warns:
-    - the pod is Burstable instead of Guaranteed, because container logs does not have equal requests and limits of cpu
+    - the pod is Burstable instead of Guaranteed, because container logs does not have equal requests and limits of cpu and memory
 
 internal: true
 define:

@@ -13,7 +13,7 @@ spec:
 """
 
 
-def app(resources="requests:\n            memory: 10Mi  # measured", name="web"):
+def app(resources="requests:\n            memory: 20Mi  # measured", name="web"):
     return f"""\
 apiVersion: apps/v1
 kind: Deployment

@@ -13,13 +13,15 @@ from tests.fixing.manifests import app, contents, minimum
 from tests.repositories.manifests import deployment, limit_range, words
 
 FILES = {"app.yaml": app(), "limits.yaml": minimum()}
-FIXED = app().replace("10Mi", "64Mi")
+FIXED = app().replace("20Mi", "64Mi")
 
 
 def test_a_fix_is_written_once(repository):
     ran = repository(FILES, "--fix")
     assert (ran.status, ran.err) == (0, "")
-    assert words(ran).startswith("Fixed 1 object in 1 file: app.yaml ✓ 2 objects would be admitted")
+    assert words(ran).startswith(
+        "Fixed 1 object in 1 file: app.yaml Deployment default/web: requests.memory 20Mi -> 64Mi ✓"
+    )
     assert contents() == {"app.yaml": FIXED.encode(), "limits.yaml": minimum().encode()}
     inode = Path("app.yaml").stat().st_ino
     assert repository({}, "--fix") == repository({})
@@ -52,15 +54,15 @@ SAVED = {
 @pytest.mark.parametrize("save", SAVED.values(), ids=SAVED)
 def test_all_other_bytes_stay(repository, save):
     """One amount changes, and one is added: the default limit would be below the request."""
-    before = app("requests:\n            cpu: '2'\n            memory: \"10Mi\"")
+    before = app("requests:\n            cpu: '2'\n            memory: \"20Mi\"")
     Path("app.yaml").write_bytes(save(before))
     assert repository({"limits.yaml": minimum(more=", default: {cpu: 1}")}, "--fix").status == 0
-    after = before.replace("10Mi", "64Mi").replace("requests:", "limits:\n            cpu: 2\n          requests:")
+    after = before.replace("20Mi", "64Mi").replace("requests:", "limits:\n            cpu: 2\n          requests:")
     assert Path("app.yaml").read_bytes() == save(after)
 
 
 def test_json_stays_json(repository):
-    value = yaml.safe_load(app("requests: {cpu: 1500m, memory: 10Mi}"))
+    value = yaml.safe_load(app("requests: {cpu: 1500m, memory: 20Mi}"))
     files = {"app.json": json.dumps(value, indent=2), "limits.yaml": minimum(more=", default: {cpu: 1}")}
     assert repository(files, "--fix").status == 0
     (container,) = json.loads(Path("app.json").read_text())["spec"]["template"]["spec"]["containers"]
@@ -68,10 +70,10 @@ def test_json_stays_json(repository):
 
 
 def test_an_alias_is_fixed_only_if_all_its_users_need_it(repository):
-    shared = app("&small {requests: {memory: 10Mi}}") + "      - {name: other, image: web, resources: *small}\n"
+    shared = app("&small {requests: {memory: 20Mi}}") + "      - {name: other, image: web, resources: *small}\n"
     assert repository({**FILES, "app.yaml": shared}, "--fix").status == 0
-    assert Path("app.yaml").read_text() == shared.replace("10Mi", "64Mi")
-    used = app("requests: {memory: &size 10Mi}") + "      volumes: [{name: v, emptyDir: {sizeLimit: *size}}]\n"
+    assert Path("app.yaml").read_text() == shared.replace("20Mi", "64Mi")
+    used = app("requests: {memory: &size 20Mi}") + "      volumes: [{name: v, emptyDir: {sizeLimit: *size}}]\n"
     assert "through a YAML alias" in words(repository({"app.yaml": used}, "--fix"))
     assert Path("app.yaml").read_text() == used
 
@@ -79,7 +81,7 @@ def test_an_alias_is_fixed_only_if_all_its_users_need_it(repository):
 QUOTA = "apiVersion: v1\nkind: ResourceQuota\nmetadata: {name: q}\nspec: {hard: {requests.memory: 100Mi}}\n"
 TEMPLATE = {"apiVersion": "template.openshift.io/v1", "kind": "Template", "metadata": {"name": "t"}}
 LEFT = {
-    "wider limits or a risky cut": {"app.yaml": deployment(), "limits.yaml": limit_range()},
+    "would fall below 3Gi Either raise max.memory": {"app.yaml": deployment(), "limits.yaml": limit_range()},
     "would get a warning: all objects together need": {
         "other.yaml": app("requests: {memory: 64Mi}", "other"),
         "quota.yaml": QUOTA,
@@ -90,7 +92,7 @@ LEFT = {
     "not written as such": {
         "app.yaml": yaml.dump(
             TEMPLATE
-            | {"parameters": [{"name": "M", "value": "10Mi"}]}
+            | {"parameters": [{"name": "M", "value": "20Mi"}]}
             | {"objects": [yaml.safe_load(app("requests: {memory: '${M}'}"))]}
         )
     },
@@ -110,7 +112,7 @@ def test_the_status_is_that_of_what_remains(repository):
     ran = repository(files, "--fix", "-o", "json")
     assert (ran.status, Path("app.yaml").read_text()) == (1, FIXED)
     assert [pod["outcome"] for pod in json.loads(ran.out)["pods"]] == ["admitted", "rejected"]
-    assert "Left 1 object: Deployment default/big" in words(ran)
+    assert "Left 1 object for you to decide: Deployment default/big" in words(ran)
 
 
 def test_the_mode_and_a_link_stay(repository):

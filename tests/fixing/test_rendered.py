@@ -11,7 +11,7 @@ pytestmark = pytest.mark.renderers
 
 BASE = {"base/kustomization.yaml": "resources: [app.yaml]", "base/app.yaml": app()}
 AMOUNT = "/spec/template/spec/containers/0/resources/requests/memory"
-PATCH = app("requests: {memory: 20Mi}")
+PATCH = app("requests: {memory: 30Mi}")
 RENAMING = f"""\
 patches:
 - target: {{name: web}}
@@ -19,7 +19,7 @@ patches:
     - {{op: replace, path: /metadata/name, value: shop}}
     - op: replace
       path: {AMOUNT}
-      value: 20Mi
+      value: 30Mi
 """
 
 
@@ -41,7 +41,7 @@ def changed(repository, files, *arguments):
 
 def test_a_shared_line_gets_the_amount_that_suits_all(repository):
     ran, files = changed(repository, BASE | overlay("dev", minimum("32Mi")) | overlay("prod", minimum("64Mi")))
-    assert (ran.status, files) == (0, {"base/app.yaml": app().replace("10Mi", "64Mi")})
+    assert (ran.status, files) == (0, {"base/app.yaml": app().replace("20Mi", "64Mi")})
     assert "Fixed 2 objects in 1 file" in ran.out
 
 
@@ -55,7 +55,7 @@ def indented(text):
         ("patches: [{path: patch.yaml}]", PATCH),
         (
             "patches: [{path: patch.yaml, target: {kind: Deployment}}]",
-            f'[{{"op": "replace", "path": "{AMOUNT}", "value": "20Mi"}}]',
+            f'[{{"op": "replace", "path": "{AMOUNT}", "value": "30Mi"}}]',
         ),
         (f"patches:\n- patch: |-\n{indented(PATCH)}", ""),
         (
@@ -69,7 +69,7 @@ def test_the_patch_changes_and_not_the_base(repository, patches, file):
     given = BASE | overlay("prod", minimum(), patches) | ({"prod/patch.yaml": file} if file else {})
     ran, files = changed(repository, given)
     name = "prod/patch.yaml" if file else "prod/kustomization.yaml"
-    assert (ran.status, files) == (0, {name: given[name].replace("20Mi", "64Mi")})
+    assert (ran.status, files) == (0, {name: given[name].replace("30Mi", "64Mi")})
 
 
 def test_a_missing_limit_goes_beside_its_request(repository):
@@ -81,8 +81,8 @@ def test_a_missing_limit_goes_beside_its_request(repository):
 @pytest.mark.parametrize(
     ("other", "reason"),
     [
-        (minimum("1Mi", more=", default: {memory: 32Mi}"), "Deployment dev/web (dev) would be rejected"),
-        ("kind: [", "cannot be rendered"),
+        (minimum("1Mi", more=", default: {memory: 32Mi}"), "Deployment dev/web (dev) would change too"),
+        ("kind: [", "dev may use the same line, and is not rendered"),
     ],
 )
 def test_another_unit_must_not_get_worse(repository, other, reason):
@@ -94,19 +94,19 @@ def test_a_raise_for_one_unit_must_not_be_a_cut_for_another(repository):
     base = BASE | {"base/app.yaml": app("requests: {memory: 2Gi}")}
     limited = overlay("prod", minimum(more=", default: {memory: 1Gi}"))
     ran, files = changed(repository, base | limited | overlay("dev", minimum()))
-    assert ("dev/web (dev) would be limited: limits.memory 2Gi" in words(ran), files) == (True, {})
+    assert ("dev/web (dev) would change too" in words(ran), files) == (True, {})
 
 
 def test_the_hook_looks_at_units_that_did_not_change(repository):
     given = BASE | overlay("dev", minimum("1Mi", more=", default: {memory: 32Mi}")) | overlay("prod", minimum())
     ran, files = changed(repository, given, "--changed", "prod/limits.yaml")
-    assert ("would be rejected" in words(ran), files) == (True, {})
+    assert ("dev/web (dev) would change too" in words(ran), files) == (True, {})
 
 
 def test_a_unit_that_cannot_be_rendered_keeps_its_files(repository):
     remote = {"dev/kustomization.yaml": "resources: [../base, 'https://example.com/more.yaml']"}
     ran, files = changed(repository, BASE | remote | overlay("prod", minimum()))
-    assert ("dev uses the same file, and cannot be rendered" in words(ran), files) == (True, {})
+    assert ("dev may use the same line, and is not rendered" in words(ran), files) == (True, {})
 
 
 def test_a_base_outside_of_the_input_stays(repository):
@@ -121,7 +121,7 @@ def test_a_base_behind_a_link(repository):
     assert (ran.status, list(files)) == (0, ["shared/app.yaml"])
 
 
-VALUES = "# sizes\nresources:\n  requests:\n    memory: 10Mi\n"
+VALUES = "# sizes\nresources:\n  requests:\n    memory: 20Mi\n"
 WEB = {
     "web/Chart.yaml": CHART,
     "web/values.yaml": VALUES,
@@ -132,7 +132,7 @@ WEB = {
 
 def test_the_values_that_win_change(repository):
     ran, files = changed(repository, WEB)
-    assert (ran.status, files) == (0, {"web/values.yaml": VALUES.replace("10Mi", "64Mi")})
+    assert (ran.status, files) == (0, {"web/values.yaml": VALUES.replace("20Mi", "64Mi")})
     unit = {"podlaw.yaml": "units: [{paths: [web], values: [prod.yaml]}]", "prod.yaml": VALUES}
     ran, files = changed(repository, WEB | unit)
     assert (ran.status, list(files)) == (0, ["prod.yaml"])
@@ -144,7 +144,7 @@ def test_a_missing_limit_is_added_to_the_values(repository):
     )
     assert (ran.status, files) == (
         0,
-        {"web/values.yaml": VALUES.replace("  req", "  limits:\n    memory: 10Mi\n  req")},
+        {"web/values.yaml": VALUES.replace("  req", "  limits:\n    memory: 20Mi\n  req")},
     )
 
 
@@ -154,6 +154,77 @@ def test_a_random_name_is_no_change(repository):
     assert (ran.status, list(files)) == (0, ["web/values.yaml"])
 
 
-def test_a_template_stays(repository):
-    ran, files = changed(repository, WEB | {"web/templates/app.yaml": app()})
-    assert ("the amount is in a template" in words(ran), files) == (True, {})
+def test_a_literal_in_a_template(repository):
+    """Only one of the two lines with this amount sets the request."""
+    template = "{{- /*\nmemory: 20Mi\n*/}}\n" + app()
+    ran, files = changed(repository, WEB | {"web/templates/app.yaml": template})
+    assert (ran.status, files) == (0, {"web/templates/app.yaml": template.replace("20Mi  #", "64Mi  #")})
+
+
+HELPER = '{{- define "sizes" }}requests: {memory: {{ index . "main" }}}{{ end }}'
+
+
+@pytest.mark.parametrize(
+    ("resources", "values", "fixed"),
+    [
+        ('{{ include "sizes" .Values.sizes }}', "cache: 20Mi\nsizes: {main: 20Mi}\n", "main: 64Mi"),
+        ("requests: {memory: {{ .Values.megabytes }}Mi}", "count: 20\nmegabytes: 20\n", "megabytes: 64"),
+        ("{{- tpl .Values.text . | nindent 10 }}", "text: |\n  requests:\n    memory: 20Mi\n", "memory: 64Mi"),
+    ],
+    ids=["helper", "suffix", "text"],
+)
+def test_a_value_is_found_however_the_template_reaches_it(repository, resources, values, fixed):
+    given = {"web/templates/app.yaml": app(resources), "web/values.yaml": values, "web/templates/_sizes.tpl": HELPER}
+    ran, files = changed(repository, WEB | given)
+    assert (ran.status, files) == (0, {"web/values.yaml": values.replace(fixed.replace("64", "20"), fixed)})
+
+
+SMALL = "resources: {limits: {memory: 32Mi}}\n"
+CACHE = "apiVersion: a.io/v1\nkind: Cache\nmetadata: {name: c}\nspec: {resources: {{ toJson .Values.resources }}}"
+RELEASE = """\
+apiVersion: helm.toolkit.fluxcd.io/v2
+kind: HelmRelease
+metadata: {name: r, namespace: x}
+spec: {chart: {spec: {chart: ./web}}}
+"""
+OTHER_USERS = {
+    "(web with web/envs/dev.yaml) would change too": {
+        "web/envs/dev.yaml": "resources: {limits: {memory: 32Mi}}\nlax: true\n",
+        "web/templates/limits.yaml": f"{{{{ if not .Values.lax }}}}\n{minimum()}{{{{ end }}}}",
+    },
+    "web with values-dev.yaml may use the same line, and is not rendered": {
+        "values-dev.yaml": f"{SMALL}broken: true\n",
+        "web/templates/check.yaml": '{{ if .Values.broken }}{{ fail "no" }}{{ end }}',
+    },
+    "Cache default/c (web) would change too": {"web/templates/cache.yaml": CACHE},
+    "HelmRelease x/r may use the same line, and is not checked": {"release.yaml": RELEASE},
+}
+
+
+@pytest.mark.parametrize(("reason", "more"), OTHER_USERS.items(), ids=["values", "broken", "unknown kind", "Flux"])
+def test_a_line_that_others_use_stays(repository, reason, more):
+    ran, files = changed(repository, WEB | more)
+    assert files == {}
+    assert reason in words(ran)
+
+
+def test_other_values_that_need_the_same_or_set_their_own_block_nothing(repository):
+    more = {"web/values-dev.yaml": "replicas: 1\n", "web/values-prod.yaml": VALUES.replace("20Mi", "1Gi")}
+    _, files = changed(repository, WEB | more)
+    assert list(files) == ["web/values.yaml"]
+
+
+def test_a_decision_names_the_file_of_its_unit(repository):
+    ran, files = changed(repository, BASE | overlay("dev", minimum("1Mi")) | overlay("prod", minimum("1Gi")))
+    assert files == {}
+    assert "Either set requests.memory: 1Gi in a patch in prod/kustomization.yaml" in words(ran)
+    assert "or lower min.memory in LimitRange bounds to 20Mi (prod/limits.yaml:5)" in words(ran)
+
+
+@pytest.mark.parametrize(("origin", "written"), [("https://example.com", []), ("", ["shop/charts/web/values.yaml"])])
+def test_a_copy_of_a_chart_stays(repository, origin, written):
+    parent = CHART.replace("web", "shop") + f"dependencies: [{{name: web, version: 0.1.0, repository: '{origin}'}}]\n"
+    given = {f"shop/charts/{name}": text for name, text in WEB.items()} | {"shop/Chart.yaml": parent}
+    ran, files = changed(repository, given)
+    assert list(files) == written
+    assert ("in shop/values.yaml, under `web`" in words(ran)) == bool(origin)

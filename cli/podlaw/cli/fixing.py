@@ -7,12 +7,15 @@ from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
+from podlaw.analysis.fixes.preferences import FixRules
 from podlaw.answers.answer import Ask
 from podlaw.answers.pipeline import answers
 from podlaw.cli.evaluation import checked, client_for, status_of
 from podlaw.cli.output.fix_text import diff_text, plan_lines
 from podlaw.cli.output.style import Style
 from podlaw.cli.project import settings_for
+from podlaw.cli.rules_folder import rules_folder
+from podlaw.engine import Policy
 from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.plans import Plan, Planner
 from podlaw.fixing.review import Run
@@ -56,17 +59,34 @@ def _plan(options: argparse.Namespace, settings: Settings) -> tuple[Plan, Writab
             raise SettingsError(f"--fix and --diff work on files: save {what} to a file, and name that with -f")
     if not settings.render:
         raise SettingsError("--fix and --diff render the input to check each change: leave out --no-render")
-    files = WritableFiles(options.filename, settings)
+    files = WritableFiles(options.filename, settings, will_save=not options.diff)
     with client_for(options) as client, tempfile.TemporaryDirectory(prefix="podlaw-") as folder:
         run = partial(_run, options, _remembering(client.ask))
-        whole = partial(run, replace(settings, changed=())) if settings.changed else None
-        return Planner(files, Path(folder), partial(run, settings), whole).plan(), files
+        rules = FixRules(Policy.load(rules_folder(options.rules)))
+        selected, whole = partial(run, settings), partial(run, replace(settings, changed=()))
+        return Planner(files, Path(folder), rules, selected, whole).plan(), files
 
 
 def _run(options: argparse.Namespace, ask: Ask, settings: Settings, draft: Draft) -> Run:
     documents = read(options.filename, options.namespace, replace(settings, draft=draft))
-    wanted = pb.EvaluateRequest(advice=True, kubernetes=documents.kubernetes)
-    return Run(documents, answers(documents, wanted, ask))
+    wanted = pb.EvaluateRequest(advice=True, advice_verdicts=True, kubernetes=documents.kubernetes)
+    return Run(documents, answers(documents, wanted, ask), partial(answers, documents, wanted, _admitting(ask)))
+
+
+def _admitting(ask: Ask) -> Ask:
+    """Return a function whose answers lack the rejections that have a fix."""
+
+    def admitted(request: pb.EvaluateRequest) -> pb.EvaluateResponse:
+        response = ask(request)
+        verdict = response.verdict
+        if verdict.values and any(finding.changes for finding in verdict.findings):
+            warnings = [finding for finding in verdict.findings if finding.severity != pb.SEVERITY_REFUSED]
+            verdict.ClearField("findings")
+            verdict.findings.extend(warnings)
+            verdict.allowed = True
+        return response
+
+    return admitted
 
 
 def _remembering(ask: Ask) -> Ask:

@@ -16,15 +16,18 @@ from podlaw.repositories.discovery import MARKERS
 from podlaw.repositories.files import Files, real
 from podlaw.repositories.settings import Settings
 
-_GENERATED: Final = re.compile(r"\A(?:(?:---|#.*+|[ \t]*+)\r?\n){0,10}?#.*(?:DO NOT EDIT|@generated)", re.IGNORECASE)
 _SIGNED: Final = re.compile(r'^(?:sops|[ \t]*"sops"):', re.MULTILINE)
 
 
 class WritableFiles:
     """The files of the input, as they were when they were first looked at."""
 
-    def __init__(self, names: Sequence[str], settings: Settings) -> None:
-        """Take the names of the input; a named kustomization or ``Chart.yaml`` stands for its folder."""
+    def __init__(self, names: Sequence[str], settings: Settings, *, will_save: bool = True) -> None:
+        """Take the names of the input; a named kustomization or ``Chart.yaml`` stands for its folder.
+
+        Unless they will be saved, files need not be writable: a diff can be applied in another checkout.
+        """
+        self._will_save = will_save
         self._named = {path.parent if path.name in MARKERS else path for path in map(real, names)}
         self._settings = settings
         self._originals: dict[Path, bytes] = {}
@@ -37,6 +40,10 @@ class WritableFiles:
             self._originals[file] = Files.data(file)
         return self._originals[file]
 
+    def top(self, file: Path) -> Path:
+        """Return the outermost named folder around a file, else its own folder."""
+        return next((folder for folder in reversed(file.parents) if folder in self._named), file.parent)
+
     def _obstacle(self, file: Path) -> str:
         """Return why a file, given by its real path, must stay as it is; "" if it may be changed."""
         status, text = file.stat(), text_of(self.original(file), FILE)
@@ -45,12 +52,14 @@ class WritableFiles:
         obstacles = {
             "is outside of the input: name it with -f, together with all that uses it": depth is None,
             "is excluded in podlaw.yaml": any(map(self._settings.excludes, paths[: depth or 0])),
-            "is read-only": not status.st_mode & stat.S_IWUSR or not os.access(file, os.W_OK),
-            "is in a read-only folder": not os.access(file.parent, os.W_OK),
-            "has hard links, which would keep the old content": status.st_nlink > 1,
-            "is generated: change its source": _GENERATED.match(text),
             "is signed by SOPS: change it with that program": _SIGNED.search(text),
         }
+        if self._will_save:
+            obstacles |= {
+                "is read-only": not status.st_mode & stat.S_IWUSR or not os.access(file, os.W_OK),
+                "is in a read-only folder": not os.access(file.parent, os.W_OK),
+                "has hard links, which would keep the old content": status.st_nlink > 1,
+            }
         return next((f"{self.label(file)} {reason}" for reason, applies in obstacles.items() if applies), "")
 
     def save(self, contents: Mapping[Path, bytes]) -> None:

@@ -1,36 +1,68 @@
 """Finds the fixes that are safe together. Each is tried in a draft of the files, which is rendered and evaluated."""
 
 from collections import defaultdict
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from fractions import Fraction
+from functools import cache, partial
+from itertools import islice
 from pathlib import Path
+from typing import NamedTuple
 
+from podlaw.analysis.fixes.preferences import FixRules
 from podlaw.answers.advice import size_of
-from podlaw.answers.answer import Answer
+from podlaw.answers.answer import AFTER_ERROR, Answer
+from podlaw.fixing.conditions import Conditions, Objection, moved_amounts
 from podlaw.fixing.files import WritableFiles
-from podlaw.fixing.proposals import NoProposal, Proposal, changes_of, proposal_for, with_proposals
+from podlaw.fixing.origins import copy_around
+from podlaw.fixing.proposals import FieldChange, NoProposal, Proposal, changes_of, proposal_for, with_proposals
 from podlaw.fixing.review import Key, Run, harms
+from podlaw.fixing.users import Difference, changed_user, differences, follows_from, side_effects, unchecked_users
+from podlaw.manifests.json_path import at, steps_of
 from podlaw.manifests.rewriting import RewriteError
 from podlaw.manifests.subjects import Written
+from podlaw.repositories.charts import CHART
 from podlaw.repositories.drafts import Draft
+from podlaw.v1 import policy_pb2 as pb
 
 Evaluate = Callable[[Draft], Run]
 
 
+class Left(NamedTuple):
+    """A rejected object that stays as it is, and why.
+
+    ``home`` is where its change belongs, if not at the line of the amount. ``other_ways`` together would do instead.
+    """
+
+    answer: Answer
+    reason: str
+    home: str = ""
+    other_ways: Sequence[pb.AlternativeStep] = ()
+
+
+class Changed(NamedTuple):
+    """The answers about an object before and after the fixes, and what else its amounts move, by their paths."""
+
+    old: Answer
+    new: Answer
+    effects: list[tuple[str, str]]
+
+
 @dataclass(slots=True)
 class Plan:
-    """The new contents of files, the answers before and after them, and why each rejected object is left."""
+    """The new contents of files, the answers before and after them, and the objects that change or are left."""
 
     before: Run
     after: Run
     draft: Draft
-    left: list[tuple[Answer, str]] = field(default_factory=list)
+    left: list[Left] = field(default_factory=list)
+    changed: list[Changed] = field(default_factory=list)
 
     @property
     def fixed(self) -> list[Answer]:
-        """The former answers about the objects whose amounts need no change any more."""
-        return [answer for key, answer in self.before.answers.items() if _is_fixed(key, self.before, self.after)]
+        """The former answers about the objects that are no longer rejected."""
+        return [change.old for change in self.changed if not change.new.refused]
 
 
 def _is_fixed(key: Key, before: Run, after: Run) -> bool:
@@ -41,48 +73,125 @@ def _is_fixed(key: Key, before: Run, after: Run) -> bool:
 class Planner:
     """Makes a plan; no file is written."""
 
-    def __init__(self, files: WritableFiles, folder: Path, selected: Evaluate, whole: Evaluate | None = None) -> None:
-        """Take a temporary folder, what evaluates the objects to fix, and what evaluates all, if there are more."""
-        self._files = files
-        self._selected = selected
-        self._evaluate = whole or selected
+    def __init__(
+        self, files: WritableFiles, folder: Path, rules: FixRules, selected: Evaluate, whole: Evaluate
+    ) -> None:
+        """Take a temporary folder, what evaluates the objects to fix, and what evaluates all."""
+        self._files, self._rules = files, rules
+        self._selected, self._whole = selected, whole
         self._draft = Draft(folder)
-        self._failures: dict[Proposal, str] = {}
+        self._failures: dict[Proposal, Objection] = {}
+        self._edited: dict[Key, frozenset[Path]] = {}
+        self._untouched, self._random = cache(self._without_changes), cache(self._random_fields)
+        self._conditions, self._probe = cache(self._new_conditions), cache(self._has_effect)
 
     def plan(self) -> Plan:
         """Try fixes until no further one is safe, so that a plan for its result would be empty."""
         current = self._selected(self._draft)
         plan = Plan(current, current, self._draft)
         if current.documents.errors:
-            reason = "part of the input cannot be read, and may contain limits"
-            plan.left = [(answer, reason) for answer in current.answers.values() if answer.refused]
+            plan.left = [Left(answer, AFTER_ERROR) for answer in current.answers.values() if answer.refused]
             return plan
-        is_whole = self._evaluate == self._selected
-        state = self._evaluate(self._draft) if not is_whole and self._proposals(plan) else current
         while untried := self._proposals(plan):
-            tried = self._try(self._writable(_compatible(untried)), untried, state)
-            if tried is not state:
-                state, plan.draft = tried, self._draft
-                plan.after = state if is_whole else self._selected(self._draft)
+            draft = self._draft = replace(self._draft, watched=self._draft.watched | _files_of(untried))
+            group = self._writable(_compatible(untried))
+            answers = {proposal: plan.after.answers[keys[0]] for proposal, keys in untried.items()}
+            decided = [one for one in group if all(self._objection(plan.after.answers[key]) for key in untried[one])]
+            self._find_homes(decided, answers)
+            self._try([proposal for proposal in group if proposal not in decided], untried, plan.after)
+            if self._draft is not draft:
+                plan.draft = replace(self._draft, watched=frozenset())
+                plan.after = self._selected(plan.draft)
                 self._failures.clear()
+        if plan.draft.files:
+            plan.changed = self._changed(self._untouched(frozenset()), self._whole(plan.draft))
         return plan
+
+    def _without_changes(self, watched: frozenset[Path]) -> Run:
+        return self._whole(replace(self._draft, files={}, watched=watched))
+
+    def _random_fields(self, watched: frozenset[Path]) -> set[Difference]:
+        """Render the files again as they are: a chart can make random passwords, names and annotations."""
+        draft = replace(self._draft, files={}, watched=watched)
+        units = {job.file for job in draft.jobs.values() if any(map(job.reads, watched))}
+        kept = {key: result for key, result in draft.renderings.items() if key[0][0] not in units}
+        return differences(self._untouched(watched), self._whole(replace(draft, renderings=kept)))
+
+    def _new_conditions(self) -> Conditions:
+        return Conditions(self._rules, self._files, self._untouched(frozenset()).documents)
+
+    def _changed(self, before: Run, after: Run) -> list[Changed]:
+        pairs = ((old, after.answers.get(key, old)) for key, old in before.answers.items() if changes_of(old))
+        return [
+            Changed(old, new, self._conditions().judge(old, new.verdict).effects)
+            for old, new in pairs
+            if _is_rewritten(old, new)
+        ]
 
     def _proposals(self, plan: Plan) -> dict[Proposal, list[Key]]:
         """Return the proposals that have not failed yet, with their objects; note the other objects as left."""
         proposals: dict[Proposal, list[Key]] = defaultdict(list)
         plan.left = []
         for key, answer in plan.after.answers.items():
-            if answer.refused:
-                try:
-                    proposal = proposal_for(answer, self._draft, self._files)
-                except NoProposal as reason:
-                    plan.left.append((answer, str(reason)))
-                    continue
-                if proposal in self._failures:
-                    plan.left.append((answer, self._failures[proposal]))
-                else:
-                    proposals[proposal].append(key)
+            if not answer.refused:
+                continue
+            if not changes_of(answer):
+                plan.left.append(Left(answer, "podlaw knows no change of its requests and limits that helps"))
+                continue
+            outcome = self._proposal(key, answer)
+            if isinstance(outcome, Objection):
+                judgement = self._conditions().judge(answer, answer.after_changes)
+                reason = "; ".join(filter(None, (judgement.objection, outcome.reason)))
+                plan.left.append(Left(answer, reason, self._home(answer, outcome, key), judgement.other_ways))
+            else:
+                proposals[outcome].append(key)
         return proposals
+
+    def _objection(self, answer: Answer) -> str:
+        return self._conditions().judge(answer, answer.after_changes).objection
+
+    def _proposal(self, key: Key, answer: Answer) -> Proposal | Objection:
+        """Return the changes for an object, unless they have failed or their files must stay as they are."""
+        try:
+            proposal = proposal_for(answer, self._draft, self._files, partial(self._probed, key))
+        except NoProposal as reason:
+            return Objection(str(reason))
+        edited = self._edited[key] = _files_of([proposal])
+        users = unchecked_users(answer, edited, self._untouched(frozenset()), self._draft.jobs.values())
+        obstacles = map(Objection, filter(None, map(self._files.obstacle, sorted(edited))))
+        objection = self._conditions().judge_place(edited, users) or next(obstacles, None)
+        return objection or self._failures.get(proposal) or proposal
+
+    def _probed(self, key: Key, guess: FieldChange, change: pb.Change) -> bool:
+        return self._probe(key, guess, change.path)
+
+    def _has_effect(self, key: Key, guess: FieldChange, path: str) -> bool:
+        try:
+            files = with_proposals(self._draft.files, [frozenset([guess])], self._files)
+        except RewriteError:
+            return False
+        answer = self._selected(replace(self._draft, files=files, watched=frozenset())).answers.get(key)
+        return answer is not None and str(at(answer.subject.value, steps_of(path), "")) == guess.after
+
+    def _home(self, answer: Answer, objection: Objection, key: Key) -> str:
+        """Name the file in which a change belongs; "" for the line of the amount."""
+        edited = sorted(self._edited.get(key, ()))
+        if objection.home == "source":
+            return f"the source of {self._files.label(edited[0])}"
+        if objection.home == "parent":
+            return next((copy.home for file in edited if (copy := copy_around(file, self._files))), "")
+        return self._own_file(answer.unit, edited) if objection.home == "unit" else ""
+
+    def _own_file(self, unit: str, edited: Iterable[Path]) -> str:
+        """Name a place for an amount that only one unit gets; "" for plain files."""
+        for job in self._draft.jobs.values():
+            if job.unit == unit and job.file.name != CHART:
+                return f"a patch in {self._files.label(job.file)}"
+            if job.unit == unit and job.values and Path(job.values[-1]).resolve() not in edited:
+                return job.values[-1]
+            if job.unit == unit:
+                return "a value or values file that nothing else uses"
+        return ""
 
     def _writable(self, group: Sequence[Proposal]) -> list[Proposal]:
         """Return the proposals that can be written; finding the others needs no evaluation."""
@@ -91,30 +200,76 @@ class Planner:
         except RewriteError as error:
             if len(group) > 1:
                 return [*self._writable(group[: len(group) // 2]), *self._writable(group[len(group) // 2 :])]
-            self._failures[group[0]] = str(error)
+            self._failures[group[0]] = Objection(str(error))
             return []
         return list(group)
 
-    def _try(self, group: Sequence[Proposal], objects: Mapping[Proposal, list[Key]], state: Run) -> Run:
-        """Add a group of proposals to the draft, or those of them that do no harm; return the answers after that."""
+    def _find_homes(self, group: Sequence[Proposal], answers: Mapping[Proposal, Answer]) -> None:
+        """Note that proposals are left because of their amounts. One rendering shows which of them share a line."""
+        self._failures.update(dict.fromkeys(group, Objection("")))
+        jobs = self._draft.jobs.values()
+        if rendered := [one for one in group if any(job.reads(file) for job in jobs for file in _files_of([one]))]:
+            with suppress(RewriteError):
+                draft = replace(self._draft, files=with_proposals(self._draft.files, rendered, self._files))
+                self._failures.update(self._shared(rendered, answers, self._whole(draft)))
+
+    def _shared(
+        self, group: Sequence[Proposal], answers: Mapping[Proposal, Answer], after: Run
+    ) -> dict[Proposal, Objection]:
+        """Return the proposals that are known to reach others. Any side effect of a single proposal is its own."""
+        before, objections = self._untouched(self._draft.watched), {}
+        effects = side_effects(before, after, partial(self._random, self._draft.watched))
+        for proposal in group:
+            own = (effect for effect in effects if len(group) == 1 or follows_from(effect, proposal, before, after))
+            users = [changed_user(effect, before, after) for effect in islice(own, 1)]
+            users += unchecked_users(answers[proposal], _files_of([proposal]), before, self._draft.jobs.values())
+            if users and (objection := self._conditions().judge_place((), users)):
+                objections[proposal] = objection
+        return objections
+
+    def _try(self, group: Sequence[Proposal], objects: Mapping[Proposal, list[Key]], state: Run) -> None:
+        """Add a group of proposals to the draft, or those of them that do no harm."""
         if not group:
-            return state
+            return
         try:
             draft = replace(self._draft, files=with_proposals(self._draft.files, group, self._files))
-            after = self._evaluate(draft)
-            failure = next((f"after the change, {harm}" for harm in harms(state, after)), "")
+            after = self._whole(draft)
+            if shared := self._shared(group, {one: state.answers[objects[one][0]] for one in group}, after):
+                self._failures.update(shared)
+                self._try([proposal for proposal in group if proposal not in shared], objects, state)
+                return
+            failure = self._harm(after, is_single=len(group) == 1)
             if not all(any(_is_fixed(key, state, after) for key in objects[proposal]) for proposal in group):
-                failure = failure or "the change of the file does not have the effect that the object needs"
+                failure = failure or Objection("the change of the file does not have the effect that the object needs")
         except RewriteError as error:
-            failure = str(error)
-        if not failure:
+            failure = Objection(str(error))
+        if failure is None:
             self._draft = draft
-            return after
-        if len(group) == 1:
+        elif len(group) == 1:
             self._failures[group[0]] = failure
-            return state
-        middle = len(group) // 2
-        return self._try(group[middle:], objects, self._try(group[:middle], objects, state))
+        else:
+            self._try(group[: len(group) // 2], objects, state)
+            self._try(group[len(group) // 2 :], objects, state)
+
+    def _harm(self, after: Run, *, is_single: bool) -> Objection | None:
+        """Compare a draft with the files as they are, so that several small changes cannot add up to a large one."""
+        before = self._untouched(self._draft.watched)
+        if not is_single and side_effects(before, after, partial(self._random, self._draft.watched)):
+            return Objection("one of the changes reaches another object")
+        for key, old in before.answers.items():
+            new = after.answers.get(key, old)
+            if _is_rewritten(old, new) and (objection := self._conditions().judge(old, new.verdict).objection):
+                return Objection(f"for {old.label}, {objection}", "unit")
+        return next((Objection(f"after the change, {harm}") for harm in harms(before, after)), None)
+
+
+def _is_rewritten(old: Answer, new: Answer) -> bool:
+    paths = (steps_of(amount.path) for amount in moved_amounts(old, new.verdict))
+    return any(at(old.subject.value, steps) != at(new.subject.value, steps) for steps in paths)
+
+
+def _files_of(proposals: Iterable[Proposal]) -> frozenset[Path]:
+    return frozenset(change.written.file for proposal in proposals for change in proposal)
 
 
 def _compatible(proposals: Mapping[Proposal, list[Key]]) -> list[Proposal]:

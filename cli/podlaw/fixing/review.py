@@ -1,15 +1,15 @@
 """Compares the answers before and after a change of files."""
 
-from collections import Counter
-from collections.abc import Iterable, Iterator
-from typing import Any, Final
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterable, Iterator
+from functools import cached_property
 
 from podlaw.answers.advice import size_of
-from podlaw.answers.answer import Answer, Outcome, with_changes
+from podlaw.answers.answer import Answer
 from podlaw.answers.places import quota_of
 from podlaw.fixing.proposals import changes_of
 from podlaw.manifests.documents import Documents
-from podlaw.manifests.subjects import CLAIM, POD
+from podlaw.manifests.subjects import CLAIM, POD, Subject
 from podlaw.repositories.assembly import PLAIN
 from podlaw.v1 import policy_pb2 as pb
 
@@ -19,23 +19,59 @@ Key = tuple[str, str, str, int]
 A rendered Pod or claim has its kind as its title, because a chart can give it a random name.
 """
 
-_LIMITS: Final = "limits"
-
 
 class Run:
     """The documents of an input, and the answers by the keys of their objects."""
 
-    def __init__(self, documents: Documents, answers: Iterable[Answer]) -> None:
-        """Take the answers in the order of the documents."""
+    def __init__(
+        self, documents: Documents, answers: Iterable[Answer], as_if_admitted: Callable[[], Iterable[Answer]] = tuple
+    ) -> None:
+        """Take the answers in the order of the documents, and what gives those without the rejections to fix."""
         self.documents = documents
-        self.answers: dict[Key, Answer] = {}
+        self.answers = _keyed(answers)
+        self._as_if_admitted = as_if_admitted
+
+    @cached_property
+    def as_if_admitted(self) -> dict[Key, Answer]:
+        """The answers with the warnings about quotas and nodes that a rejection hides."""
+        return _keyed(self._as_if_admitted())
+
+    @cached_property
+    def objects(self) -> dict[Key, Subject]:
+        """The objects of all kinds; their keys have kinds instead of titles."""
+        objects = {}
         seen: Counter[tuple[str, str, str]] = Counter()
-        for answer in answers:
-            subject = answer.subject
-            is_rendered = subject.kind in (POD, CLAIM) and subject.source is not None and subject.source.origin
-            name = answer.unit or PLAIN, subject.kind if is_rendered else answer.title, subject.file
-            self.answers[*name, seen[name]] = answer
-            seen[name] += 1
+        for part in self.documents.parts:
+            for subject in part.state.objects:
+                name = part.unit or PLAIN, subject.kind, subject.file
+                objects[*name, seen[name]] = subject
+                seen[name] += 1
+        return objects
+
+    def created_by(self, key: Key) -> list[Key]:
+        """Return the keys of the answers about the Pods and claims of an object."""
+        owner = self.objects[key]
+        in_file = self._by_source[key[0], id(owner.source)]
+        return [key for key in in_file if self.answers[key].subject.path[: len(owner.path)] == owner.path]
+
+    @cached_property
+    def _by_source(self) -> dict[tuple[str, int], list[Key]]:
+        keys = defaultdict(list)
+        for key, answer in self.answers.items():
+            keys[key[0], id(answer.subject.source)].append(key)
+        return keys
+
+
+def _keyed(answers: Iterable[Answer]) -> dict[Key, Answer]:
+    keyed = {}
+    seen: Counter[tuple[str, str, str]] = Counter()
+    for answer in answers:
+        subject = answer.subject
+        is_rendered = subject.kind in (POD, CLAIM) and subject.source is not None and subject.source.origin
+        name = answer.unit or PLAIN, subject.kind if is_rendered else answer.title, subject.file
+        keyed[*name, seen[name]] = answer
+        seen[name] += 1
+    return keyed
 
 
 def harms(before: Run, after: Run) -> Iterator[str]:
@@ -52,63 +88,40 @@ def harms(before: Run, after: Run) -> Iterator[str]:
             yield f"{old.label} would be gone"
     for key, new in after.answers.items():
         old = before.answers.get(key) or Answer(new.subject, [], pb.Verdict(allowed=True))
-        yield from (f"{new.label} {harm}" for harm in _object_harms(old, new))
+        yield from (f"{new.label} {harm}" for harm in _object_harms(old, new, before, key))
 
 
-def _object_harms(old: Answer, new: Answer) -> Iterator[str]:
-    is_as_advised = bool(changes_of(old)) and _texts(
-        with_changes(old.subject, old.findings).value.get("spec")
-    ) == _texts(new.subject.value.get("spec"))
-    for finding in new.findings:
-        is_rejection = finding.severity == pb.SEVERITY_REFUSED
-        if (is_rejection or quota_of(new, finding) or not is_as_advised) and _is_worse(finding, old, new):
-            yield f"would {'be rejected' if is_rejection else 'get a warning'}: {finding.summary}"
+def _object_harms(old: Answer, new: Answer, before: Run, key: Key) -> Iterator[str]:
+    yield from (f"would be rejected: {finding.summary}" for finding in new.refusals if _is_worse(finding, old))
     if new.verdict is None and (old.verdict is not None or old.subject.value != new.subject.value):
         yield "would change, and cannot be checked"
-    if is_as_advised or old.verdict is None or new.verdict is None:
-        return
-    amounts = {value.path: value.value for value in old.verdict.values}
-    if amounts == {value.path: value.value for value in new.verdict.values}:
-        return
-    if old.outcome is Outcome.NOT_CHECKED:
-        yield "would change, and is not checked"
-    yield from _cuts(old.verdict, new.verdict)
-    was, becomes = old.verdict.conclusions.qos_class, new.verdict.conclusions.qos_class
-    if was and becomes and was != becomes:
-        yield f"would be {becomes} instead of {was}"
+    yield from (f"would get a warning: {finding.summary}" for finding in _new_warnings(old, new, before, key))
 
 
-def _cuts(old: pb.Verdict, new: pb.Verdict) -> Iterator[str]:
-    """Yield each amount that falls, be it a default, and each limit that is new."""
-    before, after = ({value.path: value for value in verdict.values} for verdict in (old, new))
-    for path, value in (before | after).items():
-        name = f"{value.list}.{value.resource}"
-        if path not in before:
-            if value.list == _LIMITS:
-                yield f"would be limited: {name} {value.value}"
-        elif path not in after:
-            yield f"would lose its {name}"
-        elif size_of(value.value) < size_of(before[path].value):
-            yield f"would get less: {name} {value.value} instead of {before[path].value}"
+def _new_warnings(old: Answer, new: Answer, before: Run, key: Key) -> list[pb.Finding]:
+    """Return the warnings that a change causes; not those that the object would have anyway, once it is admitted."""
+    if not changes_of(old):
+        return [finding for finding in new.warnings if _is_worse(finding, old)]
+    if old.verdict is not None and not old.verdict.values:  # a misspelt amount hid all but the state of the quotas
+        return [finding for finding in new.warnings if quota_of(new, finding)]
+    added = [finding for finding in new.warnings if not _alike(finding, old)]
+    return [finding for finding in added if not _alike(finding, before.as_if_admitted.get(key, old))]
 
 
-def _is_worse(finding: pb.Finding, old: Answer, new: Answer) -> bool:
-    """Whether a finding is new, or asks for more of a quota, or is further above its bound."""
+def _alike(finding: pb.Finding, answer: Answer) -> list[pb.Explanation]:
+    """Return the explanations of the findings of an answer that have the same name, subject and resource."""
     about = finding.explanation
-    earlier = [
+    return [
         other.explanation
-        for other in old.findings
+        for other in answer.findings
         if (other.name, other.explanation.subject, other.explanation.resource)
         == (finding.name, about.subject, about.resource)
     ]
-    if quota_of(new, finding):
-        return all(size_of(about.at_least) > size_of(other.at_least) for other in earlier)
-    return all(about.at_most and size_of(about.observed) > size_of(other.observed) for other in earlier)
 
 
-def _texts(value: Any) -> Any:
-    """Return a JSON value with its numbers as texts, and without empty fields."""
-    if isinstance(value, dict):
-        entries = {key: _texts(inner) for key, inner in value.items() if inner is not None}
-        return {key: inner for key, inner in entries.items() if inner != {}}
-    return list(map(_texts, value)) if isinstance(value, list) else str(value)
+def _is_worse(finding: pb.Finding, old: Answer) -> bool:
+    """Whether a finding is new, or asks for more of a quota, or is further above its bound."""
+    about = finding.explanation
+    if quota_of(old, finding):
+        return all(size_of(about.at_least) > size_of(other.at_least) for other in _alike(finding, old))
+    return all(about.at_most and size_of(about.observed) > size_of(other.observed) for other in _alike(finding, old))

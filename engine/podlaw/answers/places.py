@@ -31,10 +31,10 @@ def add_places(answers: Iterable[Answer]) -> None:
 def finding_fields(answer: Answer) -> Iterator[Field]:
     """Yield the field of each finding, and those of the steps of its alternative."""
     for finding in answer.findings:
-        yield _subject(answer, finding.root), steps_of(_field(finding)), finding.place
+        yield subject_at(answer, finding.root), steps_of(_field(finding)), finding.place
         for step in finding.alternative_steps:
             if step.path:
-                yield _subject(answer, step.root), steps_of(step.path), step.place
+                yield subject_at(answer, step.root), steps_of(step.path), step.place
 
 
 def quota_of(answer: Answer, finding: pb.Finding) -> Subject | None:
@@ -59,7 +59,7 @@ def origin_fields(answer: Answer) -> Iterator[Field]:
     """Yield the field that each value comes from: its own, or one of a LimitRange."""
     for value in answer.verdict.values if answer.verdict is not None else ():
         source = value.origin.source or value.path
-        yield _subject(answer, source), steps_of(_ROOT.sub("", source, count=1)), value.origin.place
+        yield subject_at(answer, source), steps_of(_ROOT.sub("", source, count=1)), value.origin.place
 
 
 def fill_places(fields: Iterable[Field]) -> None:
@@ -76,7 +76,7 @@ def fill_places(fields: Iterable[Field]) -> None:
             place.CopyFrom(pb.Place(file=file, line=line, column=column))
 
 
-def _subject(answer: Answer, path: str) -> Subject:
+def subject_at(answer: Answer, path: str) -> Subject:
     """Return the object that a path leads to: the subject of the answer, or a LimitRange or ResourceQuota."""
     found = _ROOT.match(path)
     if found and found["range"]:

@@ -7,6 +7,8 @@ NOT_RENDERED: Final = "unit/not-rendered"
 """The name of a notice about a chart or kustomization that could not be rendered."""
 UNUSED_LIMITS: Final = "unit/not-deployed"
 """The name of a notice about a LimitRange or ResourceQuota that nothing deploys."""
+UNUSED_PATCH: Final = "unit/not-included"
+"""The name of a notice about a manifest or Component that no kustomization includes."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -46,6 +46,11 @@ def set_alternative(finding: pb.Finding, texts: Iterable[str]) -> None:
     finding.explanation.more[_ALTERNATIVE] = ", and ".join(texts)
 
 
+def alternative_of(findings: Iterable[pb.Finding]) -> str:
+    """Return what to do instead of risky changes; "" if nothing helps."""
+    return next(filter(None, (finding.explanation.more.get(_ALTERNATIVE) for finding in findings)), "")
+
+
 def is_risky(findings: Iterable[pb.Finding]) -> bool:
     """Whether the changes of an object's findings can harm it."""
     return any(RISK in finding.explanation.more for finding in findings)

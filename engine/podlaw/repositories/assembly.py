@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 
 from podlaw.manifests.documents import Documents, Reader, SharedNamespace
 from podlaw.manifests.json_path import text_at
-from podlaw.manifests.notices import NOT_RENDERED, UNUSED_LIMITS, Notice
+from podlaw.manifests.notices import NOT_RENDERED, UNUSED_LIMITS, UNUSED_PATCH, Notice
 from podlaw.manifests.read_error import ReadError
 from podlaw.manifests.state import EVERYWHERE
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Source, Subject
@@ -20,6 +20,7 @@ from podlaw.repositories.charts import CHART
 from podlaw.repositories.discovery import MARKERS, Discovery, Layout
 from podlaw.repositories.environments import environments
 from podlaw.repositories.files import Files, real
+from podlaw.repositories.further_values import further_values
 from podlaw.repositories.gitops import Content, is_deployer
 from podlaw.repositories.named_limits import named_files, used_limits
 from podlaw.repositories.patches import full_path, patch_files
@@ -27,7 +28,7 @@ from podlaw.repositories.programs import RenderError
 from podlaw.repositories.rendering import Job, Renderer
 from podlaw.repositories.settings import Settings, UnitSettings
 from podlaw.repositories.settings_error import SettingsError
-from podlaw.repositories.shared_limits import Shared, mark_outside_limits
+from podlaw.repositories.shared_limits import Shared, give_outer_limits, mark_outside_limits
 from podlaw.repositories.shared_quotas import share_quotas
 from podlaw.repositories.sources import file_source, sources
 from podlaw.repositories.totals import emptiness, total
@@ -101,6 +102,7 @@ class Assembly:
             deployed.follow()
         for part in loose:
             self._changes.narrow(part, {name for name, sharing in shared if any(unit is part for unit in sharing)})
+        parts += self._with_further_values(parts, units, layout, common)
         if len(parts) == 1:
             rest.unit = ""
         documents = total(parts, shared) if rest.unit else rest
@@ -190,6 +192,30 @@ class Assembly:
         shared = [namespace for namespace in shared if any(unit is p for unit in namespace.units for p in affected)]
         needed = {unit.unit for namespace in shared for unit in namespace.units}
         return [*parts, *(part for part in others if part.unit in needed)], shared
+
+    def _with_further_values(
+        self, parts: Sequence[Documents], units: Sequence[_Unit], layout: Layout, common: Shared
+    ) -> list[Documents]:
+        """Return a unit for each unnamed values file of the charts that a draft watches, under their limits."""
+        draft = self._settings.draft
+        if draft is None or not draft.watched:
+            return []
+        named = {real(name) for unit in units for name in unit.settings.all_values}
+        watching = {key for key, job in draft.jobs.items() if any(map(job.reads, draft.watched))}
+        charts = {
+            job.folder: job for unit in units for job in unit.jobs if (job.unit.name, job.folder / CHART) in watching
+        }
+        added = []
+        for folder, job in charts.items():
+            original = next(part for part in parts if part.unit == job.unit.name)
+            for file in sorted(set(further_values(folder, layout.values, self._discovery)) - named):
+                label = self._files.label(file)
+                settings = replace(job.unit, name=f"{self._files.label(folder)} with {label}", values=(label,))
+                (part,) = self._rendered([_Unit(settings, [Job(folder, settings, ())], [])])
+                common.give(part)
+                give_outer_limits(original, part)
+                added.append(part)
+        return added
 
     def _has_quota(self, parts: Sequence[Documents], unrendered: Sequence[_Unit]) -> bool:
         """Whether a unit has a ResourceQuota, or a kustomization that was not built may have one."""
@@ -314,7 +340,7 @@ class Assembly:
                 advice = "no kustomization deploys it, so it limits nothing: add it to one, or name it with -f"
                 notices = [Notice(limit.title, advice, limit.file, limit.line, name=UNUSED_LIMITS) for limit in limits]
                 if len(limits) < len(content.subjects) + len(content.unchecked):
-                    notices.append(Notice("Manifest", reason, source.label))
+                    notices.append(Notice("Manifest", reason, source.label, name=UNUSED_PATCH))
                 rest.unchecked += notices
                 contents.append(content)
             else:

@@ -3,10 +3,12 @@
 import re
 from collections.abc import Iterator, Sequence
 from pathlib import Path
+from string import ascii_letters
 from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.json_path import Steps, at
-from podlaw.repositories.files import Files
+from podlaw.manifests.subjects import Written
+from podlaw.repositories.files import Files, documents_in
 
 _REFERENCE: Final = re.compile(r"\.Values((?:\.\w+)+)")
 _SAME_KEYS: Final = 3
@@ -33,6 +35,7 @@ class ChartValues:
 
     def __init__(self, files: Files, layers: Sequence[ValuesFile]) -> None:
         """Take its values files; the first one wins."""
+        self._files = files
         self._layers = [(file, prefix, at(files.mapping(file), prefix)) for file, prefix in layers]
 
     def setting(self, template: str | None, rendered: Any, path: Steps, depth: int) -> Setting | None:
@@ -53,6 +56,18 @@ class ChartValues:
             settings = self._equal({steps for steps in paths if steps[-_SAME_KEYS:] == path[-_SAME_KEYS:]}, wanted)
         return settings[0] if len(settings) == 1 else None
 
+    def guesses(self, amount: str, path: Steps) -> Iterator[Written]:
+        """Yield the values that are written like an amount, or like its number; those named like its field first."""
+        number = amount.rstrip(ascii_letters)
+        words = [str(step).lower().removesuffix("s") for step in path[-2:]]
+        found = [
+            Written(file, (0, *steps), inner, suffix=amount.removeprefix(text))
+            for file in dict.fromkeys(file for file, _, _ in self._layers)
+            for steps, inner, text in _texts(self._files.mapping(file))
+            if text in (amount, number)
+        ]
+        yield from sorted(found, key=lambda one: -sum(word in str((one.path, one.inner)).lower() for word in words))
+
     def _equal(self, paths: set[Steps], wanted: Any) -> list[Setting]:
         settings = filter(None, map(self._effective, paths))
         return [setting for setting in settings if wanted in (setting.value, str(setting.value))]
@@ -60,6 +75,17 @@ class ChartValues:
     def _effective(self, path: Steps) -> Setting | None:
         settings = (Setting(file, (*prefix, *path), at(values, path)) for file, prefix, values in self._layers)
         return next((setting for setting in settings if setting.value is not None), None)
+
+
+def _texts(values: Any) -> Iterator[tuple[Steps, Steps, str]]:
+    """Yield each scalar with its path and, if it is in a text that holds YAML, the path in there."""
+    for steps in _paths(values, ()):
+        value = at(values, steps)
+        if isinstance(value, str) and ":" in value and "\n" in value:
+            inside = [document.value for document in documents_in(value.encode(errors="replace"))]
+            yield from ((steps, inner, text) for inner, deeper, text in _texts(inside) if inner[1:] and not deeper)
+        elif not isinstance(value, dict | list):
+            yield steps, (), str(value)
 
 
 def _paths(value: Any, path: Steps) -> Iterator[Steps]:

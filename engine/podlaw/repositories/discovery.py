@@ -18,7 +18,7 @@ from podlaw.repositories.sources import MAX_FILES, SUFFIXES, Listing, file_sourc
 
 MARKERS: Final = (CHART, *KUSTOMIZATIONS)
 """The files that make a folder a chart or a kustomization."""
-_CHART_FOLDERS: Final = ("templates", "charts", "crds", "ci", "tests", "unittests")
+CHART_FOLDERS: Final = ("templates", "charts", "crds", "ci", "tests", "unittests")
 _MAX_GUESSED: Final = 64 * 1024
 """The largest file that is decoded only to compare its keys with the values of charts."""
 _PATCH: Final = re.compile(r"(?<![a-z])patch")
@@ -76,7 +76,7 @@ class Discovery:
                 if path is None or path in used or (file.is_symlink() and real(path) in used):
                     continue
                 if taken and not taken.isdisjoint((path, *path.parents)):
-                    chart = self._chart_around(path.parent)
+                    chart = self.chart_around(path.parent)
                     if chart and chart in taken and path not in taken and _is_further_values(path.relative_to(chart)):
                         layout.values.append(path)
                     continue
@@ -117,7 +117,7 @@ class Discovery:
             layout.links += listing.links if listing else ()
             for source in listing.unread(walked) if listing else ():
                 target, folder = real(source.label), real(Path(source.label).parent)
-                is_rendered = target in used or (self.settings.render and self._chart_around(folder))
+                is_rendered = target in used or (self.settings.render and self.chart_around(folder))
                 if not is_rendered and taken.isdisjoint((target, folder, *folder.parents)):
                     layout.plain.append((name, source))
 
@@ -140,26 +140,26 @@ class Discovery:
             return False
         return folder not in named or bool(_PATCH.search(str(path.relative_to(folder))))
 
-    def _chart_around(self, folder: Path) -> Path | None:
+    def chart_around(self, folder: Path) -> Path | None:
         """Return the nearest chart at or above a folder."""
         if folder not in self._charts:
             is_chart = os.path.isfile(folder / CHART)  # noqa: PTH113 - a folder above may not be accessible
             is_top = folder == folder.parent
-            self._charts[folder] = folder if is_chart else None if is_top else self._chart_around(folder.parent)
+            self._charts[folder] = folder if is_chart else None if is_top else self.chart_around(folder.parent)
         return self._charts[folder]
 
     def _is_template(self, path: Path) -> bool:
-        chart = self._chart_around(path.parent)
+        chart = self.chart_around(path.parent)
         return chart is not None and path.relative_to(chart).parts[0] == "templates"
 
     def _owning_chart(self, path: Path, source: Source, named: set[Path]) -> Path | None:
         """Return the chart that a file is a part of. A manifest that only lies in its folder is not."""
-        chart = self._chart_around(path.parent) if self.settings.render else None
+        chart = self.chart_around(path.parent) if self.settings.render else None
         if chart is None:
             return None
         if path.name != CHART and not self._is_template(path):
             is_manifest = _MANIFEST.search(source.data.replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xff\xfe"))
-            is_inside = source.is_discovered and path.relative_to(chart).parts[0] in _CHART_FOLDERS
+            is_inside = source.is_discovered and path.relative_to(chart).parts[0] in CHART_FOLDERS
             is_part = is_inside or path.name.startswith("values")
             if named.isdisjoint((chart, chart / CHART, *chart.parents)) or (is_manifest and not is_part):
                 return None
@@ -170,5 +170,5 @@ class Discovery:
 
 def _is_further_values(path: Path) -> bool:
     """Whether a path in a chart looks like the values of an environment."""
-    is_default = str(path) == "values.yaml" or path.parts[0] in _CHART_FOLDERS
+    is_default = str(path) == "values.yaml" or path.parts[0] in CHART_FOLDERS
     return "values" in str(path) and path.suffix != ".json" and not is_default

@@ -12,7 +12,7 @@ from pathlib import Path
 from podlaw.manifests.positions import FieldPath
 from podlaw.manifests.subjects import Source, Written
 from podlaw.repositories.discovery import Discovery
-from podlaw.repositories.drafts import Draft, Edited
+from podlaw.repositories.drafts import Draft, DraftJob, Edited
 from podlaw.repositories.files import Files, real
 from podlaw.repositories.programs import RenderError
 from podlaw.repositories.rendering import Job, Renderer
@@ -38,12 +38,13 @@ class DraftRenderer(Renderer):
         if changed:
             draft.renderings.update(zip(changed, self._render_copies(list(changed.values())), strict=True))
         for key, job in unchanged.items():
-            if isinstance(draft.renderings[key], RenderError):
-                draft.unrendered[job.folder] = _with_link_targets(self.inputs(job))
+            name, inputs = job.unit.name, frozenset(with_link_targets(self.inputs(job)))
+            is_rendered = not isinstance(draft.renderings[key], RenderError)
+            draft.jobs[name, job.file] = DraftJob(name, job.file, job.unit.values, inputs, is_rendered)
         yield from map(draft.renderings.__getitem__, keys)
 
-    def _key(self, job: Job) -> tuple[Hashable, Edited]:
-        read = _with_link_targets(self.inputs(job)) if self._draft.files else set()
+    def _key(self, job: Job) -> tuple[tuple[Path, Hashable], Edited]:
+        read = with_link_targets(self.inputs(job)) if self._draft.files else set()
         edited = (entry for entry in self._draft.files.items() if not read.isdisjoint((entry[0], *entry[0].parents)))
         return (job.file, job.unit), frozenset(edited)
 
@@ -101,14 +102,20 @@ class _Copies(Files):
 
     def traced(self, source: Source) -> Source:
         """Return a rendered object whose fields lead to the original files."""
-        return source._replace(written=source.written and partial(self._written, source.written))
+        return source._replace(
+            written=source.written and partial(self._written, source.written),
+            guesses=source.guesses and partial(self._guesses, source.guesses),
+        )
+
+    def _guesses(self, guess: Callable[[FieldPath], list[Written]], path: FieldPath) -> list[Written]:
+        return [written._replace(file=self.original(written.file)) for written in guess(path)]
 
     def _written(self, trace: Callable[[FieldPath], Written | None], path: FieldPath) -> Written | None:
         written = trace(path)
         return written._replace(file=self.original(written.file)) if written else None
 
 
-def _with_link_targets(paths: Iterable[Path]) -> set[Path]:
+def with_link_targets(paths: Iterable[Path]) -> set[Path]:
     """Return the real paths, and those that the links below them lead to."""
     reached = set(map(real, paths))
     waiting = set(reached)

@@ -11,17 +11,33 @@ Edited = frozenset[tuple[Path, bytes]]
 
 
 @dataclass(frozen=True, slots=True)
+class DraftJob:
+    """A chart or kustomization of a unit: the file that defines it, the values files, and all paths that it reads."""
+
+    unit: str
+    file: Path
+    values: tuple[str, ...]
+    inputs: frozenset[Path]
+    is_rendered: bool
+
+    def reads(self, file: Path) -> bool:
+        """Whether it reads a file, given by its real path."""
+        return not self.inputs.isdisjoint((file, *file.parents))
+
+
+@dataclass(frozen=True, slots=True)
 class Draft:
     """New contents by the real paths of their files, and a folder for copies with them; None once they are saved.
 
-    All drafts of one input share the rest: the ``renderings``, by job and by the changes that it saw, and the paths
-    that each ``unrendered`` folder reads.
+    The charts that read a ``watched`` file are also rendered with each values file that no unit names.
+    All drafts of one input share the rest: the ``renderings``, by job and by the changes that it saw, and the ``jobs``.
     """
 
     folder: Path | None
     files: Mapping[Path, bytes] = field(default_factory=dict)
-    renderings: dict[tuple[Hashable, Edited], list[Source] | RenderError] = field(default_factory=dict)
-    unrendered: dict[Path, set[Path]] = field(default_factory=dict)
+    renderings: dict[tuple[tuple[Path, Hashable], Edited], list[Source] | RenderError] = field(default_factory=dict)
+    jobs: dict[tuple[str, Path], DraftJob] = field(default_factory=dict)
+    watched: frozenset[Path] = frozenset()
 
     @property
     def saved(self) -> "Draft":

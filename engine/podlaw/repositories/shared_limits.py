@@ -47,6 +47,13 @@ class Shared:
             state.add_gap(LIMIT_RANGE, AFTER_ERROR)
 
 
+def give_outer_limits(original: Documents, variant: Documents) -> None:
+    """Give a variant of a chart the limits that its unit has from elsewhere."""
+    for limit in chain(*original.limit_ranges.values(), *original.quotas.values()):
+        if not any(limit.source is own.source and own.source and own.source.origin for own in original.subjects):
+            variant.state.add_stored(limit)
+
+
 def _copies(quota: Subject, namespaces: Iterable[str]) -> list[Subject]:
     if not isinstance(quota.value.get("metadata"), dict):
         return []  # its own answer reports the error

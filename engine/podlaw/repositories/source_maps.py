@@ -2,10 +2,10 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cache, cached_property, partial
-from itertools import takewhile
+from itertools import islice, takewhile
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
@@ -18,6 +18,7 @@ from podlaw.repositories.chart_values import ChartValues, ValuesFile
 from podlaw.repositories.charts import CHART, dependencies, local_folder
 from podlaw.repositories.files import Files, documents_in, listed, real
 from podlaw.repositories.kustomizations import Kustomization
+from podlaw.repositories.template_literals import literal_lines
 
 Location = tuple[str, int, int]
 """A file, a line and a column."""
@@ -32,6 +33,8 @@ _ORIGIN: Final = re.compile(rb"^    config\.kubernetes\.io/origin: \|\n((?:     
 _NO_ANNOTATIONS: Final = re.compile(rb"^  annotations:\n(?!   )", re.MULTILINE)
 _AMOUNT_KEYS: Final = 2
 """The keys of an amount below `resources`: its list and its resource."""
+_MAX_GUESSES: Final = 8
+"""How many values, and how many lines of templates, are tried for one amount."""
 _OWN_NAME: Final = ("metadata", "name")
 
 
@@ -94,19 +97,25 @@ def _location(files: Files, written: Written) -> Location:
 
 
 def _or_beside(trace: Callable[[FieldPath], Written | None], rendered: Any, path: FieldPath) -> Written | None:
+    return next(_all_or_beside(lambda field: filter(None, [trace(field)]), rendered, path), None)
+
+
+def _all_or_beside(
+    trace: Callable[[FieldPath], Iterable[Written]], rendered: Any, path: FieldPath
+) -> Iterator[Written]:
     """Trace a field. A missing amount belongs beside the others of its container, above all those of its resource."""
     if at(rendered, path) is not None:
-        return trace(path)
+        yield from trace(path)
+        return
     holder = at(rendered, path[:-2]) if len(path) > _AMOUNT_KEYS else None
     lists = holder.items() if isinstance(holder, dict) else ()
     others = [(side, name) for side, amounts in lists if isinstance(amounts, dict) for name in amounts]
     for keys in [()] if holder == {} else sorted(others, key=lambda keys: keys[1] != path[-1]):
-        written = trace((*path[:-2], *keys))
-        steps = (written.inner or written.path) if written else ()
-        if written and steps[len(steps) - len(keys) :] == keys:
-            steps = (*steps[: len(steps) - len(keys)], *path[-2:])
-            return written._replace(inner=steps) if written.inner else written._replace(path=steps)
-    return None
+        for written in trace((*path[:-2], *keys)):
+            steps = written.inner or written.path
+            if steps[len(steps) - len(keys) :] == keys and not written.suffix:
+                steps = (*steps[: len(steps) - len(keys)], *path[-2:])
+                yield written._replace(inner=steps) if written.inner else written._replace(path=steps)
 
 
 class _SourceMap:
@@ -140,7 +149,8 @@ class ChartMap(_SourceMap):
             if _TEMPLATE.match(text):
                 file, layers = self._template(chart, Path(_matched(_TEMPLATE, text)).parts, self._values)
             origin, written = partial(self._locate, file, layers, text), partial(self._written, file, layers, text)
-            yield Source(self._files.label(file), text, origin=origin, written=written)
+            guesses = partial(self._guesses, file, layers, text)
+            yield Source(self._files.label(file), text, origin=origin, written=written, guesses=guesses)
 
     def _template(self, chart: Path, steps: Sequence[str], above: list[ValuesFile]) -> tuple[Path, list[ValuesFile]]:
         """Return the file of a template and its values; for one in an archive, the chart that depends on it."""
@@ -171,6 +181,18 @@ class ChartMap(_SourceMap):
 
     def _written(self, file: Path, layers: Sequence[ValuesFile], text: bytes, path: FieldPath) -> Written | None:
         return _or_beside(partial(self._setting, file, layers, text), _value(text), path[1:])
+
+    def _guesses(self, file: Path, layers: Sequence[ValuesFile], text: bytes, path: FieldPath) -> list[Written]:
+        rendered = _value(text)
+
+        def places(field: FieldPath) -> Iterator[Written]:
+            amount = str(at(rendered, field))
+            in_values = ChartValues(self._files, layers).guesses(amount, field)
+            templates = [file, *sorted(file.parent.glob("_*"))] if file.name != CHART else []
+            yield from islice(in_values, _MAX_GUESSES)
+            yield from islice(literal_lines(templates, field, amount), _MAX_GUESSES)
+
+        return list(dict.fromkeys(_all_or_beside(places, rendered, path[1:])))
 
     def _setting(self, file: Path, layers: Sequence[ValuesFile], text: bytes, path: FieldPath) -> Written | None:
         """Return the value that sets a field, or else the nearest one above it."""

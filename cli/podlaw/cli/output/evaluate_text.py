@@ -270,23 +270,29 @@ def _advice_lines(advice: Iterable[Advice], style: Style) -> Iterator[str]:
 
 def fix_text(answer: Answer, findings: Iterable[pb.Finding]) -> str:
     """Return the changes that belong to findings, such as ``limits.cpu: 700m``; "" if there are none."""
-    several = len(container_names(answer.subject.value)) > 1
-    return ", ".join(_change(change, answer, several) for finding in findings for change in finding.changes)
+    return ", ".join(_change(change, answer) for finding in findings for change in finding.changes)
 
 
-def _change(change: pb.Change, answer: Answer, several: bool) -> str:
-    """Return a change as people write it: ``limits.cpu: 700m``, with the container if there are several.
+def _change(change: pb.Change, answer: Answer) -> str:
+    name = field_name(change.path, answer)
+    if change.after or name == change.path:
+        return f"{name}: {change.after}"
+    container, _, amount = name.rpartition(" ")
+    return f"{container} remove {amount}".lstrip()
+
+
+def field_name(path: str, answer: Answer) -> str:
+    """Return an amount as people call it: ``limits.cpu``, after its container if there are several.
 
     Amounts of the Pod itself have their whole path, ``spec.resources.limits.cpu``.
     """
-    found = _RESOURCES.fullmatch(change.path)
+    found = _RESOURCES.fullmatch(path)
     if found is None:
-        return f"{change.path}: {change.after}"
-    is_of_pod = answer.subject.kind == POD and found["holder"] == "spec"
-    amount = f"{'spec.resources.' if is_of_pod else ''}{found['list']}.{found['resource']}"
-    text = f"{amount}: {change.after}" if change.after else f"remove {amount}"
-    name = container_names(answer.subject.value).get(found["holder"], "")
-    return f"{name} {text}" if several and name and answer.subject.kind == POD else text
+        return path
+    is_pod, names = answer.subject.kind == POD, container_names(answer.subject.value)
+    amount = f"{'spec.resources.' if is_pod and found['holder'] == 'spec' else ''}{found['list']}.{found['resource']}"
+    name = names.get(found["holder"], "")
+    return f"{name} {amount}" if is_pod and name and len(names) > 1 else amount
 
 
 def _same_amount(one: pb.Finding, other: pb.Finding) -> bool:

@@ -6,14 +6,22 @@ from collections import defaultdict
 from collections.abc import Iterator
 from typing import Final
 
+from podlaw.answers.advice import settle_advice
 from podlaw.answers.answer import Answer
+from podlaw.answers.places import fill_places, subject_at
 from podlaw.cli.output.blocks import Block, and_more, fitted
+from podlaw.cli.output.evaluate_text import field_name, fix_text
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable
+from podlaw.fixing.conditions import moved_amounts
 from podlaw.fixing.files import WritableFiles
-from podlaw.fixing.plans import Plan
+from podlaw.fixing.plans import Changed, Left, Plan
+from podlaw.fixing.proposals import changes_of
+from podlaw.manifests.json_path import at, steps_of
 from podlaw.manifests.names import counted
 from podlaw.manifests.rewriting import codec_of
+from podlaw.messages.fix_notes import alternative_of, is_risky
+from podlaw.v1 import policy_pb2 as pb
 
 _MAX_REASONS: Final = 10
 _LINE: Final = re.compile(r"[^\n]*\n|[^\n]+")
@@ -22,25 +30,73 @@ _TO_ESCAPE: Final = re.compile("(?:[^\t\r\n\ufeff]|\r(?!\n))+")
 
 
 def plan_lines(plan: Plan, files: WritableFiles, style: Style, detail: int, *, is_saved: bool) -> Iterator[str]:
-    """Yield which files change, and why objects are left."""
+    """Yield each change, and for the objects that are left the reason and the ways out."""
     if plan.draft.files:
-        verb = "Fixed" if is_saved else "--fix would fix"
-        yield style.painted(
-            f"{verb} {counted(len(plan.fixed), 'object')} in {counted(len(plan.draft.files), 'file')}:", "bold"
+        verb, names = (
+            "Fixed" if is_saved else "--fix would fix",
+            [files.label(file) for file in sorted(plan.draft.files)],
         )
-        yield from (f"  {printable(files.label(file))}" for file in sorted(plan.draft.files))
-    by_reason: dict[str, list[Answer]] = defaultdict(list)
-    for answer, reason in plan.left:
-        by_reason[reason].append(answer)
+        head = f"{verb} {counted(len(plan.fixed), 'object')} in {counted(len(names), 'file')}: {', '.join(names)}"
+        yield from (style.painted(line, "bold") for line in style.paragraph(head, 0, 4))
+        yield from (f"  {printable(line)}" for changed in plan.changed for line in _change_lines(changed))
+    settle_advice([left.answer for left in plan.left])
+    groups: dict[tuple[str, ...], list[Answer]] = defaultdict(list)
+    for left in plan.left:
+        groups[left.reason, *_ways(left)].append(left.answer)
     blocks = []
-    for reason, answers in by_reason.items():
+    for (reason, *ways), answers in groups.items():
         names = [answer.label for answer in answers] if detail else [answers[0].label + and_more(len(answers) - 1)]
-        blocks.append(Block(style.paragraph(f"{', '.join(names)}: {reason}", 2, 2), len(answers)))
+        lines = [*style.paragraph(f"{', '.join(names)}: {reason}", 2, 2)]
+        blocks.append(Block([*lines, *(line for way in ways for line in style.paragraph(way, 4, 2))], len(answers)))
     if blocks:
-        yield style.painted(
-            f"{'Left' if is_saved else '--fix would leave'} {counted(len(plan.left), 'object')}:", "bold"
-        )
+        verb = "Left" if is_saved else "--fix would leave"
+        yield style.painted(f"{verb} {counted(len(plan.left), 'object')} for you to decide:", "bold")
         yield from fitted(blocks, detail, _MAX_REASONS)
+
+
+def _change_lines(changed: Changed) -> Iterator[str]:
+    """Yield a line for each written amount. It is not wrapped, so that it can be searched for."""
+    old, new, effects = changed
+    notes = [f"now {change}" for change in _class_change(old.verdict, new.verdict)]
+    amounts = moved_amounts(old, new.verdict)
+    written = [one for one in amounts if _text(old, one.path) != _text(new, one.path)]
+    notes += (words for path, words in effects if all(path != amount.path for amount in written))
+    for amount in written:
+        before = _text(old, amount.path) or (f"{amount.old} (not written)" if amount.old else "none")
+        change = f"{field_name(amount.path, old)} {before} -> {_text(new, amount.path) or 'none'}"
+        own = [words for path, words in effects if path == amount.path]
+        yield "; ".join((f"{old.label}: {change}", *own, *(notes if amount is written[-1] else ())))
+
+
+def _class_change(old: pb.Verdict | None, new: pb.Verdict | None) -> list[str]:
+    was, becomes = ((verdict or pb.Verdict()).conclusions.qos_class for verdict in (old, new))
+    return [f"{becomes} instead of {was}"] if was and becomes and was != becomes else []
+
+
+def _text(answer: Answer, path: str) -> str:
+    return str(at(answer.subject.value, steps_of(path), ""))
+
+
+def _ways(left: Left) -> list[str]:
+    """Return the change of the object with its place, and what would do instead."""
+    answer = left.answer
+    changes = fix_text(answer, answer.findings)
+    if not changes:
+        return []
+    place = pb.Place()
+    fields = [(answer.subject, steps_of(changes_of(answer)[0].path), place)]
+    fields += ((subject_at(answer, one.root), steps_of(one.path), one.place) for one in left.other_ways if one.root)
+    fill_places(fields)
+    own = f"set {changes} in {left.home or f'{place.file}:{place.line}'}"
+    own += "".join(f", which makes it {change}" for change in _class_change(answer.verdict, answer.after_changes))
+    steps = (
+        f"{step.text} ({step.place.file}:{step.place.line})" if step.root else step.text for step in left.other_ways
+    )
+    ways = [own, ", and ".join(steps)]
+    if is_risky(answer.findings):  # the harmless way comes first
+        ways = [alternative_of(answer.findings), own]
+    first, *others = filter(None, ways)
+    return [f"Either {first}", f"or {others[0]}"] if others else [f"You can {first}"]
 
 
 def diff_text(plan: Plan, files: WritableFiles) -> str:

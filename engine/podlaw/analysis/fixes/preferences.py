@@ -11,12 +11,13 @@ from podlaw.engine.syntax.rule_files import shipped_folder
 from podlaw.engine.values.functions import quantity_of
 from podlaw.engine.verdict import Finding, Verdict
 
-INPUTS: Final = ("written", "change", "rejection", "fix")
+INPUTS: Final = ("written", "change", "rejection", "fix", "edit")
 """The inputs that the search supplies."""
 SURROUNDINGS: Final = ("owner", "limitRanges", "resourceQuotas")
 """The inputs of a request that advice can read, also where admission does not."""
 
 _FOLDER: Final = "fixes"
+_WRITING: Final = "fixWriting"
 _AMOUNT: Final = re.compile(r"([0-9][0-9.,]*)\s*([a-z]*)")
 _MAX_CACHED: Final = 2000
 _MAX_KEY: Final = 500
@@ -74,6 +75,17 @@ class FixRules:
             return self._ask("fixAdvice", fix={**fix, "inputs": inputs})
         except RequestError:  # admission has not read the owner, so it can be malformed
             return self._ask("fixAdvice", fix={**fix, "inputs": {**inputs, "owner": None}})
+
+    def writing(self, edit: Mapping[str, Any]) -> Mapping[str, Any]:
+        """Return the conclusions about a change of files; a copy of older rules leaves them to the shipped ones."""
+        is_known = self._policy is not None and _WRITING in self._policy.outline.questions()
+        policy = self._policy if is_known else _shipped()
+        if policy is None:
+            return {"objections": ["this installation has no rules about fixes"]}
+        try:
+            return policy.evaluate(Request({"edit": edit}, question=_WRITING)).conclusions
+        except RequestError as error:  # an autoscaler or a Node can be malformed
+            return {"objections": [f"its surroundings cannot be read: {error}"]}
 
     def _ask(self, question: str, **inputs: Any) -> Mapping[str, Any]:
         if self._policy is None or question not in self._policy.outline.questions():

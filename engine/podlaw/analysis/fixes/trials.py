@@ -98,10 +98,16 @@ class Trials:
 
     def _mend(self, verdict: Verdict) -> None:
         rejected = {finding.explanation.get("resource") for finding in verdict.refusals + verdict.unreported}
+        slips = {
+            finding.explanation.get("at"): finding.explanation["meant"]
+            for finding in verdict.findings
+            if "meant" in finding.explanation
+        }
         for steps in self.lists:
             for resource, text in _entries(self.object, steps):
                 if resource in rejected or quantity_of(text) is None:
-                    self.mended[steps, resource] = self.rules.meant(resource, text)
+                    meant = slips.get(path_of((steps, resource)))
+                    self.mended[steps, resource] = meant or self.rules.meant(resource, text)
 
     def _known_amounts(self, schema: FactSchema) -> dict[str, list[str]]:
         known: dict[str, dict[Quantity, str]] = {}

@@ -1,0 +1,73 @@
+"""Collects what tells whether a file is written by hand, generated, or a copy of someone else's chart."""
+
+import os
+import re
+from collections.abc import Iterator
+from fnmatch import fnmatchcase
+from pathlib import Path
+from typing import Any, Final, NamedTuple
+
+from podlaw.fixing.files import WritableFiles
+from podlaw.manifests.decoder import text_of
+from podlaw.manifests.documents import FILE
+from podlaw.manifests.file_types import TEMPLATE_SUFFIXES
+from podlaw.manifests.json_path import text_at
+from podlaw.repositories.charts import CHART, dependencies
+from podlaw.repositories.checkout import working_tree
+from podlaw.repositories.files import Files
+from podlaw.repositories.kustomizations import Kustomizations
+
+_HEADER: Final = re.compile(r"(?:(?:---|#.*+|[ \t]*+)\r?\n){0,30}")
+_BY_HAND: Final = re.compile(r"^[ \t]*#|\{\{", re.MULTILINE)
+
+
+class Copy(NamedTuple):
+    """A chart that was fetched: its repository, and the place for its values in what uses it."""
+
+    upstream: str
+    home: str
+
+
+def file_facts(file: Path, files: WritableFiles) -> dict[str, Any]:
+    """Return a file as the rules read it."""
+    text, top = text_of(files.original(file), FILE), files.top(file)
+    header, copy = _HEADER.match(text), copy_around(file, files)
+    folders = [folder for folder in file.parents if folder.is_relative_to(working_tree(top) or top)]
+    is_of_chart = any((folder / CHART).is_file() for folder in folders)
+    return {
+        "name": files.label(file),
+        "inInput": file.relative_to(top).as_posix(),
+        "header": header[0] if header else "",
+        "hasComments": is_of_chart or bool(_BY_HAND.search(text)),
+        "hasTemplate": any(os.path.isfile(f"{file}{suffix}") for suffix in TEMPLATE_SUFFIXES),  # noqa: PTH113
+        "attributes": [name for folder in folders for name in _attributes(folder, file)],
+        "above": [entry.name for folder in folders if os.access(folder, os.R_OK) for entry in sorted(folder.iterdir())],
+        "upstream": copy.upstream if copy else "",
+    }
+
+
+def _attributes(folder: Path, file: Path) -> Iterator[str]:
+    """Yield the attributes that the .gitattributes of a folder sets for a file."""
+    for line in Files.data(folder / ".gitattributes").decode(errors="replace").splitlines():
+        pattern, *names = line.split() or [""]
+        path = file.relative_to(folder).as_posix() if "/" in pattern else file.name
+        if any(fnmatchcase(path, form.lstrip("/")) for form in (pattern, pattern.replace("**/", ""))):
+            yield from (name.removesuffix("=true") for name in names)
+
+
+def copy_around(file: Path, files: WritableFiles) -> Copy | None:
+    """Return the outermost chart around a file that a parent chart or a kustomization takes from a repository."""
+    read = Files()
+    kustomizations = Kustomizations(read)
+    for chart in (folder for folder in reversed(file.parents) if read.data(folder / CHART)):
+        name, parent = text_at(read.mapping(chart / CHART), "name"), chart.parent.parent
+        for entry in dependencies(parent, read) if chart.parent.name == "charts" else ():
+            upstream = text_at(entry, "repository")
+            if entry.get("name") == name and upstream and not upstream.startswith("file:"):
+                key = text_at(entry, "alias") or name
+                return Copy(upstream, f"{files.label(parent / 'values.yaml')}, under `{key}`")
+        for user in filter(None, map(kustomizations.at, chart.parents)):
+            for folder, settings in zip(user.charts, user.chart_settings, strict=True):
+                if folder == chart and settings.get("repo"):
+                    return Copy(str(settings["repo"]), f"`valuesInline` of {files.label(user.file)}")
+    return None

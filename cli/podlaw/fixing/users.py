@@ -1,0 +1,131 @@
+"""Finds what else uses the lines that a fix changes."""
+
+from collections.abc import Callable, Collection, Iterable, Iterator
+from pathlib import Path, PurePosixPath
+from typing import Any, Final, NamedTuple
+
+from podlaw.answers.answer import Answer
+from podlaw.fixing.proposals import Proposal, changes_of
+from podlaw.fixing.review import Key, Run
+from podlaw.manifests.json_path import Steps, at, steps_of, text_at
+from podlaw.manifests.notices import UNUSED_PATCH, in_unit
+from podlaw.repositories.assembly import PLAIN
+from podlaw.repositories.drafts import DraftJob
+from podlaw.repositories.files import Files, real
+from podlaw.repositories.kustomizations import Kustomizations
+
+_REFERENCES: Final = ("path", "chart")
+"""The keys under which Argo CD and Flux name a folder."""
+
+Difference = tuple[Key, Steps]
+"""A field of an object."""
+
+
+class User(NamedTuple):
+    """An object, unit or file, and what is known of it, in the words of the rules."""
+
+    name: str
+    state: str
+
+
+def differences(before: Run, after: Run) -> set[Difference]:
+    """Return the fields in which two runs differ."""
+    found: set[Difference] = {(key, ()) for key in before.objects.keys() ^ after.objects.keys()}
+    for key in before.objects.keys() & after.objects.keys():
+        found.update((key, path) for path in _paths(before.objects[key].value, after.objects[key].value, ()))
+    return found
+
+
+def _paths(old: Any, new: Any, path: Steps) -> Iterator[Steps]:
+    if old == new:
+        return
+    if isinstance(old, dict) and isinstance(new, dict):
+        for key in old.keys() | new.keys():
+            yield from _paths(old.get(key), new.get(key), (*path, key))
+    elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
+        for number, pair in enumerate(zip(old, new, strict=True)):
+            yield from _paths(*pair, (*path, number))
+    else:
+        yield path
+
+
+def side_effects(before: Run, after: Run, random: Callable[[], set[Difference]]) -> list[Difference]:
+    """Return the changes of objects that are not rejected for them; ``random`` fields differ in each rendering."""
+    found = differences(before, after)
+    needy = {key for key in {key for key, _ in found} if _needs_it(key, before, after)}
+    others = {(key, path) for key, path in found if key not in needy}
+    return sorted(others - random() if others else (), key=str)
+
+
+def follows_from(effect: Difference, proposal: Proposal, before: Run, after: Run) -> bool:
+    """Whether a changed field has an amount of a proposal, and can be traced to its line."""
+    key, path = effect
+    old, new = before.objects.get(key), after.objects.get(key)
+    if old is None or new is None or old.source is None or old.source.written is None:
+        return False
+    traced = old.source.written((*old.path, *path))
+    return traced is not None and (traced._replace(file=real(traced.file)), str(at(new.value, path))) in proposal
+
+
+def changed_user(effect: Difference, before: Run, after: Run) -> User:
+    """Return the object that has a changed field."""
+    key, _ = effect
+    subject = before.objects.get(key) or after.objects[key]
+    return User(in_unit(subject.title, "" if key[0] == PLAIN else key[0]), "changed")
+
+
+def _needs_it(key: Key, before: Run, after: Run) -> bool:
+    """Whether amounts of an object change, and all of them are those that its advice names."""
+    needed, changed = set(), set()
+    for own in before.created_by(key) if key in before.objects else ():
+        old, new = before.answers[own], after.answers.get(own)
+        needed |= {(own, change.path) for change in changes_of(old)}
+        changed |= {(own, path) for path in _rewritten(old, new or old)}
+    return bool(changed) and changed <= needed
+
+
+def _rewritten(old: Answer, new: Answer) -> Iterator[str]:
+    values = (value for answer in (old, new) if answer.verdict is not None for value in answer.verdict.values)
+    for path in {value.path for value in values} | {change.path for change in changes_of(old)}:
+        if str(at(old.subject.value, steps_of(path))) != str(at(new.subject.value, steps_of(path))):
+            yield path
+
+
+def unchecked_users(answer: Answer, edited: Collection[Path], run: Run, jobs: Iterable[DraftJob]) -> Iterator[User]:
+    """Yield what may use edited files, but is not evaluated."""
+    readers = [job for job in jobs if any(map(job.reads, edited))]
+    yield from (User(job.unit, "not rendered") for job in readers if not job.is_rendered)
+    folders = {job.file.parent for job in readers} | {file.parent for file in edited}
+    titles = {notice.title for notice in run.documents.unchecked}
+    for subject in run.objects.values():
+        if subject.title in titles and any(_is_in(folders, name) for name in _folder_names(subject.value)):
+            yield User(subject.title, "not checked")
+    kind, _, name = answer.subject.object_key
+    for notice in run.documents.unchecked if any(job.unit == answer.unit for job in readers) else ():
+        if notice.name == UNUSED_PATCH and _patches(real(notice.file), kind, name):
+            yield User(notice.file, "not checked")
+
+
+def _folder_names(value: Any) -> Iterator[str]:
+    for key, inner in value.items() if isinstance(value, dict) else enumerate(value if isinstance(value, list) else ()):
+        if key in _REFERENCES and isinstance(inner, str):
+            yield inner
+        else:
+            yield from _folder_names(inner)
+
+
+def _is_in(folders: Iterable[Path], name: str) -> bool:
+    """Whether a path from the top of a repository may lead to one of the folders, or above it."""
+    pattern = "/".join("*" if "{{" in step else step for step in PurePosixPath(name).parts if step != "/")
+    return bool(pattern.strip("*/")) and any(path.match(pattern) for one in folders for path in (one, *one.parents))
+
+
+def _patches(file: Path, kind: str, name: str) -> bool:
+    """Whether an unused manifest or Component is about an object, whose name may have gained a prefix or suffix."""
+    files = Files()
+    component = Kustomizations(files).at(file.parent)
+    if component is not None and component.file == file:
+        texts = b"".join(map(files.data, component.paths))
+        return kind.encode() in texts and b"resources" in texts
+    values = (document.value for document in files.documents(file))
+    return any(text_at(value, "kind") == kind and text_at(value, "metadata", "name") in name for value in values)

@@ -1,0 +1,28 @@
+"""Finds the values files that a chart may be installed with, although no unit names them."""
+
+from collections.abc import Iterable, Iterator
+from pathlib import Path
+
+from podlaw.manifests.file_types import is_object
+from podlaw.repositories.charts import CHART, dependencies
+from podlaw.repositories.discovery import CHART_FOLDERS, Discovery
+from podlaw.repositories.files import real
+from podlaw.repositories.sources import inside
+
+
+def further_values(chart: Path, elsewhere: Iterable[Path], discovery: Discovery) -> Iterator[Path]:
+    """Yield the files in a chart's folder, and those ``elsewhere`` outside of charts, that may be its values."""
+    files = discovery.files
+    keys = {*files.mapping(chart / "values.yaml")}
+    keys.update(str(entry.get("alias") or entry.get("name")) for entry in dependencies(chart, files))
+    own = [
+        file
+        for file in inside(chart, {".yaml", ".yml", ".json"}, discovery.settings.excludes)
+        if file.relative_to(chart).parts[0] not in (*CHART_FOLDERS, CHART, "values.yaml", "values.schema.json")
+    ]
+    outside = [file for file in elsewhere if discovery.chart_around(file.parent) is None]
+    for file in dict.fromkeys(map(real, (*own, *outside))):
+        values = files.mapping(file)
+        is_named_so = file.is_relative_to(chart) and "values" in str(file.relative_to(chart))
+        if not is_object(values) and (is_named_so or not keys.isdisjoint(values)):
+            yield file

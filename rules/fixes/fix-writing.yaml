@@ -1,0 +1,345 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: fix-writing
+version: 0.1.0
+about: >-
+  `evaluate --fix` writes only what a maintainer can merge unread. An objection leaves the decision to people; the first
+  one is shown.
+
+rules:
+- name: storage
+  source: validation.ValidateStatefulSetUpdate, persistentvolume.checkVolumeSatisfyClaim
+  when: any step in edit.changes where step.resource = "storage"
+  first:
+  - when: edit.kind = "StatefulSet"
+    conclude: {objections: '"a StatefulSet must be deleted and created again to change the size of its claims"'}
+    keep: each
+  - conclude: {objections: '"a claim of another size may not bind, and cannot shrink again"'}
+    keep: each
+  examples:
+  - about: the templates of claims are immutable
+    given: {edit: {kind: StatefulSet, changes: [{resource: storage, direction: raise}]}}
+    concludes: {objections: [a StatefulSet must be deleted and created again to change the size of its claims]}
+  - about: a claim
+    given: {edit: {changes: [{resource: storage, direction: raise}]}}
+    concludes: {objections: ["a claim of another size may not bind, and cannot shrink again"]}
+  - about: the Pod of a StatefulSet can change
+    given: {edit: {kind: StatefulSet, changes: [{resource: memory, direction: raise}]}}
+    silent: true
+
+- name: suspect amount
+  about: A change would spread the slip to another amount, or hide the warning about it.
+  for each: {warning: edit.slips}
+  when: any step in edit.changes where step.resource = warning.resource
+  conclude: {objections: 'message "the {warning.resource} amount {warning.observed} looks like a slip"'}
+  keep: each
+  examples:
+  - about: the limit would follow a request of 250 cores
+    given:
+      edit: {changes: [{resource: cpu, direction: raise}], warnings: [{name: amounts/too-many-cores, resource: cpu, observed: "250"}]}
+    concludes: {objections: [the cpu amount 250 looks like a slip]}
+  - about: the slip is in another resource, and the other warning is about no slip
+    given:
+      edit:
+        changes: [{resource: cpu, direction: raise}]
+        warnings: [{name: amounts/missing-unit, resource: memory}, {name: default-limits/low, resource: cpu}]
+    silent: true
+
+- name: cut
+  for each: {step: edit.cutSteps}
+  first:
+  - when: step.old is absent
+    conclude: {objections: 'message "{step.side}.{step.resource} would be new, and may be too low"'}
+    keep: each
+  - conclude: {objections: 'message "{step.side}.{step.resource} would fall below {step.old}"'}
+    keep: each
+  examples:
+  - about: a lower and a new limit are cuts, a raise is none
+    given:
+      edit:
+        changes:
+        - {side: limits, resource: memory, direction: lower, old: 2Gi, new: 1Gi}
+        - {side: limits, resource: cpu, direction: add, new: 1}
+        - {side: requests, resource: cpu, direction: raise, old: 1m, new: 2m}
+    concludes: {objections: [limits.memory would fall below 2Gi, "limits.cpu would be new, and may be too low"]}
+  - about: only the spelling changes
+    given: {edit: {changes: [{side: limits, resource: memory, direction: "", old: 4G, new: 4G}]}}
+    silent: true
+
+- name: large raise
+  about: A limit in place of a default that is below the container's own request gives it nothing that it did not ask for.
+  for each: {step: edit.changes}
+  when: step.new is present and not step.replacesLowDefault
+  first:
+  - when: step.old is absent and step.side = "requests"
+    conclude: {objections: 'message "nothing says how much {step.resource} it needs"'}
+    keep: each
+  - when: step.old is present and amount(step.new) > amount(step.old) * 4
+    conclude: {objections: 'message "{step.side}.{step.resource} would grow more than fourfold, from {step.old} to {step.new}"'}
+    keep: each
+  examples:
+  - about: just above the bound
+    given: {edit: {changes: [{side: requests, resource: cpu, direction: raise, old: 100m, new: 401m}]}}
+    concludes: {objections: ["requests.cpu would grow more than fourfold, from 100m to 401m"]}
+  - about: at the bound
+    given: {edit: {changes: [{side: requests, resource: cpu, direction: raise, old: 100m, new: 400m}]}}
+    silent: true
+  - about: a request out of nothing
+    given: {edit: {changes: [{side: requests, resource: cpu, direction: add, new: 100m}]}}
+    concludes: {objections: [nothing says how much cpu it needs]}
+  - about: the limit that a device needs
+    given: {edit: {changes: [{side: limits, resource: example.com/gpu, direction: add, new: 1}]}}
+    silent: true
+  - about: a missing limit becomes the request
+    given: {edit: {changes: [{side: limits, resource: cpu, direction: raise, old: 100m, new: 1, writtenRequest: 1}]}}
+    silent: true
+  - about: a missing limit goes beyond the request
+    given: {edit: {changes: [{side: limits, resource: cpu, direction: raise, old: 100m, new: 2, writtenRequest: 1}]}}
+    concludes: {objections: ["limits.cpu would grow more than fourfold, from 100m to 2"]}
+  - about: the author chose the low limit
+    given: {edit: {changes: [{side: limits, resource: cpu, direction: raise, old: 100m, new: 1, writtenRequest: 1, written: 100m}]}}
+    concludes: {objections: ["limits.cpu would grow more than fourfold, from 100m to 1"]}
+
+- name: beyond the nodes
+  for each: {step: edit.changes}
+  let:
+    largest: max of node.allocatable[step.resource] otherwise 0 for node in edit.nodes
+  when: largest is present and largest > 0 and step.new is present and step.new > largest
+  conclude: {objections: 'message "{step.side}.{step.resource} would be {step.new}, but no Node has more than {largest}"'}
+  keep: each
+  examples:
+  - about: above the largest Node
+    given:
+      edit:
+        changes: [{side: limits, resource: cpu, direction: raise, old: 1, new: 2}]
+        nodes: [{status: {allocatable: {cpu: 1}}}, {status: {allocatable: {cpu: 500m}}}]
+    concludes: {objections: ["limits.cpu would be 2, but no Node has more than 1"]}
+  - about: one Node is large enough
+    given:
+      edit:
+        changes: [{side: limits, resource: cpu, direction: raise, old: 1, new: 2}]
+        nodes: [{status: {allocatable: {cpu: 2}}}, {status: {allocatable: {cpu: 1}}}]
+    silent: true
+  - about: the Node does not say what it has
+    given: {edit: {changes: [{side: limits, resource: cpu, direction: raise, old: 1, new: 2}], nodes: [{}]}}
+    silent: true
+
+- name: copy of a chart
+  for each: {file: edit.files}
+  first:
+  - when: file.upstream is not empty
+    conclude: {objections: 'message "{file.name} is in a copy of a chart from {file.upstream}, and its next update drops the change"', homes: '"parent"'}
+    keep: each
+  - when: matches(file.inInput, "(.*/)?(vendor|vendored|third[-_]party|upstream)/.*") or "linguist-vendored" in file.attributes
+    conclude: {objections: 'message "{file.name} is a copy, and its next update drops the change"', homes: '"unit"'}
+    keep: each
+  examples:
+  - about: a dependency that was unpacked
+    given: {edit: {files: [{name: charts/db/values.yaml, upstream: "oci://example.com"}]}}
+    concludes:
+      objections: ["charts/db/values.yaml is in a copy of a chart from oci://example.com, and its next update drops the change"]
+      homes: [parent]
+  - about: the folder or Git says so
+    given: {edit: {files: [{name: a.yaml, inInput: vendor/db/a.yaml}, {name: b.yaml, attributes: [linguist-vendored]}]}}
+    concludes:
+      objections: ["a.yaml is a copy, and its next update drops the change", "b.yaml is a copy, and its next update drops the change"]
+      homes: [unit, unit]
+  - about: a service that is called vendor-api
+    given: {edit: {files: [{name: a.yaml, inInput: vendor-api/a.yaml}]}}
+    silent: true
+
+- name: generated file
+  about: Jsonnet, CUE and cdk8s leave no mark. Their output has no comments, and lies below the file of their project.
+  for each: {file: edit.files}
+  let:
+    project: first name in file.above where matches(name, "jsonnetfile.json|cue.mod|cdk8s.yaml|.*[.]jsonnet")
+  first:
+  - when: >-
+      matches(lowercased(file.header), "(?s).*(do not (edit|modify)|@generated|auto-?generated|generated (by|from|with)|# source: [^ ]*/templates/).*")
+      or "linguist-generated" in file.attributes or file.hasTemplate
+      or matches(file.inInput, "(.*/)?_?(generated|rendered|compiled|dist)/.*|.*[.-](generated|gen|rendered)[.][a-z]*")
+    conclude: {objections: 'message "{file.name} is generated"', homes: '"source"'}
+    keep: each
+  - when: project is present and not file.hasComments
+    conclude: {objections: 'message "{file.name} is probably generated, because it has no comments and lies below {project}"', homes: '"source"'}
+    keep: each
+  examples:
+  - about: each kind of mark
+    given:
+      edit:
+        files:
+        - {name: a, header: "# Generated by flux."}
+        - {name: b, attributes: [linguist-generated]}
+        - {name: c, hasTemplate: true}
+        - {name: d, inInput: rendered/prod/d.yaml}
+    concludes: {objections: [a is generated, b is generated, c is generated, d is generated], homes: [source, source, source, source]}
+  - about: the output of Jsonnet
+    given: {edit: {files: [{name: a, above: [README.md, jsonnetfile.json]}]}}
+    concludes: {objections: ["a is probably generated, because it has no comments and lies below jsonnetfile.json"], homes: [source]}
+  - about: people write comments
+    given: {edit: {files: [{name: a, header: "# The shop", hasComments: true, above: [jsonnetfile.json]}, {name: b, above: [README.md]}]}}
+    silent: true
+
+- name: shared line
+  for each: {user: edit.otherUsers}
+  first:
+  - when: user.state = "changed"
+    conclude: {objections: 'message "{user.name} would change too, and is not rejected for this amount"', homes: '"unit"'}
+    keep: each
+  - conclude: {objections: 'message "{user.name} may use the same line, and is {user.state}"', homes: '"unit"'}
+    keep: each
+  examples:
+  - about: an environment that works, and one that is unknown
+    given: {edit: {otherUsers: [{name: web (dev), state: changed}, {name: test, state: not rendered}]}}
+    concludes:
+      objections: ["web (dev) would change too, and is not rejected for this amount", "test may use the same line, and is not rendered"]
+      homes: [unit, unit]
+  - about: nobody else
+    given: {edit: {}}
+    silent: true
+
+- name: other way
+  about: What would do instead of a raise. No bound should follow a slip.
+  for each: {finding: edit.rejections where finding.observed is not empty and edit.cutSteps is empty}
+  when: no warning in edit.slips where warning.resource = finding.resource
+  let:
+    field: message "{finding.resource} {finding.scope}in LimitRange {finding.limitRange}"
+    ratio: text(value(quantity(finding.observed))) otherwise ""
+  first:
+  - when: finding.isRatio
+    conclude: {limitChanges: 'limitChange(message "raise maxLimitRequestRatio.{field} to {ratio}", finding, "maxLimitRequestRatio", ratio)'}
+    keep: each
+  - when: matches(finding.name, "limit-range.*minimum")
+    conclude: {limitChanges: 'limitChange(message "lower min.{field} to {finding.observed}", finding, "min", finding.observed)'}
+    keep: each
+  - when: finding.name = "resource-requirements/request-within-limit"
+    conclude: {alternatives: 'message "lower requests.{finding.resource} to {finding.bound}"'}
+    keep: each
+  examples:
+  - about: each bound has its way
+    given:
+      edit:
+        rejections:
+        - {name: limit-range/limit-to-request-ratio, limitRange: a, item: "0", resource: cpu, observed: "8.5"}
+        - {name: limit-range/minimum, limitRange: a, item: "1", resource: memory, observed: 1Mi}
+        - {name: resource-requirements/request-within-limit, resource: cpu, observed: "3", bound: "1"}
+        - {name: limit-range/minimum, limitRange: a, resource: cpu}
+        - {name: house-rules/small, resource: cpu, observed: "3"}
+        - {name: limit-range/minimum, limitRange: a, resource: ephemeral-storage, observed: "512"}
+        warnings: [{name: amounts/missing-unit, resource: ephemeral-storage}]
+    concludes:
+      alternatives: [lower requests.cpu to 1]
+      limitChanges:
+      - {advice: raise maxLimitRequestRatio.cpu in LimitRange a to 9, limitRange: a, field: "spec.limits[0].maxLimitRequestRatio[cpu]", amount: "9"}
+      - {advice: lower min.memory in LimitRange a to 1Mi, limitRange: a, field: "spec.limits[1].min[memory]", amount: 1Mi}
+  - about: a cut comes with its own alternative
+    given:
+      edit:
+        changes: [{side: requests, resource: cpu, direction: lower}]
+        rejections: [{name: resource-requirements/request-within-limit, resource: cpu, observed: "3", bound: "1"}]
+    silent: true
+
+- name: autoscaler target
+  about: A utilization is a share of the request, so a higher request makes the autoscaler add Pods later.
+  source: podautoscaler.GetResourceUtilizationRatio
+  for each:
+    step: edit.changes where step.side = "requests" and step.keepsRunning
+    scaler: edit.autoscalers where scaler.name = edit.name and scaler.kind in ["", edit.kind]
+  let:
+    percent: percentOf(scaler, step)
+  when: percent is present and step.old is present and step.new is present
+  conclude:
+    effects: >-
+      Effect(field: step.field, words: message "{scaler.title} scales at {share(step.new, percent)} instead of {share(step.old, percent)}")
+  keep: each
+  examples:
+  - about: each way to write a target
+    given:
+      edit:
+        kind: Deployment
+        name: web
+        changes: [{field: f, container: app, keepsRunning: true, side: requests, resource: cpu, direction: raise, old: 100m, new: 200m}]
+        autoscalers:
+        - kind: HPA
+          metadata: {name: a}
+          spec:
+            scaleTargetRef: {kind: Deployment, name: web}
+            metrics: [{resource: {name: memory, target: {averageUtilization: 10}}}, {resource: {name: cpu, target: {averageUtilization: 70}}}]
+        - kind: HPA
+          metadata: {name: b}
+          spec:
+            scaleTargetRef: {kind: Deployment, name: web}
+            metrics:
+            - {containerResource: {name: cpu, container: other, target: {averageUtilization: 10}}}
+            - {containerResource: {name: memory, container: app, target: {averageUtilization: 10}}}
+            - {containerResource: {name: cpu, container: app, target: {averageUtilization: 60}}}
+        - {kind: HPA, metadata: {name: c}, spec: {scaleTargetRef: {kind: Deployment, name: web}, targetCPUUtilizationPercentage: 50}}
+        - {kind: HorizontalPodAutoscaler, metadata: {name: d}, spec: {scaleTargetRef: {kind: Deployment, name: web}}}
+        - kind: ScaledObject
+          metadata: {name: e}
+          spec:
+            scaleTargetRef: {name: web}
+            triggers:
+            - {type: memory, metricType: Utilization, metadata: {value: "10"}}
+            - {type: cpu, metricType: AverageValue, metadata: {value: "10"}}
+            - {type: cpu, metricType: Utilization, metadata: {value: "40"}}
+    concludes:
+      effects:
+      - {field: f, words: HPA a scales at 140m instead of 70m}
+      - {field: f, words: HPA b scales at 120m instead of 60m}
+      - {field: f, words: HPA c scales at 100m instead of 50m}
+      - {field: f, words: HorizontalPodAutoscaler d scales at 160m instead of 80m}
+      - {field: f, words: ScaledObject e scales at 80m instead of 40m}
+  - about: a limit, an init container and memory move no target for cpu
+    given:
+      edit:
+        name: web
+        changes:
+        - {keepsRunning: true, side: limits, resource: cpu, direction: raise, old: 1, new: 2}
+        - {side: requests, resource: cpu, direction: raise, old: 1, new: 2}
+        - {keepsRunning: true, side: requests, resource: memory, direction: raise, old: 1, new: 2}
+        autoscalers: [{spec: {scaleTargetRef: {name: web}, targetCPUUtilizationPercentage: 50}}]
+    silent: true
+  - about: other workloads, and other metrics
+    given:
+      edit:
+        kind: Deployment
+        name: web
+        changes: [{keepsRunning: true, side: requests, resource: cpu, direction: raise, old: 1, new: 2}]
+        autoscalers:
+        - {spec: {scaleTargetRef: {name: api}, targetCPUUtilizationPercentage: 50}}
+        - {spec: {scaleTargetRef: {kind: StatefulSet, name: web}, targetCPUUtilizationPercentage: 50}}
+        - {kind: HorizontalPodAutoscaler, spec: {scaleTargetRef: {name: web}, metrics: [{type: External}]}}
+        - {kind: ScaledObject, spec: {scaleTargetRef: {name: web}}}
+    silent: true
+
+internal: true
+define:
+  slips:
+    about: The warnings about amounts that are hardly meant.
+    given: {proposed: Edit}
+    is: list of warning for warning in proposed.warnings where startsWith(warning.name, "amounts/")
+  cutSteps:
+    about: The changes after which a container may get less. A new spelling has no direction.
+    given: {proposed: Edit}
+    is: list of step for step in proposed.changes where step.direction is not empty and step.isCut
+  replacesLowDefault:
+    about: Whether a limit that was not written becomes no more than the written request.
+    given: {step: Change}
+    is: step.written is empty and step.writtenRequest is present and step.new is present and step.new <= step.writtenRequest
+  title:
+    about: The kind and name of an autoscaler.
+    given: {scaler: Autoscaler}
+    is: scaler.ownKind + " " + scaler.ownName
+  percentOf:
+    about: The utilization that an autoscaler wants of a changed request. Without metrics, it is 80 % of the cpu.
+    given: {scaler: Autoscaler, step: Change}
+    is: >-
+      (first metric in scaler.metrics where metric.podResource = step.resource).podPercent
+      otherwise (first metric in scaler.metrics where metric.containerResource = step.resource and metric.container = step.container).containerPercent
+      otherwise value(quantity((first trigger in scaler.triggers where trigger.type = step.resource and trigger.metricType = "Utilization").target))
+      otherwise (if step.resource != "cpu" then absent else if scaler.cpuPercent is present then scaler.cpuPercent
+      else if scaler.ownKind = "HorizontalPodAutoscaler" and scaler.metrics is empty then 80 else absent)
+  share:
+    about: A percentage of an amount.
+    given: {whole: quantity, percent: int64}
+    is: whole * percent / 100

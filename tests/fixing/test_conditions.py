@@ -1,0 +1,75 @@
+"""Which changes of amounts `evaluate --fix` writes, and what it says about them."""
+
+from pathlib import Path
+
+import pytest
+import yaml
+
+from tests.builders import claim, container, deployment, limit_range, manifest, node, quota
+from tests.repositories.manifests import words
+
+NEAR = deployment(container(requests={"cpu": "90m"}, limits={"cpu": "1"})), limit_range(min={"cpu": "100m"})
+
+
+def fix(repository, *objects, **files):
+    """Return the run, and whether it changed the objects."""
+    text = yaml.dump_all(objects)
+    ran = repository({"app.yaml": text, **files}, "--fix")
+    return ran, Path("app.yaml").read_text() != text
+
+
+def autoscaler(most):
+    metric = {
+        "type": "Resource",
+        "resource": {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 70}},
+    }
+    target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
+    spec = {"scaleTargetRef": target, "maxReplicas": most, "metrics": [metric]}
+    return manifest("HorizontalPodAutoscaler", "web", "autoscaling/v2", spec=spec)
+
+
+DECISIONS = {
+    "more than fourfold": (deployment(container(requests={"cpu": "24m"})), limit_range(min={"cpu": "100m"})),
+    "may not bind": (claim("4Gi"), limit_range(type="PersistentVolumeClaim", min={"storage": "5Gi"})),
+    "no Node has more than 95m": (*NEAR, node(allocatable={"cpu": "95m"})),
+    "slip You can set requests.cpu: 250m": (deployment(container(requests={"cpu": 250}, limits={"cpu": "500m"})),),
+    "slip You can set requests.memory: 512Mi": (
+        deployment(container(requests={"memory": 512})),
+        limit_range(min={"memory": "1Ki"}),
+    ),
+    "would get a warning": (*NEAR, autoscaler(10), quota({"requests.cpu": "950m"})),
+}
+
+
+@pytest.mark.parametrize(("reason", "objects"), DECISIONS.items(), ids=DECISIONS)
+def test_a_decision_is_not_written(repository, reason, objects):
+    ran, is_written = fix(repository, *objects)
+    assert reason in words(ran)
+    assert (ran.status, is_written) == (1, False)
+
+
+def test_a_warning_that_the_rejection_hid_blocks_nothing(repository):
+    ran, is_written = fix(repository, *NEAR, autoscaler(10), quota({"limits.cpu": "4"}))
+    assert is_written
+    assert "shop/web: requests.cpu 90m -> 100m; HorizontalPodAutoscaler web scales at 70m instead of 63m\n" in ran.out
+
+
+def test_a_new_class_is_named(repository):
+    app = deployment(container(requests={"cpu": "25m", "memory": "1Gi"}, limits={"cpu": "100m", "memory": "1Gi"}))
+    ran, _ = fix(repository, app, limit_range(min={"cpu": "100m"}))
+    assert "  Deployment shop/web: requests.cpu 25m -> 100m; now Guaranteed instead of Burstable\n" in ran.out
+
+
+def test_a_spelling_is_mended(repository):
+    ran, is_written = fix(repository, deployment(container(limits={"memory": "4GB"})))
+    assert (ran.status, is_written) == (0, True)
+    assert "limits.memory 4GB -> 4G\n" in ran.out
+
+
+@pytest.mark.parametrize(
+    "files", [{"jsonnetfile.json": "{}"}, {".gitattributes": "*.yaml linguist-generated=true"}, {"app.yaml.j2": ""}]
+)
+def test_a_generated_file_without_a_mark_stays(repository, files):
+    ran, is_written = fix(repository, *NEAR, **files)
+    assert not is_written
+    assert "in the source of app.yaml" in words(ran)
