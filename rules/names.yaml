@@ -6,6 +6,7 @@ about: The names that Kubernetes accepts. Each definition returns the error mess
 internal: true
 define:
   entry:
+    internal: false
     about: The path of an entry in a list of amounts.
     given: {field: text, resource: text}
     is: message "{field}[{resource}]"
