@@ -15,7 +15,7 @@ from podlaw.engine.checker.terms import Term
 from podlaw.engine.codegen.expressions import Code
 from podlaw.engine.codegen.writer import Writer
 from podlaw.engine.syntax.effects import Conclude, Fill, Take, fact_left
-from podlaw.engine.syntax.types import EXACT, QUANTITY, TEXT, entry_of
+from podlaw.engine.syntax.types import TEXT, entry_of
 
 MAX_INLINED = 40
 """The most operations of a definition whose code is repeated where it is used."""
@@ -78,8 +78,6 @@ class Definitions:
         writer.lines.append(self._code.returning(body))
         if is_cached:
             self._code.cached.add(definition.name)
-        elif set(definition.kinds) == {QUANTITY} and _has_fractions(body) and self.is_pure(body):
-            writer.line(0, f"{name} = by_identity({name})")
 
     def _write_with_object(self, definition: CheckedDefinition, fact: str, *, texts: list[str], writer: Writer) -> None:
         """Write a body that caches its result with the object of a fact or, if there is none, in the environment."""
@@ -162,11 +160,6 @@ def _made_kinds(rules: Sequence[CheckedRule], bodies: Iterable[Term]) -> set[str
 def _takes_facts(term: Term) -> bool:
     """Whether a term gives facts to a function, which may read any of their fields."""
     return term.operation == "call" and any(operand.type.kind for operand in term.parts)
-
-
-def _has_fractions(body: Term) -> bool:
-    """Whether a number is computed with fractions, which is slow."""
-    return body.type.numeric and any(term.type == EXACT for term in body.all())
 
 
 def _expanded(body: Term, inlined: Mapping[str, CheckedDefinition]) -> Iterator[Term]:

@@ -1,13 +1,13 @@
 """Match rows against rules."""
 
 from collections.abc import Sequence
-from itertools import islice
 from typing import Final
 
 from podlaw.engine.matching.lowering import SHAPE_KEY, Definition, column_name
 from podlaw.engine.matching.ruleset import CHUNK, EngineRuleset
 
 MAX_REMEMBERED: Final = 8_192
+"""How many rows a pass caches the matches of."""
 
 Row = tuple[int | None, ...]
 """The number of a shape, then the columns: small numbers, truth values, or None for a column without a value."""
@@ -16,26 +16,21 @@ Row = tuple[int | None, ...]
 class Matcher:
     """A set of rules ready to be run against rows; may be shared by any number of threads.
 
-    A rule depends on a single row, so the engine is asked only once about equal rows. Rows contain nothing of a request
-    but how its values compare. The matches of at most :data:`MAX_REMEMBERED` rows are remembered.
+    A rule depends on a single row, so callers can cache the matches of a row. Rows contain nothing of a request but how
+    its values compare.
     """
 
     def __init__(self, definitions: Sequence[Definition]) -> None:
         """Take lowered rules; the engine compiles them in the first run."""
         self._rulesets = [(definition.shapes, EngineRuleset(definition)) for definition in definitions]
-        self._known: dict[Row, list[int]] = {}
 
     def run(self, rows: Sequence[Row]) -> list[tuple[int, int]]:
         """Return the (row index, rule index) pairs of all matches, in the order of the rows.
 
-        Raises EngineFault if the engine misbehaves; nothing is remembered then.
+        Raises EngineFault if the engine misbehaves.
         """
-        matches = [self._known.get(row) for row in rows]
-        if None in matches:
-            pairs = list(zip(rows, matches, strict=True))
-            found = self._ask(list(dict.fromkeys(row for row, rules in pairs if rules is None)))
-            matches = [found[row] if rules is None else rules for row, rules in pairs]
-        return [(position, rule) for position, rules in enumerate(matches) if rules for rule in rules]
+        found = self._ask(list(dict.fromkeys(rows)))
+        return [(position, rule) for position, row in enumerate(rows) for rule in found[row]]
 
     def close(self) -> None:
         """Free the engine's memory; a current or later run still works and cleans up after itself."""
@@ -43,7 +38,7 @@ class Matcher:
             ruleset.close()
 
     def _ask(self, rows: Sequence[Row]) -> dict[Row, list[int]]:
-        """Return the rules that match each of some different rows, and remember them."""
+        """Return the rules that match each of some different rows."""
         found: dict[Row, list[int]] = {row: [] for row in rows}
         for shapes, ruleset in self._rulesets:
             asked = [row for row in rows if row[0] in shapes]
@@ -51,9 +46,6 @@ class Matcher:
                 chunk = asked[start : start + CHUNK]
                 for number, rule in ruleset.run([_text(row) for row in chunk]):
                     found[chunk[number]].append(rule)
-        if len(self._known) + len(rows) > MAX_REMEMBERED:
-            self._known.clear()
-        self._known.update(islice(found.items(), MAX_REMEMBERED))
         return found
 
 
