@@ -14,7 +14,7 @@ COMPILE := $(BIN)/pip-compile --quiet --generate-hashes --no-emit-index-url --no
 # durable_rules calls a function that Python 3.13 no longer has under this name.
 RENAMED := CPPFLAGS="$${CPPFLAGS:-} -DPyEval_CallObject=PyObject_CallObject"
 
-.PHONY: install example test test-all test-long recorders test-install test-cluster test-kubelet namespaces test-repositories test-page test-clients test-image test-ray lint types check bench mutate second-opinion fuzz record differential triples proto picture pictures wheel image lock clean
+.PHONY: install example test test-all test-long recorders test-install test-cluster test-kubelet namespaces test-repositories test-page test-clients test-image test-ray lint types check bench mutate second-opinion fuzz record differential triples proto kustomizations picture pictures wheel image lock clean
 
 install: $(READY)
 
@@ -67,10 +67,11 @@ test-kubelet: install
 	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && PODLAW_API_SERVER="$$programs" \
 		timeout 60m $(BIN)/python -m pytest -m "kubelet$(if $(IS_SHORT), and not long)" tests/kubelet
 
-# Tests with the real Helm and Kustomize.
+# Tests with the real Helm and Kustomize, and of the chart's alerts with promtool.
 test-repositories: install
-	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && \
-		PODLAW_API_SERVER="$$programs" timeout 10m $(BIN)/python -m pytest -m renderers tests/repositories tests/fixing
+	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && promtool="$$(scripts/promtool.sh)" && \
+		PODLAW_API_SERVER="$$programs" PODLAW_PROMTOOL="$$promtool" \
+		timeout 10m $(BIN)/python -m pytest -m renderers tests/repositories tests/fixing tests/chart
 
 # Generated namespaces on a real control plane: see docs/proof.md.
 namespaces: install
@@ -158,6 +159,10 @@ proto: install
 	$(BIN)/buf generate proto --template proto/buf.gen.yaml --path proto/podlaw
 	cp proto/podlaw/v1/service_config.json clients/go/v1
 	$(BIN)/python scripts/api_docs.py > docs/api.md
+
+# The manifests of the kustomizations in deploy/, from the chart.
+kustomizations: install
+	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && $(BIN)/python -m scripts.kustomizations "$$programs/helm"
 
 # The picture of the README: what podlaw prints about one example.
 picture: install

@@ -1,9 +1,13 @@
+# Generated from deploy/chart by `make kustomizations`.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
 metadata:
   name: podlaw
+  labels:
+    app.kubernetes.io/name: podlaw
+    app.kubernetes.io/instance: "podlaw"
   annotations:
-    cert-manager.io/inject-ca-from: podlaw/podlaw-webhook # without cert-manager: set caBundle below
+    cert-manager.io/inject-ca-from: podlaw/podlaw-webhook # without cert-manager: set caBundle
 webhooks:
 - name: defaults.podlaw.dev # podlaw tells itself from other mutating webhooks by this name
   admissionReviewVersions: [v1]
@@ -12,11 +16,13 @@ webhooks:
   failurePolicy: Ignore
   timeoutSeconds: 1
   sideEffects: None
-  reinvocationPolicy: IfNeeded # for containers that later webhooks add
   namespaceSelector:
     matchExpressions:
     - {key: podlaw.dev/mode, operator: NotIn, values: ["off"]}
-    - {key: kubernetes.io/metadata.name, operator: NotIn, values: [podlaw, kube-system]}
+    - key: kubernetes.io/metadata.name
+      operator: NotIn
+      values: ["podlaw","kube-system"]
+  reinvocationPolicy: IfNeeded # for containers that later webhooks add
   rules:
   - apiGroups: [""]
     apiVersions: [v1]

@@ -1,19 +1,72 @@
-# The admission webhook: see docs/webhook.md. It can read what this file names, and change nothing.
+# Generated from deploy/chart by `make kustomizations`.
 apiVersion: v1
 kind: Namespace
 metadata:
   name: podlaw
+---
+apiVersion: scheduling.k8s.io/v1
+kind: PriorityClass
+metadata:
+  name: podlaw
+  labels:
+    app.kubernetes.io/name: podlaw
+    app.kubernetes.io/instance: "podlaw"
+value: 1000000
+description: Keeps podlaw running on full nodes, because the admission of other Pods depends on it.
+---
+# No selector can name an API server. Add its addresses as `from` and `to` with an ipBlock, if you know them.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: podlaw-webhook
+  namespace: podlaw
+  labels:
+    app.kubernetes.io/name: podlaw
+    app.kubernetes.io/instance: "podlaw"
+spec:
+  podSelector:
+    matchLabels: {app: podlaw-webhook}
+  policyTypes: [Ingress, Egress]
+  ingress:
+  - ports: [{port: 8443}]
+  egress:
+  - ports: # of the API server
+    - {port: 443}
+    - {port: 6443}
+    - {port: 8443}
+    - {port: 16443}
+  - ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}] # some clusters give Pods its name
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: podlaw-webhook
+  namespace: podlaw
+  labels:
+    app.kubernetes.io/name: podlaw
+    app.kubernetes.io/instance: "podlaw"
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {app: podlaw-webhook}
 ---
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: podlaw-webhook
   namespace: podlaw
+  labels:
+    app.kubernetes.io/name: podlaw
+    app.kubernetes.io/instance: "podlaw"
 ---
+# The webhook can read what this role names, and change nothing.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: podlaw-webhook
+  labels:
+    app.kubernetes.io/name: podlaw
+    app.kubernetes.io/instance: "podlaw"
 rules:
 - apiGroups: [""]
   resources: [namespaces, limitranges, resourcequotas]
@@ -57,6 +110,9 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
   name: podlaw-webhook
+  labels:
+    app.kubernetes.io/name: podlaw
+    app.kubernetes.io/instance: "podlaw"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -66,23 +122,50 @@ subjects:
   name: podlaw-webhook
   namespace: podlaw
 ---
+apiVersion: v1
+kind: Service
+metadata:
+  name: podlaw-webhook
+  namespace: podlaw
+  labels:
+    app.kubernetes.io/name: podlaw
+    app.kubernetes.io/instance: "podlaw"
+spec:
+  selector: {app: podlaw-webhook}
+  ports:
+  - {name: https, port: 443, targetPort: https}
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: podlaw-webhook
   namespace: podlaw
+  labels:
+    app.kubernetes.io/name: podlaw
+    app.kubernetes.io/instance: "podlaw"
 spec:
   replicas: 2
   selector:
     matchLabels: {app: podlaw-webhook}
   template:
     metadata:
-      labels: {app: podlaw-webhook}
+      labels:
+        app: podlaw-webhook
+        app.kubernetes.io/name: podlaw
+        app.kubernetes.io/instance: "podlaw"
     spec:
       serviceAccountName: podlaw-webhook
+      terminationGracePeriodSeconds: 45 # a stop takes up to 5 s of delay, 12 s for calls and 20 s for the decision log
+      topologySpreadConstraints:
+      - topologyKey: kubernetes.io/hostname
+        maxSkew: 1
+        whenUnsatisfiable: ScheduleAnyway # two replicas on one node are better than one
+        labelSelector:
+          matchLabels: {app: podlaw-webhook}
+        matchLabelKeys: [pod-template-hash] # the Pods that an update replaces do not count
+      priorityClassName: podlaw
       containers:
       - name: webhook
-        image: podlaw
         args:
         - webhook
         - --listen=0.0.0.0:8443
@@ -90,16 +173,13 @@ spec:
         - --tls-key=/certificate/tls.key
         - --workers=2
         - --delay=5
-        ports:
-        - {name: https, containerPort: 8443}
-        readinessProbe:
-          httpGet: {path: /readyz, port: https, scheme: HTTPS}
-        livenessProbe:
-          httpGet: {path: /healthz, port: https, scheme: HTTPS}
-          initialDelaySeconds: 10
+        image: podlaw:0.4.0
         resources:
-          requests: {cpu: 100m, memory: 256Mi}
-          limits: {memory: 1Gi}
+          limits:
+            memory: 1Gi
+          requests:
+            cpu: 500m
+            memory: 512Mi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true
@@ -108,67 +188,42 @@ spec:
           runAsGroup: 65532
           capabilities: {drop: [ALL]}
           seccompProfile: {type: RuntimeDefault}
+        ports:
+        - {name: https, containerPort: 8443}
+        readinessProbe:
+          httpGet: {path: /readyz, port: https, scheme: HTTPS}
+        livenessProbe:
+          httpGet: {path: /healthz, port: https, scheme: HTTPS}
+          initialDelaySeconds: 10
         volumeMounts:
         - {name: certificate, mountPath: /certificate, readOnly: true}
       volumes:
       - name: certificate
         secret: {secretName: podlaw-webhook-tls}
 ---
-apiVersion: v1
-kind: Service
-metadata:
-  name: podlaw-webhook
-  namespace: podlaw
-spec:
-  selector: {app: podlaw-webhook}
-  ports:
-  - {name: https, port: 443, targetPort: https}
----
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: podlaw-webhook
-  namespace: podlaw
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels: {app: podlaw-webhook}
----
-# No selector can name an API server. Add its addresses as `from` and `to` with an ipBlock, if you know them.
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: podlaw-webhook
-  namespace: podlaw
-spec:
-  podSelector:
-    matchLabels: {app: podlaw-webhook}
-  policyTypes: [Ingress, Egress]
-  ingress:
-  - ports: [{port: 8443}]
-  egress:
-  - ports: [{port: 443}, {port: 6443}, {port: 8443}, {port: 16443}] # the usual ports of API servers
-  - ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}] # some clusters give Pods its name
----
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
   name: podlaw
+  labels:
+    app.kubernetes.io/name: podlaw
+    app.kubernetes.io/instance: "podlaw"
   annotations:
-    cert-manager.io/inject-ca-from: podlaw/podlaw-webhook # without cert-manager: set caBundle below
+    cert-manager.io/inject-ca-from: podlaw/podlaw-webhook # without cert-manager: set caBundle
 webhooks:
 - name: resources.podlaw.dev
   admissionReviewVersions: [v1]
   clientConfig:
     service: {name: podlaw-webhook, namespace: podlaw, path: /review}
-  # The cluster never waits for podlaw, or depends on it.
   failurePolicy: Ignore
   timeoutSeconds: 1
   sideEffects: None
   namespaceSelector:
     matchExpressions:
     - {key: podlaw.dev/mode, operator: NotIn, values: ["off"]}
-    - {key: kubernetes.io/metadata.name, operator: NotIn, values: [podlaw, kube-system]}
+    - key: kubernetes.io/metadata.name
+      operator: NotIn
+      values: ["podlaw","kube-system"]
   rules:
   - apiGroups: [apps]
     apiVersions: [v1]

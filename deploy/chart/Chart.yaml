@@ -1,0 +1,7 @@
+apiVersion: v2
+name: podlaw
+description: Says what Kubernetes will do with the resources of a Pod, and enforces house rules
+type: application
+version: 0.4.0
+appVersion: 0.4.0
+kubeVersion: ">=1.30.0-0" # for the match conditions of webhooks

@@ -1,0 +1,71 @@
+{{- if .Values.alerts.enabled }}
+{{- $name := .Release.Name }}
+{{- $own := printf `namespace="%s", app=~"%s|%s-webhook"` .Release.Namespace $name $name }}
+{{- $labels := merge (include "podlaw.labels" . | fromYaml) .Values.alerts.labels | toJson }}
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: {{ $name }}
+  namespace: {{ toYaml .Release.Namespace }}
+  labels: {{ $labels }}
+spec:
+  selector:
+    matchLabels:
+      {{- include "podlaw.labels" . | nindent 6 }}
+  podTargetLabels: [app]
+  podMetricsEndpoints:
+  - port: http
+  - port: https
+    scheme: https
+    tlsConfig: {insecureSkipVerify: true} # the alert about an expired certificate needs metrics, too
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: {{ $name }}
+  namespace: {{ toYaml .Release.Namespace }}
+  labels: {{ $labels }}
+spec:
+  groups:
+  - name: podlaw
+    rules:
+    - alert: PodlawReloadFailed
+      expr: podlaw_last_reload_successful{ {{- $own -}} } == 0
+      for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: {{`"{{ $labels.pod }} could not load the changed rules, and answers with the old ones."`}}
+        description: New Pods of podlaw cannot start. Correct the rules; the log line "rules not loaded" has the errors.
+    {{- if .Values.webhook.enabled }}
+    - alert: PodlawReviewsUnchecked
+      expr: >-
+        sum by (namespace) (increase(podlaw_reviews_total{ {{- $own }}, result="unchecked"}[10m])) > 0
+        or sum by (namespace) (increase(podlaw_mutations_total{ {{- $own }}, result="unchecked"}[10m])) > 0
+      labels: {severity: warning}
+      annotations:
+        summary: The webhook did not check some objects in the last 10 minutes.
+        description: Its log names each object and the reason. `podlaw audit` finds stored objects that break a rule.
+    {{- $open := `apiserver_admission_webhook_fail_open_count{name=~"(resources|defaults)[.]podlaw[.]dev"}` }}
+    - alert: PodlawFailedOpen
+      # The API server creates its counter at the first failure, which increase() does not see.
+      expr: >-
+        count by (name) (increase({{ $open }}[10m]) > 0
+        or ({{ $open }} > 0 unless {{ $open }} offset 10m))
+      labels: {severity: warning}
+      annotations:
+        summary: {{`"The API server admitted objects without an answer of {{ $labels.name }} in the last 10 minutes."`}}
+        description: Check that the webhook is ready and reachable. `podlaw audit` finds stored objects that break a rule.
+    - alert: PodlawCertificateExpires
+      # cert-manager renews 30 days before the end.
+      expr: podlaw_certificate_expiry_timestamp_seconds{ {{- $own -}} } - time() < 14 * 86400
+      for: 15m
+      labels: {severity: critical}
+      annotations:
+        summary: {{`"The certificate of {{ $labels.pod }} is valid for less than 14 more days."`}}
+        description: >-
+          The API server cannot call the webhook once it has expired.
+          {{- if .Values.webhook.certificate.certManager }} Find out why cert-manager does not renew it.
+          {{- else }} Upgrade the release with webhook.certificate.generation={{ add1 .Values.webhook.certificate.generation }}.
+          {{- end }}
+    {{- end }}
+{{- end }}

@@ -1,0 +1,68 @@
+{{- if .Values.webhook.enabled }}
+{{- $name := printf "%s-webhook" .Release.Name }}
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  {{- include "podlaw.metadata" (list . $name) | nindent 2 }}
+---
+# The webhook can read what this role names, and change nothing.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{ $name }}
+  labels:
+    {{- include "podlaw.labels" . | nindent 4 }}
+rules:
+- apiGroups: [""]
+  resources: [namespaces, limitranges, resourcequotas]
+  verbs: [list, watch]
+# For default classes and overhead, which ResourceQuotas count.
+- apiGroups: [scheduling.k8s.io]
+  resources: [priorityclasses]
+  verbs: [list, watch]
+- apiGroups: [node.k8s.io]
+  resources: [runtimeclasses]
+  verbs: [list, watch]
+- apiGroups: [storage.k8s.io]
+  resources: [storageclasses]
+  verbs: [list, watch]
+# To deny nothing that another webhook or an admission policy may still complete.
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [mutatingwebhookconfigurations]
+  verbs: [list, watch]
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [mutatingadmissionpolicies]
+  verbs: [list]
+# To read a scaled workload, the owner of a Pod, and a claim that a StatefulSet may reuse.
+- apiGroups: [apps]
+  resources: [replicasets]
+  verbs: [get]
+- apiGroups: [batch]
+  resources: [jobs]
+  verbs: [get]
+- apiGroups: [""]
+  resources: [replicationcontrollers, persistentvolumeclaims]
+  verbs: [get]
+# For the same, and to name the workloads that a new LimitRange or ResourceQuota concerns.
+- apiGroups: [apps]
+  resources: [deployments, statefulsets, daemonsets]
+  verbs: [list]
+- apiGroups: [batch]
+  resources: [cronjobs]
+  verbs: [list]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: {{ $name }}
+  labels:
+    {{- include "podlaw.labels" . | nindent 4 }}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: {{ $name }}
+subjects:
+- kind: ServiceAccount
+  name: {{ $name }}
+  namespace: {{ toYaml .Release.Namespace }}
+{{- end }}
