@@ -16,13 +16,13 @@ rules:
 
 webhook:
   enabled: true
-  # The mode of namespaces without the label podlaw.dev/mode: warn or deny.
+  # The mode of namespaces without the label podlaw.dev/mode: off, warn or deny. Quote "off".
   defaultMode: warn
-  # With false, no label can set a namespace to a weaker mode than defaultMode.
-  labelsCanLoosen: true
-  # Apply the values that house rules set to new Pods. This adds the mutating webhook.
+  # With true, no label can set a namespace to a weaker mode than defaultMode.
+  ignoreLooserLabels: false
+  # Apply the values that house rules set to new Pods and claims. This adds the mutating webhook.
   houseDefaults: false
-  # What the API server does if it gets no answer: Ignore admits the object, Fail rejects it.
+  # What the API server does under deny if it gets no answer: Ignore admits the object, Fail rejects it.
   failurePolicy: Ignore
   # Never checked. Neither is the namespace of the release: podlaw could not start again after an outage.
   excludedNamespaces: [kube-system]
@@ -63,6 +63,9 @@ priorityClass:
   value: 1000000 # Kubernetes does not let an upgrade change it
 nodeSelector: {}
 tolerations: []
+# For both components, such as for a folder that your rules extend, or the files of extraArgs.
+extraVolumes: []
+extraVolumeMounts: []
 
 # Alerts, and the PodMonitors for their metrics. They need the Prometheus Operator.
 alerts:

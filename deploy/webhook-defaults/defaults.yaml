@@ -14,18 +14,16 @@ webhooks:
   clientConfig:
     service: {name: podlaw-webhook, namespace: podlaw, path: /mutate}
   failurePolicy: Ignore
-  timeoutSeconds: 1
+  timeoutSeconds: 3 # podlaw answers within a second; the rest is for the transfer of a large object
   sideEffects: None
   namespaceSelector:
     matchExpressions:
     - {key: podlaw.dev/mode, operator: NotIn, values: ["off"]}
-    - key: kubernetes.io/metadata.name
-      operator: NotIn
-      values: ["podlaw","kube-system"]
+    - {key: kubernetes.io/metadata.name, operator: NotIn, values: ["podlaw","kube-system"]}
   reinvocationPolicy: IfNeeded # for containers that later webhooks add
   rules:
   - apiGroups: [""]
     apiVersions: [v1]
-    resources: [pods]
+    resources: [pods, persistentvolumeclaims]
     operations: [CREATE]
     scope: Namespaced

@@ -216,14 +216,12 @@ webhooks:
   clientConfig:
     service: {name: podlaw-webhook, namespace: podlaw, path: /review}
   failurePolicy: Ignore
-  timeoutSeconds: 1
+  timeoutSeconds: 3 # podlaw answers within a second; the rest is for the transfer of a large object
   sideEffects: None
   namespaceSelector:
     matchExpressions:
     - {key: podlaw.dev/mode, operator: NotIn, values: ["off"]}
-    - key: kubernetes.io/metadata.name
-      operator: NotIn
-      values: ["podlaw","kube-system"]
+    - {key: kubernetes.io/metadata.name, operator: NotIn, values: ["podlaw","kube-system"]}
   rules:
   - apiGroups: [apps]
     apiVersions: [v1]
@@ -242,16 +240,20 @@ webhooks:
     scope: Namespaced
   - apiGroups: [""]
     apiVersions: [v1]
-    resources: [pods, pods/resize]
+    resources: [pods, pods/resize, pods/ephemeralcontainers, persistentvolumeclaims]
     operations: [CREATE, UPDATE]
     scope: Namespaced
   # podlaw would not check other objects, so the API server does not call it for them.
   matchConditions:
   - name: something-changes
-    expression: oldObject == null || object.spec != oldObject.spec
+    # House rules can read the labels and annotations of Pods and claims.
+    expression: >-
+      oldObject == null || object.spec != oldObject.spec || (request.kind.kind in ["Pod", "PersistentVolumeClaim"] &&
+      (object.metadata.?labels != oldObject.metadata.?labels ||
+      object.metadata.?annotations != oldObject.metadata.?annotations))
   - name: is-a-pod-or-belongs-to-no-workload
     expression: >-
-      request.kind.kind == "Pod" ||
+      request.kind.kind in ["Pod", "PersistentVolumeClaim"] ||
       !has(object.metadata.ownerReferences) || !object.metadata.ownerReferences.exists(owner, has(owner.controller) &&
       owner.controller && owner.apiVersion in ["apps/v1", "batch/v1", "v1"] && owner.kind in ["Deployment",
       "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob", "ReplicationController"])

@@ -19,18 +19,28 @@ Pods keep their rules, and rules with errors fail the rollout.
 {{- end }}
 {{- end }}
 
-{{- define "podlaw.rulesMount" -}}
+{{- define "podlaw.volumeMounts" -}}
+{{- if include "podlaw.rulesConfigMap" . }}
 - {name: house-rules, mountPath: /house, readOnly: true} # without subPath: the kubelet never updates such a mount
 {{- end }}
+{{- range .Values.extraVolumeMounts }}
+- {{ toJson . }}
+{{- end }}
+{{- end }}
 
-{{- define "podlaw.rulesVolume" -}}
+{{- define "podlaw.volumes" -}}
+{{- with include "podlaw.rulesConfigMap" . }}
 - name: house-rules
   configMap:
-    name: {{ include "podlaw.rulesConfigMap" . | toYaml }}
-    {{- with .Values.rules.files }}
+    name: {{ toYaml . }}
+    {{- with $.Values.rules.files }}
     items:
     {{- range $path, $_ := . }}
     - {key: {{ include "podlaw.rulesKey" $path | quote }}, path: {{ quote $path }}}
     {{- end }}
     {{- end }}
+{{- end }}
+{{- range .Values.extraVolumes }}
+- {{ toJson . }}
+{{- end }}
 {{- end }}

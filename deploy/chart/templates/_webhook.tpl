@@ -34,26 +34,64 @@ annotations:
 {{- end }}
 {{- end }}
 
-{{/* The fields that both webhooks share. Takes the root, the path and the caBundle. */}}
+{{/*
+The entries of a webhook configuration, as a JSON list: the prefix of the name, the failurePolicy and the modes of each.
+Fail is only for namespaces under deny, because warn never blocks, not even while podlaw is down.
+*/}}
+{{- define "podlaw.entries" -}}
+{{- if eq .Values.webhook.failurePolicy "Ignore" }}
+{{- list (dict "prefix" "" "failurePolicy" "Ignore" "modes" (list "warn" "deny")) | toJson }}
+{{- else }}
+{{- $entries := list (dict "prefix" "" "failurePolicy" "Fail" "modes" (list "deny")) }}
+{{- if not (and .Values.webhook.ignoreLooserLabels (eq .Values.webhook.defaultMode "deny")) }}
+{{- $entries = append $entries (dict "prefix" "warn." "failurePolicy" "Ignore" "modes" (list "warn")) }}
+{{- end }}
+{{- toJson $entries }}
+{{- end }}
+{{- end }}
+
+{{/* The expression that selects the namespaces in some modes, or nothing for all. Takes the root and the modes. */}}
+{{- define "podlaw.modeSelector" -}}
+{{- $webhook := (index . 0).Values.webhook }}
+{{- $modes := index . 1 }}
+{{- $strength := dict "off" 0 "warn" 1 "deny" 2 }}
+{{- $selected := list }}
+{{- $others := list }}
+{{- range $label := list "off" "warn" "deny" }}
+{{- $isIgnored := and $webhook.ignoreLooserLabels (lt (get $strength $label) (get $strength $webhook.defaultMode)) }}
+{{- if has (ternary $webhook.defaultMode $label $isIgnored) $modes }}
+{{- $selected = append $selected $label }}
+{{- else }}
+{{- $others = append $others $label }}
+{{- end }}
+{{- end }}
+{{- /* NotIn also selects namespaces without the label, or with an unknown value: they have the default mode. */}}
+{{- if not (has $webhook.defaultMode $modes) -}}
+- {key: podlaw.dev/mode, operator: In, values: {{ toJson $selected }}}
+{{- else if $others -}}
+- {key: podlaw.dev/mode, operator: NotIn, values: {{ toJson $others }}}
+{{- end }}
+{{- end }}
+
+{{/* The fields that all entries have. Takes the root, the entry, the path and the caBundle. */}}
 {{- define "podlaw.webhook" -}}
-{{- $ := index . 0 -}}
+{{- $ := index . 0 }}
+{{- $entry := index . 1 -}}
 admissionReviewVersions: [v1]
 clientConfig:
-  service: {name: {{ $.Release.Name }}-webhook, namespace: {{ toYaml $.Release.Namespace }}, path: {{ index . 1 }}}
-  {{- with index . 2 }}
+  service: {name: {{ $.Release.Name }}-webhook, namespace: {{ toYaml $.Release.Namespace }}, path: {{ index . 2 }}}
+  {{- with index . 3 }}
   caBundle: {{ . }}
   {{- end }}
-failurePolicy: {{ $.Values.webhook.failurePolicy }}
-timeoutSeconds: 1
+failurePolicy: {{ $entry.failurePolicy }}
+timeoutSeconds: 3 # podlaw answers within a second; the rest is for the transfer of a large object
 sideEffects: None
 namespaceSelector:
   matchExpressions:
-  {{- if $.Values.webhook.labelsCanLoosen }}
-  - {key: podlaw.dev/mode, operator: NotIn, values: ["off"]}
+  {{- with include "podlaw.modeSelector" (list $ $entry.modes) }}
+  {{ . }}
   {{- end }}
-  - key: kubernetes.io/metadata.name
-    operator: NotIn
-    values: {{ include "podlaw.excludedNamespaces" $ }}
+  - {key: kubernetes.io/metadata.name, operator: NotIn, values: {{ include "podlaw.excludedNamespaces" $ }}}
 {{- end }}
 
 {{- define "podlaw.excludedNamespaces" -}}

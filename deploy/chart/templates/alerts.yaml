@@ -45,7 +45,7 @@ spec:
       annotations:
         summary: The webhook did not check some objects in the last 10 minutes.
         description: Its log names each object and the reason. `podlaw audit` finds stored objects that break a rule.
-    {{- $open := `apiserver_admission_webhook_fail_open_count{name=~"(resources|defaults)[.]podlaw[.]dev"}` }}
+    {{- $open := `apiserver_admission_webhook_fail_open_count{name=~"(warn[.])?(resources|defaults)[.]podlaw[.]dev"}` }}
     - alert: PodlawFailedOpen
       # The API server creates its counter at the first failure, which increase() does not see.
       expr: >-

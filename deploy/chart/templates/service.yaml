@@ -33,11 +33,11 @@ spec:
         livenessProbe:
           httpGet: {path: /healthz, port: http}
           initialDelaySeconds: 10
-      {{- if include "podlaw.rulesConfigMap" . }}
-        volumeMounts:
-        {{- include "podlaw.rulesMount" . | nindent 8 }}
-      volumes:
-      {{- include "podlaw.rulesVolume" . | nindent 6 }}
+        {{- with include "podlaw.volumeMounts" . | trim }}
+        volumeMounts: {{- nindent 8 . }}
+        {{- end }}
+      {{- with include "podlaw.volumes" . | trim }}
+      volumes: {{- nindent 6 . }}
       {{- end }}
 ---
 # Without an address of its own: clients see all Pods, and take turns between them.

@@ -35,8 +35,9 @@ kind: ValidatingWebhookConfiguration
 metadata:
   {{- include "podlaw.configurationMetadata" . | nindent 2 }}
 webhooks:
-- name: resources.podlaw.dev
-  {{- include "podlaw.webhook" (list . "/review" $bundle) | nindent 2 }}
+{{- range include "podlaw.entries" . | fromJsonArray }}
+- name: {{ .prefix }}resources.podlaw.dev
+  {{- include "podlaw.webhook" (list $ . "/review" $bundle) | nindent 2 }}
   rules:
   - apiGroups: [apps]
     apiVersions: [v1]
@@ -55,19 +56,24 @@ webhooks:
     scope: Namespaced
   - apiGroups: [""]
     apiVersions: [v1]
-    resources: [pods, pods/resize]
+    resources: [pods, pods/resize, pods/ephemeralcontainers, persistentvolumeclaims]
     operations: [CREATE, UPDATE]
     scope: Namespaced
   # podlaw would not check other objects, so the API server does not call it for them.
   matchConditions:
   - name: something-changes
-    expression: oldObject == null || object.spec != oldObject.spec
+    # House rules can read the labels and annotations of Pods and claims.
+    expression: >-
+      oldObject == null || object.spec != oldObject.spec || (request.kind.kind in ["Pod", "PersistentVolumeClaim"] &&
+      (object.metadata.?labels != oldObject.metadata.?labels ||
+      object.metadata.?annotations != oldObject.metadata.?annotations))
   - name: is-a-pod-or-belongs-to-no-workload
     expression: >-
-      request.kind.kind == "Pod" ||
+      request.kind.kind in ["Pod", "PersistentVolumeClaim"] ||
       !has(object.metadata.ownerReferences) || !object.metadata.ownerReferences.exists(owner, has(owner.controller) &&
       owner.controller && owner.apiVersion in ["apps/v1", "batch/v1", "v1"] && owner.kind in ["Deployment",
       "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob", "ReplicationController"])
+{{- end }}
 {{- if .Values.webhook.houseDefaults }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -75,14 +81,16 @@ kind: MutatingWebhookConfiguration
 metadata:
   {{- include "podlaw.configurationMetadata" . | nindent 2 }}
 webhooks:
-- name: defaults.podlaw.dev # podlaw tells itself from other mutating webhooks by this name
-  {{- include "podlaw.webhook" (list . "/mutate" $bundle) | nindent 2 }}
+{{- range include "podlaw.entries" . | fromJsonArray }}
+- name: {{ .prefix }}defaults.podlaw.dev # podlaw tells itself from other mutating webhooks by this name
+  {{- include "podlaw.webhook" (list $ . "/mutate" $bundle) | nindent 2 }}
   reinvocationPolicy: IfNeeded # for containers that later webhooks add
   rules:
   - apiGroups: [""]
     apiVersions: [v1]
-    resources: [pods]
+    resources: [pods, persistentvolumeclaims]
     operations: [CREATE]
     scope: Namespaced
+{{- end }}
 {{- end }}
 {{- end }}

@@ -26,8 +26,8 @@ spec:
         {{- if ne .Values.webhook.defaultMode "warn" }}
         - --default-mode={{ .Values.webhook.defaultMode }}
         {{- end }}
-        {{- if not .Values.webhook.labelsCanLoosen }}
-        - --no-looser-labels
+        {{- if .Values.webhook.ignoreLooserLabels }}
+        - --ignore-looser-labels
         {{- end }}
         {{- include "podlaw.container" (list . .Values.webhook) | nindent 8 }}
         ports:
@@ -39,14 +39,14 @@ spec:
           initialDelaySeconds: 10
         volumeMounts:
         - {name: certificate, mountPath: /certificate, readOnly: true}
-        {{- if include "podlaw.rulesConfigMap" . }}
-        {{- include "podlaw.rulesMount" . | nindent 8 }}
+        {{- with include "podlaw.volumeMounts" . | trim }}
+        {{- nindent 8 . }}
         {{- end }}
       volumes:
       - name: certificate
         secret: {secretName: {{ include "podlaw.certificateSecret" . }}}
-      {{- if include "podlaw.rulesConfigMap" . }}
-      {{- include "podlaw.rulesVolume" . | nindent 6 }}
+      {{- with include "podlaw.volumes" . | trim }}
+      {{- nindent 6 . }}
       {{- end }}
 ---
 apiVersion: v1

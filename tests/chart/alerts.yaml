@@ -1,0 +1,60 @@
+# For `promtool test rules`. Each alert has a case that fires, and near misses. The clock begins at 0.
+rule_files: [rules.json]
+tests:
+- name: a reload fails, and is repaired; a short failure and another release do not count
+  interval: 1m
+  input_series:
+  - {series: 'podlaw_last_reload_successful{namespace="policy", app="podlaw", pod="a"}', values: 1 0x9 1x9}
+  - {series: 'podlaw_last_reload_successful{namespace="policy", app="podlaw-webhook", pod="b"}', values: 1x5 0x2 1x9}
+  - {series: 'podlaw_last_reload_successful{namespace="policy", app="podlaw-test", pod="c"}', values: 0x20}
+  promql_expr_test:
+  - expr: &firing count by (alertname, pod, name) (ALERTS{alertstate="firing"})
+    eval_time: 8m
+    exp_samples: [{labels: '{alertname="PodlawReloadFailed", pod="a"}', value: 1}]
+  - {expr: *firing, eval_time: 12m}
+
+- name: one review is not checked; earlier ones and denials do not count
+  interval: 1m
+  input_series:
+  - {series: 'podlaw_reviews_total{namespace="policy", app="podlaw-webhook", result="unchecked"}', values: 3x14 4x20}
+  - {series: 'podlaw_reviews_total{namespace="policy", app="podlaw-webhook", result="denied"}', values: 0+1x35}
+  promql_expr_test: &unchecked
+  - {expr: *firing, eval_time: 14m}
+  - {expr: *firing, eval_time: 16m, exp_samples: [{labels: '{alertname="PodlawReviewsUnchecked"}', value: 1}]}
+  - {expr: *firing, eval_time: 30m}
+
+- name: one Pod gets no defaults
+  interval: 1m
+  input_series:
+  - {series: 'podlaw_mutations_total{namespace="policy", app="podlaw-webhook", result="unchecked"}', values: 0x14 1x20}
+  promql_expr_test: *unchecked
+
+- name: the first call fails open, and later another; other webhooks do not count
+  interval: 1m
+  input_series:
+  - {series: 'apiserver_admission_webhook_fail_open_count{name="resources.podlaw.dev"}', values: _x15 1x24 2x20}
+  - {series: 'apiserver_admission_webhook_fail_open_count{name="other.example"}', values: 0+1x60}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 14m}
+  - expr: *firing
+    eval_time: 16m
+    exp_samples: &open [{labels: '{alertname="PodlawFailedOpen", name="resources.podlaw.dev"}', value: 1}]
+  - {expr: *firing, eval_time: 30m}
+  - {expr: *firing, eval_time: 42m, exp_samples: *open}
+  - {expr: *firing, eval_time: 55m}
+
+- name: a certificate has 13 days left, and another 15
+  interval: 1m
+  input_series:
+  - {series: 'podlaw_certificate_expiry_timestamp_seconds{namespace="policy", app="podlaw-webhook", pod="a"}', values: 1123200x20}
+  - {series: 'podlaw_certificate_expiry_timestamp_seconds{namespace="policy", app="podlaw-webhook", pod="b"}', values: 1296000x20}
+  alert_rule_test:
+  - alertname: PodlawCertificateExpires
+    eval_time: 20m
+    exp_alerts:
+    - exp_labels: {severity: critical, namespace: policy, app: podlaw-webhook, pod: a}
+      exp_annotations:
+        summary: The certificate of a is valid for less than 14 more days.
+        description: >-
+          The API server cannot call the webhook once it has expired.
+          Upgrade the release with webhook.certificate.generation=2.

@@ -1,0 +1,115 @@
+"""What the chart renders. `tests/cluster/test_chart.py` installs it."""
+
+import itertools
+import json
+
+import pytest
+
+from podlaw.cli.arguments import parser
+from scripts.kustomizations import DEPLOY, manifests
+from tests.chart.helm import CHART, helm, of_kind, program, rendered, volume_files
+
+pytestmark = pytest.mark.renderers
+
+FILES = {
+    "policy.yaml": "policy: house\n",
+    "policy.lock": "{}",
+    "node/my rules.yaml": '\ufeff  deny: "{{ .Values }} größer \\ \U0001f600"\r\n\n\n',
+    "node_my_rules.yaml": "",
+}
+CERT_MANAGER = {"certificate": {"certManager": True}}
+MODES = ("off", "warn", "deny")
+
+
+def pod_specs(objects):
+    return [deployment["spec"]["template"]["spec"] for deployment in of_kind(objects, "Deployment")]
+
+
+def test_the_kustomizations_are_those_of_the_chart():
+    generated = manifests(program())
+    assert generated == {path: (DEPLOY / path).read_text() for path in generated}, "run `make kustomizations`"
+
+
+def test_the_chart_passes_helm_lint_and_podlaw(podlaw, monkeypatch):
+    assert helm("lint", "--strict", CHART).returncode == 0
+    monkeypatch.setenv("PATH", str(program().parent), prepend=":")
+    ran = podlaw("evaluate", "--strict", "-f", CHART)
+    assert ran.status == 0, ran.out
+    assert "2 admitted" in ran.out
+
+
+def test_podlaw_knows_all_arguments():
+    webhook = {"defaultMode": "deny", "ignoreLooserLabels": True, "decisionLog": True, "extraArgs": ["--waiting=7"]}
+    objects = rendered(rules={"configMap": "ours"}, webhook=webhook, service={"decisionLog": True})
+    service, webhook = (parser().parse_args(spec["containers"][0]["args"]) for spec in pod_specs(objects))
+    for options, spec in zip((service, webhook), pod_specs(objects), strict=True):
+        assert options.locked
+        assert str(options.decision_log) == "-"
+        assert str(options.rules) in [mount["mountPath"] for mount in spec["containers"][0]["volumeMounts"]]
+        assert spec["terminationGracePeriodSeconds"] > options.delay + options.grace + 20
+    assert (webhook.default_mode, webhook.ignore_looser_labels, webhook.waiting) == ("deny", True, 7)
+
+
+def test_rule_files_arrive_unchanged_and_a_change_replaces_the_pods():
+    objects = rendered(rules={"files": FILES})
+    (config_map,) = of_kind(objects, "ConfigMap")
+    assert [volume_files(spec, config_map) for spec in pod_specs(objects)] == [FILES, FILES]
+    changed = rendered(rules={"files": FILES | {"policy.lock": "{ }"}})
+    assert all(old != new for old, new in zip(pod_specs(objects), pod_specs(changed), strict=True))
+
+
+@pytest.mark.parametrize(
+    ("values", "error"),
+    [
+        ({"webhook": {"defaultmode": "deny"}}, "defaultmode"),
+        ({"webhook": {"defaultMode": False}}, "defaultMode"),
+        ({"webhook": {"failurePolicy": "fail"}}, "failurePolicy"),
+        ({"service": {"callers": []}}, "callers"),  # a NetworkPolicy with an empty `from` admits everybody
+        ({"rules": {"files": {"policy": {"yaml": ""}}}}, "files/policy"),  # from --set-file without a backslash
+        ({"rules": {"files": FILES | {"../a.yaml": ""}}}, "../a.yaml"),
+        ({"rules": {"files": FILES, "configMap": "ours"}}, "keep one of them"),
+        ({"rules": {"files": {"policy.yaml": ""}}}, "--lock"),
+        ({"rules": {"files": {"rules.yaml": ""}, "locked": False}}, "no policy.yaml"),
+    ],
+)
+def test_wrong_values_are_rejected(values, error):
+    ran = helm("template", values=values)
+    assert ran.returncode != 0
+    assert error in ran.stderr
+
+
+def selects(selector, labels):
+    return all(
+        (labels.get(term["key"]) in term["values"]) == (term["operator"] == "In")
+        for term in selector["matchExpressions"]
+    )
+
+
+@pytest.mark.parametrize(
+    ("default", "ignores", "policy"), [*itertools.product(MODES, (False, True), ("Ignore", "Fail"))]
+)
+def test_each_namespace_is_called_once_and_only_deny_can_fail(default, ignores, policy):
+    values = {"defaultMode": default, "ignoreLooserLabels": ignores, "failurePolicy": policy, "houseDefaults": True}
+    configurations = [one for one in rendered(webhook=values | CERT_MANAGER) if "webhooks" in one]
+    assert len(configurations) == 2
+    for configuration, label in itertools.product(configurations, (*MODES, None, "unknown")):
+        mode = label if label in MODES else default
+        if ignores:
+            mode = max(mode, default, key=MODES.index)
+        expected = {"off": [], "warn": ["Ignore"], "deny": [policy]}[mode]
+        for name, policies in (("shop", expected), ("policy", []), ("kube-system", [])):
+            labels = {"kubernetes.io/metadata.name": name, "podlaw.dev/mode": label}
+            called = [one for one in configuration["webhooks"] if selects(one["namespaceSelector"], labels)]
+            assert [one["failurePolicy"] for one in called] == policies, (label, name)
+
+
+def test_cert_manager_issues_the_secret_that_the_pods_mount():
+    objects = rendered(webhook=CERT_MANAGER, service={"enabled": False})
+    (certificate,), (configuration,) = (
+        of_kind(objects, kind) for kind in ("Certificate", "ValidatingWebhookConfiguration")
+    )
+    assert not of_kind(objects, "Secret")
+    assert pod_specs(objects)[0]["volumes"][0]["secret"]["secretName"] == certificate["spec"]["secretName"]
+    assert certificate["spec"]["dnsNames"] == ["podlaw-webhook.policy.svc"]
+    assert configuration["metadata"]["annotations"] == {"cert-manager.io/inject-ca-from": "policy/podlaw-webhook"}
+    assert "caBundle" not in json.dumps(configuration)
