@@ -10,6 +10,7 @@ MODULES = {
     "analysis.reducing": "podlaw.authoring.reducing",
     "analysis.sharing": "podlaw.analysis.fixes.levelling",
     "analysis.verdict_differences": "podlaw.analysis.policy_differences",
+    "authoring.version_lock": "podlaw.engine.version_lock",
     "cli.asking": "podlaw.answers.local_client",
     "cli.budget": "podlaw.cli.output.budget",
     "cli.cases.accounting": "podlaw.conformance.accounting",

@@ -4,17 +4,21 @@ import os
 import signal
 import subprocess
 import sys
+from datetime import UTC, datetime
 from types import SimpleNamespace
 
 import pytest
+import trustme
 from google.protobuf.json_format import MessageToDict
 from prometheus_client.parser import text_string_to_metric_families
 
 from bench.pod_on_node import requests
+from podlaw.server.tls import https_context
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.web.metrics import MAX_FINDING_NAMES, Metrics
 from tests.places import SMALL_RULES
 from tests.serving import environment, serving, wait_until
-from tests.web.asking import REFUSED, call, get
+from tests.web.asking import LIMIT_RANGE, POD, REFUSED, call, get
 
 
 def metrics(server):
@@ -105,3 +109,33 @@ def test_lost_log_lines_are_counted():
             process.terminate()
     assert found["podlaw_log_lines_lost_total",] >= len(("loading", "serving"))
     assert found["podlaw_decisions_not_logged_total",] == 0
+
+
+def test_outcomes_and_findings_are_counted_for_each_kind_of_call(server):
+    before = metrics(server)
+    (finding,) = call(server.url, "Evaluate", REFUSED).json["verdict"]["findings"]
+    call(server.url, "BatchEvaluate", {"requests": [REFUSED, {"pod": REFUSED["pod"]}, {}]})
+    files = [{"name": f"{number}.yaml", "text": text} for number, text in enumerate((POD, LIMIT_RANGE))]
+    call(server.url, "EvaluateManifests", {"files": files})
+    more = {key: value - before.get(key, 0) for key, value in metrics(server).items()}
+    assert more["podlaw_outcomes_total", ("outcome", "rejected")] == 3
+    assert more["podlaw_outcomes_total", ("outcome", "admitted")] == 2  # the Pod without it, and the LimitRange
+    assert more["podlaw_findings_total", ("name", finding["name"])] == 3
+
+
+def test_the_names_of_findings_are_bounded():
+    counting = Metrics()
+    counting.count_findings([*map(str, range(MAX_FINDING_NAMES + 2)), "0"])
+    values = (counting.registry.get_sample_value("podlaw_findings_total", {"name": name}) for name in ("0", "other"))
+    assert list(values) == [2, 2]
+
+
+@pytest.mark.parametrize("year", [2031, 2051])  # X.509 has another form of time from 2050 on
+def test_the_expiry_is_that_of_the_current_certificate(tmp_path, monkeypatch, year):
+    monkeypatch.setattr("podlaw.server.files._LOOK_SECONDS", -1.0)
+    file, end = tmp_path / "tls.pem", datetime(year, 2, 3, 4, 5, 6, tzinfo=UTC)
+    authority = trustme.CA().create_child_ca()
+    authority.issue_cert("a").private_key_and_cert_chain_pem.write_to_path(file)
+    registry = Metrics(https_context(file, file)).registry
+    authority.issue_cert("a", not_after=end).private_key_and_cert_chain_pem.write_to_path(file)
+    assert registry.get_sample_value("podlaw_certificate_expiry_timestamp_seconds") == end.timestamp()

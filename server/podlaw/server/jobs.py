@@ -14,6 +14,9 @@ METHODS: Final = tuple(method.name for method in pb.DESCRIPTOR.services_by_name[
 READY, FAILED, PREPARED, CHANGED, NEEDS_FILES = "ready", "failed", "prepared", "changed", "needs files"
 """The reports of the process that loads the rules."""
 
+LOCKED: Final = "--locked"
+"""The argument of that process for rules that must match their lock file."""
+
 
 class Job(NamedTuple):
     """A call to answer. Times are those of ``time.monotonic``, which all processes of a machine share."""
@@ -48,6 +51,10 @@ class JobResult(NamedTuple):
     """How many evaluations were necessary."""
     rest: int | None = None
     """If the answer is not finished: the item to continue with."""
+    outcomes: tuple[int, ...] = ()
+    """The ``Admission`` of each object in the response."""
+    findings: tuple[str, ...] = ()
+    """The name of each finding about them."""
 
 
 def failure(error: Exception, request_id: str) -> JobResult:

@@ -1,13 +1,17 @@
 """Loads the folders of the policy versions that a server holds side by side."""
 
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from functools import cache
 from itertools import combinations
 from pathlib import Path
 from typing import NamedTuple
 
 from podlaw.engine import Policy, PolicyError, Problem
+from podlaw.engine.inventory import emptied_files, house_rule_count, unparsed_files
 from podlaw.engine.syntax.rule_files import MANIFEST, RuleFiles, rule_files
+from podlaw.engine.version_lock import LOCK_FILE, require_locked
+from podlaw.server.contents import Contents
 
 
 class Version(NamedTuple):
@@ -18,9 +22,11 @@ class Version(NamedTuple):
 
 
 def load_versions(
-    folders: Sequence[Path], served_files: Callable[[], list[RuleFiles]]
+    folders: Sequence[Path], served_files: Callable[[], list[RuleFiles]], locked: bool = False
 ) -> tuple[list[Version], list[Problem]]:
     """Return the version of each folder, and the problems of those that keep the files which are served now.
+
+    With ``locked``, a folder that differs from its lock file has a problem.
 
     :raises PolicyError: if there are problems, and no folder has usable new rules.
     """
@@ -35,7 +41,7 @@ def load_versions(
 
     for number, folder in enumerate(folders):
         try:
-            versions.append(_version(rule_files(folder)))
+            versions.append(_new_version(folder, served()[number] if served() else None, locked))
         except PolicyError as error:
             problems += error.problems
             versions.append(kept(number))
@@ -47,6 +53,29 @@ def load_versions(
     if problems and [version.files for version in versions] == served():
         raise PolicyError(problems)
     return versions, problems
+
+
+def _new_version(folder: Path, served: RuleFiles | None, locked: bool) -> Version:
+    """Load a folder; raise :class:`PolicyError` if it has errors, or has lost rules by accident."""
+    version = _version(rule_files(folder))
+    if served is not None and (emptied := list(emptied_files(served, version.files))):
+        raise PolicyError(emptied)
+    if locked:
+        require_locked(version.policy, version.files, folder)
+    return version
+
+
+def contents_of(folder: Path, version: Version) -> Contents:
+    """Return what the server logs about a folder."""
+    files, policy = version
+    return Contents(
+        folder=str(folder),
+        version=policy.version,
+        house_rules=house_rule_count(policy),
+        rule_sets=frozenset(summary.name for summary in policy.describe()),
+        skipped=(*files.skipped, *files.unfollowed),
+        unparsed=tuple(map(str, unparsed_files(folder, files))),
+    )
 
 
 def _version(files: RuleFiles) -> Version:
@@ -61,16 +90,16 @@ def _conflict(policies: Sequence[Policy]) -> tuple[int, int] | None:
     return None
 
 
-def watch_folders(folders: Sequence[Path]) -> Callable[[], bool]:
+def watch_folders(folders: Sequence[Path], locked: bool = False) -> Callable[[], bool]:
     """Return a function that says once for each change of the folders' rule files that they changed.
 
     A change counts when the files have stayed the same since the call before: then it is complete.
     """
-    reported = before = list(map(_digest, folders))
+    reported = before = [_state(folder, locked) for folder in folders]
 
     def changed() -> bool:
         nonlocal reported, before
-        now = list(map(_digest, folders))
+        now = [_state(folder, locked) for folder in folders]
         settled, before = now == before, now
         if not settled or now == reported:
             return False
@@ -80,8 +109,12 @@ def watch_folders(folders: Sequence[Path]) -> Callable[[], bool]:
     return changed
 
 
-def _digest(folder: Path) -> bytes:
-    try:
-        return rule_files(folder).digest()
-    except PolicyError:
-        return b""
+def _state(folder: Path, locked: bool) -> list[object]:
+    """Return all that decides whether a folder loads: deleting a skipped file or updating the lock can repair it."""
+    state: list[object] = []
+    with suppress(PolicyError, OSError):
+        files = rule_files(folder)
+        state += files.digest(), files.skipped
+        if locked:
+            state.append((folder / LOCK_FILE).read_bytes())
+    return state

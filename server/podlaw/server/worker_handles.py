@@ -18,6 +18,7 @@ from typing import Any, Final, cast
 from podlaw.engine import PolicyError, Problem
 from podlaw.messages.status import WorkerLostError
 from podlaw.processes import without_interrupts
+from podlaw.server.contents import Contents
 from podlaw.server.jobs import FAILED, NEEDS_FILES, PREPARED, Job, JobResult
 
 _LOAD_SECONDS: Final = 300.0
@@ -51,6 +52,13 @@ class Rules:
         """The files of each policy as they were loaded, pickled."""
         self.problems: list[Problem] = []
         """The errors of the folders that keep their earlier files."""
+        self.contents: list[Contents] = []
+        """What each folder gave."""
+
+    @property
+    def house_rules(self) -> int:
+        """How many house rules the default policy has."""
+        return self.contents[0].house_rules if self.contents else 0
 
     @classmethod
     async def load(cls, command: tuple[str, ...], served_files: bytes = b"") -> "Rules":
@@ -76,7 +84,7 @@ class Rules:
         if kind == FAILED:
             rules.kill()
             raise PolicyError(list(content))
-        rules.files, rules.problems, rules.version, rules.digest, *rules.minors = content
+        rules.files, rules.problems, rules.contents, rules.version, rules.digest, *rules.minors = content
         return rules
 
     async def prepare(self) -> None:

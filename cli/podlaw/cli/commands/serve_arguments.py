@@ -18,6 +18,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         default=[],
         help="another version of the policy, for callers that ask for it; can be repeated",
     )
+    serve_options.locked(parser)
     serve_options.listen(parser, "127.0.0.1:50051")
     parser.add_argument(
         "--http",
@@ -32,7 +33,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     _access(parser.add_argument_group("who may call"))
     serve_options.log(parser.add_argument_group("log"))
     serve_options.stop(parser.add_argument_group("stop"))
-    _decision_log(parser.add_argument_group("decision log"))
+    serve_options.decision_log(parser.add_argument_group("decision log"))
 
 
 def _time(parser: options.Options) -> None:
@@ -79,29 +80,6 @@ def _access(parser: options.Options) -> None:
         "--insecure",
         action="store_true",
         help="listen on an address that other machines reach, although anyone there can call, or read tokens",
-    )
-
-
-def _decision_log(parser: options.Options) -> None:
-    parser.add_argument(
-        "--decision-log",
-        metavar="FILE",
-        type=options.path,
-        help="write requests and answers to this file, for `podlaw cases replay`; what no rule can read is masked",
-    )
-    parser.add_argument(
-        "--decision-log-size",
-        metavar="MIB",
-        type=options.whole(1),
-        default=100,
-        help="how large FILE can become; it is then renamed to FILE.1, which is replaced (default: %(default)d)",
-    )
-    parser.add_argument(
-        "--decision-log-sample",
-        metavar="N",
-        type=options.whole(1),
-        default=1,
-        help="log only every N-th call (default: %(default)d)",
     )
 
 

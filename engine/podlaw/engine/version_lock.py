@@ -11,7 +11,7 @@ from podlaw.engine.codegen.digest import summary
 from podlaw.engine.errors import PolicyError, Problem
 from podlaw.engine.loading.parsed_files import SCHEMAS, parse_file
 from podlaw.engine.policy import Policy
-from podlaw.engine.syntax.rule_files import MANIFEST, rule_files
+from podlaw.engine.syntax.rule_files import MANIFEST, RuleFiles, rule_files
 from podlaw.engine.syntax.yaml_nodes import plain_value
 from podlaw.engine.values.own_names import unqualified
 from podlaw.engine.values.versions import version_number
@@ -25,11 +25,11 @@ Versions = dict[str, dict[str, str]]
 """The ``version`` and the ``digest`` of each part, by its name."""
 
 
-def versions_of(policy: Policy, folder: Path) -> Versions:
+def versions_of(policy: Policy, folder: Path | RuleFiles) -> Versions:
     """Return the versions of the policy in a folder and of its rule sets. Only the folder's own files count."""
     main = policy.rules.tree
     versions: Versions = {}
-    meaning: list[Any] = [_declarations(folder)]
+    meaning: list[Any] = [_declarations(folder if isinstance(folder, RuleFiles) else rule_files(folder))]
     for tree in (main, *main.parts.values()):
         for rule_set in sorted(tree.own_rule_sets, key=lambda rule_set: unqualified(rule_set.name)):
             own = replace(
@@ -49,10 +49,10 @@ def versions_of(policy: Policy, folder: Path) -> Versions:
     return {POLICY: {"version": policy.version, "digest": digest}, **versions}
 
 
-def _declarations(folder: Path) -> dict[str, Any]:
+def _declarations(files: RuleFiles) -> dict[str, Any]:
     """Return what the files of stages and facts mean."""
     declarations = {}
-    for file in rule_files(folder).files:
+    for file in files.files:
         if file.path.rpartition("/")[2] in SCHEMAS and (node := parse_file(file).node) is not None:
             content = _without_about(plain_value(node))
             if file.path == MANIFEST:
@@ -81,6 +81,29 @@ def unraised(before: Versions, now: Versions) -> list[str]:
 def version_notes(before: Versions, now: Versions) -> list[str]:
     """Return a sentence for each part that changed without a higher version."""
     return [f"{name} has changed: raise its version above {before[name]['version']}" for name in unraised(before, now)]
+
+
+def require_locked(policy: Policy, files: RuleFiles, folder: Path) -> None:
+    """Raise :class:`PolicyError` unless a policy, loaded from the files of a folder, is the one in its lock file."""
+    file = folder / LOCK_FILE
+    recorded = read_lock(file)
+    if not recorded:
+        hint = "write it with `podlaw rules check --lock`"
+        raise PolicyError([Problem(str(file), 1, 1, "the lock file is missing, and --locked needs it", hint)])
+    now = versions_of(policy, files)
+    differing = [name for name in recorded | now if recorded.get(name) != now.get(name)]
+    if not differing:
+        return
+    messages = []
+    for name in [name for name in differing if name != POLICY] or differing:  # the policy changes with each rule set
+        if name not in now:
+            messages.append(f"{name} is in the lock file, but no file has it")
+        elif name not in recorded:
+            messages.append(f"{name} is not in the lock file")
+        else:
+            messages.append(f"{name} differs from the lock file")
+    hint = "restore the files; if the change is meant, run `podlaw rules check --lock`"
+    raise PolicyError([Problem(str(file), 1, 1, message, hint) for message in messages])
 
 
 def read_lock(file: Path) -> Versions:

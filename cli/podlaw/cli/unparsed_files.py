@@ -1,0 +1,34 @@
+"""Warns of the files in the rules folders of a command that may be damaged rule files."""
+
+import argparse
+from contextlib import suppress
+from pathlib import Path
+
+from podlaw.cli.output.text import write_errors
+from podlaw.cli.rules_folder import NoRulesError, rules_folder
+from podlaw.engine import PolicyError, Problem
+from podlaw.engine.inventory import unparsed_files
+from podlaw.engine.syntax.rule_files import rule_files, shipped_folder
+
+
+def warn_of_unparsed_files(options: argparse.Namespace) -> bool:
+    """Write a warning for each such file, and return whether there is one."""
+    problems: set[Problem] = set()
+    for option in _named_folders(options):
+        with suppress(NoRulesError, PolicyError):  # the command reports these
+            folder = rules_folder(option)
+            if folder != shipped_folder():
+                problems.update(unparsed_files(folder, rule_files(folder)))
+    write_errors(f"warning: {problem}" for problem in sorted(problems))
+    return bool(problems)
+
+
+def _named_folders(options: argparse.Namespace) -> list[Path | None]:
+    """Return the options that name the rules of a command; None stands for the default folder."""
+    given = vars(options)
+    if "old" in given:
+        return [given["old"], given["new"]]
+    if "rules" not in given or given.get("server") or "log_level" in given:  # a server warns in its log
+        return []
+    named = given.get("folder") or given["rules"] or None
+    return list(named) if isinstance(named, list) else [named]

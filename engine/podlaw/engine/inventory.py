@@ -1,0 +1,60 @@
+"""What a rules folder contains, and which of its files may have lost rules."""
+
+from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from podlaw.engine.errors import PolicyError, Problem
+from podlaw.engine.syntax.folder_layout import content_of
+from podlaw.engine.syntax.rule_files import RuleFile, RuleFiles, read_file
+
+if TYPE_CHECKING:
+    from podlaw.engine.policy import Policy
+
+_IF_MEANT: Final = "repair it, or delete it if its rules are meant to go"
+
+
+def house_rule_count(policy: "Policy") -> int:
+    """Return how many house rules a policy and its subpolicies have."""
+    tree = policy.rules.tree if policy.outline.has_house_rules else None
+    own = sum(map(tree.is_house, tree.rules())) if tree else 0
+    return own + sum(map(house_rule_count, policy.parts.values()))
+
+
+def unparsed_files(folder: Path, files: RuleFiles) -> list[Problem]:
+    """Return a problem for each skipped file that cannot be parsed: it may be a damaged rule file."""
+    if not files.skipped:
+        return []
+    from podlaw.engine.syntax.yaml_nodes import syntax_problem  # most commands need no YAML parser for their rules
+
+    problems = []
+    for path in files.skipped:
+        name = str(folder / path)
+        data = read_file(content_of(folder) / path, name)
+        problem = syntax_problem(data, name) if isinstance(data, bytes) else data
+        if problem is not None:
+            message = f"{problem.message}; the file is skipped, so no rule in it applies"
+            problems.append(Problem(name, problem.line, problem.column, message, "repair it, or move it elsewhere"))
+    return problems
+
+
+def emptied_files(before: RuleFiles, now: RuleFiles) -> Iterator[Problem]:
+    """Yield a problem for each file that gave rules, is still there, and gives none."""
+    read = {file.name: file for file in now.files}
+    skipped = {f"{now.folder}/{path}" for path in now.skipped}
+    for old in before.files:
+        new = read.get(old.name)
+        if new == old or (new is None and old.name not in skipped):
+            continue
+        if _has_rules(old) and (new is None or not _has_rules(new)):
+            yield Problem(old.name, 1, 1, "the file had rules, and now has none", _IF_MEANT)
+
+
+def _has_rules(file: RuleFile) -> bool:
+    from podlaw.engine.loading.parsed_files import parse_file
+
+    with suppress(PolicyError):
+        rule_set = parse_file(file).rule_set
+        return bool(rule_set and rule_set.rules)
+    return False

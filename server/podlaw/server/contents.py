@@ -1,0 +1,36 @@
+"""What a server logs about the rules folders that it has loaded."""
+
+import logging
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from podlaw.server.log import log_event
+
+
+@dataclass(frozen=True, slots=True)
+class Contents:
+    """What a folder gave. ``skipped`` are the paths that gave nothing, ``unparsed`` the errors in such files."""
+
+    folder: str
+    version: str
+    house_rules: int
+    rule_sets: frozenset[str]
+    skipped: tuple[str, ...]
+    unparsed: tuple[str, ...]
+
+
+def log_contents(now: Sequence[Contents], before: Sequence[Contents]) -> None:
+    """Log what each folder contains, and warn of what may be missing."""
+    earlier = {contents.folder: contents.rule_sets for contents in before}
+    for contents in now:
+        log_event(
+            "rules read",
+            folder=contents.folder,
+            policyVersion=contents.version,
+            houseRules=contents.house_rules,
+            skippedFiles=", ".join(contents.skipped),  # unlike a list, a long text is shortened
+        )
+        for message in contents.unparsed:
+            log_event("file not parsed", logging.WARNING, message=message)
+        if removed := earlier.get(contents.folder, frozenset()) - contents.rule_sets:
+            log_event("rule sets removed", logging.WARNING, folder=contents.folder, ruleSets=", ".join(sorted(removed)))

@@ -1,0 +1,65 @@
+"""Commands warn of a file in their rules folder that may be a damaged rule file."""
+
+import json
+import shutil
+
+import pytest
+
+from tests.builders import container, pod
+from tests.places import ROOT
+from tests.server.test_lost_rules import POINTER
+
+AMOUNTS = {"cpu": "100m", "memory": "128Mi"}
+
+
+@pytest.fixture
+def house(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "pod.json").write_text(json.dumps(pod(container(requests=AMOUNTS, limits=AMOUNTS))))
+    folder = shutil.copytree(ROOT / "examples" / "house", tmp_path / "house")
+    (folder / "policy.yaml").write_text((folder / "policy.yaml").read_text() + "defaults are applied: true\n")
+    return folder
+
+
+@pytest.mark.parametrize(
+    "data", [b"rules: [", POINTER.encode(), b"a: 1\n---\nb: 'x\n", b"a: \0\n", "a: [".encode("utf-16")]
+)
+def test_strict_fails_on_the_warning(podlaw, house, data):
+    (house / "more.yaml").write_bytes(data)
+    lenient, strict = (podlaw("evaluate", "--rules", "house", "-f", "pod.json", *more) for more in ((), ("--strict",)))
+    assert (lenient.status, strict.status) == (0, 1)
+    assert lenient.err.startswith("podlaw: warning: house/more.yaml:")
+    assert lenient.err.count("\n") == 1
+
+
+@pytest.mark.parametrize(
+    "data",
+    [
+        b"base: &b {a: 1}\njob: {<<: *b, script: !reference [base, a]}\n",
+        b"apiVersion: v1\n---\n---\napiVersion: v1\n",
+        "\ufeffname: caf\xe9\r\n".encode("utf-16"),
+        b"name: caf\xe9\n",
+        b"deep: " + b"[" * 200 + b"]" * 200,
+    ],
+    ids=["tags", "documents", "utf-16", "latin-1", "deep"],
+)
+def test_the_yaml_of_other_programs_gets_no_warning(podlaw, house, data):
+    (house / "more.yaml").write_bytes(data)
+    ran = podlaw("evaluate", "--rules", "house", "-f", "pod.json", "--strict")
+    assert (ran.status, ran.err) == (0, "")
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        ("rules", "list"),
+        ("rules", "test", "house"),
+        ("rules", "diff", "house", "house"),
+        ("audit", "-f", "pod.json", "--rules", "house"),
+    ],
+)
+def test_each_way_to_name_the_folder_warns_once(podlaw, house, monkeypatch, words):
+    (house / "more.yaml").write_text("rules: [")
+    if "house" not in words:
+        monkeypatch.setenv("PODLAW_RULES", "house")
+    assert podlaw(*words).err.count("podlaw: warning: house/more.yaml:") == 1

@@ -1,0 +1,155 @@
+"""No damage of a rule file removes its rules without a word."""
+
+import json
+import shutil
+
+import pytest
+
+from podlaw.engine import Policy, PolicyError
+from podlaw.engine.syntax.rule_files import rule_files
+from podlaw.engine.version_lock import versions_of, write_lock
+from podlaw.server.policy_versions import contents_of, load_versions, watch_folders
+from tests.config_map import mount
+from tests.places import ROOT
+from tests.server.test_versions import FACTS
+from tests.serving import DEADLINE, started, wait_until
+from tests.web.test_metrics import metrics
+
+RULES = """\
+ruleset: priority
+version: 1.0.0
+rules:
+- name: high
+  when: pod.priority > 100
+  deny: too high
+- name: low
+  when: pod.priority < 0
+  deny: too low
+"""
+SMALL = {
+    "policy.yaml": """\
+policy: house
+version: 1.0.0
+kubernetes: ["1.35"]
+operations: [CREATE]
+stages: [{stage: check, code: 403, rulesets: [priority]}]
+""",
+    "facts.yaml": FACTS,
+    "rules.yaml": RULES,
+}
+POINTER = "version https://git-lfs.github.com/spec/v1\noid sha256:4d7a\nsize 12345\n"
+SKIPPED = ["rules: [", POINTER, "apiVersion: v1\nkind: ConfigMap\ndata: {}\n", "{{ .Values.rules }}\n"]
+"""Damages that look like the file of another program."""
+
+
+@pytest.fixture
+def house(tmp_path):
+    return shutil.copytree(ROOT / "examples" / "house", tmp_path / "house")
+
+
+def lock(folder):
+    write_lock(folder / "policy.lock", versions_of(Policy.load(folder), folder))
+    return folder
+
+
+def load(folder, *served, locked=False):
+    (version,), _ = load_versions([folder], lambda: list(served), locked)
+    return version
+
+
+def rules_of(version):
+    return {(rule.name, str(rule.when), len(rule.cases)) for rule in version.policy.rules.tree.rules()}
+
+
+@pytest.mark.parametrize("damage", SKIPPED)
+def test_a_reload_fails_if_a_file_has_lost_its_rules(house, damage):
+    served = rule_files(house)
+    (house / "rules.yaml").write_text(damage)
+    with pytest.raises(PolicyError, match=r"house/rules.yaml:1:1: the file had rules, and now has none"):
+        load(house, served)
+
+
+def test_a_reload_may_remove_a_file_and_ignores_other_files(house):
+    (house / "notes.yaml").write_text("owner: platform\n")
+    served = rule_files(house)
+    (house / "rules.yaml").unlink()
+    for name in ("notes.yaml", "tests.yaml"):
+        (house / name).write_text("owner: [")
+    contents = contents_of(house, load(house, served))
+    assert (contents.house_rules, contents.skipped) == (1, ("notes.yaml", "tests.yaml"))
+
+
+def test_with_a_lock_no_cut_or_lost_line_loses_a_rule(tmp_path):
+    folder = lock(mount(tmp_path / "house", SMALL))
+    whole, lines = rules_of(load(folder, locked=True)), RULES.splitlines(keepends=True)
+    cuts = (RULES[:end] for end in range(len(RULES) - 1))
+    gaps = ("".join(lines[:start] + lines[start + size :]) for start in range(len(lines)) for size in (1, 2, 3))
+    only_the_lock_notices = 0
+    for damage in (*SKIPPED, *cuts, *gaps):
+        (folder / "rules.yaml").write_text(damage)
+        try:
+            assert rules_of(load(folder, locked=True)) == whole, damage
+        except PolicyError as error:
+            only_the_lock_notices += "lock file" in str(error)
+    assert only_the_lock_notices
+
+
+@pytest.mark.parametrize("damage", [*SKIPPED[:2], None])
+def test_a_start_with_a_lock_names_the_lost_rule_set(house, damage):
+    (lock(house) / "rules.yaml").unlink()
+    if damage:
+        (house / "rules.yaml").write_text(damage)
+    with pytest.raises(PolicyError, match="rule set house-rules is in the lock file, but no file has it"):
+        load(house, locked=True)
+
+
+def test_a_lock_must_be_there_and_allows_another_layout(tmp_path):
+    folder = mount(tmp_path / "house", SMALL)
+    with pytest.raises(PolicyError, match="the lock file is missing"):
+        load(folder, locked=True)
+    (lock(folder) / "rules.yaml").write_bytes(b"\xef\xbb\xbf# Ours.\r\n" + RULES.replace("\n", "\r\n").encode())
+    assert len(rules_of(load(folder, locked=True))) == 2
+
+
+@pytest.mark.parametrize("name", ["policy.lock", "damaged.yaml"])
+def test_changes_that_can_repair_a_folder_cause_a_reload(tmp_path, name):
+    files = SMALL | {"damaged.yaml": "rules: [", "policy.lock": "{}"}
+    folder = mount(tmp_path / "house", files)
+    changed = watch_folders([folder], locked=True)
+    mount(folder, {other: text for other, text in files.items() if other != name})
+    assert [changed(), changed(), changed()] == [False, True, False]
+
+
+def test_a_server_with_a_lock_does_not_start_with_other_rules(tmp_path):
+    folder = lock(mount(tmp_path / "house", SMALL))
+    (folder / "rules.yaml").write_text(RULES.replace("100", "200"))
+    with started("--locked", rules=folder) as server:
+        assert server.process.wait(DEADLINE) == 2
+        assert "rule set priority differs from the lock file" in server.text()
+
+
+@pytest.mark.long
+def test_a_server_keeps_damaged_rules_and_logs_removed_ones(house):
+    def reload_is_successful():
+        return metrics(server)["podlaw_last_reload_successful",]
+
+    with started("--http", "127.0.0.1:0", rules=house) as server:
+        (first,) = server.wait_for("rules read")
+        assert (first["houseRules"], first["skippedFiles"], reload_is_successful()) == (5, "", 1)
+        (house / "rules.yaml").write_text("rules: [")
+        assert "had rules" in server.wait_for("rules not loaded")[0]["message"]
+        assert not reload_is_successful()
+        (house / "rules.yaml").rename(house / "old.yaml")
+        assert server.wait_for("rule sets removed")[0]["ruleSets"] == "house-rules"
+        second = server.log("rules read")[1]
+        assert (second["houseRules"], second["skippedFiles"]) == (1, "old.yaml")
+        assert "old.yaml:" in server.log("file not parsed")[0]["message"]
+        wait_until(reload_is_successful)
+
+
+def test_a_file_with_only_definitions_left_has_lost_its_rules(tmp_path):
+    folder = mount(tmp_path / "house", SMALL)
+    served = rule_files(folder)
+    (folder / "rules.yaml").write_text(json.dumps({"ruleset": "priority", "version": "1.0.0", "rules": []}))
+    with pytest.raises(PolicyError, match="had rules"):
+        load(folder, served)
