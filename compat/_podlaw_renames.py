@@ -205,6 +205,9 @@ NAMES = {
     "server.jobs:Answer": "podlaw.server.jobs:JobResult",
     "webhook.reviewer:NoAnswerError": "podlaw.webhook.evaluation:NoAnswerError",
     "webhook.reviewer:SECONDS": "podlaw.webhook.evaluation:SECONDS",
+    "webhook.view:DENY": "podlaw.webhook.modes:DENY",
+    "webhook.view:OFF": "podlaw.webhook.modes:OFF",
+    "webhook.view:WARN": "podlaw.webhook.modes:WARN",
 }
 """Functions, classes and constants that are gone from their module, and members that are gone from their class."""
 

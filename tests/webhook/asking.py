@@ -46,7 +46,11 @@ class Asked:
         """Return the response to a review; on a busy machine, the first can come too late to say anything."""
 
         def response() -> Any:
-            found = self.first(review)
+            status, body = self.send("POST", "/review", json.dumps(review).encode())
+            if status == 500:
+                return None
+            assert status == 200, body
+            found = json.loads(body)["response"]
             return None if "podlaw did not check" in str(found.get("auditAnnotations")) else found
 
         return wait_until(response)

@@ -1,5 +1,6 @@
-"""What the webhook does when something is wrong: it lets the cluster go on."""
+"""What the webhook does when something is wrong: under ``warn`` the cluster goes on, under ``deny`` the call fails."""
 
+import json
 import os
 import signal
 import time
@@ -41,17 +42,19 @@ def test_it_follows_the_cluster_and_its_own_certificate(tmp_path):
 
 
 def test_workers_that_hang(tmp_path):
-    """Nobody waits longer than a second, and who relies on `deny` is told."""
+    """Nobody waits longer than a second, and under `deny` the failurePolicy decides."""
     with fake_cluster(tmp_path, namespace("strict", "deny")) as cluster, asked(tmp_path, cluster.kubeconfig) as webhook:
         wait_until(lambda: webhook.send("GET", "/readyz")[0] == 200)
         workers = webhook.running.processes()[1:]
         for worker in workers:
             os.kill(worker, signal.SIGSTOP)
         begin = time.monotonic()
-        answer = webhook.first(changed("Deployment web", namespace="strict"))
+        status, text = webhook.send(
+            "POST", "/review", json.dumps(changed("Deployment web", namespace="strict")).encode()
+        )
         assert time.monotonic() - begin < DEADLINE / 10
-        assert answer["allowed"]
-        assert answer["warnings"][0].startswith("podlaw did not check Deployment: ")
+        assert status == 500
+        assert text.startswith(b"podlaw did not check Deployment: ")
         assert "warnings" not in webhook.first(REVIEWS["Deployment web"])
         for worker in workers:
             os.kill(worker, signal.SIGCONT)
@@ -70,8 +73,13 @@ def test_a_version_that_podlaw_does_not_know(tmp_path):
 
 
 @pytest.mark.parametrize(("age", "is_denied"), [(100, True), (1000, False)])
-def test_an_old_view_denies_nothing(policy, age, is_denied):
+def test_an_old_view_is_an_error(policy, age, is_denied):
     found = answered(policy, REVIEWS["Deployment web"], View(limit_range("shop", DEFAULT), age=age))
     assert bool(found.denied) is is_denied
-    text = "podlaw last reached the API server 1000 seconds ago: this may be out of date"
-    assert (found.warnings[:1] == (text,)) is not is_denied
+    assert ("last reached the API server 1000 seconds ago" in found.error) is not is_denied
+
+
+def test_an_old_view_only_warns_under_warn(policy):
+    found = answered(policy, REVIEWS["Deployment web"], View(limit_range("shop", DEFAULT), age=1000, mode="warn"))
+    assert found.warnings[0] == "podlaw last reached the API server 1000 seconds ago: this may be out of date"
+    assert found.error == ""

@@ -21,7 +21,9 @@ EVICTION_ORDER: Final = "evictionOrder"
 NODE_OBJECTS: Final = ("node", "nodePods", "summary", "summaryAfterReclaim", "kubeletConfig")
 """The inputs that a cluster prints about a node."""
 
-_SETTINGS: Final = frozenset({"operation", "subresource", "stored", "detectLayout", "withoutHouseValues", "steps", "memories"})
+_SETTINGS: Final = frozenset(
+    {"operation", "subresource", "stored", "detectLayout", "withoutHouseValues", "steps", "memories"}
+)
 """The keys of a case's input that are not inputs of the rules."""
 
 _DECISIONS: Final = {pb.DECISION_YES: True, pb.DECISION_NO: False}

@@ -87,7 +87,9 @@ class Evaluation:
     def own_request(self, inputs: Mapping[str, Any], facets: Sequence[str] = ()) -> pb.EvaluateRequest:
         """Return the request about the reviewed object itself."""
         user = pb.User(username=self.review.user, groups=self.review.groups)
-        return request_with(inputs, pb.EvaluateRequest(kubernetes=self.kubernetes, facets=["values", *facets], user=user))
+        return request_with(
+            inputs, pb.EvaluateRequest(kubernetes=self.kubernetes, facets=["values", *facets], user=user)
+        )
 
     def request(self, check: Check, facets: Sequence[str] = (), *, orders: bool = False) -> pb.EvaluateRequest:
         """Return the request about a Pod or claim; for that of a workload, as the webhook will get it later."""

@@ -9,6 +9,7 @@ from http import HTTPStatus
 from typing import Any, Final
 
 from podlaw.engine.house_defaults import ASSUMED
+from podlaw.manifests.decoder import encode
 from podlaw.manifests.json_path import at, changed, steps_of
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, POD
@@ -27,7 +28,7 @@ _ROUNDING: Final = ("patched pod-level request is rounded", "patched pod-level l
 
 _DEFAULTS: Final = "defaultsInForce"
 _OF_KUBERNETES: Final = ("/status", "/metadata/annotations")
-_AMOUNTS: Final = re.compile(r"/spec(/(containers|initContainers)/\d+)?/resources(/|$)")
+_AMOUNTS: Final = re.compile(r"/spec(/\w*[cC]ontainers/\d+)?/resources(/|$)")
 
 
 class HouseReview:
@@ -52,7 +53,9 @@ class HouseReview:
         return cls(evaluation, state, await ownership_of(review, view))
 
     async def answer(self, *, can_deny: bool) -> AdmissionResponse:
-        """Deny an object that breaks house rules, or warn. An update must break a rule more often than before.
+        """Deny an object that breaks house rules, or warn.
+
+        A changed object is judged as a new one, which must break a rule more often than before, and then as an update.
 
         :raises NoAnswerError: if it is not certain that the object breaks none.
         """
@@ -65,6 +68,8 @@ class HouseReview:
             before = self._findings(await self._as_stored(review.old), pb.SEVERITY_REFUSED)
             counts.subtract(finding.name for finding in before)
             broken = [finding for finding in broken if counts[finding.name] > 0]
+        if not broken and review.old is not None:
+            broken = await self._broken_by_update()
         if not broken:
             self._require_complete(verdict)
         subject = Ownership().subject(review, review.value)
@@ -87,6 +92,25 @@ class HouseReview:
         if not patch and self._ownership.failure:
             raise NoAnswerError(self._ownership.failure, "CLUSTER_NOT_READ")
         return AdmissionResponse(patch=json.dumps(patch) if patch else "")
+
+    async def _broken_by_update(self) -> list[pb.Finding]:
+        """Return the denials of the rules that run `on` updates."""
+        review = self._review
+        if review.kind in LIMITING:
+            return []
+        request = self._request(review.value, without_house_values=True)
+        request.operation, request.old_object.manifest = pb.OPERATION_UPDATE, encode(review.old)
+        request.subresource = review.subresource if review.subresource == "resize" else ""
+        try:
+            response = await self._evaluation.response(request)
+        except NoAnswerError as error:
+            if error.reason == "NOT_SUPPORTED":  # these rules know no updates
+                return []
+            raise
+        if broken := self._findings(response.verdict, pb.SEVERITY_REFUSED):
+            self._evaluation.record(request, response)
+        self._require_complete(response.verdict)
+        return broken
 
     def _record(self, verdict: pb.Verdict) -> None:
         """Pass on the evaluation that decides, for the decision log."""
@@ -143,10 +167,14 @@ class HouseReview:
         listed = ((*steps_of(path), resource) for path, resources in lists.items() for resource in resources)
         return dict.fromkeys(as_written.amounts_of(pod).keys() & set(listed))
 
-    async def _verdict(self, value: Any, *, without_house_values: bool = False) -> pb.Verdict:
+    def _request(self, value: Any, *, without_house_values: bool) -> pb.EvaluateRequest:
         inputs = self._state.inputs_for(self._ownership.subject(self._review, value))
         request = self._evaluation.own_request(inputs, ["jsonPatch"])
         request.without_house_values = without_house_values
+        return request
+
+    async def _verdict(self, value: Any, *, without_house_values: bool = False) -> pb.Verdict:
+        request = self._request(value, without_house_values=without_house_values)
         response = await self._evaluation.response(request)
         verdict = response.verdict
         if verdict.code == HTTPStatus.BAD_REQUEST and not verdict.findings[0].rule.file:  # no rule has run
@@ -166,8 +194,8 @@ def _patch(value: Any, verdict: pb.Verdict) -> list[dict[str, Any]]:
     patch = [step for step in steps if not _AMOUNTS.match(step["path"])]
     changes = as_written.differences(as_written.amounts_of(value), as_written.amounts_in(verdict))
     wanted = as_written.with_changes(value, changes)
-    for path in dict.fromkeys(path[:-2] for path in changes):
-        patch.append({"op": "add", "path": "".join(f"/{step}" for step in path), "value": at(wanted, path)})
+    holders = dict.fromkeys(path[:-2] for path in changes)
+    patch += ({"op": "add", "path": "".join(f"/{step}" for step in one), "value": at(wanted, one)} for one in holders)
     pod_level = given = at(value, ("spec", "resources"))
     for amount in verdict.values:
         rule = amount.origin.rule  # only a house value can need rounding

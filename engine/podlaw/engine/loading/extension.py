@@ -26,10 +26,13 @@ FROM_OWN = "policy", "version", "about", "also serves", "defaults are applied"
 _EXTENDS = re.compile(r"(\S+)((?: +>=[0-9.]+)?(?: +<[0-9.]+)?)")
 
 
-def extended(files: Files[str, ParsedFile], *, simulates: bool = True) -> tuple[dict[str, ParsedFile], tuple[SwitchedOff, ...]]:
+def extended(
+    files: Files[str, ParsedFile], *, simulates: bool = True
+) -> tuple[dict[str, ParsedFile], tuple[SwitchedOff, ...]]:
     """Return the files of the extended policy with the added ones, and the rules that are switched off or replaced.
 
-    Unless it ``simulates``, only warnings are switched off or replaced. Problems are in the merged ``policy.yaml`` and ``facts.yaml``.
+    Unless it ``simulates``, only warnings are switched off or replaced.
+    Problems are in the merged ``policy.yaml`` and ``facts.yaml``.
     """
     base = {name: file for name, file in files.items() if not name.startswith(OWN)}
     written = {name.removeprefix(OWN): file for name, file in files.items() if name.startswith(OWN)}

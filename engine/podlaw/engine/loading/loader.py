@@ -104,7 +104,9 @@ class PolicyTree:
         parts = {name: replace(part, policy=named[name]).outline for name, part in self.parts.items()}
         unapplied = () if self.policy.defaults_are_applied else self.house_files
         schema, has_house_rules = replace(self.fact_schema, bases={}), any(map(self.is_house, self.rules()))
-        return Outline(self.policy, schema, self.digest, parts, self.kinds, unapplied, has_house_rules, self.house_files)
+        return Outline(
+            self.policy, schema, self.digest, parts, self.kinds, unapplied, has_house_rules, self.house_files
+        )
 
     def rules(self) -> Iterator[Rule]:
         """Yield all rules, in the order of the files."""
