@@ -21,8 +21,8 @@ def unreported_rules(tree: PolicyTree) -> Iterator[Problem]:
 
 
 def finding_hints(tree: PolicyTree) -> Iterator[Problem]:
-    """Yield a hint for rules that share the name of their findings, and for those that the webhook cannot enforce."""
-    for name, part in (("", tree), *tree.parts.items()):
+    """Yield a hint for rules that share the name of their findings."""
+    for part in (tree, *tree.parts.values()):
         first: dict[str, Rule] = {}
         own = [source for source in part.sources() if part.is_house(source.rule) and _has_findings(source.rule)]
         for source in own:
@@ -30,9 +30,6 @@ def finding_hints(tree: PolicyTree) -> Iterator[Problem]:
             if (other := first.setdefault(finding, rule)).name != rule.name:
                 message = f"hint: `{other.name}` and `{rule.name}` both have the finding `{finding}`"
                 yield rule.place.problem(message, "let their names differ in a letter or digit")
-        for source in own[:1] if name == "namespace" else ():
-            message = "hint: the webhook sees one object at a time, and does not apply rules about a whole namespace"
-            yield source.rule.place.problem(message, "`podlaw evaluate` and `podlaw audit` do")
 
 
 def _has_findings(rule: Rule) -> bool:
