@@ -17,6 +17,9 @@ READY, FAILED, PREPARED, CHANGED, NEEDS_FILES = "ready", "failed", "prepared", "
 LOCKED: Final = "--locked"
 """The argument of that process for rules that must match their lock file."""
 
+NO_SIMULATION: Final = "--no-simulation"
+"""Its argument for answers about a real cluster, which follows no replaced or switched-off rule of Kubernetes."""
+
 
 class Job(NamedTuple):
     """A call to answer. Times are those of ``time.monotonic``, which all processes of a machine share."""

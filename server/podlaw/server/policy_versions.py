@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from functools import cache
 from itertools import combinations
 from pathlib import Path
@@ -62,6 +63,13 @@ def _new_version(folder: Path, served: RuleFiles | None, locked: bool) -> Versio
         raise PolicyError(emptied)
     if locked:
         require_locked(version.policy, version.files, folder)
+    return version
+
+
+def without_simulations(version: Version) -> Version:
+    """Return a version in which the shipped rules say what Kubernetes does, whatever its folder replaces."""
+    if version.files.extends and version.policy.rules.tree.switched_off:
+        return _version(replace(version.files, simulates=False))
     return version
 
 

@@ -10,12 +10,25 @@ from podlaw.cli.command import Command
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
     options.rules(parser)
+    serve_options.locked(parser)
+    parser.add_argument(
+        "--default-mode",
+        choices=("warn", "deny", "off"),
+        default="warn",
+        help="the mode of namespaces without the label podlaw.dev/mode (default: %(default)s)",
+    )
+    parser.add_argument(
+        "--ignore-looser-labels",
+        action="store_true",
+        help="let that label choose a stricter mode than the default, but no looser one",
+    )
     serve_options.listen(parser, "127.0.0.1:8443")
     serve_options.certificate(parser, required=True)
     options.cluster(parser)
     serve_options.workers(parser.add_argument_group("load"))
     serve_options.log(parser.add_argument_group("log"))
     serve_options.stop(parser.add_argument_group("stop"))
+    serve_options.decision_log(parser.add_argument_group("decision log"))
 
 
 COMMAND: Final = Command(
