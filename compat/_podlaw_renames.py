@@ -196,6 +196,7 @@ NAMES = {
     "manifests.workloads:Workload": "_podlaw_retired.workloads:Workload",
     "messages.answers:Outcome": "podlaw.answers.answer:Outcome",
     "messages.answers:with_changes": "podlaw.answers.answer:with_changes",
+    "messages.subjects:is_own": "_podlaw_retired.surroundings:is_own",
     "messages.subjects:request_about": "_podlaw_retired.surroundings:request_about",
     "messages.subjects:rooms": "_podlaw_retired.rooms:rooms",
     "messages.subjects:shortages": "_podlaw_retired.rooms:shortages",

@@ -16,5 +16,5 @@ def overview_text(found: Mapping[str, Any], style: Style) -> str:
     if fit := found.get("fit"):
         outcome = "fits" if fit.get("fits") else f"does not fit: {', '.join(fit.get('fitReasons', ()))}"
         on_node = pb.PodOnNode(fit={"resources": fit.get("fitResources", ())})
-        new_pods.append(NewPod("Pod", outcome, int(not fit.get("fits")), (), on_node, (), {}))
+        new_pods.append(NewPod("Pod", outcome, int(not fit.get("fits")), (), on_node))
     return report_text(found, report_from(found), new_pods, style)

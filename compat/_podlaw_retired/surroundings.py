@@ -32,3 +32,8 @@ def keys_beside(subject: Subject) -> dict[str, tuple[str, str]]:
 def beside(self: Documents, subject: Subject) -> dict[str, Any]:
     """Return those of them that are known."""
     return {field: self.surroundings[key] for field, key in keys_beside(subject).items() if key in self.surroundings}
+
+
+def is_own(finding: pb.Finding) -> bool:
+    """Whether a finding is about the requested object, not about a LimitRange or ResourceQuota of its namespace."""
+    return not finding.root.startswith(("limitRanges", "resourceQuotas"))

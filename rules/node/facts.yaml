@@ -105,7 +105,7 @@ kinds:
       configSource: {type: optional text, path: [metadata, annotations, kubernetes.io/config.source], about: The source from which the kubelet got the Pod.}
       mirror: {type: optional text, path: [metadata, annotations, kubernetes.io/config.mirror], about: "The annotation of a mirror Pod, which represents a static Pod in the API."}
       priority: {type: int64, path: spec.priority, about: The priority. The default is 0.}
-      presence: {type: text, path: podlaw.presence, internal: true, about: "Set by podlaw. The Pod of the request is new or running; another Pod can be replaced by it, a duplicate, or unbound."}
+      presence: {type: text, path: podlaw.presence, internal: true, about: "Set by podlaw. The Pod of the request is new or running; another Pod can be replaced by it, a duplicate, unbound, or elsewhere."}
       givenPriority: {type: optional int64, path: spec.priority, internal: true, about: "The priority, if the Pod has one."}
       terminationGrace: {type: optional int64, path: spec.terminationGracePeriodSeconds, about: The termination grace period in seconds.}
       tolerations: {type: list of Toleration, path: spec.tolerations, about: The tolerations.}

@@ -1,5 +1,5 @@
 ruleset: pods
-version: 0.4.0
+version: 0.5.0
 about: Definitions about Pods, as the kubelet sees them.
 
 internal: true
@@ -10,7 +10,7 @@ define:
     given: {pod: Pod}
     is: >-
       if nodeRepeatsNames
-      and (any other in nodePods where other.name = pod.name and other.namespace != pod.namespace and other.presence != "duplicate")
+      and (any other in nodePods where other.name = pod.name and other.namespace != pod.namespace and other.presence not in ["duplicate", "elsewhere"])
       then message "{pod.namespace}/{pod.name}" else pod.name
   isProtected:
     internal: false
@@ -38,7 +38,8 @@ define:
   isActive:
     about: Whether a Pod runs on the node. One that is not known to be there does if it has statistics.
     given: {pod: Pod}
-    is: not pod.isFinished and pod.presence != "duplicate" and (pod.presence not in ["new", "unbound"] or pod.statistics is present)
+    is: >-
+      not pod.isFinished and pod.presence not in ["duplicate", "elsewhere"] and (pod.presence not in ["new", "unbound"] or pod.statistics is present)
   statistics:
     internal: false
     about: The statistics of a Pod, or those that stand for its assumed usage.

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: node-fit
-version: 0.5.0
+version: 0.6.0
 about: >-
   Whether a node has room for a Pod. Only resources count, not taints, ports, affinity or device claims. Every missing
   resource is reported.
@@ -505,9 +505,11 @@ rules:
   when: >-
     "pods" in room and pod.runtimeClassName is present and runtimeClass is absent and pod.overheadList is absent
     and pod.uid is empty
-  conclude: {missingForFit: '"runtimeClass"'}
+  conclude:
+    missingForFit: '"runtimeClass"'
+    whyMissingForFit: 'message "is missing: RuntimeClass {pod.runtimeClassName} was not found, and its overhead needs room"'
   examples:
-  - {given: {container: {}, pod.spec: {runtimeClassName: kata}, allocatable: {pods: 9}}, concludes: {missingForFit: runtimeClass}}
+  - {given: {container: {}, pod.spec: {runtimeClassName: kata}, allocatable: {pods: 9}}, concludes: {missingForFit: runtimeClass, whyMissingForFit: "is missing: RuntimeClass kata was not found, and its overhead needs room"}}
   - {given: {container: {}, allocatable: {pods: 9}}, silent: true}
   - {given: {container: {}, pod.spec: {runtimeClassName: kata}, node: {}}, silent: true}
   - {given: {container: {}, pod.spec: {runtimeClassName: kata, overhead: {cpu: 1}}, allocatable: {pods: 9}}, silent: true}
@@ -515,19 +517,17 @@ rules:
   - {given: {container: {}, pod.spec: {runtimeClassName: kata}, runtimeClass: {metadata: {name: kata}}, allocatable: {pods: 9}}, silent: true}
 
 - name: bound elsewhere
-  about: Such Pods still count, so that the Pods of one node can be tried on another.
+  about: The request names the node, so the Pod of one node can be tried on another.
   source: podlaw
-  let:
-    stranger: first other in [pod] + countedPods where other.boundNode is not empty and other.boundNode != node.nodeName
-  when: node.nodeName is not empty and stranger is present
-  warn: Pod {stranger.name} has spec.nodeName {stranger.boundNode}, but all Pods are counted on node {node.nodeName}
+  when: node.nodeName is not empty and pod.boundNode is not empty and pod.boundNode != node.nodeName
+  warn: Pod {pod.name} has spec.nodeName {pod.boundNode}, but is tried on node {node.nodeName}
   examples:
-  - given: {container: {}, node.metadata: {name: a}, nodePods: [{metadata: {name: api}, spec: {nodeName: b}}, {spec: {nodeName: c}}]}
-    warns: ["Pod api has spec.nodeName b, but all Pods are counted on node a"]
-  - given: {container: {}, node.metadata: {name: a}, pod.spec: {nodeName: b}}
-    warns: ["Pod web has spec.nodeName b, but all Pods are counted on node a"]
-  - {given: {container: {}, node.metadata: {name: a}, nodePods: [{spec: {nodeName: a}}]}, silent: true}
-  - {given: {container: {}, node.metadata: {name: ""}, pod.spec: {nodeName: b}}, silent: true}
+  - about: another node
+    given: {container: {}, node.metadata: {name: a}, pod.spec: {nodeName: b}}
+    warns: ["Pod web has spec.nodeName b, but is tried on node a"]
+  - {about: its own node, given: {container: {}, node.metadata: {name: a}, pod.spec: {nodeName: a}}, silent: true}
+  - {about: no node yet, given: {container: {}, node.metadata: {name: a}}, silent: true}
+  - {about: a Node without a name may be any, given: {container: {}, node.metadata: {name: ""}, pod.spec: {nodeName: b}}, silent: true}
 
 internal: true
 define:

@@ -1,10 +1,38 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: placement
-version: 0.2.0
+version: 0.3.0
 about: >-
   How the Pod of the request and the Pods on the node reach the kubelet - each once, with the class and the priority
   that the API server stores.
 rules:
+- name: Pod of another node
+  source: podlaw
+  for each: {other: nodePods}
+  when: node.nodeName is not empty and other.boundNode is not empty and other.boundNode != node.nodeName
+  choose: other.position
+  into: elsewhere
+  examples:
+  - about: it is no twin of the Pod of the request
+    question: placement
+    given: {container: {}, node.metadata: {name: a}, nodePods: [{metadata: {name: web}, spec: {nodeName: b}}]}
+    concludes:
+      arrival: {patch: {podlaw: {presence: new}, status: {qosClass: BestEffort}}}
+      placements: [{index: 0, patch: {podlaw: {presence: elsewhere}}}]
+  - {about: a Pod without a node may be on this one, question: placement, given: {node.metadata: {name: a}, nodePods: [{spec: {nodeName: a}}, {}]}, silent: true}
+  - {about: a Node without a name may be any, question: placement, given: {node.metadata: {name: ""}, nodePods: [{spec: {nodeName: b}}]}, silent: true}
+
+- name: bound elsewhere
+  source: podlaw
+  for each: {other: nodePods}
+  when: other.position in elsewhere and (no earlier in before(nodePods, other) where earlier.position in elsewhere)
+  warn: 'Pods of other nodes do not count: {size(elsewhere)}, such as {other.name} on {other.boundNode}'
+  explain: {at: 'message "nodePods[{other.position}].spec.nodeName"'}
+  examples:
+  - about: the Pods of a whole cluster get one warning
+    question: placement
+    given: {node.metadata: {name: a}, nodePods: [{}, {metadata: {name: api}, spec: {nodeName: b}}, {spec: {nodeName: c}}]}
+    warns: ["Pods of other nodes do not count: 2, such as api on b"]
+
 - name: the Pod of the request
   about: If the node has this Pod already, it takes that place, and the identity that its author could not write.
   source: pod.podStrategy.PrepareForCreate, priority.admitPod
@@ -55,11 +83,11 @@ rules:
 - name: a Pod on the node
   source: priority.admitPod
   for each: {other: nodePods}
-  when: other.original is present or (other.priority is absent and other.priorityOfClass is present)
+  when: other.position in elsewhere or other.original is present or (other.priority is absent and other.priorityOfClass is present)
   conclude:
     placements: >-
-      Placement(index: other.position, presence: if other.original is present then "duplicate" else absent, uid: absent,
-      mirror: absent, priority: other.priorityOfClass, qosClass: absent, isDaemon: absent)
+      Placement(index: other.position, presence: if other.position in elsewhere then "elsewhere" else if other.original is present then "duplicate" else absent,
+      uid: absent, mirror: absent, priority: other.priorityOfClass, qosClass: absent, isDaemon: absent)
   keep: each
   examples:
   - question: placement
@@ -94,8 +122,8 @@ define:
   twin:
     about: The Pod on the node that has the UID of the Pod of the request, or else its namespace and name.
     is: >-
-      (if pod.uid is empty then absent else (first other in nodePods where other.uid = pod.uid))
-      otherwise (first other in nodePods where other.name = pod.name and areNamesakes(other, pod))
+      (if pod.uid is empty then absent else (first other in nodePods where other.uid = pod.uid and other.position not in elsewhere))
+      otherwise (first other in nodePods where other.name = pod.name and areNamesakes(other, pod) and other.position not in elsewhere)
   original:
     about: The earlier Pod on the node of which a Pod is a duplicate.
     given: {listed: Pod}

@@ -246,7 +246,7 @@ def test_unknown_overhead_may_not_fit(ask, cpu, fits):
     assert unknown(on_node).get("fit") == ("runtimeClass" if fits == pb.DECISION_UNKNOWN else None)
 
 
-@pytest.mark.parametrize(("name", "names"), [("worker", []), ("other", ["node-fit/bound-elsewhere"])])
+@pytest.mark.parametrize(("name", "names"), [("worker", []), ("other", ["placement/bound-elsewhere"])])
 def test_pods_of_another_node_are_reported(ask, name, names):
     on_node = ask(pod("c"), [pod("a", spec={"nodeName": name})]).verdict.on_node
     assert [finding.name for finding in on_node.findings] == names

@@ -1,18 +1,18 @@
 """Finds the state of nodes among manifests: Nodes, the summaries of their kubelets, and a kubelet's configuration."""
 
 from collections import Counter
-from typing import Final, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.documents import Documents
-from podlaw.manifests.file_types import SUMMARY
 from podlaw.manifests.json_path import text_at
+from podlaw.manifests.kubelet_files import CONFIGURATION, SUMMARY
 from podlaw.manifests.state import is_of
 from podlaw.manifests.subjects import Subject
+from podlaw.messages.objects import read
 from podlaw.v1 import policy_pb2 as pb
 
 _NODE: Final = "Node"
-_CONFIGURATION: Final = "KubeletConfiguration"
 
 
 class NodeFiles(NamedTuple):
@@ -26,14 +26,21 @@ class NodeFiles(NamedTuple):
     @property
     def kinds(self) -> Counter[str]:
         """How many objects of each kind are used."""
-        return Counter({_NODE: len(self.nodes), SUMMARY: len(self.summaries), _CONFIGURATION: bool(self.configuration)})
+        return Counter({_NODE: len(self.nodes), SUMMARY: len(self.summaries), CONFIGURATION: bool(self.configuration)})
 
     def add_to(self, state: pb.NodeState, name: str) -> None:
         """Add the summary of a node to its state, with the configuration; what the state has already stays."""
         if name in self.summaries and not state.summary:
             state.summary = encode(self.summaries[name].value).decode()
-            if self.configuration is not None and not state.kubelet_config:
-                state.kubelet_config = encode(self.configuration.value).decode()
+        if self.configuration is not None and not state.kubelet_config:
+            state.kubelet_config = encode(self.configuration.value).decode()
+
+
+def first_node(unit: Documents, state: pb.NodeState | None) -> Any:
+    """Return the first Node among the objects, or else that of the state; None if there is none."""
+    if nodes := node_files(unit).nodes:
+        return nodes[0].value
+    return read(state.node, "", _NODE, []) if state is not None and state.HasField("node") else None
 
 
 def node_files(unit: Documents) -> NodeFiles:
@@ -53,7 +60,7 @@ def node_files(unit: Documents) -> NodeFiles:
             remarks.append(f"The summary in {summary.place} is not used: Node {name!r} is not among the files.")
         elif (first := summaries.setdefault(name if names else "", summary)) is not summary:
             remarks.append(f"The summary in {summary.place} is not used: the one in {first.place} comes first.")
-    configurations = [subject for subject in objects if subject.kind == _CONFIGURATION and summaries]
+    configurations = [subject for subject in objects if subject.kind == CONFIGURATION and (summaries or nodes)]
     if len(configurations) > 1:
         remarks.append(f"Of {len(configurations)} kubelet configurations, {configurations[0].place} is used.")
     return NodeFiles(nodes, summaries, next(iter(configurations), None), remarks)

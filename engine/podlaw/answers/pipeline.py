@@ -9,12 +9,14 @@ from typing import TYPE_CHECKING, Final
 from podlaw.answers.answer import AFTER_ERROR, Answer, Ask, RefusedQuestion
 from podlaw.answers.fix_quota import drop_repeated_need, note_quota_needs
 from podlaw.answers.namespaces import Member, Namespaces
+from podlaw.answers.node_files import first_node
 from podlaw.answers.placement import with_nodes
 from podlaw.answers.scopes import scopes
 from podlaw.engine import FieldViolation, RequestError
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.fix_notes import ALTERNATIVE_QUOTA_NEEDED, QUOTA_NEEDED
+from podlaw.messages.nearest_version import kubelet_version
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
@@ -56,8 +58,8 @@ def answers(  # noqa: PLR0913 - the first four were released
     """
     if node is not None and node.assumed_usage:
         _check_assumed_usage(node, ask)
-    singles = observe(single_answers(documents, wanted, ask, later))
-    return with_namespaces(with_nodes(singles, documents, ask, node, report), documents, ask)
+    singles = observe(single_answers(documents, wanted, ask, later, node))
+    return with_namespaces(with_nodes(singles, documents, ask, node, report, wanted), documents, ask)
 
 
 def _check_assumed_usage(node: pb.NodeState, ask: Ask) -> None:
@@ -69,11 +71,18 @@ def _check_assumed_usage(node: pb.NodeState, ask: Ask) -> None:
 
 
 def single_answers(
-    documents: Documents, wanted: pb.EvaluateRequest, ask: Ask, later: Sequence[pb.EvaluateRequest] = ()
+    documents: Documents,
+    wanted: pb.EvaluateRequest,
+    ask: Ask,
+    later: Sequence[pb.EvaluateRequest] = (),
+    node: pb.NodeState | None = None,
 ) -> Iterator[Answer]:
     """Yield the answer for each subject as if it came alone; the arguments are those of :func:`answers`."""
     for part in documents.parts:
-        yield from _unit_answers(part, wanted, ask, later)
+        version = "" if wanted.kubernetes else kubelet_version(first_node(part, node))
+        own = pb.EvaluateRequest(kubernetes=version, allow_nearest_kubernetes=bool(version))
+        own.MergeFrom(wanted)
+        yield from _unit_answers(part, own, ask, later)
 
 
 def with_namespaces(singles: Iterable[Answer], documents: Documents, ask: Ask, node_count: int = 0) -> Iterator[Answer]:

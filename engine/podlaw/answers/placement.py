@@ -9,11 +9,11 @@ from typing import Any, Final
 
 from podlaw.analysis.handover import PRESENCE
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion, with_changes
-from podlaw.answers.node_files import NodeFiles, node_files
+from podlaw.answers.node_files import NodeFiles, first_node, node_files
 from podlaw.answers.node_room import TOGETHER, SharedRoom, new_pod_count
 from podlaw.manifests.decoder import decode, encode
 from podlaw.manifests.documents import Documents
-from podlaw.manifests.json_path import at, changed, text_at
+from podlaw.manifests.json_path import at, changed, steps_of, text_at
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.objects import read
 from podlaw.messages.request_builder import request_with
@@ -24,18 +24,22 @@ _STATISTICS: Final = "node.summary.pods"
 """The input that ``unknown`` names for a Pod without statistics."""
 
 
-def with_nodes(
+def with_nodes(  # noqa: PLR0913, PLR0917 - the first five were released
     singles: Iterable[Answer],
     documents: Documents,
     ask: Ask,
     state: pb.NodeState | None = None,
     report: pb.NodeReport | None = None,
+    wanted: pb.EvaluateRequest | None = None,
 ) -> Iterator[Answer]:
     """Yield the result of ``single_answers``; where there is a node, each Pod has ``on_node`` and its findings.
 
     ``report`` receives the report on the first node that has a summary.
     """
-    remaining = iter(list(singles))
+    remaining, wanted = iter(list(singles)), wanted or pb.EvaluateRequest()
+    context = pb.EvaluateRequest(kubernetes=wanted.kubernetes, time=wanted.time)
+    if wanted.HasField("user"):
+        context.user.CopyFrom(wanted.user)
     for unit in documents.parts:
         answers = list(islice(remaining, len(unit.subjects)))
         files = node_files(unit)
@@ -47,7 +51,7 @@ def with_nodes(
         documents.skipped -= files.kinds
         if state is not None and state.assumed_usage and not (state.summary or files.summaries):
             documents.remarks += [_NO_SUMMARY] if _NO_SUMMARY not in documents.remarks else []
-        placer = _Placer(unit, pods, ask)
+        placer = _Placer(unit, pods, ask, context)
         placer.add_nodes(files, state or pb.NodeState(), pb.NodeReport() if report is None else report)
         yield from (placer.placed(answer) if _is_placed(answer) else answer for answer in answers)
 
@@ -63,12 +67,11 @@ def _node_name(subject: Subject) -> str:
 class _Placer:
     """Asks about the Pods of one unit on its nodes."""
 
-    def __init__(self, unit: Documents, pods: Sequence[Answer], ask: Ask) -> None:
-        self._unit, self._ask = unit, ask
-        self._kubernetes = next(answer.verdict.kubernetes for answer in pods if answer.verdict is not None)
+    def __init__(self, unit: Documents, pods: Sequence[Answer], ask: Ask, context: pb.EvaluateRequest) -> None:
+        self._unit, self._ask, self._context = unit, ask, context
         self._bound: dict[str, list[Answer]] = defaultdict(list)
         for answer in pods:
-            if not answer.refused or _is_stored(answer.subject):
+            if _is_stored(answer.subject) or all(finding.rule.house for finding in answer.refusals):
                 self._bound["" if answer.subject.owner else _node_name(answer.subject)].append(answer)
         self._names = {(pod.subject.namespace, pod.subject.name) for pod in pods if pod.subject.owner is None}
         self._states: dict[str, pb.NodeState] = {}
@@ -82,25 +85,27 @@ class _Placer:
         nodes = files.nodes
         self._has_nodes, self._has_files = bool(nodes), bool(nodes or files.summaries)
         by_name: dict[str, Subject | None] = {node.name: node for node in nodes}
-        for name, node in (by_name or {"": None}).items():
+        for name, node in (by_name or {text_at(first_node(self._unit, given), "metadata", "name"): None}).items():
             state = pb.NodeState(kubelet_config=given.kubelet_config, assumed_usage=given.assumed_usage)
             if not self._states:
                 state.CopyFrom(given)
-            files.add_to(state, name)
+            files.add_to(state, name if nodes else "")
             self._states[name] = state
             state.only_pod = state.stored = False
             if node is not None:
                 state.node.manifest = encode(node.value)
-                state.pods.extend(_sent(self._stored(answer)) for answer in self._bound[name])
             self._running.update(_identity(read(pod, "", POD, [])) for pod in state.pods)
+            bound = [self._stored(answer) for answer in self._bound[name]] if name else []
+            state.pods.extend(_sent(pod) for pod in bound if _identity(pod) not in self._running)
+            self._running.update(map(_identity, bound))
             if state.summary:
-                unbound = self._bound[""] if nodes else [pod for pods in self._bound.values() for pod in pods]
+                unbound = self._bound[""] if name else [pod for pods in self._bound.values() for pod in pods]
                 self._add_measured(state, unbound, pb.NodeReport() if report.pods else report)
             state.only_pod = True
 
     def _add_measured(self, state: pb.NodeState, unbound: Sequence[Answer], report: pb.NodeReport) -> None:
         """Report on a node with Pods that name none, and leave those on it that have statistics."""
-        request = pb.EvaluateRequest(kubernetes=self._kubernetes, node=state)
+        request = pb.EvaluateRequest(kubernetes=self._context.kubernetes, node=state)
         request.node.ClearField("assumed_usage")
         request.node.pods.extend(_sent(changed(self._stored(answer), PRESENCE, "unbound")) for answer in unbound)
         try:
@@ -116,10 +121,13 @@ class _Placer:
         subject, value = answer.subject, answer.subject.value
         inputs = self._unit.state.inputs_for(subject)
         if not _is_stored(subject) and answer.verdict is not None:
-            admitted = answer.verdict.pod
-            if not admitted.manifest:
-                admitted = self._ask(request_with(inputs, pb.EvaluateRequest(kubernetes=self._kubernetes))).verdict.pod
-            value = decode(admitted.manifest)
+            verdict = answer.verdict
+            if not verdict.pod.manifest:
+                verdict = self._ask(request_with(inputs, self._context)).verdict
+            value = decode(verdict.pod.manifest)
+            for amount in (*verdict.values, *verdict.removed) if _node_name(subject) else ():
+                if amount.origin.rule.house:  # house rules do not change a Pod that is on its node
+                    value = changed(value, steps_of(amount.path), at(subject.value, steps_of(amount.path)))
         if "priorityClass" in inputs and at(value, ("spec", "priority")) is None:
             value = changed(value, ("spec", "priority"), at(inputs, ("priorityClass", "value"), 0))
         return self._identified(value, subject)
@@ -150,7 +158,7 @@ class _Placer:
             if is_new and finding.name not in self._unit.ignored:
                 findings.append(finding)
         answer = answer.with_findings(findings)
-        if self._has_nodes:
+        if self._has_nodes or on_node.node_name:
             answer = replace(answer, gap=answer.gap or subject.unknown_usage)
         if answer.verdict is not None:
             answer.verdict.on_node.CopyFrom(on_node)
@@ -188,7 +196,8 @@ class _Placer:
         inputs = self._unit.state.inputs_for(replace(subject, value=self._identified(subject.value, subject)))
         for state in [self._states[name]] if name else self._states.values():
             try:
-                request = request_with(inputs, pb.EvaluateRequest(kubernetes=self._kubernetes, node=state))
+                request = request_with(inputs, self._context)
+                request.node.CopyFrom(state)
                 if state.assumed_usage and self._is_running(subject):
                     request.node.ClearField("assumed_usage")
                 yield self._ask(request).verdict.on_node

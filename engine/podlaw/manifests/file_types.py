@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from podlaw.engine.syntax.encodings import file_text
 from podlaw.manifests.gaps import EVERYWHERE
-from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.json_path import text_at
 from podlaw.manifests.kinds import Kinds
 from podlaw.manifests.subjects import LIMITING
 
@@ -14,9 +14,6 @@ _PROGRAM_SUFFIXES: Final = (".jsonnet", ".libsonnet", ".cue")
 TEMPLATE_SUFFIXES: Final = frozenset(
     {".j2", ".jinja", ".jinja2", ".tpl", ".tmpl", ".template", ".tftpl", ".gotmpl", ".erb", ".envsubst", ".in"}
 ).union(_PROGRAM_SUFFIXES)
-
-SUMMARY: Final = "Summary"
-"""The kind that podlaw gives the output of a kubelet's /stats/summary, which has none."""
 
 _API_VERSION: Final = re.compile(
     r"""(?:^|[{,])[ \t]*["']?apiVersion["']?[ \t:]+["']?(?:(?:[\w.-]+/)?v\d|\{\{)""", re.MULTILINE
@@ -30,7 +27,7 @@ _EXPRESSION: Final = re.compile(r"""[^"'#]*(?:\{\{|\{%|%\{|<%)|\s*\$\{?\w+\}?\s*
 def lacks_objects(data: bytes) -> bool:
     """Whether it is plain without parsing that a file has no Kubernetes object; large data files cost nothing."""
     letters = data.replace(b"\0", b"")  # also finds the words in UTF-16 and UTF-32
-    return b"kind" not in letters and b"apiVersion" not in letters and b"podRef" not in letters
+    return not any(word in letters for word in (b"kind", b"apiVersion", b"podRef", b"kubeletconfig"))
 
 
 def is_object(value: Any) -> bool:
@@ -39,13 +36,6 @@ def is_object(value: Any) -> bool:
         return False
     has_body = any(key in value for key in ("metadata", "spec", "items"))
     return bool(text_at(value, "apiVersion") or (text_at(value, "kind") and has_body))
-
-
-def is_summary(value: Any) -> bool:
-    """Whether a document is the output of a kubelet's /stats/summary."""
-    if not isinstance(value, dict) or is_object(value):
-        return False
-    return bool(text_at(value, "node", "nodeName")) or at(value, ("pods", 0, "podRef")) is not None
 
 
 class UnreadableFile:

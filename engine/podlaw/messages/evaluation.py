@@ -36,8 +36,6 @@ def evaluate(
     :func:`podlaw.messages.status.status_of` converts the errors that this raises.
     """
     policy = answering(policy, message.question)
-    if message.allow_nearest_kubernetes:
-        return _on_nearest_version(message, policy, is_cancelled, memory)
     is_short = ON_NODE in message.facets
     has_node = is_short or message.HasField("node")
     if has_node:
@@ -60,6 +58,8 @@ def evaluate(
         response.outcome, response.reason = outcome_of(response.verdict)
     if has_node and response.verdict.HasField("on_node"):
         response.verdict.findings.extend(response.verdict.on_node.findings)
+    if notice := version_for(message, policy.minors, request.inputs.get("node"))[1]:
+        add_notice(response, notice)
     if is_short:
         shorten(response.verdict, keeps_details=bool(message.trace))
     return response
@@ -72,20 +72,6 @@ def _evaluated(
         return _response(message, request, policy, is_cancelled)
     except RequestError as error:
         raise to_proto_fields(error) from None
-
-
-def _on_nearest_version(
-    message: pb.EvaluateRequest, policy: Policy, is_cancelled: IsCancelled | None, memory: Memory | None
-) -> pb.EvaluateResponse:
-    """Return the response for the version of the request or, with a warning, for the nearest one."""
-    exact = pb.EvaluateRequest()
-    exact.CopyFrom(message)
-    exact.kubernetes, notice = version_for(message, policy.minors)
-    exact.allow_nearest_kubernetes = False
-    response = evaluate(exact, policy, is_cancelled, memory)
-    if notice:
-        add_notice(response, notice)
-    return response
 
 
 def _response(

@@ -2,9 +2,10 @@
 
 import re
 from collections.abc import Sequence
-from typing import Final
+from typing import Any, Final
 
 from podlaw.engine.questions import VERSION
+from podlaw.manifests.json_path import text_at
 from podlaw.v1 import policy_pb2 as pb
 
 NEAREST_VERSION: Final = "kubernetes/nearest-version"
@@ -22,10 +23,20 @@ def nearest_version(version: str, minors: Sequence[str]) -> tuple[str, str]:
     return nearest, f"the rules do not cover Kubernetes {version}: answers are for {nearest}, and may differ"
 
 
-def version_for(request: pb.EvaluateRequest | pb.EvaluateManifestsRequest, minors: Sequence[str]) -> tuple[str, str]:
-    """Like :func:`nearest_version`, if the request allows it; a text that is no version stays, and is an error."""
+def version_for(
+    request: pb.EvaluateRequest | pb.EvaluateManifestsRequest, minors: Sequence[str], node: Any = None
+) -> tuple[str, str]:
+    """Return the version that a request names, or else that of the Node; and a notice if only the nearest is known."""
+    if not request.kubernetes:
+        return nearest_version(kubelet_version(node), minors) if node else ("", "")
     match = VERSION.fullmatch(request.kubernetes.strip()) if request.allow_nearest_kubernetes else None
     return nearest_version(match[1], minors) if match else (request.kubernetes, "")
+
+
+def kubelet_version(node: Any) -> str:
+    """Return the version of a Node's kubelet; "" if it reports none."""
+    match = _MINOR.match(text_at(node, "status", "nodeInfo", "kubeletVersion"))
+    return f"{match[1]}.{match[2]}" if match else ""
 
 
 def add_notice(response: pb.EvaluateResponse, notice: str) -> None:

@@ -24,6 +24,7 @@ UNUSABLE: Final = "node-state/unusable"
 """The name of the finding about an error in the state of a node."""
 
 _SUBJECT: Final = "pod"
+_WHY_MISSING: Final = "whyMissingForFit"
 _ASSUMED: Final = "assumedUsage"
 """The input, and the question that checks it."""
 
@@ -103,7 +104,7 @@ def add_answers(response: pb.EvaluateResponse, survey: NodeSurvey, request: pb.E
 def _pods(survey: NodeSurvey) -> Iterator[tuple[str, Any]]:
     inputs = survey.arrival.inputs
     for index, value in enumerate(() if inputs.get("onlyPod") else inputs.get("nodePods") or ()):
-        if at(value, PRESENCE) != "duplicate":
+        if at(value, PRESENCE) not in ("duplicate", "elsewhere"):
             yield survey.arrival.path(f"nodePods[{index}]"), value
     if inputs.get(_SUBJECT) is not None:
         yield _SUBJECT, inputs[_SUBJECT]
@@ -173,7 +174,7 @@ def _add_fit(pod: pb.PodOnNode, known: Mapping[str, Any]) -> None:
     reasons = known.get("knownFitReasons", known.get("fitReasons"))
     if "missingForFit" in known and not reasons:
         pod.fit.fits = pb.DECISION_UNKNOWN
-        pod.unknown.add(part="fit", input=_field(known["missingForFit"]), reason="is missing")
+        pod.unknown.add(part="fit", input=_field(known["missingForFit"]), reason=known.get(_WHY_MISSING, "is missing"))
     else:
         fit = {"fits": _DECISIONS[known.get("fits")], "reasons": reasons, "resources": known.get("fitResources")}
         fill_message(pod.fit, fit)
@@ -246,7 +247,7 @@ def _findings(survey: NodeSurvey) -> Iterator[tuple[str, pb.Finding]]:
     for answer in (*survey.answers, *survey.details):
         violations += (_located(violation, answer) for violation in (*answer.refused, *answer.ignored))
         if missing := _conclusions(answer).get("missingForFit"):
-            violations.append(FieldViolation(missing, "is missing"))
+            violations.append(FieldViolation(missing, _conclusions(answer).get(_WHY_MISSING, "is missing")))
         for finding in answer.verdict.findings if answer.verdict is not None else ():
             about = answer.about if finding.root == _SUBJECT and answer.about.endswith("]") else finding.root
             if finding.name not in of_admission:

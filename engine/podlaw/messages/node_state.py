@@ -6,6 +6,7 @@ from typing import Any, Final
 from podlaw.engine.errors import FieldViolation
 from podlaw.engine.runtime.kept import Kept
 from podlaw.manifests.decoder import ManifestError
+from podlaw.manifests.kubelet_files import configuration
 from podlaw.manifests.plain_json import decode
 from podlaw.manifests.reasons import INVALID, TOO_LONG, TOO_MANY
 from podlaw.messages.node_objects import NodeObjects
@@ -15,9 +16,6 @@ from podlaw.v1 import policy_pb2 as pb
 MAX_PODS: Final = 10_000
 MAX_RESOURCES: Final = 100
 MAX_TEXT: Final = 253
-
-_WRAPPED: Final = "kubeletconfig"
-"""The key that contains the configuration in the kubelet's output at /configz."""
 
 _TEXTS: Final = ("signal", "at")
 
@@ -68,11 +66,6 @@ def _objects(state: pb.NodeState, errors: list[FieldViolation], kept: NodeObject
             b"C", [settings.encode()], lambda _: configuration(_document(settings, "node.kubeletConfig", errors))
         )
     return inputs
-
-
-def configuration(value: dict[str, Any]) -> Any:
-    """Return the settings of a kubelet, from its configuration file or the output of /configz."""
-    return value[_WRAPPED] if isinstance(value.get(_WRAPPED), dict) else value
 
 
 def _assumed_usage(state: pb.NodeState, errors: list[FieldViolation]) -> dict[str, Any]:

@@ -15,6 +15,7 @@ from podlaw.manifests.reasons import INVALID, REQUIRED, TOO_LONG, TOO_MANY
 from podlaw.messages.decision_alone import asks_decision_alone
 from podlaw.messages.facets import ON_NODE, check_facets
 from podlaw.messages.namespace_inputs import namespace_inputs
+from podlaw.messages.nearest_version import version_for
 from podlaw.messages.node_objects import NodeObjects
 from podlaw.messages.node_state import MAX_TEXT, node_inputs
 from podlaw.messages.objects import is_typed, read, read_limit
@@ -112,7 +113,7 @@ def engine_request(message: pb.EvaluateRequest, policy: Policy, kept: NodeObject
         raise RequestError(errors)
     request = new_request(
         inputs=inputs,
-        kubernetes=fields.get("kubernetes", ""),
+        kubernetes=version_for(message, policy.minors, inputs.get("node"))[0],
         operation=operation,
         subresource=fields.get("subresource", ""),
         question=fields.get("question", ""),

@@ -24,7 +24,8 @@ def node_inputs(documents: Documents, policy: Policy, kubernetes: str) -> dict[i
         return response
 
     found = {}
-    for answer in with_nodes(single_answers(documents, pb.EvaluateRequest(kubernetes=kubernetes), ask), documents, ask):
+    wanted = pb.EvaluateRequest(kubernetes=kubernetes)
+    for answer in with_nodes(single_answers(documents, wanted, ask), documents, ask, wanted=wanted):
         if answer.verdict is not None and (message := calls.get(answer.verdict.on_node.node_name)):
             inputs = engine_request(message, policy).inputs
             found[id(answer.subject)] = {"pod": inputs["pod"], **node_input(inputs, message.node)}
