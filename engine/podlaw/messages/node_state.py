@@ -1,12 +1,13 @@
 """Converts the state of a node in a request to JSON values, by the names of the policy's inputs."""
 
 from collections.abc import Callable, Collection
+from functools import partial
 from typing import Any, Final
 
 from podlaw.engine.errors import FieldViolation
 from podlaw.engine.runtime.kept import Kept
 from podlaw.manifests.decoder import ManifestError
-from podlaw.manifests.kubelet_files import configuration
+from podlaw.manifests.kubelet_files import CONFIGURATION, SUMMARY, configuration, why_not
 from podlaw.manifests.plain_json import decode
 from podlaw.manifests.reasons import INVALID, TOO_LONG, TOO_MANY
 from podlaw.messages.node_objects import NodeObjects
@@ -59,12 +60,11 @@ def _objects(state: pb.NodeState, errors: list[FieldViolation], kept: NodeObject
         inputs["nodePods"] = decoded(b"P", sent, lambda index: read(pods[index], f"node.pods[{index}]", "Pod", errors))
     for name, data in (("summary", state.summary), ("summaryAfterReclaim", state.summary_after_reclaim)):
         if data:
-            summary = _document(data, f"node.{name}", errors)
+            summary = _document(data, f"node.{name}", errors, SUMMARY)
             inputs[name] = Kept(summary) if kept else summary
     if settings := state.kubelet_config:
-        (inputs["kubeletConfig"],) = decoded(
-            b"C", [settings.encode()], lambda _: configuration(_document(settings, "node.kubeletConfig", errors))
-        )
+        document = partial(_document, settings, "node.kubeletConfig", errors, CONFIGURATION)
+        (inputs["kubeletConfig"],) = decoded(b"C", [settings.encode()], lambda _: configuration(document()))
     return inputs
 
 
@@ -81,12 +81,15 @@ def _assumed_usage(state: pb.NodeState, errors: list[FieldViolation]) -> dict[st
     return usage if state.summary or state.pods else usage | {"summary": {}}
 
 
-def _document(data: str, path: str, errors: list[FieldViolation]) -> Any:
+def _document(data: str, path: str, errors: list[FieldViolation], kind: str = "") -> Any:
     try:
-        return decode(data.encode())
+        value = decode(data.encode())
     except ManifestError as error:
         errors.append(FieldViolation(path, str(error), error.reason))
         return {}
+    if kind and (text := why_not(value, kind)):
+        errors.append(FieldViolation(path, text, INVALID))
+    return value
 
 
 def _memories(state: pb.NodeState, remembered: Collection[str], errors: list[FieldViolation]) -> dict[str, Any]:
