@@ -49,7 +49,10 @@ def test_replicas_that_exist_are_already_counted(evaluate):
     """Of the 3500m in use, 500m belong to other Pods."""
     running = DEPLOYMENT + "  strategy: {type: Recreate}\nstatus: {replicas: 3}\n"
     assert "has room for 5 of 6 replicas" in evaluate(USED.replace("cpu: 4", "cpu: 6") + running).out
-    assert "ResourceQuota" not in evaluate(USED.replace("cpu: 4", "cpu: 6500m") + running).out
+    assert (
+        "ResourceQuota"
+        not in evaluate(USED.replace("cpu: 4", "cpu: 6500m") + running).out.partition("Checked against")[0]
+    )
 
 
 def test_the_claims_of_a_stateful_set_need_room(evaluate):
@@ -80,7 +83,7 @@ def test_kubernetes_refuses_a_quota(evaluate):
     assert ran.status == 1
     assert "✗ ResourceQuota default/team" in ran.out
     assert "ResourceQuota team has the unsupported scope Foo" in ran.out
-    assert "✗ 1 rejected, 1 admitted" in ran.out
+    assert "✗ 1 admitted, 1 ResourceQuota rejected" in ran.out
     assert evaluate(QUOTA.replace("{requests.cpu: 4}", "[1, 2]")).status == 2
 
 

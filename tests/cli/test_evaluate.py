@@ -190,7 +190,7 @@ def test_other_kinds_are_counted(podlaw, tmp_path):
     file.write_text("\n---\n".join([*others, pod("a")]))
     ran = podlaw("evaluate", "-f", file)
     assert (ran.status, ran.err) == (0, "")
-    assert ran.out.splitlines()[-1].startswith("✓ 1 object would be admitted ")
+    assert "✓ 1 workload would be admitted " in ran.out
     assert ran.out.startswith("Skipped: 2 (no kind), 1 Job, 2 Secret\n")
 
 

@@ -166,7 +166,7 @@ def test_a_device_and_a_folder_that_leads_into_itself(podlaw, tmp_path):
     (tmp_path / "inner").mkdir()
     (tmp_path / "inner" / "again").symlink_to(tmp_path)
     (tmp_path / "pod.yaml").write_bytes(POD % b"1")
-    assert "1 object would be admitted" in podlaw("evaluate", "-f", tmp_path).out
+    assert "1 workload would be admitted" in podlaw("evaluate", "-f", tmp_path).out
     (tmp_path / "gone.yaml").symlink_to(tmp_path / "nothing")
     assert "not checked: it cannot be read" in podlaw("evaluate", "-f", tmp_path).out
     ran = podlaw("evaluate", "-f", "/dev/zero")

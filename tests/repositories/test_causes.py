@@ -20,9 +20,9 @@ def test_one_field_of_a_limit_range_gets_one_amount(repository):
     sizes = {"a": "2Gi", "b": "64Gi", "c": "5Gi"}
     files = {f"{name}.yaml": deployment(size, name) for name, size in sizes.items()} | {"limits.yaml": limit_range()}
     ran = repository(files)
-    assert headings(ran) == ["✗ Deployment default/b and 2 more b.yaml:1", "✗ 3 rejected, 1 admitted -v shows more"]
+    assert headings(ran) == ["✗ Deployment default/b and 2 more b.yaml:1", "✗ 3 rejected -v shows more"]
     assert "Fix: raise max.memory in LimitRange bounds to 64Gi (limits.yaml:5) " in words(ran)
-    assert "The same for Deployment default/c, Deployment default/a" in words(ran)
+    assert "Also Deployment default/c: memory" in words(ran)
     for arguments in (["-v"], ["-o", "github"]):
         assert words(repository({}, *arguments)).count("raise max.memory in LimitRange bounds to 64Gi") == 3
     (finding, *_) = json.loads(repository({}, "-o", "json").out)["pods"][0]["verdict"]["violations"]

@@ -32,7 +32,7 @@ def kustomized(tmp_path):
 def test_a_folder_with_a_kustomization(podlaw, kustomized):
     ran = podlaw("evaluate", "--no-render", "-f", kustomized)
     assert (ran.status, ran.err) == (0, "")
-    assert ran.out.splitlines()[-1].startswith("✓ 1 object would be admitted ")
+    assert "✓ 1 workload would be admitted " in ran.out
     assert ran.out.startswith("Skipped: 1 Kustomization, 2 Kustomize patch\n")
 
 

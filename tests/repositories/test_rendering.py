@@ -54,7 +54,7 @@ def test_one_line_for_each_overlay(repository, tmp_path, monkeypatch, program):
     text = words(repository(OVERLAYS))
     assert text.startswith("✗ Deployment default/prod-web (prod) base/all.yaml:7 ")
     assert f"Set in prod/more.yaml:{MEMORY_LINE}" in text
-    assert "✗ prod 1 admitted, 1 rejected ✓ dev 2 admitted" in text
+    assert "✗ prod 1 rejected ✓ dev 1 admitted" in text
 
 
 @pytest.mark.parametrize(
@@ -121,7 +121,7 @@ def test_units_of_the_settings(repository):
     ]
     text = words(repository(WEB | {"web/values,dev.yaml": "memory: 1Gi", "podlaw.yaml": json.dumps({"units": units})}))
     assert "✗ Deployment shop/front (prod)" in text
-    assert "✗ prod 1 admitted, 1 rejected ✓ dev 2 admitted Skipped: 1 other file ✗ 1 rejected, 3 admitted" in text
+    assert "✗ prod 1 rejected ✓ dev 1 admitted Skipped: 1 other file ✗ 1 rejected, 1 admitted" in text
 
 
 def test_dependencies(repository, server, tmp_path):

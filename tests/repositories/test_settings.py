@@ -26,7 +26,7 @@ def evaluate(podlaw, tmp_path, monkeypatch):
 def test_an_ignored_warning(evaluate):
     ran = evaluate("ignore:\n- finding: amounts/fraction-of-a-byte\n  reason: A test.\n")
     assert (ran.status, ran.err) == (0, "")
-    assert ran.out.splitlines()[-1].startswith("✓ 1 object would be admitted ")
+    assert "✓ 1 workload would be admitted " in ran.out
 
 
 @pytest.mark.parametrize("settings", ["", "# ignore:\n", "ignore:\n# - finding: amounts/fraction-of-a-byte\n"])

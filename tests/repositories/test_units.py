@@ -23,7 +23,7 @@ def test_environments_have_their_own_limits(repository, app, limits):
     files = {app.format(name): deployment() for name in ("dev", "prod")}
     files |= {limits.format("dev"): limit_range("1Gi"), limits.format("prod"): limit_range("8Gi")}
     assert rejections(repository(files, "-o", "sarif")) == [(app.format("dev"), MEMORY_LINE)]
-    assert "dev 1 admitted, 1 rejected" in words(repository({}))
+    assert "dev 1 rejected" in words(repository({}))
     audit = repository({}, command="audit")
     assert (audit.status, "dev" in audit.out) == (1, True)
 

@@ -30,6 +30,12 @@ def lines_of(answer: Answer) -> tuple[str, ...]:
     return tuple(f"{file}:{line}" for file, line in sorted({(place.file, place.line) for place in places}) if file)
 
 
+def amounts_of(answer: Answer) -> tuple[str, ...]:
+    """Return the amounts for which an object is rejected, each after its resource."""
+    explanations = (finding.explanation for finding in causes_of(answer))
+    return tuple(sorted({f"{about.resource} {about.observed or 'not set'}".lstrip() for about in explanations}))
+
+
 def rejection_groups(answers: Sequence[Answer]) -> list[list[Answer]]:
     """Group rejected objects by the lines that must change, then join the copies of an object in other files.
 

@@ -1,10 +1,10 @@
 """What `evaluate` prints: rejections, warnings, what was not checked, the units, and a line with all counts."""
 
 import re
-from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
+from itertools import islice
 from typing import Final
 
 from podlaw.answers.advice import settle_advice
@@ -14,7 +14,8 @@ from podlaw.answers.outcomes import input_warnings
 from podlaw.answers.places import quota_places
 from podlaw.cli.output.blocks import Block, and_more, fitted, height
 from podlaw.cli.output.budget import budget_lines
-from podlaw.cli.output.causes import Warned, causes_of, lines_of, rejection_groups, warning_groups
+from podlaw.cli.output.causes import Warned, amounts_of, causes_of, lines_of, rejection_groups, warning_groups
+from podlaw.cli.output.closing import closing_lines
 from podlaw.cli.output.conclusions import speaker
 from podlaw.cli.output.on_node import on_node_lines
 from podlaw.cli.output.orders import order_lines
@@ -34,6 +35,9 @@ MAX_LINES: Final = 140
 """Without `-v`, the lists after the rejections are shortened to fit a report into about this many lines."""
 
 _MAX_REJECTION_LINES: Final = 100
+_CLOSING: Final = 2
+"""The lines below the counts."""
+_MAX_OTHERS: Final = 8
 _MAX_SKIPPED: Final = 8
 _RESOURCES: Final = re.compile(r"(?P<holder>.*?)\.?resources\.(?P<list>requests|limits)\[(?P<resource>.+)\]")
 
@@ -63,7 +67,7 @@ def screen(
     end = [*on_node_lines(answers, style, detail), *_skipped(documents, style, detail)]
     lists = [section for section in lists if any(section(0))]
     for done, section in enumerate(lists):
-        lines += section((MAX_LINES - height(lines) - height(end)) // (len(lists) - done) - 1)
+        lines += section((MAX_LINES - _CLOSING - height(lines) - height(end)) // (len(lists) - done) - 1)
     yield from lines
     admitted = [answer for answer in answers if answer.outcome is Outcome.ADMITTED]
     sign = _sign_of_admitted(answers, documents)
@@ -75,7 +79,7 @@ def screen(
         yield style.heading(sign, f"{counted(len(admitted), others)} would be admitted", "-v shows more")
     yield from end
     if shown is None and (answers or documents.unchecked):
-        yield _closing_line(answers, documents, style, detail)
+        yield from closing_lines(answers, documents, style, detail)
 
 
 def _sign_of_admitted(answers: Sequence[Answer], documents: Documents) -> str:
@@ -83,28 +87,6 @@ def _sign_of_admitted(answers: Sequence[Answer], documents: Documents) -> str:
     only_limits = all(answer.subject.kind in LIMITING for answer in answers if answer.outcome is Outcome.ADMITTED)
     has_failed = documents.errors or any(answer.verdict is None for answer in answers)
     return "error" if has_failed or (has_gaps and only_limits) else "admitted"
-
-
-def _closing_line(answers: Sequence[Answer], documents: Documents, style: Style, detail: int) -> str:
-    """Return the line with all counts; its sign is that of the worst."""
-    unrendered = sum(notice.name == NOT_RENDERED for notice in documents.unchecked)
-    outcomes = Counter(answer.outcome for answer in answers)
-    rejected, admitted = outcomes[Outcome.REJECTED], outcomes[Outcome.ADMITTED]
-    unchecked = outcomes[Outcome.NOT_CHECKED] + len(documents.unchecked) - unrendered
-    warned = sum(bool(answer.warnings) for answer in answers if answer.outcome is Outcome.ADMITTED)
-    errors, notices = len(documents.errors), len(input_warnings(documents))
-    has_problems = errors or rejected or unchecked or unrendered
-    fine = f"{admitted:,} admitted" if has_problems else f"{counted(admitted, 'object')} would be admitted"
-    parts = (
-        (errors, counted(errors, "error")),
-        (rejected, f"{rejected:,} rejected"),
-        (unchecked, f"{unchecked:,} not checked"),
-        (unrendered, f"{counted(unrendered, 'unit')} not rendered"),
-        (admitted, f"{fine} ({warned:,} with warnings)" if warned else fine),
-        (notices, f"{counted(notices, 'warning')} about files"),
-    )
-    sign = "refused" if rejected else "error" if has_problems else "warning" if warned or notices else "admitted"
-    return style.heading(sign, ", ".join(text for count, text in parts if count), "" if detail else "-v shows more")
 
 
 def _rejections(answers: Sequence[Answer], style: Style, detail: int) -> Iterator[str]:
@@ -165,7 +147,9 @@ def _brief(group: Sequence[Answer], style: Style) -> Iterator[str]:
     has_steps = any(finding.alternative_steps for finding in answer.findings)
     yield from _advice_lines(fixes[:1] if has_steps else fixes, style)
     if len({lines_of(member) for member in group}) > 1:
-        yield f"  The same in {counted(len({*others} - {*lines_of(answer)}), 'more line')}"
+        is_same = len(set(map(amounts_of, group))) == 1
+        more = counted(len({*others} - {*lines_of(answer)}), "more line")
+        yield f"  {'The same' if is_same else 'Other amounts'} in {more}"
     yield ""
 
 
@@ -203,9 +187,15 @@ def _named_places(words: str, places: Iterable[pb.Place], style: Style) -> Itera
 
 
 def _other_lines(first: Answer, others: Sequence[Answer], style: Style) -> Iterator[str]:
-    """Yield the other objects of a group that are written elsewhere: by name, or by line if they are copies."""
+    """Yield the other objects of a group that are written elsewhere: by name, or by line if they are copies.
+
+    If their amounts differ, each is listed.
+    """
     kind, _, name = first.subject.object_key
     elsewhere = [answer for answer in others if lines_of(answer) != lines_of(first)]
+    if any(amounts_of(answer) != amounts_of(first) for answer in elsewhere):
+        yield from _other_amounts(elsewhere, style)
+        return
     titles = dict.fromkeys(answer.title for answer in elsewhere if answer.subject.object_key[::2] != (kind, name))
     lines = dict.fromkeys(line for answer in elsewhere for line in lines_of(answer) if line not in lines_of(first))
     if titles:
@@ -213,6 +203,14 @@ def _other_lines(first: Answer, others: Sequence[Answer], style: Style) -> Itera
     elif lines:
         more = f" and {counted(len(lines) - 1, 'more line')}" if len(lines) > 1 else ""
         yield from style.paragraph(f"The same in {next(iter(lines))}{more}", 2, 2)
+
+
+def _other_amounts(answers: Iterable[Answer], style: Style) -> Iterator[str]:
+    by_lines = {lines_of(answer): answer for answer in answers}
+    for lines, answer in islice(by_lines.items(), _MAX_OTHERS):
+        yield from style.paragraph(f"Also {answer.title}: {', '.join(amounts_of(answer))} in {', '.join(lines)}", 2, 2)
+    if len(by_lines) > _MAX_OTHERS:
+        yield f"  and {counted(len(by_lines) - _MAX_OTHERS, 'more object')}: -v shows all"
 
 
 def _warnings(answers: Sequence[Answer], style: Style, detail: int, room: int) -> Iterator[str]:

@@ -1,12 +1,13 @@
 """The lines about units: one for each, and one for those that could not be rendered for the same reason."""
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import Final
 
 from podlaw.answers.answer import Answer, Outcome
 from podlaw.answers.outcomes import input_warnings
 from podlaw.cli.output.blocks import Block, and_more, fitted
+from podlaw.cli.output.closing import Tally
 from podlaw.cli.output.style import Style
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.notices import NOT_RENDERED, Notice
@@ -20,29 +21,32 @@ _SIGNS: Final = ("refused", "error", "warning", "admitted")
 def unit_lines(
     answers: Iterable[Answer], documents: Documents, style: Style, detail: int, room: int | None = None
 ) -> Iterator[str]:
-    """Yield the outcomes by unit, problems first; without ``detail``, only of some."""
-    outcomes: dict[str, Counter[Outcome]] = defaultdict(Counter)
-    warned = {notice.unit for notice in input_warnings(documents)}
+    """Yield the outcomes by unit, problems first; without ``detail``, only of some. Valid limits do not count."""
+    by_unit: dict[str, list[Answer]] = defaultdict(list)
+    notices: dict[str, list[Notice]] = defaultdict(list)
     for answer in answers:
-        outcomes[answer.unit][answer.outcome] += 1
-        if answer.warnings:
-            warned.add(answer.unit)
+        by_unit[answer.unit].append(answer)
     for notice in documents.unchecked:
-        if notice.name != NOT_RENDERED or notice.unit in outcomes:
-            outcomes[notice.unit][Outcome.NOT_CHECKED] += 1
+        if notice.name != NOT_RENDERED or notice.unit in by_unit:
+            notices[notice.unit].append(notice)
+    tallies = {unit: Tally.of(by_unit[unit], notices[unit]) for unit in {*by_unit, *notices} if documents.units}
+    warned = {notice.unit for notice in input_warnings(documents)}
 
     def sign(unit: str) -> str:
-        if outcomes[unit][Outcome.REJECTED]:
+        tally = tallies[unit]
+        if tally.has(Outcome.REJECTED):
             return "refused"
-        if outcomes[unit][Outcome.NOT_CHECKED] or documents.errors:
+        if tally.has(Outcome.NOT_CHECKED) or documents.errors:
             return "error"
-        return "warning" if unit in warned else "admitted"
+        return "warning" if unit in warned or any(answer.warnings for answer in by_unit[unit]) else "admitted"
 
     def block(unit: str) -> Block:
-        counts = ", ".join(f"{outcomes[unit][kind]} {kind}" for kind in Outcome if outcomes[unit][kind])
-        return Block([style.heading(sign(unit), unit, counts)])
+        objects = tallies[unit].objects
+        counts = [*(f"{objects[kind]} {kind}" for kind in Outcome if objects[kind]), *tallies[unit].limit_texts]
+        return Block([style.heading(sign(unit), unit, ", ".join(counts))])
 
-    units = sorted(outcomes if documents.units else (), key=lambda unit: (_SIGNS.index(sign(unit)), unit))
+    counting = (unit for unit, tally in tallies.items() if tally.objects.total() or tally.limits)
+    units = sorted(counting, key=lambda unit: (_SIGNS.index(sign(unit)), unit))
     return fitted(list(map(block, units)), detail, MAX_UNITS, room, "unit")
 
 

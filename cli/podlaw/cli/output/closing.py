@@ -1,0 +1,140 @@
+"""The end of a report: how many workloads and claims have each outcome, their limits, and their QoS classes."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field
+from typing import Final
+
+from podlaw.answers.answer import Answer, Outcome
+from podlaw.answers.outcomes import input_warnings
+from podlaw.cli.output.style import Style
+from podlaw.manifests.documents import Documents
+from podlaw.manifests.names import counted
+from podlaw.manifests.notices import NOT_RENDERED, Notice
+from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, POD, QUOTA
+
+_WORST_FIRST: Final = (Outcome.REJECTED, Outcome.NOT_CHECKED, Outcome.ADMITTED)
+_MAX_NAMES: Final = 2
+_NO_LIMITS: Final = "No LimitRange was found: to check against those of your cluster, add their file to -f."
+
+
+@dataclass(slots=True)
+class Tally:
+    """Counts each object once, with the worst outcome of its Pods and claims.
+
+    ``objects`` are workloads, claims and whatever else is rejected or not checked. LimitRanges and ResourceQuotas
+    count only if they have a problem, in ``limits``, by kind and outcome. ``others_warned`` are no workloads or claims.
+    """
+
+    objects: Counter[Outcome] = field(default_factory=Counter)
+    limits: Counter[tuple[str, Outcome]] = field(default_factory=Counter)
+    claims: int = 0
+    warned: int = 0
+    others_warned: int = 0
+
+    @classmethod
+    def of(cls, answers: Iterable[Answer], unchecked: Iterable[Notice]) -> "Tally":
+        """Count answers, and the notices about objects and files that have none."""
+        groups: dict[tuple[str, ...], list[Answer]] = {}
+        for answer in answers:
+            groups.setdefault((answer.unit, answer.subject.place, *answer.subject.object_key), []).append(answer)
+        noticed = {(notice.unit, notice.place, notice.title.partition(",")[0]) for notice in unchecked}
+        tally = cls()
+        for (unit, place, kind, namespace, name), group in groups.items():
+            outcomes = {answer.outcome for answer in group}
+            if (key := (unit, place, f"{kind} {namespace}/{name}")) in noticed:
+                noticed.remove(key)
+                outcomes.add(Outcome.NOT_CHECKED)
+            tally._add(kind, min(outcomes, key=_WORST_FIRST.index), group)
+        tally.objects[Outcome.NOT_CHECKED] += len(noticed)
+        return tally
+
+    def _add(self, kind: str, outcome: Outcome, answers: Sequence[Answer]) -> None:
+        has_warnings = any(answer.warnings for answer in answers)
+        if outcome is not Outcome.ADMITTED and kind in LIMITING:
+            self.limits[kind, outcome] += 1
+        elif outcome is not Outcome.ADMITTED:
+            self.objects[outcome] += 1
+        elif any(map(_is_pod_or_claim, answers)):
+            self.objects[outcome] += 1
+            self.claims += kind == CLAIM
+            self.warned += has_warnings
+        else:
+            self.others_warned += has_warnings
+
+    def has(self, outcome: Outcome) -> bool:
+        """Whether an object or a limit has an outcome."""
+        return bool(self.objects[outcome]) or any(own is outcome for _, own in self.limits)
+
+    @property
+    def limit_texts(self) -> list[str]:
+        """The limits that have a problem, in words."""
+        return [f"{counted(number, kind)} {outcome}" for (kind, outcome), number in sorted(self.limits.items())]
+
+
+def _is_pod_or_claim(answer: Answer) -> bool:
+    return answer.subject.kind in (POD, CLAIM)
+
+
+def closing_lines(answers: Sequence[Answer], documents: Documents, style: Style, detail: int) -> Iterator[str]:
+    """Yield the counts under the sign of the worst, then what the objects were checked against, and their classes."""
+    unrendered = sum(notice.name == NOT_RENDERED for notice in documents.unchecked)
+    tally = Tally.of(answers, (notice for notice in documents.unchecked if notice.name != NOT_RENDERED))
+    rejected, unchecked, admitted = (tally.objects[outcome] for outcome in _WORST_FIRST)
+    errors, notices = len(documents.errors), len(input_warnings(documents))
+    has_problems = bool(errors or rejected or unchecked or unrendered or tally.limits)
+    fine = f"{admitted:,} admitted" if has_problems else _all_admitted(tally, answers)
+    parts = (
+        (errors, counted(errors, "error")),
+        (rejected, f"{rejected:,} rejected"),
+        (unchecked, f"{unchecked:,} not checked"),
+        (unrendered, f"{counted(unrendered, 'unit')} not rendered"),
+        (admitted or not has_problems, f"{fine} ({tally.warned:,} with warnings)" if tally.warned else fine),
+        (len(tally.limits), ", ".join(tally.limit_texts)),
+        (tally.others_warned, f"warnings about {counted(tally.others_warned, 'other object')}"),
+        (notices, f"{counted(notices, 'warning')} about files"),
+    )
+    sign = "warning" if tally.warned or tally.others_warned or notices else "admitted"
+    if has_problems:
+        sign = "refused" if tally.has(Outcome.REJECTED) else "error"
+    yield style.heading(sign, ", ".join(text for count, text in parts if count), "" if detail else "-v shows more")
+    checked = [answer for answer in answers if _is_pod_or_claim(answer) and answer.outcome is not Outcome.NOT_CHECKED]
+    if checked:
+        yield from style.paragraph(" ".join(filter(None, (_classes(checked), _checked_against(checked)))), 2)
+
+
+def _all_admitted(tally: Tally, answers: Sequence[Answer]) -> str:
+    workloads = tally.objects[Outcome.ADMITTED] - tally.claims
+    if kinds := _together({"workload": workloads, "claim": tally.claims}):
+        return f"{kinds} would be admitted"
+    limits = _together({kind: sum(answer.subject.kind == kind for answer in answers) for kind in LIMITING})
+    return f"{limits or 'nothing'} would be admitted; there is no workload or claim"
+
+
+def _together(numbers: dict[str, int]) -> str:
+    return " and ".join(counted(number, noun) for noun, number in numbers.items() if number)
+
+
+def _classes(answers: Iterable[Answer]) -> str:
+    """Count the admitted Pods by class; all replicas of a template count as one."""
+    admitted = (answer.verdict for answer in answers if answer.verdict is not None and not answer.refused)
+    classes = Counter(verdict.conclusions.qos_class for verdict in admitted if verdict.conclusions.qos_class)
+    texts = (f"{number:,} {name}" for name, number in sorted(classes.items(), reverse=True))
+    return f"Pods: {', '.join(texts)}." if classes else ""
+
+
+def _checked_against(answers: Sequence[Answer]) -> str:
+    found = {
+        LIMIT_RANGE: {limit.place: limit.name for answer in answers for limit in answer.limit_ranges},
+        QUOTA: {quota.place: quota.name for answer in answers for quota in answer.quotas},
+    }
+    texts = [_named(kind, limits) for kind, limits in found.items() if limits]
+    if not texts:
+        return _NO_LIMITS
+    bare = Tally.of((answer for answer in answers if not answer.limit_ranges and not answer.quotas), ()).objects.total()
+    return f"Checked against {' and '.join(texts)}{f'; no limits were found for {bare:,}' if bare else ''}."
+
+
+def _named(kind: str, by_place: dict[str, str]) -> str:
+    names = sorted(set(by_place.values()))
+    return f"{kind} {', '.join(names)}" if len(names) <= _MAX_NAMES else counted(len(by_place), kind)
