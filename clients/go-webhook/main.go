@@ -1,4 +1,5 @@
 // A validating admission webhook that asks podlaw about each new Pod: go run . LISTEN CERT KEY PODLAW
+// It must be allowed to get Namespaces and to list LimitRanges.
 package main
 
 import (
@@ -8,6 +9,7 @@ import (
 	"log"
 	"net"
 	"net/http"
+	"net/url"
 	"os"
 	"strings"
 	"time"
@@ -16,10 +18,61 @@ import (
 	"google.golang.org/grpc/credentials/insecure"
 	admissionv1 "k8s.io/api/admission/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
+	"k8s.io/client-go/tools/clientcmd"
 	podlaw "podlaw.dev/client/v1"
 )
 
-type webhook struct{ client podlaw.PolicyServiceClient }
+type webhook struct {
+	client    podlaw.PolicyServiceClient
+	cluster   *http.Client
+	apiServer *url.URL
+}
+
+// object passes on JSON as it is, so that fields newer than this program's types reach the rules.
+func object(manifest []byte) *podlaw.KubernetesObject {
+	return &podlaw.KubernetesObject{Form: &podlaw.KubernetesObject_Manifest{Manifest: manifest}}
+}
+
+// get reads a path below /api/v1/namespaces. For many Pods each second, use informers instead.
+func (h webhook) get(ctx context.Context, into any, path ...string) error {
+	address := h.apiServer.JoinPath("api/v1/namespaces").JoinPath(path...)
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address.String(), nil)
+	if err != nil {
+		return err
+	}
+	response, err := h.cluster.Do(request)
+	if err != nil {
+		return err
+	}
+	defer response.Body.Close()
+	if response.StatusCode != http.StatusOK {
+		return fmt.Errorf("cannot read %s: %s", address.Path, response.Status)
+	}
+	return json.NewDecoder(response.Body).Decode(into)
+}
+
+// evaluate sends the Pod with its Namespace and LimitRanges: rules can read both.
+func (h webhook) evaluate(ctx context.Context, request *admissionv1.AdmissionRequest) (*podlaw.EvaluateResponse, error) {
+	var namespace json.RawMessage
+	if err := h.get(ctx, &namespace, request.Namespace); err != nil {
+		return nil, err
+	}
+	var limitRanges struct{ Items []json.RawMessage }
+	if err := h.get(ctx, &limitRanges, request.Namespace, "limitranges"); err != nil {
+		return nil, err
+	}
+	question := &podlaw.EvaluateRequest{
+		Pod:       object(request.Object.Raw),
+		Namespace: object(namespace),
+		User:      &podlaw.User{Username: request.UserInfo.Username, Groups: request.UserInfo.Groups},
+		Time:      time.Now().UTC().Format(time.RFC3339),
+	}
+	for _, item := range limitRanges.Items {
+		question.LimitRanges = append(question.LimitRanges, object(item))
+	}
+	return h.client.Evaluate(ctx, question)
+}
 
 func (h webhook) admit(ctx context.Context, request *admissionv1.AdmissionRequest) (*admissionv1.AdmissionResponse, error) {
 	response := &admissionv1.AdmissionResponse{UID: request.UID, Allowed: true}
@@ -28,11 +81,7 @@ func (h webhook) admit(ctx context.Context, request *admissionv1.AdmissionReques
 	}
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
-	answer, err := h.client.Evaluate(ctx, &podlaw.EvaluateRequest{
-		Pod:  &podlaw.KubernetesObject{Form: &podlaw.KubernetesObject_Manifest{Manifest: request.Object.Raw}},
-		User: &podlaw.User{Username: request.UserInfo.Username, Groups: request.UserInfo.Groups},
-		Time: time.Now().UTC().Format(time.RFC3339),
-	})
+	answer, err := h.evaluate(ctx, request)
 	if err != nil {
 		return nil, err
 	}
@@ -47,7 +96,7 @@ func (h webhook) admit(ctx context.Context, request *admissionv1.AdmissionReques
 			response.Warnings = append(response.Warnings, finding.Summary)
 		}
 	}
-	if response.Allowed = answer.Verdict.Allowed; !response.Allowed {
+	if response.Allowed = answer.Outcome == podlaw.Admission_ADMISSION_ADMITTED; !response.Allowed {
 		response.Result = &metav1.Status{Code: http.StatusForbidden, Message: strings.Join(rejections, "; ")}
 	}
 	return response, nil
@@ -79,11 +128,23 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
+	// The file in KUBECONFIG or, in a Pod, its service account.
+	config, err := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(clientcmd.NewDefaultClientConfigLoadingRules(), nil).ClientConfig()
+	if err != nil {
+		log.Fatal(err)
+	}
+	handler := webhook{client: podlaw.NewPolicyServiceClient(connection)}
+	if handler.cluster, err = rest.HTTPClientFor(config); err != nil {
+		log.Fatal(err)
+	}
+	if handler.apiServer, _, err = rest.DefaultServerUrlFor(config); err != nil {
+		log.Fatal(err)
+	}
 	listener, err := net.Listen("tcp", os.Args[1])
 	if err != nil {
 		log.Fatal(err)
 	}
 	fmt.Println("listening on", listener.Addr())
-	server := http.Server{Handler: webhook{podlaw.NewPolicyServiceClient(connection)}, ReadTimeout: 10 * time.Second}
+	server := http.Server{Handler: handler, ReadTimeout: 10 * time.Second}
 	log.Fatal(server.ServeTLS(listener, os.Args[2], os.Args[3]))
 }

@@ -14,6 +14,8 @@ class Example {
   @SuppressWarnings("unchecked")
   public static void main(String[] args) throws Exception {
     var request = EvaluateRequest.newBuilder().setPod(read(args[1])).addLimitRanges(read(args[2])).addFacets("onNode");
+    var namespace = System.getenv().getOrDefault("NAMESPACE_FILE", "");
+    if (!namespace.isEmpty()) request.setNamespace(read(namespace)); // house rules can read its labels
     if (args.length > 3) {
       var node = request.getNodeBuilder().setNode(read(args[3])).setSummary(Files.readString(Path.of(args[4])))
           .setSignal("memory.available")

@@ -12,6 +12,7 @@ const serviceConfig = readFileSync(`${proto}/podlaw/v1/service_config.json`, 'ut
 const [address, pod, limitRange, node, summary, ...otherPods] = process.argv.slice(2)
 const read = (file) => ({ text: readFileSync(file, 'utf8') })
 const request = { pod: read(pod), limitRanges: [read(limitRange)], facets: ['onNode'] }
+if (process.env.NAMESPACE_FILE) request.namespace = read(process.env.NAMESPACE_FILE) // house rules can read its labels
 if (node) {
   request.node = { node: read(node), summary: read(summary).text, pods: otherPods.map(read), signal: 'memory.available' }
   request.node.assumedUsage = { memory: '450Mi' } // a new Pod has no statistics

@@ -1,5 +1,6 @@
 """Asks a podlaw server about a Pod: python example.py ADDRESS POD LIMIT-RANGE [NODE SUMMARY OTHER-POD...]."""
 
+import os
 import sys
 from importlib.resources import files
 from pathlib import Path
@@ -17,6 +18,8 @@ if node_files:
     state = pb.NodeState(node=node, summary=summary.text, pods=other_pods, signal="memory.available")
     state.assumed_usage["memory"] = "450Mi"  # a new Pod has no statistics
 request = pb.EvaluateRequest(pod=pod, limit_ranges=[limit_range], node=state, facets=["onNode"])
+if namespace := os.environ.get("NAMESPACE_FILE"):  # house rules can read its labels
+    request.namespace.text = Path(namespace).read_text("utf-8")
 service_config = files("podlaw.v1").joinpath("service_config.json").read_text()
 with grpc.insecure_channel(address, [("grpc.service_config", service_config)]) as channel:
     response = policy_pb2_grpc.PolicyServiceStub(channel).Evaluate(request, timeout=10)

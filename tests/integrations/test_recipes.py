@@ -1,4 +1,4 @@
-"""The recipes of docs/webhook.md, with real OPA, Kyverno's command line and a real API server."""
+"""The recipes of clients/README.md, with real OPA, Kyverno's command line and a real API server."""
 
 import json
 import os
@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from tests.builders import container, namespace, pod
 from tests.cluster.api_server import api_server
 from tests.places import ROOT
 from tests.serving import started, wait_until
@@ -29,6 +30,9 @@ ADMITTED["metadata"]["annotations"] = {"template": "{{ .Values.name }} $(HOME)"}
 ENVIRONMENT = dict(os.environ)  # before a fixture moves the cache folder, which Go uses too
 MESSAGE = "the cpu limit of container app is 900m"
 UNCHECKED = "podlaw did not check the Pod: "
+OPTIONAL = namespace("optional", **{"memory-limits": "optional"})
+UNLIMITED = pod(container()) | {"metadata": {"name": "unlimited", "namespace": "optional"}}
+"""Only the label of its Namespace lets this Pod pass the house rules."""
 
 
 @pytest.fixture(scope="module")
@@ -41,7 +45,7 @@ def server():
 @pytest.fixture(scope="module")
 def cluster(tmp_path_factory):
     with api_server(tmp_path_factory.mktemp("recipes")) as running:
-        running.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}}, RANGE)
+        running.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}}, RANGE, OPTIONAL)
         yield running
 
 
@@ -60,7 +64,8 @@ def run(program, *arguments, stdin=None):
 
 def request(pod, operation="CREATE"):
     user = {"username": "admin", "uid": "1", "groups": ["system:masters"]}
-    return {"kind": {"kind": "Pod"}, "operation": operation, "namespace": NAMESPACE, "object": pod, "userInfo": user}
+    where = pod.get("metadata", {}).get("namespace", NAMESPACE)
+    return {"kind": {"kind": "Pod"}, "operation": operation, "namespace": where, "object": pod, "userInfo": user}
 
 
 def opa(folder, rego, data, document, *query):
@@ -75,10 +80,12 @@ def test_opa(server, down, tmp_path):
     def denials(url, review):
         rego = (CLIENTS / "opa" / "podlaw.rego").read_text().replace(URL, url)
         data = {"kubernetes": {"limitranges": {NAMESPACE: {"container-defaults": RANGE}}}}
+        data["kubernetes"]["namespaces"] = {"optional": OPTIONAL}
         return opa(tmp_path, rego, data, {"request": review}, "data.kubernetes.admission.deny")
 
     assert denials(server.url, request(REJECTED))[0].startswith(MESSAGE)
     assert denials(server.url, request(ADMITTED)) == []
+    assert denials(server.url, request(UNLIMITED)) == []
     assert denials(server.url, request({"kind": "Node"}))[0].startswith(UNCHECKED)
     assert denials(f"http://{down}", request(ADMITTED))[0].startswith(UNCHECKED)
     assert denials(f"http://{down}", request(ADMITTED, "DELETE")) == []
@@ -88,6 +95,7 @@ def test_the_rego_for_gatekeeper(server, tmp_path):
     """OPA lacks Gatekeeper's function `external_data`, so the test carries keys and answers in its format."""
     *_, template = yaml.safe_load_all((CLIENTS / "gatekeeper" / "podlaw.yaml").read_text())
     data = {"inventory": {"namespace": {NAMESPACE: {"v1": {"LimitRange": {"container-defaults": RANGE}}}}}}
+    data["inventory"]["cluster"] = {"v1": {"Namespace": {"optional": OPTIONAL}}}
 
     def evaluate(pod, result, rule):
         value = "input.result" if result else "call"
@@ -105,6 +113,7 @@ def test_the_rego_for_gatekeeper(server, tmp_path):
 
     assert violations(REJECTED)[0]["msg"].startswith(MESSAGE)
     assert violations(ADMITTED) == []
+    assert violations(UNLIMITED) == []
     assert "pod.kind" in violations({"kind": "Node"})[0]["msg"]
     outage = {"responses": None, "errors": None, "status_code": 500, "system_error": "timeout"}
     assert evaluate(ADMITTED, outage, "violation") == [{"msg": f"{UNCHECKED}timeout"}]
@@ -114,12 +123,12 @@ def test_kyverno(server, cluster, down, tmp_path):
     """With a cluster, the command line checks stored Pods. These are older than their LimitRange."""
     cluster.kubectl("delete", "limitranges", "--all", "-n", NAMESPACE)
     wait_until(lambda: cluster.kubectl("apply", "-f", "-", stdin=json.dumps(REJECTED)).returncode == 0)
-    cluster.apply(ADMITTED)
+    cluster.apply(ADMITTED, UNLIMITED)
 
-    def output(url):
+    def output(url, where=NAMESPACE):
         policy = tmp_path / "policy.yaml"
         policy.write_text((CLIENTS / "kyverno" / "podlaw.yaml").read_text().replace(URL, url))
-        ran = run("kyverno", "apply", policy, "--cluster", "--kubeconfig", cluster.kubeconfig, "-n", NAMESPACE)
+        ran = run("kyverno", "apply", policy, "--cluster", "--kubeconfig", cluster.kubeconfig, "-n", where)
         return ran.stdout + ran.stderr
 
     assert "warn: 0, error: 0" in output(server.url)  # without LimitRanges
@@ -127,6 +136,7 @@ def test_kyverno(server, cluster, down, tmp_path):
     text = output(server.url)
     assert "pass: 1, fail: 1, warn: 0, error: 0" in text, text
     assert MESSAGE in text
+    assert "pass: 1, fail: 0" in output(server.url, "optional")
     assert "pass: 0, fail: 0, warn: 0, error: 2" in output(f"http://{down}")
 
 
@@ -138,7 +148,7 @@ def registered(command_for, folder, cluster, podlaw):
     with socket.create_server(("127.0.0.1", 0)) as free:
         address = f"127.0.0.1:{free.getsockname()[1]}"
     command = ["timeout", "300", *command_for(folder, address, pem, podlaw)]
-    with subprocess.Popen(command) as process:
+    with subprocess.Popen(command, env=os.environ | {"KUBECONFIG": str(cluster.kubeconfig)}) as process:
         try:
             webhook = {
                 "name": "example.podlaw.dev",
@@ -174,12 +184,15 @@ def opa_server(folder, address, pem, podlaw):
 
 @pytest.mark.parametrize("webhook", [go_webhook, opa_server])
 def test_an_api_server_rejects_with_the_message_of_podlaw(server, cluster, down, tmp_path, webhook):
-    def create(image):
-        return cluster.kubectl("run", "app", "-n", NAMESPACE, f"--image={image}", "--dry-run=server")
+    def create(image, where=NAMESPACE):
+        return cluster.kubectl("run", "app", "-n", where, f"--image={image}", "--dry-run=server")
 
     address = server.address if webhook is go_webhook else server.url.removeprefix("http://")
     with registered(webhook, tmp_path, cluster, address):
         wait_until(lambda: "denied the request: container app uses the latest image" in create("app:latest").stderr)
         assert create("app:1").returncode == 0
+        if webhook is go_webhook:  # OPA has no kube-mgmt here
+            assert create("app:1", "optional").returncode == 0
+            assert "has no memory limit" in create("app:1", "default").stderr
     with registered(webhook, tmp_path, cluster, down):
         wait_until(lambda: UNCHECKED in create("app:1").stderr)

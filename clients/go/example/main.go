@@ -21,6 +21,9 @@ func main() {
 	defer connection.Close()
 	request := &podlaw.EvaluateRequest{Pod: read(os.Args[2]), LimitRanges: []*podlaw.KubernetesObject{read(os.Args[3])},
 		Facets: []string{"onNode"}}
+	if file := os.Getenv("NAMESPACE_FILE"); file != "" {
+		request.Namespace = read(file) // house rules can read its labels
+	}
 	if len(os.Args) > 4 {
 		request.Node = &podlaw.NodeState{Node: read(os.Args[4]), Summary: read(os.Args[5]).GetText(), Signal: "memory.available"}
 		request.Node.AssumedUsage = map[string]string{"memory": "450Mi"} // a new Pod has no statistics
