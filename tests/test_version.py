@@ -19,3 +19,8 @@ def test_the_changelog_begins_with_this_version():
 )
 def test_the_image_has_this_version(path):
     assert set(re.findall(r"(?:podlaw:|newTag: )(\d+\.\d+\.\d+)", (ROOT / path).read_text("utf-8"))) == {VERSION}
+
+
+def test_the_chart_has_this_version():
+    chart = (ROOT / "deploy" / "chart" / "Chart.yaml").read_text("utf-8")
+    assert re.findall(r"^(?:version|appVersion): (.+)", chart, re.MULTILINE) == [VERSION, VERSION]

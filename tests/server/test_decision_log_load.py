@@ -4,7 +4,6 @@ import asyncio
 import json
 import sys
 from concurrent.futures import ThreadPoolExecutor
-from itertools import cycle, islice
 
 import pytest
 from google.protobuf.json_format import MessageToJson
@@ -83,9 +82,14 @@ def test_nodes_do_not_fill_the_buffer(monkeypatch):
 @pytest.mark.long
 def test_a_full_node_at_full_speed_loses_no_verdict(tmp_path):
     file, calls = tmp_path / "log", 200
-    asked = list(islice(requests(110, is_known=True, only_pod=False), 4))
+    request = pb.EvaluateRequest.FromString(next(requests(110, is_known=True)))
+    request.facets.append("onNode")  # the quickest answer
+    for pod in request.node.pods:  # about 6 KB, as from an API server
+        value = json.loads(pod.text or pod.manifest)
+        value["metadata"]["managedFields"] = [{"fieldsV1": {f"f:{key}": {".": {}} for key in range(250)}}]
+        pod.text = json.dumps(value)
     with serving("--decision-log", file) as server, server.channel() as channel, ThreadPoolExecutor(4) as callers:
-        list(callers.map(lambda data: raw_call(channel)(data, timeout=DEADLINE), islice(cycle(asked), calls)))
+        list(callers.map(lambda data: raw_call(channel)(data, timeout=DEADLINE), [request.SerializeToString()] * calls))
     cases = [json.loads(line) for line in file.read_text().splitlines()]
     assert sum("admission" in case["expect"] for case in cases) == calls
 
