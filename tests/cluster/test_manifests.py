@@ -34,7 +34,8 @@ def test_the_manifests_are_valid(api_server, folder):
 
 @pytest.mark.parametrize("folder", ["service", "webhook", "house-rules"], indirect=True)
 def test_their_pods_are_admitted(api_server, folder):
-    objects = yaml.safe_load_all(api_server.kubectl("kustomize", folder).stdout)
+    objects = list(yaml.safe_load_all(api_server.kubectl("kustomize", folder).stdout))
+    api_server.apply(NAMESPACE, *(one for one in objects if one["kind"] == "PriorityClass"))
     (deployment,) = (one for one in objects if one["kind"] == "Deployment")
     pod = deployment["spec"]["template"] | {"apiVersion": "v1", "kind": "Pod"}
     pod["metadata"] |= {"name": "one"}
