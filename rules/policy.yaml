@@ -46,7 +46,7 @@ questions:
   about: How the admitted Pod and the Pods on the node reach the rules about nodes.
   stages: [conclusions, runningPods, placement]
   needs one of: [pod, nodePods]
-  answers: [arrival, placements]
+  answers: [arrival, placements, resetFields]
   in reports: false
 
 # Stages run in this order. The first one with a denial gives the answer; the verdict lists denials of later stages as not
@@ -74,6 +74,11 @@ stages:
 - stage: injection
   about: LimitRanger sets missing requests and limits.
   rulesets: [limit-range-injection]
+- stage: priorityClass
+  internal: true
+  about: The Priority plugin finds the class of the Pod and checks its priority.
+  code: 403
+  rulesets: [priority-class]
 - stage: runtimeClass
   about: The RuntimeClass plugin finds the class of the Pod and sets the overhead.
   code: 403
@@ -119,7 +124,7 @@ stages:
   rulesets: [effective-totals, qos-class]
 - stage: warnings
   about: Settings that Kubernetes accepts, but that cause trouble later.
-  rulesets: [fields, amounts, storage, quality-of-service, default-limits, lone-max, overhead]
+  rulesets: [inputs, fields, amounts, storage, quality-of-service, default-limits, lone-max, overhead]
 - stage: defaultsInForce
   internal: true
   about: Which requests and limits of a stored Pod are defaults of LimitRanges.
@@ -133,7 +138,7 @@ stages:
   about: Each Pod is on the node once, with its class, its priority and its allocated resources.
   of: nodePods
   questions only: true
-  rulesets: [allocation, placement]
+  rulesets: [allocation, placement, new-pod-status]
 - stage: fit
   about: The scheduler checks whether the node has enough resources.
   rulesets: [node-fit]

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-usage
-version: 0.1.0
+version: 0.2.0
 about: What a Pod or claim adds to the usage of each ResourceQuota that counts it, and how often that fits.
 
 rules:
@@ -19,6 +19,12 @@ rules:
   examples:
   - given: {container: {requests: {cpu: 1}}, quota: {hard: {cpu: 4}, used: {cpu: 0}}}
     concludes: {quotaRoom: {compute: 4}}
+  - about: the API server resets the status of a new Pod
+    given: {container: {requests: {cpu: 1}}, pod.status: {phase: Succeeded}, quota: {hard: {cpu: 4}, used: {cpu: 0}}}
+    concludes: {quotaRoom: {compute: 4}}
+  - about: a stored Pod that has ended needs nothing
+    given: {container: {requests: {cpu: 1}}, pod.metadata: {uid: u}, pod.status: {phase: Succeeded}, quota: {hard: {cpu: 4, count/pods: 9}, used: {cpu: 0, count/pods: 0}}}
+    concludes: {quotaRoom: {compute: 9}}
   - about: limits are counted separately
     given: {container: {requests: {cpu: 1}, limits: {cpu: 2}}, quota: {hard: {limits.cpu: 8}, used: {limits.cpu: 0}}}
     concludes: {quotaRoom: {compute: 4}}
@@ -451,7 +457,7 @@ define:
     given: {pod: Pod, quota: ResourceQuota}
     is: >-
       map of name: countedAmount(name, pod.countedRequests, pod.countedLimits) for name in quota.podNames
-      where name = "count/pods" or pod.phase not in ["Succeeded", "Failed"]
+      where name = "count/pods" or pod.phase not in ["Succeeded", "Failed"] or (operation = "CREATE" and not pod.hasUid)
   countedAmount:
     about: The amount that a ResourceQuota counts under a name.
     given: {name: text, requests: quantities, limits: quantities}

@@ -23,7 +23,11 @@ def test_an_input_that_a_subpolicy_lacks(policy, name, value, count):
 
 
 def test_no_shipped_rule_reads_the_context_that_is_dropped_silently(policy):
-    assert CONTEXT & set(inputs_needed(policy, Request({}))) <= {"operation"}
+    """The exception is the PriorityClass, which callers also send to older rules without its plugin."""
+    assert CONTEXT & set(inputs_needed(policy, Request({}))) <= {
+        "operation",
+        "priorityClass",
+    }
 
 
 def test_a_service_is_not_checked_if_its_namespace_has_no_answer():

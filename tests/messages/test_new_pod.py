@@ -113,7 +113,9 @@ def random_node(rng):
 
     def some_pod(name):
         requests = {resource: rng.choice(["0", "3", "6", "2500m"]) for resource in ("memory", "ephemeral-storage")}
-        return pod(name, spec={"priority": rng.choice([0, 0, 0, 1, 1, 2_000_000_000])}, requests=requests)
+        priority = rng.choice([0, 0, 0, 1, 1, 2_000_000_000])
+        of_class = {"priorityClassName": "system-cluster-critical"} if priority > 1 else {}
+        return pod(name, spec={"priority": priority, **of_class}, requests=requests)
 
     names = "abc"[: rng.randint(1, 3)]
     measured = [name for name in names if name == "a" or rng.random() < 0.8]

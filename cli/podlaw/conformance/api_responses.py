@@ -13,6 +13,7 @@ _LIMIT_ERROR: Final = r"(?:(?:minimum|maximum) \S+ usage|\S+ max limit to reques
 _STAGES: Final = {
     "limitRanger": rf"\[?{_LIMIT_ERROR}",
     "resourceQuota": "(?:exceeded|failed|status unknown for) quota: ",
+    "priorityClass": "no PriorityClass with name |the integer value of priority ",
     "runtimeClass": "pod rejected: (?:Pod's Overhead|RuntimeClass )",
     "runtimeClassCheck": "pod rejected: Pod Overhead",
     "defaulting": "quantities must |unable to parse (?:quantity|numeric part)",

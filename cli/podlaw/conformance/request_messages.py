@@ -72,6 +72,8 @@ def _write_state(state: pb.NodeState, inputs: Mapping[str, Any]) -> None:
                 setattr(state, name, value)
             case "assumedUsage":
                 state.assumed_usage.update(value)
+            case "unboundPods":
+                state.unbound_pods = value
             case "fillIn":
                 state.fill_in = value
             case "summary" | "kubeletConfig" | "summaryAfterReclaim":

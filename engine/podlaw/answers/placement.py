@@ -7,7 +7,6 @@ from dataclasses import replace
 from itertools import islice
 from typing import Any, Final
 
-from podlaw.analysis.handover import PRESENCE
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion, with_changes
 from podlaw.answers.node_files import NodeFiles, first_node, node_files
 from podlaw.answers.node_room import TOGETHER, SharedRoom, new_pod_count
@@ -91,7 +90,7 @@ class _Placer:
                 state.CopyFrom(given)
             files.add_to(state, name if nodes else "")
             self._states[name] = state
-            state.only_pod = state.stored = False
+            state.only_pod, state.stored, state.unbound_pods = False, False, 0
             if node is not None:
                 state.node.manifest = encode(node.value)
             self._running.update(_identity(read(pod, "", POD, [])) for pod in state.pods)
@@ -107,7 +106,8 @@ class _Placer:
         """Report on a node with Pods that name none, and leave those on it that have statistics."""
         request = pb.EvaluateRequest(kubernetes=self._context.kubernetes, node=state)
         request.node.ClearField("assumed_usage")
-        request.node.pods.extend(_sent(changed(self._stored(answer), PRESENCE, "unbound")) for answer in unbound)
+        request.node.pods.extend(_sent(self._stored(answer)) for answer in unbound)
+        request.node.unbound_pods = len(unbound)
         try:
             report.CopyFrom(self._ask(request).node_report)
         except RefusedQuestion:
@@ -115,6 +115,7 @@ class _Placer:
         measured = {pod.about for pod in report.pods if all(gap.input != _STATISTICS for gap in pod.unknown)}
         added = range(len(state.pods), len(request.node.pods))
         state.pods.extend(request.node.pods[index] for index in added if f"nodePods[{index}]" in measured)
+        state.unbound_pods = len(state.pods) - added.start
 
     def _stored(self, answer: Answer) -> Any:
         """Return a Pod as a cluster has it, with the value of its PriorityClass, which the node's state lacks."""

@@ -53,6 +53,8 @@ class ClusterState:
     unknown_users: dict[str, list[Subject]] = field(default_factory=lambda: defaultdict(list))
     _defaults: dict[str, str] = field(default_factory=dict, repr=False, compare=False)
     _variable_namespaces: set[str] = field(default_factory=set, repr=False, compare=False)
+    user: Mapping[str, Any] | None = None
+    """Who creates the objects, as the rules read it; None if that is not known."""
 
     def add(self, subject: Subject) -> None:
         """Add an object of any kind, as it was read."""
@@ -95,9 +97,13 @@ class ClusterState:
             else:
                 self.add_stored(subject)
 
+    def add_missing_class(self, kind: str, name: str) -> None:
+        """Note that the cluster lacks a class. Rules see one without a name, and reject new Pods that name it."""
+        self.surroundings[kind, name] = {"metadata": {"name": ""}}
+
     def add_missing_runtime_class(self, name: str) -> None:
-        """Note that the cluster lacks a class. Rules see one with another name, and reject Pods that name it."""
-        self.surroundings[RUNTIME_CLASS, name] = {"metadata": {"name": ""}}
+        """Note that the cluster lacks a RuntimeClass."""
+        self.add_missing_class(RUNTIME_CLASS, name)
 
     def add_gap(self, kind: str, reason: str, namespace: str = EVERYWHERE) -> None:
         """Note that objects of a kind are not known: what depends on them is not checked."""
@@ -148,6 +154,8 @@ class ClusterState:
                 value = changed(value, ("spec", CLASSES[kind].field), name)
         if subject.kind in OBJECT_INPUTS:
             inputs[OBJECT_INPUTS[subject.kind]] = value
+            if self.user:
+                inputs["user"] = self.user
         if subject.owner is not None:
             inputs["owner"] = subject.owner.manifest
         elif subject.kind == POD and (owner := owner_of(value)):
@@ -216,9 +224,6 @@ class ClusterState:
         for kind in self.deciding_classes(subject):
             if reason := self.gaps.get((kind, subject.namespace)) or self.gaps.get((kind, EVERYWHERE), ""):
                 return reason
-            if kind == RUNTIME_CLASS:
-                name = text_at(subject.value, "spec", "runtimeClassName")
-                return f"RuntimeClass {name} was not found, and its overhead counts against a ResourceQuota"
         return ""
 
 

@@ -3,7 +3,7 @@
 from functools import cache
 
 from podlaw.engine import Policy
-from podlaw.engine.inspection import compiled_digest, questions
+from podlaw.engine.inspection import compiled_digest, house_inputs, questions
 from podlaw.messages.facets import internal_facets, known_facets
 from podlaw.v1 import policy_pb2 as pb
 
@@ -27,6 +27,7 @@ def policy_message(policy: Policy) -> pb.PolicyDescription:
         ],
         facets=known_facets(policy),
         internal_facets=internal_facets(policy),
+        house_inputs=house_inputs(policy),
         rule_sets=[
             pb.RuleSetDescription(name=one.name, version=one.version, about=one.about, rules=one.rules)
             for one in policy.describe()

@@ -6,6 +6,7 @@ from functools import partial
 
 from podlaw.analysis.handover import Arrival, for_question, hand_over
 from podlaw.analysis.orders import order_finding, try_orders
+from podlaw.analysis.own_notes import without_notes
 from podlaw.engine import Policy, Request, RequestError
 from podlaw.engine.verdict import Verdict
 from podlaw.manifests.state import NOT_CHECKED
@@ -145,9 +146,10 @@ def _with_node(
     admission = replace(request, inputs={name: inputs[name] for name in inputs if name not in message.node.memories})
     verdict = policy.evaluate(admission, is_cancelled) if admission.inputs else None
     response = _with_verdict(message, admission, verdict, policy, is_cancelled)
-    arrival = (
-        Arrival(request.inputs, verdict) if message.node.stored else hand_over(policy, request, is_cancelled, verdict)
-    )
+    if message.node.stored:
+        arrival = Arrival(without_notes(request.inputs, policy), verdict)
+    else:
+        arrival = hand_over(policy, request, is_cancelled, verdict)
     answers = survey(policy, request.inputs, request.kubernetes, is_cancelled, arrival)
     check_assumed_usage(answers)
     is_short = ON_NODE in message.facets

@@ -37,6 +37,8 @@ def node_inputs(
     inputs |= {name: getattr(state, name) for name in _TEXTS if getattr(state, name)}
     if state.fill_in:
         inputs["fillIn"] = True
+    if state.unbound_pods and state.pods:
+        inputs["unboundPods"] = state.unbound_pods
     if state.only_pod:
         inputs["onlyPod"] = True
     return inputs | _assumed_usage(state, errors) | _memories(state, remembered, errors)

@@ -20,6 +20,7 @@ from podlaw.messages.node_objects import NodeObjects
 from podlaw.messages.node_state import MAX_TEXT, node_inputs
 from podlaw.messages.objects import is_typed, read, read_limit
 from podlaw.messages.policy_selection import select_policy
+from podlaw.messages.request_builder import user_input
 from podlaw.v1 import policy_pb2 as pb
 
 MAX_OBJECTS: Final = 256
@@ -213,8 +214,8 @@ def _surroundings(fields: Mapping[str, Any], errors: list[FieldViolation]) -> di
         inputs["time"] = fields["time"]
         if time_of(fields["time"]) is None:
             errors.append(FieldViolation("time", "is not a time in RFC 3339, such as 2026-12-24T18:00:00Z", INVALID))
-    if "user" in fields:
-        inputs["user"] = {"username": fields["user"].username, "groups": list(fields["user"].groups)}
+    if "user" in fields and (user := user_input(fields["user"])):
+        inputs["user"] = user
     if "resource_quotas" in fields:
         inputs["resourceQuotas"] = _objects(fields["resource_quotas"], "resourceQuotas", "ResourceQuota", errors)
     return inputs

@@ -17,6 +17,13 @@ def now() -> str:
     return datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
+def user_input(user: pb.User | None) -> dict[str, Any] | None:
+    """Return a user as the rules read it; None for an empty one, which says nothing about who asks."""
+    if user is None or not (user.username or user.groups):
+        return None
+    return {"username": user.username, "groups": user.groups[:]}
+
+
 def request_with(inputs: Mapping[str, Any], wanted: pb.EvaluateRequest) -> pb.EvaluateRequest:
     """Return a request with the result of ``ClusterState.inputs_for``; ``wanted`` has everything else."""
     request = pb.EvaluateRequest()
@@ -24,7 +31,9 @@ def request_with(inputs: Mapping[str, Any], wanted: pb.EvaluateRequest) -> pb.Ev
     request.time = request.time or now()
     for name, value in inputs.items():
         target = getattr(request, _FIELDS.get(name, name))
-        if isinstance(value, list):
+        if name == "user":
+            target.CopyFrom(pb.User(**value))
+        elif isinstance(value, list):
             target.extend(pb.KubernetesObject(manifest=encode(item)) for item in value)
         else:
             target.manifest = encode({"kind": _KINDS[name], **value} if name in _KINDS else value)

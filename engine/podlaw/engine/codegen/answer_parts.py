@@ -7,6 +7,7 @@ from typing import Final
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.outline import DETAILS, OBJECTS, Question
+from podlaw.engine.values.finding_names import NOT_CHECKED
 
 _ONLY_REPORTING: Final = frozenset(("conclude", "note", "rank", "choose", "remember"))
 """The effects that change neither the decision nor an object."""
@@ -40,4 +41,6 @@ def unused_conclusions(rules: list[CheckedRule], question: Question | None) -> s
 
 
 def _is_needed(rule: CheckedRule, optional: Collection[str], wanted: set[tuple[str, str]]) -> bool:
+    if rule.rule.finding(rule.rule_set.name) == NOT_CHECKED:
+        return True
     return any(case.effect.kind not in optional for case in rule.cases) or not wanted.isdisjoint(rule.writes)

@@ -6,6 +6,9 @@ from functools import lru_cache
 
 from podlaw.engine.values.own_names import unqualified
 
+NOT_CHECKED = "inputs/not-checked"
+"""The warning that makes an admission "not checked". The engine or a rule gives it; it is part of the decision."""
+
 
 @lru_cache(4096)
 def finding_name(rule_set: str, rule: str, in_full: bool = False) -> str:

@@ -1,0 +1,39 @@
+"""Gives a request of a service the current time, if it has none and the rules read it."""
+
+from podlaw.engine import Policy, Request, RequestError, UnsupportedRequest
+from podlaw.engine.inspection import inputs_needed
+from podlaw.messages.evaluation import IsCancelled, evaluate
+from podlaw.messages.request_builder import now
+from podlaw.messages.response_cache import Memory
+from podlaw.v1 import policy_pb2 as pb
+
+_MAX_KNOWN = 256
+_reads_time: dict[tuple[str, str, int, str, str], bool] = {}
+"""By the digest of a policy and the settings that select its rules."""
+
+
+def evaluate_now(
+    message: pb.EvaluateRequest, policy: Policy, is_cancelled: IsCancelled | None, memory: Memory | None
+) -> pb.EvaluateResponse:
+    """Return the response to a request, with the time that it was given."""
+    if message.time or not _needs_time(message, policy):
+        return evaluate(message, policy, is_cancelled, memory)
+    message.time = now()
+    response = evaluate(message, policy, is_cancelled, memory)
+    response.time = message.time
+    return response
+
+
+def _needs_time(message: pb.EvaluateRequest, policy: Policy) -> bool:
+    key = policy.digest, message.kubernetes, message.operation, message.subresource, message.question
+    if (known := _reads_time.get(key)) is not None:
+        return known
+    operation = "UPDATE" if message.operation == pb.OPERATION_UPDATE else "CREATE"
+    try:
+        reads = "time" in inputs_needed(policy, Request({}, message.kubernetes, operation, *key[3:]))
+    except (RequestError, UnsupportedRequest):
+        return True  # the evaluation reports the error, or finds the nearest version
+    if len(_reads_time) >= _MAX_KNOWN:
+        _reads_time.clear()
+    _reads_time[key] = reads
+    return reads
