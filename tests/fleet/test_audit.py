@@ -615,8 +615,11 @@ def test_the_page(podlaw, tmp_path):
     [
         ((), "there is nothing to read"),
         (("-f", "nothing.json"), "nothing.json: No such file or directory"),
-        (("-f", "examples/ratio-nine.yaml", "--limit-ranges", "examples/ratio-nine.yaml"), "there is no LimitRange"),
-        (("-f", "examples/ratio-nine.yaml", "--nodes", "examples/node/node.json"), "is of kind Node, not the output of a kubelet's"),
+        (
+            ("-f", "examples/ratio-nine.yaml", "--nodes", "examples/node/node.json"),
+            "is of kind Node, not the output of a kubelet's",
+        ),
+        (("-f", "examples/ratio-nine.yaml", "--limit-ranges", "examples/ratio-nine.yaml"), "has no LimitRange"),
         (("-f", "examples/ratio-nine.yaml", *("--rules", "rules") * 3), "--rules can be there twice at most"),
         (("-f", "examples/ratio-nine.yaml", "--to", "9.9"), "is not known; known versions"),
         (("-f", "examples/ratio-nine.yaml", "--nodes"), "--nodes needs --context"),

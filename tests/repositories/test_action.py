@@ -53,7 +53,11 @@ def run(project, command, **variables):
 
 @pytest.mark.parametrize(
     ("given", "status"),
-    [({}, 1), ({"files": "values.yaml deploy"}, 1), ({"files": "values.yaml", "arguments": "--allow-empty"}, 0)],
+    [
+        ({}, 1),
+        ({"files": "values.yaml deploy", "arguments": "--allow-empty"}, 1),
+        ({"files": "values.yaml", "arguments": "--allow-empty"}, 0),
+    ],
     ids=str,
 )
 def test_action(project, given, status):

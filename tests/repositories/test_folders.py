@@ -66,19 +66,19 @@ def test_a_kustomization_that_cannot_be_read(podlaw, kustomized):
 
 
 @pytest.mark.parametrize(
-    ("content", "kinds"),
+    ("content", "kinds", "error"),
     [
-        ("", ""),
-        ("# only a comment\n", ""),
-        (JSON_PATCH, "1 JSON patch"),
-        ("- {name: a}\n- {name: b}\n", "1 list"),
-        (CONFIG_MAP, "1 ConfigMap"),
+        ("", "", "{}: is empty"),
+        ("# only a comment\n", "", "{}: is empty"),
+        (JSON_PATCH, "1 JSON patch", "{}: has no Kubernetes object, only a list"),
+        ("- {name: a}\n- {name: b}\n", "1 list", "{}: has no Kubernetes object, only a list"),
+        (CONFIG_MAP, "1 ConfigMap", "nothing to evaluate, only 1 ConfigMap"),
     ],
 )
-def test_nothing_to_evaluate(podlaw, tmp_path, content, kinds):
+def test_nothing_to_evaluate(podlaw, tmp_path, content, kinds, error):
     file = tmp_path / "m.yaml"
     file.write_text(content)
-    assert podlaw("evaluate", "-f", file) == (2, "", f"podlaw: nothing to evaluate{kinds and f', only {kinds}'}\n")
+    assert podlaw("evaluate", "-f", file) == (2, "", f"podlaw: {error.format(file)}\n")
     assert podlaw("evaluate", "--allow-empty", "-f", file) == (0, kinds and f"Skipped: {kinds}\n", "")
 
 

@@ -2,6 +2,7 @@
 
 import argparse
 from dataclasses import replace
+from typing import Any
 
 from podlaw.cli.rules_folder import rules_folder
 from podlaw.engine import Policy
@@ -32,4 +33,14 @@ def settings_for(options: argparse.Namespace) -> Settings:
         render=not given.get("no_render"),
         allow_remote=given.get("allow_remote", False),
         changed=tuple(given.get("changed_files", ())),
+        user=user_of(options),
+        allow_empty=given.get("allow_empty", False),
     )
+
+
+def user_of(options: argparse.Namespace) -> dict[str, Any] | None:
+    """Return the user that the options name, as the rules read it; raise :class:`SettingsError`."""
+    name, groups = getattr(options, "user", None), getattr(options, "groups", None) or []
+    if groups and not name:
+        raise SettingsError("--group needs --user")
+    return {"username": name, "groups": groups} if name else None

@@ -46,14 +46,18 @@ class Question:
     ignored: tuple[str, ...] = ()
     custom_owners: tuple[str, ...] = ()
     """The uids of the custom workloads in the input, which stand for the workloads that they own."""
+    user: Mapping[str, Any] | None = None
+    namespaces: tuple[Any, ...] = ()
+    """The Namespaces of the settings; those of a cluster replace them."""
 
     def states(self) -> Mapping[str, ClusterState]:
-        """Return the state of each cluster; it is empty for any other name."""
-        states: dict[str, ClusterState] = defaultdict(ClusterState)
+        """Return the state of each cluster; for any other name, it has only the user and the Namespaces."""
+        states: dict[str, ClusterState] = defaultdict(self._new_state)
         for (cluster, namespace), inputs in self.around.items():
             states[cluster].add_values(LIMIT_RANGE, inputs.get("limitRanges", ()), namespace)
             states[cluster].add_values(QUOTA, inputs.get("resourceQuotas", ()), namespace)
-            states[cluster].add_values(NAMESPACE, filter(None, [inputs.get("namespace")]))
+            if own := inputs.get("namespace"):
+                states[cluster].surroundings[NAMESPACE, namespace] = own
         for (cluster, _), value in self.classes.items():
             states[cluster].add_values(PRIORITY_CLASS, [value])
         for (cluster, kind), values in self.other_classes.items():
@@ -61,3 +65,8 @@ class Question:
         for (cluster, kind, namespace), reason in self.gaps.items():
             states[cluster].add_gap(kind, reason, namespace)
         return states
+
+    def _new_state(self) -> ClusterState:
+        state = ClusterState(user=self.user)
+        state.add_values(NAMESPACE, self.namespaces)
+        return state

@@ -21,6 +21,7 @@ from podlaw.manifests.reasons import TOO_MANY
 from podlaw.manifests.subjects import Source
 from podlaw.messages.nearest_version import NEAREST_VERSION, version_for
 from podlaw.messages.request import OBJECTS
+from podlaw.messages.request_builder import user_input
 from podlaw.v1 import policy_pb2 as pb
 
 MAX_OBJECTS: Final = 1000
@@ -68,6 +69,7 @@ def _read(request: pb.EvaluateManifestsRequest, policy: Policy) -> Documents:
         reader.source(Source(file.name, file.text.encode()))
     _check("files", len(reader.documents.subjects), MAX_OBJECTS, "objects to evaluate")
     _check("questions", len(request.questions), MAX_QUESTIONS, "questions")
+    reader.documents.state.user = user_input(request.user)
     return reader.documents
 
 

@@ -17,6 +17,7 @@ from podlaw.v1.policy_pb2 import (
     Finding,
     NodeState,
     PodOnNode,
+    User,
     Verdict,
 )
 
@@ -38,6 +39,7 @@ __all__ = [
     "Policy",
     "PolicyError",
     "RequestError",
+    "User",
     "Verdict",
     "evaluate",
     "evaluate_manifests",

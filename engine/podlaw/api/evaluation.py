@@ -8,7 +8,7 @@ from podlaw.api.inputs import Manifest, object_in, objects_in
 from podlaw.api.nodes import node_state
 from podlaw.engine import Policy, PolicyError, Problem
 from podlaw.engine.policy import shipped_policy
-from podlaw.manifests.state import ClusterState
+from podlaw.manifests.state import NAMESPACE, ClusterState
 from podlaw.manifests.subjects import LIMIT_RANGE, POD, Subject
 from podlaw.messages import evaluation
 from podlaw.messages.outcome import Outcome, outcome_of
@@ -35,19 +35,25 @@ def evaluate(  # noqa: PLR0913 - three arguments and their options
     kubernetes: str = "",
     advice: bool = True,
     allow_nearest_kubernetes: bool = False,
+    namespace: Manifest | None = None,
+    user: pb.User | None = None,
 ) -> pb.Verdict:
     """Return what Kubernetes does with a new Pod in a namespace that has these LimitRanges.
 
     With ``node``, a Node or the result of :func:`node_state`, ``on_node`` of the verdict says what happens there.
     ``kubernetes`` is a version such as ``1.35``. With ``advice``, findings contain the changes that fix them.
     With ``allow_nearest_kubernetes``, the nearest version answers for an unknown one, and a finding says so.
+    ``namespace`` is the Namespace of the Pod and ``user`` its creator, for house rules.
 
     :raises RequestError: if an argument cannot be evaluated. A rejected Pod is a verdict, not an error.
     """
     subject = Subject(POD, object_in(pod, "pod", POD), place="", namespace="")
     state = ClusterState()
     state.add_values(LIMIT_RANGE, objects_in(() if limit_ranges is None else limit_ranges, "limit_ranges", LIMIT_RANGE))
-    request = request_with(state.inputs_for(subject), pb.EvaluateRequest(kubernetes=kubernetes, advice=advice))
+    inputs = state.inputs_for(subject)
+    if namespace is not None:
+        inputs["namespace"] = object_in(namespace, "namespace", NAMESPACE)
+    request = request_with(inputs, pb.EvaluateRequest(kubernetes=kubernetes, advice=advice, user=user))
     request.allow_nearest_kubernetes = allow_nearest_kubernetes
     if node is not None:
         request.node.CopyFrom(node if isinstance(node, pb.NodeState) else node_state(node))

@@ -11,6 +11,7 @@ from podlaw.manifests.kinds import kinds_of
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.subjects import Source
 from podlaw.messages.nearest_version import NEAREST_VERSION, version_for
+from podlaw.messages.request_builder import user_input
 from podlaw.v1 import policy_pb2 as pb
 
 _Given = str | bytes | PathLike[str]
@@ -25,10 +26,11 @@ def evaluate_manifests(  # noqa: PLR0913 - one argument and its options
     kubernetes: str = "",
     advice: bool = True,
     allow_nearest_kubernetes: bool = False,
+    user: pb.User | None = None,
 ) -> pb.EvaluateManifestsResponse:
     """Return what Kubernetes does with the workloads, Pods and claims of some manifests, as ``podlaw evaluate`` does.
 
-    ``manifests`` are either paths of files and folders, or YAML or JSON texts.
+    ``manifests`` are either paths of files and folders, or YAML or JSON texts. ``user`` creates the objects.
 
     :raises RequestError: if an argument is invalid. What cannot be read is in ``errors`` of the response.
     """
@@ -42,7 +44,7 @@ def evaluate_manifests(  # noqa: PLR0913 - one argument and its options
     versions = pb.EvaluateRequest(kubernetes=kubernetes, allow_nearest_kubernetes=allow_nearest_kubernetes)
     kubernetes, notice = version_for(versions, policy.minors)
     minor_of(policy.outline, kubernetes)
-    settings = Settings(kubernetes=kubernetes, kinds=kinds_of(policy))
+    settings = Settings(kubernetes=kubernetes, kinds=kinds_of(policy), user=user_input(user))
     given = [manifests] if isinstance(manifests, str | bytes | PathLike) else list(manifests)
     if not given:
         raise invalid("manifests", "is empty")

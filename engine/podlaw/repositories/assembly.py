@@ -22,7 +22,7 @@ from podlaw.repositories.environments import environments
 from podlaw.repositories.files import Files, real
 from podlaw.repositories.further_values import further_values
 from podlaw.repositories.gitops import Content, is_deployer
-from podlaw.repositories.named_limits import named_files, used_limits
+from podlaw.repositories.named_limits import configured_sources, named_files, used_limits
 from podlaw.repositories.patches import full_path, patch_files
 from podlaw.repositories.programs import RenderError
 from podlaw.repositories.rendering import Job, Renderer
@@ -30,7 +30,7 @@ from podlaw.repositories.settings import Settings, UnitSettings
 from podlaw.repositories.settings_error import SettingsError
 from podlaw.repositories.shared_limits import Shared, give_outer_limits, mark_outside_limits
 from podlaw.repositories.shared_quotas import share_quotas
-from podlaw.repositories.sources import file_source, sources
+from podlaw.repositories.sources import file_source
 from podlaw.repositories.totals import emptiness, total
 
 if TYPE_CHECKING:
@@ -78,7 +78,7 @@ class Assembly:
         taken = [real(name) for unit, _ in declared for name in (*unit.paths, *unit.all_values)]
         layout = self._discovery.layout(self._names, taken)
         layout.plain += used_limits(self._names, layout, self._files, taken)
-        configured = list(sources(self._settings.limit_ranges))
+        configured = configured_sources(self._settings)
         rest, *folders = self._plain_units(layout, configured)
         common = self._common(layout, rest, configured)
         units = [self._unit(unit, own) for unit, own in declared]
@@ -241,9 +241,14 @@ class Assembly:
         reader.documents.unit, reader.documents.ignored = unit, self._settings.ignored
         return reader.documents
 
+    def _excused(self, source: Source) -> Source:
+        """Let a named file have no objects if that is allowed, or if it has the settings: a pattern may name it."""
+        is_settings = source.named_for and real(source.label) == real(self._settings.file)
+        return source._replace(named_for=()) if self._settings.allow_empty or is_settings else source
+
     def _plain_units(self, layout: Layout, configured: Sequence[Source]) -> list[Documents]:
         """Return the plain files that stay together, then each separate folder, with the limits of those above."""
-        given = [source for _, source in layout.plain]
+        given = [self._excused(source) for _, source in layout.plain]
         known = {real(source.label) for source in given} if configured else set()
         given += [source._replace(is_discovered=False) for source in configured if real(source.label) not in known]
         pooled = self._read(given, PLAIN)
@@ -327,7 +332,7 @@ class Assembly:
 
     def _note_unlisted(self, unlisted: Iterable[Source], rest: Documents) -> list[Documents]:
         """Note and return the files that no kustomization uses: they may be patches, or may be applied by hand."""
-        configured = set(map(real, self._settings.limit_ranges))
+        configured = set(map(real, self._settings.around))
         contents = []
         for source in unlisted:
             reader = self._reader(self._namespace)

@@ -20,7 +20,7 @@ class Changes:
         """Take the settings, and the names of the input."""
         self._real = cache(real)
         self._paths = {above for path in map(real, settings.changed) for above in (path, *path.parents)}
-        common = (str(settings.file), *settings.limit_ranges, *(name for name in names if name != "."))
+        common = (str(settings.file), *settings.around, *(name for name in names if name != "."))
         self._is_all = not self._paths or any(map(self._has, common))
 
     def _has(self, name: str) -> bool:

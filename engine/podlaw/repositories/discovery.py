@@ -9,6 +9,7 @@ from typing import Final
 
 from podlaw.manifests.documents import KUSTOMIZATIONS
 from podlaw.manifests.file_types import is_object
+from podlaw.manifests.named_files import ANY
 from podlaw.manifests.subjects import Source
 from podlaw.repositories.charts import CHART
 from podlaw.repositories.files import Files, real
@@ -80,7 +81,7 @@ class Discovery:
                     if chart and chart in taken and path not in taken and _is_further_values(path.relative_to(chart)):
                         layout.values.append(path)
                     continue
-                source = file_source(file)._replace(is_discovered=not is_named)
+                source = file_source(file)._replace(is_discovered=not is_named, named_for=ANY if is_named else ())
                 if chart := self._owning_chart(path, source, named):
                     if chart not in used and self.files.mapping(chart / CHART).get("type") != "library":
                         rendered[chart] = None

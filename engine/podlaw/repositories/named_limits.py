@@ -1,14 +1,17 @@
 """Finds the plain files that are named for all units, whatever the order of the names."""
 
 from collections.abc import Container, Iterable, Iterator, Sequence
+from itertools import chain
 from pathlib import Path
 
 from podlaw.manifests.documents import KUSTOMIZATIONS, Documents
 from podlaw.manifests.json_path import text_at
-from podlaw.manifests.subjects import LIMITING, Source
+from podlaw.manifests.state import NAMESPACE, SURROUNDINGS
+from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Source
 from podlaw.repositories.discovery import Layout
 from podlaw.repositories.files import Files, real
-from podlaw.repositories.sources import file_source
+from podlaw.repositories.settings import Settings
+from podlaw.repositories.sources import file_source, sources
 
 
 def named_files(
@@ -46,3 +49,10 @@ def used_limits(
             kinds = {text_at(document.value, "kind") for document in files.documents(path)}
             if kinds and kinds.issubset(LIMITING):
                 yield name, file_source(Path(name))
+
+
+def configured_sources(settings: Settings) -> list[Source]:
+    """Return the files with the limits and the Namespaces that the settings name, each once."""
+    limits = sources(settings.limit_ranges, (LIMIT_RANGE, QUOTA, *SURROUNDINGS))
+    found = {source.label: source for source in chain(limits, sources(settings.namespaces, (NAMESPACE,)))}
+    return list(found.values())

@@ -7,9 +7,9 @@ from pathlib import Path
 from podlaw.manifests.documents import Documents, Reader
 from podlaw.manifests.subjects import Source
 from podlaw.repositories.assembly import Assembly
+from podlaw.repositories.named_limits import configured_sources
 from podlaw.repositories.patches import full_path, patch_files
 from podlaw.repositories.settings import Settings
-from podlaw.repositories.sources import sources
 
 
 def read(names: Iterable[str], namespace: str = "", settings: Settings | None = None) -> Documents:
@@ -21,6 +21,8 @@ def read(names: Iterable[str], namespace: str = "", settings: Settings | None = 
     documents = Assembly(list(names), namespace, settings, partial(Reader, kinds=settings.kinds)).documents()
     documents.warnings += settings.warnings
     documents.kubernetes = settings.kubernetes
+    for part in documents.parts:
+        part.state.user = settings.user
     return documents
 
 
@@ -36,8 +38,9 @@ def read_sources(given: Iterable[Source], namespace: str = "", settings: Setting
             reader.source(source)
     if settings is not None:
         reader.documents.ignored, reader.documents.kubernetes = settings.ignored, settings.kubernetes
+        reader.documents.state.user = settings.user
         known = {Path(source.label).resolve() for source in found}
-        for source in sources(settings.limit_ranges):
+        for source in configured_sources(settings):
             if Path(source.label).resolve() not in known:
                 reader.source(source)
     return reader.documents

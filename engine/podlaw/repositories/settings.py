@@ -16,6 +16,7 @@ from podlaw.repositories.drafts import Draft
 from podlaw.repositories.settings_error import SettingsError
 
 FILE: Final = "podlaw.yaml"
+_AROUND: Final = ("limitRanges", "namespaces")
 _TEXTS: Final = {"type": "array", "items": {"type": "string"}}
 NAME: Final = "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"
 _NAME: Final = {"type": "string", "pattern": NAME}
@@ -43,6 +44,7 @@ _SCHEMA: Final[Mapping[str, Any]] = {
     "properties": {
         "kubernetes": {"type": "string"},
         "limitRanges": _TEXTS,
+        "namespaces": _TEXTS,
         "units": {"type": "array", "items": _UNIT},
         "exclude": _TEXTS,
         "ignore": {
@@ -105,6 +107,16 @@ class Settings:
     kinds: Kinds | None = None
     warnings: tuple[Notice, ...] = ()
     rules: Path | None = None
+    namespaces: tuple[str, ...] = ()
+    """Files with Namespaces."""
+    user: Mapping[str, Any] | None = None
+    """Who creates the objects; from the command line, as is ``allow_empty``."""
+    allow_empty: bool = False
+
+    @property
+    def around(self) -> tuple[str, ...]:
+        """The files with what surrounds all objects."""
+        return tuple(dict.fromkeys((*self.limit_ranges, *self.namespaces)))
 
     def excludes(self, path: Path) -> bool:
         """Whether a pattern matches the name of a file or folder, or its path from the settings."""
@@ -147,12 +159,13 @@ def read_settings(file: Path | None = None) -> Settings:
     if errors:
         raise SettingsError("; ".join(errors))
     folder = path.parent
-    ranges = tuple(str(folder / name) for name in found.get("limitRanges", ()))
+    ranges, namespaces = (tuple(str(folder / name) for name in found.get(key, ())) for key in _AROUND)
     ignored = {one["finding"]: one["reason"] for one in found.get("ignore", ())}
     units = tuple(_units(found.get("units", []), path))
     exclude, duplicates = tuple(found.get("exclude", ())), documents[0].duplicates
     warnings = tuple(Notice("settings", str(key), str(path), key.line, name=DUPLICATE_KEY) for key in duplicates)
-    return Settings(found.get("kubernetes", ""), ranges, ignored, units, exclude, path, warnings=warnings)
+    version = found.get("kubernetes", "")
+    return Settings(version, ranges, ignored, units, exclude, path, warnings=warnings, namespaces=namespaces)
 
 
 def _units(entries: list[dict[str, Any]], file: Path) -> Iterator[UnitSettings]:

@@ -11,6 +11,7 @@ from typing import BinaryIO, Final, NamedTuple
 from podlaw.manifests.documents import FILE
 from podlaw.manifests.file_types import TEMPLATE_SUFFIXES, UnreadableFile, lacks_objects
 from podlaw.manifests.kinds import shipped_kinds
+from podlaw.manifests.named_files import ANY
 from podlaw.manifests.subjects import Source
 
 MAX_FILES: Final = 100_000
@@ -18,16 +19,19 @@ STANDARD_INPUT: Final = "(standard input)"
 SUFFIXES: Final = frozenset({".yaml", ".yml", ".json"})
 
 
-def sources(names: Iterable[str]) -> Iterator[Source]:
-    """Yield the named files in order; for a folder, all manifests below it, sorted by path."""
+def sources(names: Iterable[str], kinds: tuple[str, ...] = ANY) -> Iterator[Source]:
+    """Yield the named files in order; for a folder, all manifests below it, sorted by path.
+
+    A named file without an object of one of the ``kinds`` is an error when it is read.
+    """
     names = list(names)
     for name in names:
         if name == "-":
-            yield Source(STANDARD_INPUT, _content(sys.stdin.buffer))
+            yield Source(STANDARD_INPUT, _content(sys.stdin.buffer), named_for=kinds)
         elif os.path.isdir(name):  # noqa: PTH112 - unlike Path.is_dir, it accepts any text
             yield from _folder(Path(name), names)
         else:
-            yield file_source(Path(name))
+            yield file_source(Path(name))._replace(named_for=kinds)
 
 
 @lru_cache(maxsize=1)
