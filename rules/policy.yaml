@@ -35,7 +35,7 @@ questions:
   about: Whether the Pod fits on a node beside the Pods that are there, and why not.
   stages: [rangeDefaulting, defaulting, injection, runtimeClass, preparation, runningPods, fit]
   needs: [pod, node]
-  answers: [fits, fitReasons, fitResources, knownFitReasons, missingForFit, whyMissingForFit]
+  answers: [fits, fitReasons, fitResources, knownFitReasons, missingForFit, whyMissingForFit, isNodeEmpty]
 - question: memoryVolumes
   about: The size of each emptyDir in memory on a node.
   stages: [rangeDefaulting, defaulting, injection, runtimeClass, preparation, memoryVolumes]

@@ -139,7 +139,7 @@ def _eviction(kubernetes: Kubernetes, given: Object, answer: pb.PodOnNode) -> It
         is_victim_unknown = any(cycle["evictions"].get(signal, {}).get("pods") for signal in unranked)
     is_budget_unchecked = not check and answer.storage.budget and "ephemeral-storage" not in entries[-1]
     is_unknown = (is_victim_unknown or is_budget_unchecked) and given["nodePods"][-1]["spec"]["priority"] < _CRITICAL
-    yield "evicted", None if is_unknown else bool(check), _decided(answer.eviction.evicted)
+    yield "evicted", None if is_unknown else bool(check), _decided(answer.eviction.first_cycle)
     if check:
         yield "check", check, answer.eviction.check
         yield (

@@ -41,6 +41,7 @@ notes:
   reprieves: {type: list of Reprieve, internal: true, about: The Pods that are evicted when a grace period is over.}
   tiedVictims: {type: list of text, internal: true, about: The Pods that share the first place for a signal under pressure.}
   alreadyAdmitted: {type: list of text, internal: true, about: "The name of the Pod of the request, if it has statistics."}
+  excesses: {type: list of Excess, internal: true, about: The resources of which the Pod is assumed to use more than the node has.}
   ranked: {type: list of Ranked, about: The Pods of the node in the order of eviction.}
 
 conclusions:
@@ -54,6 +55,8 @@ conclusions:
   ranks: {type: list of Rank, about: The places of Pods in the eviction orders.}
   usageThresholds: {type: list of UsageThreshold, internal: true, about: From which usage the Pod of the request is the first to go.}
   missingUsage: {type: list of UnknownOfPod, internal: true, about: What stays unknown because the summary lacks figures.}
+  notModelled: {type: list of Unknown, internal: true, about: What is unknown about the Pod because the rules do not describe such a node.}
+  certainEviction: {type: Excess, internal: true, about: Why the Pod of the request is evicted whatever else runs on the node.}
   outlooks: {type: list of Outlook, internal: true, about: "For each Pod, whether the kubelet evicts it."}
   shortages: {type: list of Shortage, about: "What is left of each resource, and who uses it."}
   obstacle: {type: Obstacle, about: Why the node does not take the Pod of the request.}
@@ -156,6 +159,12 @@ kinds:
     fields:
       signal: {type: text, about: The signal that measures it.}
       amount: {type: int64, about: The difference. It can be negative.}
+  Excess:
+    about: An assumed usage above the capacity of the node.
+    fields:
+      resource: {type: text, about: The resource.}
+      signal: {type: optional text, about: The signal for which the kubelet evicts the Pod. Absent if there is none.}
+      text: {type: text, path: message, about: The amounts in plain English.}
   Contest:
     about: What decides whether a Pod is the first of an eviction order.
     fields:
@@ -344,6 +353,8 @@ kinds:
       allocatable: {type: quantities, path: status.allocatable, about: "The allocatable resources, by name."}
       conditions: {type: list of NodeCondition, path: status.conditions, about: The conditions that it reports.}
       taints: {type: list of Taint, path: spec.taints, about: Its taints.}
+      system: {type: text, path: status.nodeInfo.operatingSystem, internal: true, about: Its operating system.}
+      systemLabel: {type: text, path: [metadata, labels, kubernetes.io/os], internal: true, about: The same as a label.}
   NodeCondition:
     about: A condition in the status of a Node.
     fields:
@@ -426,6 +437,11 @@ kinds:
       cfsQuota: {type: optional boolean, path: cpuCFSQuota, about: Whether the kubelet enforces CPU limits.}
       cfsPeriod: {type: text, path: cpuCFSQuotaPeriod, about: The period of CPU quotas.}
       singleProcessOom: {type: boolean, path: singleProcessOOMKill, about: Whether the kernel ends a single process instead of the whole container.}
+      cpuPolicy: {type: text, path: cpuManagerPolicy, internal: true, about: The policy of the CPU manager.}
+      wholeCores: {type: text, path: [cpuManagerPolicyOptions, full-pcpus-only], internal: true, about: Whether it assigns whole cores only.}
+      memoryPolicy: {type: text, path: memoryManagerPolicy, internal: true, about: The policy of the memory manager.}
+      topologyPolicy: {type: text, path: topologyManagerPolicy, internal: true, about: The policy of the topology manager.}
+      swapBehavior: {type: text, path: memorySwap.swapBehavior, internal: true, about: Whether containers may swap.}
       throttlingFactor: {type: optional float64, path: memoryThrottlingFactor, about: The position of memory.high between request and limit.}
       reservationPolicy: {type: text, path: memoryReservationPolicy, about: The policy for reserved memory. Only TieredReservation has an effect.}
       memoryQos: {type: optional boolean, path: featureGates.MemoryQoS, about: The feature gate MemoryQoS.}

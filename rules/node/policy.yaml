@@ -125,7 +125,8 @@ questions:
 - question: assumedUsage
   internal: true
   about: Whether the Pod can reach the usage that the request assumes.
-  stages: [kubeletSettings, assumedUsage, assumedLimits]
+  stages: [kubeletSettings, assumedUsage, evictionSettings, assumedLimits]
+  answers: [certainEviction]
   needs: [pod, assumedUsage]
   in reports: false
 
@@ -141,18 +142,13 @@ stages:
   internal: true
   about: The assumed usage must make sense.
   rulesets: [assumed-usage]
-- stage: assumedLimits
-  internal: true
-  about: The assumed usage is compared with the limits that the kernel enforces.
-  questions only: true
-  rulesets: [assumed-limits]
 - stage: statistics
   internal: true
   about: Statistics are matched with Pods.
   rulesets: [statistics]
 - stage: totals
   about: The kubelet computes requests, limits and the QoS class.
-  rulesets: [totals, classes]
+  rulesets: [totals, classes, not-modelled]
 - stage: oomScore
   about: The kubelet computes OOM scores.
   rulesets: [oom-score]
@@ -174,6 +170,11 @@ stages:
 - stage: evictionSettings
   about: The kubelet reads its eviction settings.
   rulesets: [eviction-settings]
+- stage: assumedLimits
+  internal: true
+  about: The assumed usage is compared with the limits that the kernel enforces.
+  questions only: true
+  rulesets: [assumed-limits]
 - stage: nodePressure
   about: The eviction manager compares measurements with thresholds, and tries to reclaim resources.
   rulesets: [thresholds-in-force, observations, node-pressure]

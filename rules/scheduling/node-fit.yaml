@@ -516,6 +516,17 @@ rules:
   - {given: {container: {}, pod.spec: {runtimeClassName: kata}, pod.metadata: {uid: u}, allocatable: {pods: 9}}, silent: true}
   - {given: {container: {}, pod.spec: {runtimeClassName: kata}, runtimeClass: {metadata: {name: kata}}, allocatable: {pods: 9}}, silent: true}
 
+- name: empty node
+  about: A request cannot tell a node without Pods from one whose Pods were not sent.
+  source: podlaw
+  for each: {target: "[node]"}
+  when: countedPods is empty
+  conclude: {isNodeEmpty: "true"}
+  keep: first
+  examples:
+  - {about: no other Pod, given: {container: {}, node: {}}, concludes: {isNodeEmpty: true}}
+  - {about: one is enough, given: {container: {}, other: {}, node: {}}, silent: true}
+
 - name: bound elsewhere
   about: The request names the node, so the Pod of one node can be tried on another.
   source: podlaw

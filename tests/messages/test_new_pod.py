@@ -148,7 +148,7 @@ def test_assumed_usage_takes_from_the_node(ask):
     def evicted(used, stats):
         eviction = ask(pod("new"), [pod("a")], stats, {"memory": used}).on_node.eviction
         assert eviction.is_assumed
-        return eviction.evicted
+        return eviction.first_cycle
 
     assert evicted(GI - 100 * MI, summary(FREE, a=1)) == pb.DECISION_NO
     assert evicted(GI - 100 * MI + 1, summary(FREE, a=1)) == pb.DECISION_YES
@@ -173,7 +173,7 @@ def test_there_is_no_rank_among_pods_without_figures(ask):
 def test_assumed_storage_beside_the_limits_of_pod_and_volume(ask, used, evicted):
     volumes = [{"name": "cache", "emptyDir": {"sizeLimit": "1Gi"}}]
     limited = pod("new", spec={"volumes": volumes}, limits={"ephemeral-storage": "3Gi"})
-    assert ask(limited, usage={"ephemeral-storage": used}).on_node.eviction.evicted == evicted
+    assert ask(limited, usage={"ephemeral-storage": used}).on_node.eviction.first_cycle == evicted
 
 
 @pytest.mark.parametrize(

@@ -80,7 +80,7 @@ def test_defaults_of_limit_ranges_reach_the_node(ask):
         "1Gi",
         LIMITS,
     )
-    assert (on_node.fit.fits, on_node.eviction.evicted, rank(on_node)) == (pb.DECISION_YES, pb.DECISION_NO, (2, 2))
+    assert (on_node.fit.fits, on_node.eviction.first_cycle, rank(on_node)) == (pb.DECISION_YES, pb.DECISION_NO, (2, 2))
     assert ("oomScore", "pod") in {(answer.question, answer.about) for answer in response.answers}
     assert response.node_report.pods[0].qos.qos_class == "BestEffort"
     assert not on_node.findings
@@ -144,7 +144,7 @@ def test_a_namesake_in_another_namespace_takes_room(ask):
 def test_eviction(ask, stats, check, names):
     on_node = ask(pod("c", limits={"ephemeral-storage": "1Gi"}), [], stats).verdict.on_node
     assert (on_node.eviction.check, [finding.name for finding in on_node.findings]) == (check, names)
-    assert on_node.eviction.evicted == (pb.DECISION_YES if check else pb.DECISION_NO)
+    assert on_node.eviction.first_cycle == (pb.DECISION_YES if check else pb.DECISION_NO)
     assert (on_node.storage.budget, on_node.storage.checks[0].limit) == ("1Gi", "1Gi")
 
 
@@ -236,7 +236,7 @@ def test_the_kubelet_reads_the_pod_with_pod_level_requests_from_limit_ranges(ask
 def test_a_summary_of_only_cpu_and_memory_cannot_clear_storage_limits(ask, subject, evicted):
     stats = summary(c=1)
     del stats["pods"][0]["ephemeral-storage"]
-    assert ask(subject, [], stats).verdict.on_node.eviction.evicted == evicted
+    assert ask(subject, [], stats).verdict.on_node.eviction.first_cycle == evicted
 
 
 @pytest.mark.parametrize(("cpu", "fits"), [("4", pb.DECISION_UNKNOWN), ("5", pb.DECISION_NO)])

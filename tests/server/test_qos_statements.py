@@ -112,4 +112,4 @@ def test_the_kubelet_does_not_evict_to_make_room_for_a_higher_priority(stub):
     measured = {"memory": {"availableBytes": 3 * GI, "workingSetBytes": GI}}
     response = evaluate(stub, urgent, node=node(usage("b", 400 * MI), pods=[B], measured=measured, fill_in=True))
     assert response.verdict.on_node.fit.fits == pb.DECISION_NO
-    assert response.node_report.pods[0].eviction.evicted == pb.DECISION_NO
+    assert response.node_report.pods[0].eviction.first_cycle == pb.DECISION_NO

@@ -90,7 +90,7 @@ def test_node_pressure_is_the_last_protection(stub, subject, settings, free, che
     state = node(usage(volumes={"foo-data": 70 * GI}), measured=measured, kubelet_config=settings, fill_in=True)
     state.summary_after_reclaim = state.summary
     eviction = on_node(stub, subject, state).eviction
-    assert (eviction.evicted, eviction.check) == (pb.DECISION_YES if check else pb.DECISION_NO, check)
+    assert (eviction.first_cycle, eviction.check) == (pb.DECISION_YES if check else pb.DECISION_NO, check)
 
 
 @pytest.mark.parametrize(("resource", "allowed"), [("hugepages-2Mi", True), (DISK, False)])

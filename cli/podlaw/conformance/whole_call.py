@@ -85,9 +85,10 @@ def on_node(response: pb.EvaluateResponse) -> dict[str, Any] | None:
 
 
 def _eviction(eviction: pb.Eviction) -> dict[str, Any]:
-    if eviction.evicted == pb.DECISION_YES:
+    decision = eviction.first_cycle or eviction.evicted  # servers before 0.4.0 answer for one cycle only
+    if decision == pb.DECISION_YES:
         return {"evicted": True, "evictionCause": eviction.check, "evictionMessage": eviction.message}
-    return {"evicted": False} if eviction.evicted == pb.DECISION_NO else {}
+    return {"evicted": False} if decision == pb.DECISION_NO else {}
 
 
 def _container(container: pb.ContainerOnNode) -> dict[str, Any]:

@@ -3189,7 +3189,8 @@ func (x *Remark) GetBytes() int64 {
 // Something that the input cannot decide.
 type Unknown struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The part: "qos", "fit", "oomScoreAdj", "cgroup", "memoryVolumes", "storage", "eviction", "nodePressure" or "ranks".
+	// The part: "qos", "fit", "oomScoreAdj", "cgroup", "memoryVolumes", "storage", "eviction", "nodePressure", "ranks"
+	// or "swap".
 	Part string `protobuf:"bytes,1,opt,name=part,proto3" json:"part,omitempty"`
 	// The field of the request that is missing or unusable, such as "node.summary".
 	Input string `protobuf:"bytes,2,opt,name=input,proto3" json:"input,omitempty"`
@@ -3322,7 +3323,9 @@ type Fit struct {
 	// Why not, in the scheduler's words.
 	Reasons []string `protobuf:"bytes,2,rep,name=reasons,proto3" json:"reasons,omitempty"`
 	// The number of pods, and each resource that the pod requests.
-	Resources     []*ResourceFit `protobuf:"bytes,3,rep,name=resources,proto3" json:"resources,omitempty"`
+	Resources []*ResourceFit `protobuf:"bytes,3,rep,name=resources,proto3" json:"resources,omitempty"`
+	// Whether the node was taken as empty, because NodeState.pods has no other pod that runs there. A real node has some.
+	IsNodeEmpty   bool `protobuf:"varint,4,opt,name=is_node_empty,json=isNodeEmpty,proto3" json:"is_node_empty,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3376,6 +3379,13 @@ func (x *Fit) GetResources() []*ResourceFit {
 		return x.Resources
 	}
 	return nil
+}
+
+func (x *Fit) GetIsNodeEmpty() bool {
+	if x != nil {
+		return x.IsNodeEmpty
+	}
+	return false
 }
 
 // One resource of a node.
@@ -4018,7 +4028,7 @@ func (x *StorageCheck) GetToChange() string {
 // What the next cycle of the kubelet's eviction manager does with a pod.
 type Eviction struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Whether it evicts the pod.
+	// Whether it evicts the pod. NO means that all checks ran; otherwise see PodOnNode.unknown.
 	Evicted Decision `protobuf:"varint,1,opt,name=evicted,proto3,enum=podlaw.v1.Decision" json:"evicted,omitempty"`
 	// The check that evicts it: "emptyDir", "pod" or "container" for local storage, or "nodePressure".
 	Check string `protobuf:"bytes,2,opt,name=check,proto3" json:"check,omitempty"`
@@ -4029,7 +4039,10 @@ type Eviction struct {
 	// Whether the kubelet never evicts this pod, because it is static or critical.
 	IsProtected bool `protobuf:"varint,5,opt,name=is_protected,json=isProtected,proto3" json:"is_protected,omitempty"`
 	// Whether the answer is for NodeState.assumed_usage, not for measurements alone.
-	IsAssumed     bool `protobuf:"varint,6,opt,name=is_assumed,json=isAssumed,proto3" json:"is_assumed,omitempty"`
+	IsAssumed bool `protobuf:"varint,6,opt,name=is_assumed,json=isAssumed,proto3" json:"is_assumed,omitempty"`
+	// Advanced. Whether one cycle of the kubelet evicts the pod if it has exactly these statistics: it skips a check
+	// without figures.
+	FirstCycle    Decision `protobuf:"varint,7,opt,name=first_cycle,json=firstCycle,proto3,enum=podlaw.v1.Decision" json:"first_cycle,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4104,6 +4117,13 @@ func (x *Eviction) GetIsAssumed() bool {
 		return x.IsAssumed
 	}
 	return false
+}
+
+func (x *Eviction) GetFirstCycle() Decision {
+	if x != nil {
+		return x.FirstCycle
+	}
+	return Decision_DECISION_UNSPECIFIED
 }
 
 // The place of a pod in the order in which the kubelet evicts pods when a resource runs short.
@@ -6724,11 +6744,12 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\tqos_class\x18\x01 \x01(\tR\bqosClass\x12\x16\n" +
 	"\x06reason\x18\x02 \x01(\tR\x06reason\x12\x1f\n" +
 	"\vcgroup_tier\x18\x03 \x01(\tR\n" +
-	"cgroupTier\"~\n" +
+	"cgroupTier\"\xa2\x01\n" +
 	"\x03Fit\x12'\n" +
 	"\x04fits\x18\x01 \x01(\x0e2\x13.podlaw.v1.DecisionR\x04fits\x12\x18\n" +
 	"\areasons\x18\x02 \x03(\tR\areasons\x124\n" +
-	"\tresources\x18\x03 \x03(\v2\x16.podlaw.v1.ResourceFitR\tresources\"\x91\x01\n" +
+	"\tresources\x18\x03 \x03(\v2\x16.podlaw.v1.ResourceFitR\tresources\x12\"\n" +
+	"\ris_node_empty\x18\x04 \x01(\bR\visNodeEmpty\"\x91\x01\n" +
 	"\vResourceFit\x12\x1a\n" +
 	"\bresource\x18\x01 \x01(\tR\bresource\x12\x1c\n" +
 	"\trequested\x18\x02 \x01(\tR\trequested\x12\x12\n" +
@@ -6800,7 +6821,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x04used\x18\x04 \x01(\tR\x04used\x12\x12\n" +
 	"\x04left\x18\x05 \x01(\tR\x04left\x12\x17\n" +
 	"\ais_over\x18\x06 \x01(\bR\x06isOver\x12\x1b\n" +
-	"\tto_change\x18\a \x01(\tR\btoChange\"\xc3\x01\n" +
+	"\tto_change\x18\a \x01(\tR\btoChange\"\xf9\x01\n" +
 	"\bEviction\x12-\n" +
 	"\aevicted\x18\x01 \x01(\x0e2\x13.podlaw.v1.DecisionR\aevicted\x12\x14\n" +
 	"\x05check\x18\x02 \x01(\tR\x05check\x12\x16\n" +
@@ -6808,7 +6829,9 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\amessage\x18\x04 \x01(\tR\amessage\x12!\n" +
 	"\fis_protected\x18\x05 \x01(\bR\visProtected\x12\x1d\n" +
 	"\n" +
-	"is_assumed\x18\x06 \x01(\bR\tisAssumed\"\xc8\x02\n" +
+	"is_assumed\x18\x06 \x01(\bR\tisAssumed\x124\n" +
+	"\vfirst_cycle\x18\a \x01(\x0e2\x13.podlaw.v1.DecisionR\n" +
+	"firstCycle\"\xc8\x02\n" +
 	"\fEvictionRank\x12\x16\n" +
 	"\x06signal\x18\x01 \x01(\tR\x06signal\x12\x12\n" +
 	"\x04rank\x18\x02 \x01(\x05R\x04rank\x12\x1b\n" +
@@ -7283,65 +7306,66 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	39,  // 96: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
 	41,  // 97: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
 	3,   // 98: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
-	45,  // 99: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
-	50,  // 100: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
-	56,  // 101: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
-	57,  // 102: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
-	50,  // 103: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
-	56,  // 104: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
-	57,  // 105: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
-	10,  // 106: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
-	59,  // 107: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
-	10,  // 108: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
-	10,  // 109: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	60,  // 110: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
-	29,  // 111: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
-	56,  // 112: podlaw.v1.Verdict.removed:type_name -> podlaw.v1.Value
-	78,  // 113: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
-	4,   // 114: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
-	47,  // 115: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
-	49,  // 116: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
-	48,  // 117: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
-	52,  // 118: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
-	53,  // 119: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
-	54,  // 120: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
-	51,  // 121: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
-	54,  // 122: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
-	5,   // 123: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
-	47,  // 124: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
-	55,  // 125: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
-	54,  // 126: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
-	55,  // 127: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
-	79,  // 128: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
-	80,  // 129: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
-	81,  // 130: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	82,  // 131: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	83,  // 132: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
-	84,  // 133: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
-	47,  // 134: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
-	85,  // 135: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
-	48,  // 136: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
-	47,  // 137: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
-	49,  // 138: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
-	48,  // 139: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
-	63,  // 140: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
-	64,  // 141: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
-	65,  // 142: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
-	66,  // 143: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
-	58,  // 144: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
-	6,   // 145: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
-	14,  // 146: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
-	17,  // 147: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
-	61,  // 148: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
-	13,  // 149: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
-	15,  // 150: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
-	19,  // 151: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
-	62,  // 152: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
-	149, // [149:153] is the sub-list for method output_type
-	145, // [145:149] is the sub-list for method input_type
-	145, // [145:145] is the sub-list for extension type_name
-	145, // [145:145] is the sub-list for extension extendee
-	0,   // [0:145] is the sub-list for field type_name
+	3,   // 99: podlaw.v1.Eviction.first_cycle:type_name -> podlaw.v1.Decision
+	45,  // 100: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
+	50,  // 101: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
+	56,  // 102: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
+	57,  // 103: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
+	50,  // 104: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
+	56,  // 105: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
+	57,  // 106: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
+	10,  // 107: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
+	59,  // 108: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
+	10,  // 109: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
+	10,  // 110: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	60,  // 111: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
+	29,  // 112: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
+	56,  // 113: podlaw.v1.Verdict.removed:type_name -> podlaw.v1.Value
+	78,  // 114: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
+	4,   // 115: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
+	47,  // 116: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
+	49,  // 117: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
+	48,  // 118: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
+	52,  // 119: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
+	53,  // 120: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
+	54,  // 121: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
+	51,  // 122: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
+	54,  // 123: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
+	5,   // 124: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
+	47,  // 125: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
+	55,  // 126: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
+	54,  // 127: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
+	55,  // 128: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
+	79,  // 129: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
+	80,  // 130: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
+	81,  // 131: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	82,  // 132: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	83,  // 133: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
+	84,  // 134: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
+	47,  // 135: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
+	85,  // 136: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
+	48,  // 137: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
+	47,  // 138: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
+	49,  // 139: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
+	48,  // 140: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
+	63,  // 141: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
+	64,  // 142: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
+	65,  // 143: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
+	66,  // 144: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
+	58,  // 145: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
+	6,   // 146: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
+	14,  // 147: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
+	17,  // 148: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
+	61,  // 149: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
+	13,  // 150: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
+	15,  // 151: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
+	19,  // 152: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
+	62,  // 153: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
+	150, // [150:154] is the sub-list for method output_type
+	146, // [146:150] is the sub-list for method input_type
+	146, // [146:146] is the sub-list for extension type_name
+	146, // [146:146] is the sub-list for extension extendee
+	0,   // [0:146] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_v1_policy_proto_init() }

@@ -25,6 +25,7 @@ UNUSABLE: Final = "node-state/unusable"
 
 _SUBJECT: Final = "pod"
 _WHY_MISSING: Final = "whyMissingForFit"
+_PRESSURE: Final = "nodePressure"
 _ASSUMED: Final = "assumedUsage"
 """The input, and the question that checks it."""
 
@@ -37,6 +38,13 @@ PARTS: Final = {
     "outlook": ("eviction", "ranks"),
 }
 """The parts of the message that each question answers."""
+
+_CONCLUSIONS: Final = {
+    "oomScoreAdj": ("oomScoreAdj",),
+    "cgroup": ("podCgroupFiles", "containerCgroupFiles", "remarks"),
+    "memoryVolumes": ("emptyDirMemorySize",),
+}
+"""What is left out if the rules do not model a part."""
 
 _FIELDS: Final = {"because": "reason", "most": "limit", "qosReason": "reason", "memoryMaxBytes": "memoryLimitBytes"}
 """The fields that have another name in the messages than in the rules."""
@@ -72,6 +80,11 @@ def node_messages(survey: NodeSurvey) -> tuple[pb.PodOnNode | None, pb.NodeRepor
     obstacle = outlook.get("obstacle") or _conclusions(answers[""].get("newPod")).get("obstacle")
     if obstacle and _SUBJECT in pods:
         fill_message(pods[_SUBJECT].fit, {"fits": pb.DECISION_NO, "reasons": [obstacle["reason"]]})
+    certain = _conclusions(answers[""].get(_ASSUMED)).get("certainEviction")
+    if certain and arrival.place and pods[_SUBJECT].eviction.evicted != pb.DECISION_YES:
+        _evict(pods[_SUBJECT], certain | {"check": _PRESSURE, "isAssumed": True})
+    for pod in pods.values():
+        _withdraw_unearned(pod)
     for about, finding in _findings(survey):
         if about in pods:
             finding.root = about
@@ -84,6 +97,23 @@ def node_messages(survey: NodeSurvey) -> tuple[pb.PodOnNode | None, pb.NodeRepor
     if not arrival.inputs.get("onlyPod"):
         report.pods.extend(pod for about, pod in pods.items() if about != _SUBJECT or arrival.place)
     return pods.get(_SUBJECT), report
+
+
+def _evict(pod: pb.PodOnNode, eviction: Mapping[str, Any]) -> None:
+    fill_message(pod.eviction, {**eviction, "evicted": pb.DECISION_YES})
+    others = [gap for gap in pod.unknown if gap.part not in ("eviction", _PRESSURE)]
+    del pod.unknown[:]
+    pod.unknown.extend(others)
+
+
+def _withdraw_unearned(pod: pb.PodOnNode) -> None:
+    """Make a decision unknown if one of its checks did not run, whatever the rules conclude."""
+    parts = {gap.part for gap in pod.unknown}
+    if "fit" in parts and pod.fit.fits == pb.DECISION_YES:
+        pod.fit.fits = pb.DECISION_UNKNOWN
+    stays = pod.eviction.evicted == pb.DECISION_NO
+    if (stays and parts & {"eviction", _PRESSURE}) or (pod.eviction.check == _PRESSURE and "eviction" in parts):
+        pod.eviction.evicted = pb.DECISION_UNKNOWN
 
 
 def add_answers(response: pb.EvaluateResponse, survey: NodeSurvey, request: pb.EvaluateRequest) -> None:
@@ -130,6 +160,9 @@ def _add_answers(pod: pb.PodOnNode, answers: Mapping[str, QuestionResult], surve
             pod.unknown.extend(pb.Unknown(part=part, input=_field(gap.field), reason=gap.description) for part in parts)
         else:
             known |= _conclusions(answers.get(question))
+    not_modelled = [gap for gap in known.get("notModelled", ()) if gap["part"] != "fit" or pod.about == _SUBJECT]
+    for name in (name for gap in not_modelled for name in _CONCLUSIONS.get(gap["part"], ())):
+        known.pop(name, None)
     scores = {name: score for name, score in known.get("oomScoreAdj", {}).items() if score in _INT32}
     if len(scores) < len(known.get("oomScoreAdj", {})):
         pod.unknown.add(part="oomScoreAdj", input=_field(pod.about), reason="overflows the kubelet's calculation")
@@ -149,7 +182,7 @@ def _add_answers(pod: pb.PodOnNode, answers: Mapping[str, QuestionResult], surve
         "remarks": known.get("remarks"),
     }
     fill_message(pod, fields)
-    _add_unknown(pod, known.get("unknown", ()))
+    _add_unknown(pod, (*not_modelled, *known.get("unknown", ())))
     if pod.about == _SUBJECT:
         _add_fit(pod, known)
 
@@ -177,7 +210,7 @@ def _add_fit(pod: pb.PodOnNode, known: Mapping[str, Any]) -> None:
         pod.unknown.add(part="fit", input=_field(known["missingForFit"]), reason=known.get(_WHY_MISSING, "is missing"))
     else:
         fit = {"fits": _DECISIONS[known.get("fits")], "reasons": reasons, "resources": known.get("fitResources")}
-        fill_message(pod.fit, fit)
+        fill_message(pod.fit, fit | {"isNodeEmpty": known.get("isNodeEmpty")})
 
 
 def _add_outlook(pods: Mapping[str, pb.PodOnNode], conclusions: Mapping[str, Any], survey: NodeSurvey) -> None:
@@ -187,7 +220,8 @@ def _add_outlook(pods: Mapping[str, pb.PodOnNode], conclusions: Mapping[str, Any
                 yield pods[about], entry
 
     for pod, outlook in of_pods("outlooks"):
-        eviction = outlook["eviction"] | {"evicted": _DECISIONS[outlook["eviction"].get("evicted")]}
+        decision = _DECISIONS[outlook["eviction"].get("evicted")]
+        eviction = outlook["eviction"] | {"evicted": decision, "firstCycle": decision}
         fill_message(pod, {"eviction": eviction, "storage": outlook.get("storage")})
         _add_unknown(pod, outlook["unknown"])
     for pod, missing in of_pods("missingUsage"):

@@ -626,14 +626,16 @@ class QualityOfService(_message.Message):
     def __init__(self, qos_class: _Optional[str] = ..., reason: _Optional[str] = ..., cgroup_tier: _Optional[str] = ...) -> None: ...
 
 class Fit(_message.Message):
-    __slots__ = ("fits", "reasons", "resources")
+    __slots__ = ("fits", "reasons", "resources", "is_node_empty")
     FITS_FIELD_NUMBER: _ClassVar[int]
     REASONS_FIELD_NUMBER: _ClassVar[int]
     RESOURCES_FIELD_NUMBER: _ClassVar[int]
+    IS_NODE_EMPTY_FIELD_NUMBER: _ClassVar[int]
     fits: Decision
     reasons: _containers.RepeatedScalarFieldContainer[str]
     resources: _containers.RepeatedCompositeFieldContainer[ResourceFit]
-    def __init__(self, fits: _Optional[_Union[Decision, str]] = ..., reasons: _Optional[_Iterable[str]] = ..., resources: _Optional[_Iterable[_Union[ResourceFit, _Mapping]]] = ...) -> None: ...
+    is_node_empty: bool
+    def __init__(self, fits: _Optional[_Union[Decision, str]] = ..., reasons: _Optional[_Iterable[str]] = ..., resources: _Optional[_Iterable[_Union[ResourceFit, _Mapping]]] = ..., is_node_empty: bool = ...) -> None: ...
 
 class ResourceFit(_message.Message):
     __slots__ = ("resource", "requested", "used", "allocatable", "free")
@@ -762,20 +764,22 @@ class StorageCheck(_message.Message):
     def __init__(self, check: _Optional[str] = ..., part: _Optional[str] = ..., limit: _Optional[str] = ..., used: _Optional[str] = ..., left: _Optional[str] = ..., is_over: bool = ..., to_change: _Optional[str] = ...) -> None: ...
 
 class Eviction(_message.Message):
-    __slots__ = ("evicted", "check", "signal", "message", "is_protected", "is_assumed")
+    __slots__ = ("evicted", "check", "signal", "message", "is_protected", "is_assumed", "first_cycle")
     EVICTED_FIELD_NUMBER: _ClassVar[int]
     CHECK_FIELD_NUMBER: _ClassVar[int]
     SIGNAL_FIELD_NUMBER: _ClassVar[int]
     MESSAGE_FIELD_NUMBER: _ClassVar[int]
     IS_PROTECTED_FIELD_NUMBER: _ClassVar[int]
     IS_ASSUMED_FIELD_NUMBER: _ClassVar[int]
+    FIRST_CYCLE_FIELD_NUMBER: _ClassVar[int]
     evicted: Decision
     check: str
     signal: str
     message: str
     is_protected: bool
     is_assumed: bool
-    def __init__(self, evicted: _Optional[_Union[Decision, str]] = ..., check: _Optional[str] = ..., signal: _Optional[str] = ..., message: _Optional[str] = ..., is_protected: bool = ..., is_assumed: bool = ...) -> None: ...
+    first_cycle: Decision
+    def __init__(self, evicted: _Optional[_Union[Decision, str]] = ..., check: _Optional[str] = ..., signal: _Optional[str] = ..., message: _Optional[str] = ..., is_protected: bool = ..., is_assumed: bool = ..., first_cycle: _Optional[_Union[Decision, str]] = ...) -> None: ...
 
 class EvictionRank(_message.Message):
     __slots__ = ("signal", "rank", "pod_count", "reason", "criterion", "resource", "request", "usage", "limit", "priority", "is_assumed")

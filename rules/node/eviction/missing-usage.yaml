@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: missing-usage
-version: 0.2.0
+version: 0.3.0
 about: >-
   What stays unknown because the summary lacks figures. If single Pods lack one, the kubelet lacks it too, and ranks
   them with 0. If all do, the summary is taken as incomplete, like that of `?only_cpu_and_memory=true`.
@@ -41,6 +41,43 @@ rules:
     concludes: {missingUsage: [{index: 0, unknown: [{part: nodePressure, input: summary.node, reason: "has no measurements of ephemeral-storage, inodes"}]}]}
   - {question: outlook, given: {settings: {evictionHard: {memory.available: 1Ki}}, measured: {memory: {availableBytes: 1, workingSetBytes: 1}}, first: {}}, silent: true}
   - {question: outlook, given: {fillIn: true, first: {}, summary: {}}, silent: true}
+
+- name: volumes
+  about: The kubelet skips the limit of such a volume only until it has measured it.
+  source: eviction.emptyDirLimitEviction
+  when: >-
+    pod.statistics.measuredStorage is present and pod.unmeasuredVolumes is not empty and (kubeletConfig.isolation otherwise true)
+    and not pod.hasAssumedUsage and not pod.isProtected and localStorageCause[pod.nameOnNode] is absent
+  conclude:
+    missingUsage: >-
+      UnknownOfPod(index: pod.position, unknown: [Unknown(part: "eviction", input: "summary.pods[*].volume",
+      reason: "has no statistics of " + join(pod.unmeasuredVolumes, ", "))])
+  keep: each
+  examples:
+  - about: a volume with a limit
+    question: outlook
+    given: {first: {spec: {volumes: [{name: v, emptyDir: {sizeLimit: 1}}]}}, statistics: {ephemeral-storage: {usedBytes: 0}, memory: {workingSetBytes: 0}}, signal: memory.available}
+    concludes: {missingUsage: [{index: 0, unknown: [{part: eviction, input: "summary.pods[*].volume", reason: has no statistics of v}]}]}
+  - {about: no volume, question: outlook, given: {first: {}, statistics: {ephemeral-storage: {usedBytes: 0}}}, silent: true}
+  - {about: no total either, question: outlook, given: {first: {spec: {volumes: [{name: v, emptyDir: {sizeLimit: 1}}]}}, statistics: {}}, silent: true}
+  - about: the kubelet does not limit local storage
+    question: outlook
+    given: {first: {spec: {volumes: [{name: v, emptyDir: {sizeLimit: 1}}]}}, statistics: {ephemeral-storage: {usedBytes: 0}}, settings: {localStorageCapacityIsolation: false}}
+    silent: true
+  - about: the assumed usage has no volumes
+    question: outlook
+    given: {first: {podlaw: {presence: new}, spec: {volumes: [{name: v, emptyDir: {sizeLimit: 1}}]}}, summary: {}, assumedUsage: {ephemeral-storage: "1"}}
+    silent: true
+  - about: a critical Pod stays in any case
+    question: outlook
+    given: {first: {spec: {priority: 2000000000, volumes: [{name: v, emptyDir: {sizeLimit: 1}}]}}, statistics: {ephemeral-storage: {usedBytes: 0}}}
+    silent: true
+  - about: another limit evicts it
+    question: outlook
+    given:
+      first: {spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}], volumes: [{name: v, emptyDir: {sizeLimit: 1}}]}}
+      statistics: {ephemeral-storage: {usedBytes: 2}}
+    silent: true
 
 - name: ranks
   source: podlaw
@@ -106,7 +143,7 @@ define:
     about: The resources that have a threshold, but no measurement of the node.
     is: >-
       list of name for name in keys of figureOf where (any threshold in configured where resourceOf[threshold.signal] = name)
-      and (no observation in observationsIn(summary) where resourceOf[observation.signal] = name)
+      and (no observation in observationsIn(summary) where resourceOf[observation.signal] = name) and not (isWindows and name = "memory")
   withoutFigures:
     about: What a part of the answer lacks if no Pod has a figure for a resource.
     given: {name: text, part: text}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: observations
-version: 0.2.0
+version: 0.3.0
 about: >-
   The values that the eviction manager reads from the statistics, by signal. They do not depend on the layout of file
   systems.
@@ -36,6 +36,12 @@ rules:
   when: manages
   conclude: {"observations[seen.signal]": seen}
   examples:
+  - about: on Windows, only the memory is left out
+    given:
+      at: 0s
+      node.status: {capacity: {memory: 1Gi}, nodeInfo: {operatingSystem: windows}}
+      measured: {memory: {availableBytes: 10, workingSetBytes: 20}, fs: {availableBytes: 1, capacityBytes: 2}}
+    concludes: {observations: {nodefs.available: {signal: nodefs.available, available: 1, capacity: 2, time: ""}}}
   - about: memory of the node and of all Pods; the capacity is the sum of available and used memory
     given:
       at: 0s
@@ -125,9 +131,11 @@ define:
     is: >-
       at is present and refusals is empty and (configured is not empty or (kubeletConfig.isolation otherwise true))
   observationsIn:
-    about: The signals with both an available amount and a capacity.
+    about: The signals with both an available amount and a capacity. On Windows, the kubelet watches other figures for memory.
     given: {stats: Summary}
-    is: list of withAssumedUsage(one) for one in measurements(stats) where one.available is present and one.capacity is present
+    is: >-
+      list of withAssumedUsage(one) for one in measurements(stats)
+      where one.available is present and one.capacity is present and not (isWindows and resourceOf[one.signal] = "memory")
   measurements:
     about: All signals with their measurements.
     given: {stats: Summary}

@@ -36,9 +36,9 @@ export function placementOf(pod, title, assumed) {
   ];
 }
 
-function fitOf({ fits, reasons, resources }, nodeName, title) {
+function fitOf({ fits, reasons, resources, isNodeEmpty }, nodeName, title) {
   const answer = {
-    DECISION_YES: `One such Pod fits on node ${nodeName}. The table leaves out other new Pods.`,
+    DECISION_YES: `One such Pod fits on node ${nodeName}${isNodeEmpty ? ", taken as empty" : ""}. The table leaves out other new Pods.`,
     DECISION_NO: `It does not fit on node ${nodeName}: ${reasons.join(", ")}.`,
   }[fits];
   if (!answer) return null;

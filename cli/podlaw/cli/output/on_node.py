@@ -54,6 +54,10 @@ def _eviction(pod: pb.PodOnNode) -> Iterator[str]:
 
 
 def _fit(answer: Answer, pod: pb.PodOnNode) -> str:
+    return _room(answer, pod) + (", taken as empty" if pod.fit.is_node_empty else "")
+
+
+def _room(answer: Answer, pod: pb.PodOnNode) -> str:
     if gap := next((entry for entry in pod.unknown if entry.part == "fit"), None):
         return f"fit not checked, {gap.input} {gap.reason}"
     if any(finding.name == TOGETHER for finding in pod.findings):

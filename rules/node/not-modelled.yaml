@@ -1,0 +1,102 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: not-modelled
+version: 0.1.0
+about: The kinds of nodes that these rules do not describe. What they change for a Pod is unknown.
+rules:
+- name: nodes
+  source: eviction.makeMemoryAvailableSignalObservation, cpumanager.guaranteedCPUs, memorymanager.Allocate, topologymanager.Admit, kuberuntime.GetContainerSwapBehavior
+  let:
+    isGuaranteed: pod.class = "Guaranteed"
+    hasOwnCpus: >-
+      (kubeletConfig.cpuPolicy otherwise "") = "static" and isGuaranteed
+      and (any container in pod.allContainers where milliValue(container.requests["cpu"] otherwise 1m) mod 1000 = 0)
+    hasDevices: any name in keys of pod.effectiveRequests where matches(name, ".*/.*")
+    gaps: >-
+      (if isWindows then unknownParts(["oomScoreAdj", "cgroup", "memoryVolumes"] + (if pod.isProtected then [] else ["nodePressure"]),
+      "node.status.nodeInfo.operatingSystem", "windows") else [])
+      + (if hasOwnCpus then unknownParts(["cgroup"], "kubeletConfig.cpuManagerPolicy", "static") else [])
+      + (if hasOwnCpus and (kubeletConfig.wholeCores otherwise "") = "true"
+      then unknownParts(["fit"], "kubeletConfig.cpuManagerPolicyOptions[full-pcpus-only]", "true") else [])
+      + (if isGuaranteed and (kubeletConfig.memoryPolicy otherwise "") = "Static"
+      then unknownParts(["fit"], "kubeletConfig.memoryManagerPolicy", "Static") else [])
+      + (if (hasOwnCpus or hasDevices) and (kubeletConfig.topologyPolicy otherwise "") in ["restricted", "single-numa-node"]
+      then unknownParts(["fit"], "kubeletConfig.topologyManagerPolicy", kubeletConfig.topologyPolicy otherwise "") else [])
+      + (if pod.maySwap
+      then unknownParts(["swap"] + (if assumedUsage["memory"] is present then ["eviction"] else []), "kubeletConfig.memorySwap.swapBehavior", "LimitedSwap") else [])
+  when: gaps is not empty and not pod.isFinished
+  conclude: {notModelled: gaps}
+  examples:
+  - about: Windows has no cgroups and no OOM scores, and its kubelet watches committed memory
+    given: {container: {}, node.status: {capacity: {memory: 1Gi}, nodeInfo: {operatingSystem: windows}}}
+    concludes:
+      notModelled:
+      - {part: oomScoreAdj, input: node.status.nodeInfo.operatingSystem, reason: "is windows, which podlaw does not model"}
+      - {part: cgroup, input: node.status.nodeInfo.operatingSystem, reason: "is windows, which podlaw does not model"}
+      - {part: memoryVolumes, input: node.status.nodeInfo.operatingSystem, reason: "is windows, which podlaw does not model"}
+      - {part: nodePressure, input: node.status.nodeInfo.operatingSystem, reason: "is windows, which podlaw does not model"}
+  - about: a critical Pod stays there, too
+    given: {container: {}, pod.spec: {priority: 2000000000}, node: {metadata: {labels: {kubernetes.io/os: windows}}, status: {capacity: {memory: 1Gi}}}}
+    concludes:
+      notModelled:
+      - {part: oomScoreAdj, input: node.status.nodeInfo.operatingSystem, reason: "is windows, which podlaw does not model"}
+      - {part: cgroup, input: node.status.nodeInfo.operatingSystem, reason: "is windows, which podlaw does not model"}
+      - {part: memoryVolumes, input: node.status.nodeInfo.operatingSystem, reason: "is windows, which podlaw does not model"}
+  - {about: a finished Pod has nothing there, given: {container: {}, pod.status: {phase: Failed}, node.status: {capacity: {memory: 1Gi}, nodeInfo: {operatingSystem: windows}}}, silent: true}
+  - about: the defaults change nothing
+    given: {container: {requests: {cpu: 1, a.io/gpu: 1}}, pod.status: {qosClass: Guaranteed}, node.status: {capacity: {memory: 1Gi}, nodeInfo: {operatingSystem: linux}}}
+    silent: true
+  - about: CPUs of its own have no quota
+    given: {container: {requests: {cpu: 1}}, secondContainer: {requests: {cpu: 500m}}, pod.status: {qosClass: Guaranteed}, settings: {cpuManagerPolicy: static}}
+    concludes: {notModelled: [{part: cgroup, input: kubeletConfig.cpuManagerPolicy, reason: "is static, which podlaw does not model"}]}
+  - about: the kubelet can reject a Pod whose CPUs or memory it cannot align
+    given:
+      container: {requests: {cpu: 1}}
+      pod.status: {qosClass: Guaranteed}
+      settings: {cpuManagerPolicy: static, cpuManagerPolicyOptions: {full-pcpus-only: "true"}, memoryManagerPolicy: Static, topologyManagerPolicy: restricted}
+    concludes:
+      notModelled:
+      - {part: cgroup, input: kubeletConfig.cpuManagerPolicy, reason: "is static, which podlaw does not model"}
+      - {part: fit, input: "kubeletConfig.cpuManagerPolicyOptions[full-pcpus-only]", reason: "is true, which podlaw does not model"}
+      - {part: fit, input: kubeletConfig.memoryManagerPolicy, reason: "is Static, which podlaw does not model"}
+      - {part: fit, input: kubeletConfig.topologyManagerPolicy, reason: "is restricted, which podlaw does not model"}
+  - about: devices are aligned in any class
+    given: {container: {requests: {cpu: 1, a.io/gpu: 1}}, settings: {topologyManagerPolicy: single-numa-node}}
+    concludes: {notModelled: [{part: fit, input: kubeletConfig.topologyManagerPolicy, reason: "is single-numa-node, which podlaw does not model"}]}
+  - about: other classes share the CPUs and the memory
+    given:
+      container: {requests: {cpu: 1}}
+      settings: {cpuManagerPolicy: static, cpuManagerPolicyOptions: {full-pcpus-only: "true"}, memoryManagerPolicy: Static, topologyManagerPolicy: restricted}
+    silent: true
+  - about: so does a part of a CPU; and only Burstable Pods swap
+    given:
+      container: {requests: {cpu: 1500m}}
+      secondContainer: {}
+      pod.status: {qosClass: Guaranteed}
+      settings: {cpuManagerPolicy: static, memorySwap: {swapBehavior: LimitedSwap}}
+    silent: true
+  - about: the kubelet evicts by the memory that is measured, whatever is swapped out
+    given: {container: {requests: {memory: 1Gi}}, settings: {memorySwap: {swapBehavior: LimitedSwap}}}
+    concludes: {notModelled: [{part: swap, input: kubeletConfig.memorySwap.swapBehavior, reason: "is LimitedSwap, which podlaw does not model"}]}
+  - about: an assumed usage may be swapped out
+    given: {container: {requests: {memory: 1Gi}}, settings: {memorySwap: {swapBehavior: LimitedSwap}}, assumedUsage: {memory: 2Gi}}
+    concludes:
+      notModelled:
+      - {part: swap, input: kubeletConfig.memorySwap.swapBehavior, reason: "is LimitedSwap, which podlaw does not model"}
+      - {part: eviction, input: kubeletConfig.memorySwap.swapBehavior, reason: "is LimitedSwap, which podlaw does not model"}
+  - about: critical Pods do not swap
+    given: {container: {requests: {memory: 1Gi}}, pod.spec: {priority: 2000000000}, settings: {memorySwap: {swapBehavior: LimitedSwap}}}
+    silent: true
+
+internal: true
+define:
+  isWindows:
+    about: Whether the node runs Windows.
+    is: (node.system otherwise "") = "windows" or (node.systemLabel otherwise "") = "windows"
+  maySwap:
+    about: Whether the kubelet lets containers of a Pod swap.
+    given: {pod: Pod}
+    is: (kubeletConfig.swapBehavior otherwise "") = "LimitedSwap" and pod.class = "Burstable" and not pod.isProtected
+  unknownParts:
+    about: The parts of an answer that a setting changes.
+    given: {parts: list of text, setting: text, value: text}
+    is: 'list of Unknown(part: part, input: setting, reason: message "is {value}, which podlaw does not model") for part in parts'

@@ -1,0 +1,92 @@
+"""On a node, "fits" and "not evicted" need all their checks; other kinds of nodes get no confident answer."""
+
+import pytest
+
+from podlaw import api
+from podlaw.v1 import policy_pb2 as pb
+from tests.builders import GI, MI, container, node, pod, summary, usage
+
+YES, NO, UNKNOWN = pb.DECISION_YES, pb.DECISION_NO, pb.DECISION_UNKNOWN
+MEMORY = {"memory": {"availableBytes": 2 * GI, "workingSetBytes": 2 * GI}}
+DISK = {"fs": {"availableBytes": 60 * GI, "capacityBytes": 100 * GI, "inodesFree": 900, "inodes": 1000}}
+CALM = summary(usage(memory=MI), **MEMORY, **DISK)
+WHOLE_CPU = pod(container(limits={"cpu": "1", "memory": "1Gi"}))
+BURSTABLE = pod(container(requests={"memory": "1Mi"}))
+
+
+@pytest.fixture
+def ask(policy):
+    def answer(subject=BURSTABLE, on=None, pods=(), **state):
+        return api.evaluate(subject, node=api.node_state(on or node(), pods, **state), rules=policy).on_node
+
+    return answer
+
+
+def unknown(on_node):
+    return {gap.part: gap.input for gap in on_node.unknown if gap.part != "ranks"}
+
+
+@pytest.mark.parametrize(
+    ("measured", "evicted"), [(MEMORY | DISK, NO), (MEMORY, UNKNOWN), (DISK, UNKNOWN), ({}, UNKNOWN)]
+)
+def test_no_needs_a_measurement_for_each_threshold(ask, measured, evicted):
+    on_node = ask(summary=summary(usage(memory=MI), **measured))
+    assert on_node.eviction.evicted == evicted
+    assert ("nodePressure" in unknown(on_node)) == (evicted == UNKNOWN)
+
+
+@pytest.mark.parametrize(("volumes", "evicted"), [({"cache": 1}, NO), ({}, UNKNOWN)])
+def test_no_needs_the_size_of_each_limited_volume(ask, volumes, evicted):
+    limited = pod(volumes=[{"name": "cache", "emptyDir": {"sizeLimit": "1Gi"}}])
+    assert ask(limited, summary=summary(usage(volumes=volumes), **MEMORY, **DISK)).eviction.evicted == evicted
+
+
+@pytest.mark.parametrize("pods", [[], [pod(name="other")]], ids=["alone", "beside another"])
+@pytest.mark.parametrize(
+    ("assumed", "evicted"),
+    [({"memory": "100Gi"}, YES), ({"ephemeral-storage": "1Ti"}, YES), ({"memory": "1Gi"}, UNKNOWN)],
+)
+def test_usage_above_the_capacity_needs_no_summary(ask, pods, assumed, evicted):
+    on_node = ask(pods=pods, assumed_usage=assumed)
+    assert on_node.eviction.evicted == evicted
+    assert ("assumed-limits/capacity" in [finding.name for finding in on_node.findings]) == (evicted == YES)
+    assert unknown(on_node).keys().isdisjoint(("eviction", "nodePressure")) == (evicted == YES)
+
+
+@pytest.mark.parametrize(
+    ("pods", "is_empty"), [([], True), ([pod(name="other", nodeName="node-2")], True), ([pod(name="other")], False)]
+)
+def test_an_answer_says_that_it_took_the_node_as_empty(ask, pods, is_empty):
+    fit = ask(pods=pods).fit
+    assert (fit.fits, fit.is_node_empty) == (YES, is_empty)
+
+
+def test_windows(ask):
+    short = summary(usage(memory=MI), memory={"availableBytes": 1, "workingSetBytes": GI}, **DISK)
+    for statistics in (CALM, short):  # its kubelet does not watch this figure
+        on_node = ask(on=node(nodeInfo={"operatingSystem": "windows"}), summary=statistics)
+        assert unknown(on_node).keys() == {"oomScoreAdj", "cgroup", "memoryVolumes", "nodePressure"}
+        assert (on_node.fit.fits, on_node.eviction.evicted) == (YES, UNKNOWN)
+        assert not on_node.containers[0].HasField("oom_score_adj")
+        assert not on_node.containers[0].HasField("cgroup")
+
+
+@pytest.mark.parametrize(
+    ("subject", "quota"), [(WHOLE_CPU, ""), (pod(container(limits={"cpu": "1"})), "100000 100000")]
+)
+def test_the_static_cpu_policy(ask, subject, quota):
+    on_node = ask(subject, summary=CALM, kubelet_config={"cpuManagerPolicy": "static"})
+    assert on_node.containers[0].cgroup.cpu_max == quota
+    assert unknown(on_node) == ({} if quota else {"cgroup": "node.kubeletConfig.cpuManagerPolicy"})
+
+
+@pytest.mark.parametrize(("room", "fits"), [({}, UNKNOWN), ({"cpu": "500m"}, NO)])
+def test_alignment_can_only_take_a_yes_away(ask, room, fits):
+    settings = {"cpuManagerPolicy": "static", "topologyManagerPolicy": "single-numa-node"}
+    assert ask(WHOLE_CPU, node(allocatable=room), kubelet_config=settings).fit.fits == fits
+
+
+@pytest.mark.parametrize(("behavior", "evicted"), [("NoSwap", YES), ("LimitedSwap", UNKNOWN)])
+def test_assumed_memory_may_be_swapped_out(ask, behavior, evicted):
+    settings = {"memorySwap": {"swapBehavior": behavior}}
+    assert ask(summary=CALM, kubelet_config=settings, assumed_usage={"memory": "3Gi"}).eviction.evicted == evicted
