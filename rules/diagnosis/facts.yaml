@@ -8,6 +8,7 @@ inputs:
   waitingPod: {type: WaitingPod, about: A Pod without a node.}
   candidateNode: {type: CandidateNode, about: A node of the cluster.}
   unfinishedUpdate: {type: Update, about: A workload that has old Pods and a failing one.}
+  patched: {type: Patched, about: A workload that podlaw would patch.}
   death: {type: Death, about: A Pod that was evicted or a container that was killed.}
 
 conclusions:
@@ -15,23 +16,42 @@ conclusions:
   reportTopic: {type: text, about: The topic that a report names.}
   suspectedCause:
     type: text
-    words: [memoryLimit, taints, amounts]
-    about: What a message points to. Absent if nothing in it is about resources.
+    words: [taints, amounts]
+    about: What a message may point to. Absent if nothing in it is about resources.
+  deathSign:
+    type: text
+    words: [eviction, kill, probeKill, failedProbe]
+    about: What a report says about a death. Absent if nothing.
+  reportedUsage: {type: int64, about: The bytes that the message of an eviction says the Pod used.}
+  shortSignal: {type: text, about: The eviction signal for the resource that the message of an eviction names.}
+  failureHint: {type: text, about: What the spec of an object says about its failure.}
+  manager: {type: text, about: Where a change belongs because something would undo a patch.}
+  patchEffect: {type: text, about: What else it takes until a patch reaches the running Pods.}
   isEligibleNode: {type: boolean, about: Whether the labels and taints of the node allow the Pod.}
   pressureAdvice: {type: text, about: Which pressure keeps the Pod away from a node that it could otherwise use.}
   updateAdvice: {type: text, about: What lets the update go on.}
   causeOfDeath: {type: text, about: "A name for programs, such as memory-pressure. Absent if the report names no cause."}
-  explanation: {type: list of text, about: "What ran out, who used it, and why this Pod was chosen."}
-  nextSteps: {type: list of text, about: What prevents it.}
-  proposals: {type: list of Proposal, about: The amounts to raise.}
+  killCause:
+    type: text
+    words: [node, probe, unknown, resized, volume, podLimit, limit]
+    about: Why a container was killed.
+  role: {type: text, words: [culprit, bystander, unknown], about: The part of an evicted Pod in the shortage of its node.}
+  shortageWords: {type: text, about: Which node ran low on what.}
+  explanation: {type: list of text, about: What ran out and what the Pod used.}
+  blame: {type: text, about: Who filled the node.}
+  remarks: {type: list of text, about: What would mislead the reader of the status.}
+  fixSteps: {type: list of text, about: What prevents it.}
+  checkSteps: {type: list of text, about: "What to look at, if the evidence leads to no fix."}
+  proposals: {type: list of Proposal, about: The amounts to change.}
   probes: {type: list of Probe, about: How to measure the amounts that the evidence does not give.}
-  needsNodeReport: {type: boolean, about: Whether the usage on the node is the next thing to look at.}
-  outdated: {type: text, about: What has been raised in the template since the Pod was created.}
+  nodeSignal: {type: text, about: The signal whose users on the node are the next thing to look at.}
+  outdated: {type: text, about: What has been changed in the template since the Pod was created.}
+  history: {type: text, about: Why a death is too old to matter.}
   obstacle: {type: text, about: Why a patch of the template cannot make the change.}
 
 kinds:
   State:
-    about: A condition; or the `phase` or `resize` of a Pod, or why a container is `waiting`.
+    about: A condition; or the `phase` or `resize` of a Pod, why a container is `waiting`, or the status of `nodeReady`.
     fields:
       type: {type: text, path: type, about: "The type of the condition, or the name of the field."}
       status: {type: text, path: status, about: "The status of the condition, or the value of the field."}
@@ -41,6 +61,18 @@ kinds:
     fields:
       reason: {type: text, path: reason, about: The reason.}
       words: {type: text, path: message, about: The message.}
+      exitCode: {type: optional int64, path: exitCode, about: The exit code of a container.}
+      restartPolicy: {type: text, path: about.spec.template.spec.restartPolicy, about: That of the workload that it is about.}
+  Patched:
+    about: A workload and the Pod that is the reason for the patch.
+    fields:
+      kind: {type: text, path: workload.kind, about: The kind of the workload.}
+      labels: {type: map of text, path: workload.metadata.labels, about: Its labels.}
+      annotations: {type: map of text, path: workload.metadata.annotations, about: Its annotations.}
+      isPaused: {type: boolean, path: workload.spec.paused, about: Whether a Deployment is paused.}
+      strategy: {type: text, path: workload.spec.updateStrategy.type, about: The strategy of a StatefulSet or DaemonSet.}
+      partition: {type: optional int64, path: workload.spec.updateStrategy.rollingUpdate.partition, about: The first ordinal that a StatefulSet updates.}
+      phase: {type: text, path: pod.status.phase, about: The phase of the Pod.}
   WaitingPod:
     about: What a Pod requires of a node.
     fields:
@@ -96,17 +128,44 @@ kinds:
       reason: {type: text, path: reason, about: The reason of the Pod or container.}
       words: {type: text, path: message, about: Its message.}
       containerName: {type: text, path: container, about: The container. Empty if the report is about the Pod.}
+      at: {type: text, path: time, about: When it happened. Empty if nothing says.}
+      lastAt: {type: text, path: lastTime, about: When the same happened last to a Pod of its template.}
+      now: {type: text, path: now, about: The present time.}
+      hasEvent: {type: boolean, path: hasEvent, about: Whether an event still reports it.}
+      isOver: {type: boolean, path: isOver, about: "Whether the container runs again, or a Pod that is ready has replaced this one."}
+      probeWords: {type: text, path: probe, about: The message of a probe that failed during the container's last run.}
       node: {type: text, path: node, about: The name of the node.}
+      capacity: {type: quantities, path: capacity, about: The capacity of the node. Empty if it is not known.}
       pod: {type: DeadPod, path: pod, about: "The stored Pod; its template, if only an event is left of it."}
       template: {type: DeadPod, path: template, about: "The current template of its workload; the Pod, if there is none."}
+      isCurrent: {type: boolean, path: isCurrent, about: Whether the Pod is known to come from that template.}
       defaults: {type: list of text, path: defaults, about: "What a LimitRange set, each as CONTAINER/SIDE/RESOURCE."}
       budget: {type: optional quantity, path: storage.budget, about: The storage budget of the Pod.}
+      newBudget: {type: optional quantity, path: templateStorage.budget, about: That of the template.}
       ranges: {type: list of Range, path: limitRanges, about: The LimitRanges of the namespace.}
-      quotas: {type: list of Quota, path: quotas, about: The ResourceQuotas of the namespace.}
-      podEvents: {type: list of PastEvent, path: podEvents, about: The warnings about the Pod.}
       nodeEvents: {type: list of PastEvent, path: nodeEvents, about: The warnings about the node.}
       eventsError: {type: text, path: nodeEventsError, about: Why they could not be read.}
-      neighbors: {type: list of DeadPod, path: neighbors, about: "The Pods on the node, for a preemption."}
+      neighbors: {type: list of DeadPod, path: neighbors, about: The Pods on the node.}
+      victims: {type: list of Victim, path: victims, about: The other evictions from the node.}
+      users: {type: list of User, path: measured.users, about: What the Pods on the node use now of the resource that ran short.}
+      ownUsage: {type: optional int64, path: measured.own, about: "What the evicted Pod uses, if the summary still has it."}
+      outside: {type: optional int64, path: measured.outside, about: What is used of it outside Pods now.}
+      measuredCapacity: {type: optional int64, path: measured.capacity, about: Its capacity in the kubelet's summary.}
+      logSize: {type: optional quantity, path: kubelet.containerLogMaxSize, about: The size at which the kubelet rotates a log.}
+      logFiles: {type: optional int64, path: kubelet.containerLogMaxFiles, about: How many log files it keeps of a container.}
+  Victim:
+    about: The eviction of another Pod.
+    fields:
+      name: {type: text, path: pod, about: The namespace and the name of the Pod.}
+      words: {type: text, path: message, about: The message.}
+      at: {type: text, path: time, about: When.}
+  User:
+    about: A Pod that uses or used what ran short.
+    fields:
+      name: {type: text, path: pod, about: Its namespace and name.}
+      used: {type: int64, path: usage, about: "The bytes, inodes or processes."}
+      requested: {type: int64, path: request, about: Its request for them.}
+      evictedAt: {type: text, path: evictedAt, about: When it was evicted. Empty if it runs.}
   DeadPod:
     about: A Pod or a template.
     fields:
@@ -122,6 +181,7 @@ kinds:
       appContainers: {type: list of DeadContainer, path: spec.containers, about: Its containers.}
       initContainers: {type: list of DeadContainer, path: spec.initContainers, about: Its init containers and sidecars.}
       volumes: {type: list of PodVolume, path: spec.volumes, about: Its volumes.}
+      phase: {type: text, path: status.phase, about: Its phase.}
       class: {type: text, path: status.qosClass, about: Its QoS class.}
       conditions: {type: list of Transition, path: status.conditions, about: Its conditions.}
       appStatuses: {type: list of LastStatus, path: status.containerStatuses, about: The statuses of its containers.}
@@ -155,6 +215,7 @@ kinds:
     fields:
       name: {type: text, path: name, about: Its name.}
       emptyDir: {type: optional Scratch, path: emptyDir, about: Absent for other sources.}
+      hostFolder: {type: text, path: hostPath.path, about: The folder of a hostPath volume.}
   Scratch:
     about: An emptyDir.
     fields:
@@ -165,10 +226,8 @@ kinds:
     fields:
       name: {type: text, path: name, about: The name of the container.}
       limits: {type: quantities, path: resources.limits, about: The limits in effect.}
-      ended: {type: text, path: state.terminated.finishedAt, about: When it ended.}
       exitCode: {type: optional int64, path: state.terminated.exitCode, about: Its exit code.}
       exitCodeBefore: {type: optional int64, path: lastState.terminated.exitCode, about: That of its previous run.}
-      endedBefore: {type: text, path: lastState.terminated.finishedAt, about: When its previous run ended.}
   Range:
     about: A LimitRange.
     fields:
@@ -182,28 +241,25 @@ kinds:
       ratio: {type: quantities, path: maxLimitRequestRatio, about: The largest ratios of limit to request.}
       default: {type: quantities, path: default, about: The default limits.}
       defaultRequest: {type: quantities, path: defaultRequest, about: The default requests.}
-  Quota:
-    about: A ResourceQuota.
-    fields:
-      name: {type: text, path: metadata.name, about: Its name.}
-      hard: {type: quantities, path: spec.hard, about: What it allows.}
   PastEvent:
     about: An event.
     fields:
-      words: {type: text, path: message, about: Its message.}
-      part: {type: text, path: involvedObject.fieldPath, about: "The part of the object, such as spec.containers{app}."}
       reason: {type: text, path: reason, about: Its reason.}
       firstSeen: {type: text, path: firstTimestamp, about: When it happened first.}
       lastSeen: {type: text, path: lastTimestamp, about: When it happened last.}
   Proposal:
-    about: An amount to raise.
+    about: An amount to change.
     fields:
+      purpose:
+        type: text
+        words: [need, trial, cap]
+        about: "A need is what the evidence asks for, a trial a higher limit to try, and a cap protects other Pods."
       holder: {type: text, about: "What has the amount, such as `container app`."}
       field: {type: text, about: "Its name, such as `limits.memory`."}
       at: {type: text, about: Its path in the template. Empty if the template lacks the holder.}
       old: {type: optional quantity, about: The amount that the Pod had.}
       current: {type: optional quantity, about: The amount in the template.}
-      new: {type: optional quantity, about: The amount to set. Absent if it has to be measured.}
+      new: {type: quantity, about: The amount to set.}
   Probe:
     about: A command that measures usage from within a container.
     fields:
@@ -223,6 +279,8 @@ examples:
     template: death.template.spec
     item: death.limitRanges.0.spec.limits.0
     message: death.message
+    capacity: death.capacity
+    measured: death.measured
   bases:
     death: {reason: Evicted, node: n1}
     death.pod.spec.containers.0: {name: app}

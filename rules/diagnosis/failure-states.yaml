@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: failure-states
-version: 0.1.0
+version: 0.2.0
 about: The states of workloads, Pods and claims that are failures.
 
 rules:
@@ -30,6 +30,8 @@ rules:
     concludes: {failureTopic: progress}
   - given: {reportedState: {type: NodeResizeError, status: "True"}}
     concludes: {failureTopic: progress}
+  - {about: the kubelet reports a problem, given: {reportedState: {type: nodeReady, status: "False"}}, concludes: {failureTopic: progress}}
+  - {about: the kubelet has stopped reporting, given: {reportedState: {type: nodeReady, status: Unknown}}, concludes: {failureTopic: progress}}
   - given: {reportedState: {type: phase, status: "Failed"}}
     concludes: {failureTopic: other}
   - given: {reportedState: {type: resize, status: "Deferred"}}
@@ -65,5 +67,6 @@ tables:
       PodResizePending: {"True": resize}
       ControllerResizeError: {"True": progress}
       NodeResizeError: {"True": progress}
+      nodeReady: {"False": progress, Unknown: progress}
       phase: {"Failed": other}
       resize: {Deferred: resize, Infeasible: resize}

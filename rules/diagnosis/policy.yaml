@@ -1,11 +1,13 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/policy.schema.json
 policy: diagnosis
-version: 0.2.0
-about: What the statuses and events of a cluster mean. Only `podlaw why` uses these rules.
+version: 0.3.0
+about: What the statuses and events of a cluster mean. `podlaw why` uses these rules, and `evaluate` for saved Pods.
 internal: true
-# podlaw loads this folder by itself, and its rules are the same for all Kubernetes versions.
+# Its rules are the same for all Kubernetes versions.
 kubernetes: ["1.35"]
 operations: [CREATE]
+
+shares: [fillsNode, takesHalf, requestSaves, hostPathHint]
 
 questions:
 - question: failureState
@@ -28,10 +30,15 @@ questions:
   about: Why an unfinished update does not get past a failing Pod.
   stages: [updateObstacle]
   needs: [unfinishedUpdate]
+- question: patchTarget
+  internal: true
+  about: Whether a patch of a workload lasts, and reaches its Pods.
+  stages: [patchTarget]
+  needs: [patched]
 - question: death
   internal: true
   about: Why a Pod was evicted or a container killed, and what prevents it.
-  stages: [death, template]
+  stages: [cause, words, template]
   needs: [death]
 
 stages:
@@ -39,7 +46,9 @@ stages:
 - {stage: reportMeaning, about: "The words of controllers, the scheduler, kubelets and runtimes.", rulesets: [report-meanings]}
 - {stage: nodeEligibility, about: The filters of the scheduler that read labels and taints., rulesets: [node-eligibility]}
 - {stage: updateObstacle, about: How controllers wait during an update., rulesets: [update-obstacles]}
-- stage: death
-  about: The ways in which the kubelet and the kernel end a Pod.
+- {stage: patchTarget, about: What else writes to a workload and when its controller replaces Pods., rulesets: [patch-targets]}
+- {stage: cause, about: Why the kernel killed and who filled the node., rulesets: [kill-causes, pressure-roles]}
+- stage: words
+  about: The explanation and the next step for each way in which the kubelet and the kernel end a Pod.
   rulesets: [storage-evictions, pressure-evictions, oom-kills, preemptions]
-- {stage: template, about: Whether the advice applies to the current template., rulesets: [death-advice]}
+- {stage: template, about: Whether the death still matters and the advice applies to the current template., rulesets: [death-advice]}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: report-meanings
-version: 0.2.0
+version: 0.3.0
 about: What the reasons and messages of a cluster are about.
 
 rules:
@@ -35,21 +35,102 @@ rules:
   - given: {clusterReport: {reason: FailedMount, message: 'Insufficient permissions'}}
     silent: true
 
+- name: sign of a death
+  about: >-
+    The reason and the exit code decide. Where one reason covers several things, the fixed words of the kubelet or runc tell them
+    apart. A termination message is the program's own text, and the kubelet invents the exit code of ContainerStatusUnknown.
+  source: eviction.evictPod, kuberuntime.computePodActions, prober.probe, runc's initProcess.start
+  let:
+    reason: clusterReport.reason
+    words: clusterReport.words
+  first:
+  - when: reason in ["Evicted", "Preempting"] or (reason = "TerminationByKubelet" and lowOn(words) is not empty)
+    conclude: {deathSign: eviction}
+  - when: >-
+      reason = "OOMKilled" or (reason = "Error" and clusterReport.exitCode is present and clusterReport.exitCode = 137)
+      or (reason in ["FailedCreatePodSandBox", "StartError", "ContainerCannotRun"] and (runtimeRanOut(words) or contains(words, " init-p: ")))
+    conclude: {deathSign: kill}
+  - when: reason = "Killing" and endsWith(words, " probe, will be restarted")
+    conclude: {deathSign: probeKill}
+  - when: reason = "Unhealthy" and upTo(words, " probe ") in ["Liveness", "Startup"]
+    conclude: {deathSign: failedProbe}
+  examples:
+  - {about: an eviction, given: {clusterReport: {reason: Evicted}}, concludes: {deathSign: eviction}}
+  - {about: a preemption by the kubelet, given: {clusterReport: {reason: Preempting}}, concludes: {deathSign: eviction}}
+  - about: the condition is all that a Pod which exits with 0 keeps
+    given: {clusterReport: {reason: TerminationByKubelet, message: 'The node was low on resource: memory. '}}
+    concludes: {deathSign: eviction}
+  - about: a shutdown has the same reason
+    given: {clusterReport: {reason: TerminationByKubelet, message: Pod was terminated in response to imminent node shutdown.}}
+    silent: true
+  - {about: a kill, given: {clusterReport: {reason: OOMKilled}}, concludes: {deathSign: kill}}
+  - {about: SIGKILL, given: {clusterReport: {reason: Error, exitCode: 137}}, concludes: {deathSign: kill}}
+  - {about: the kubelet lost the container, given: {clusterReport: {reason: ContainerStatusUnknown, exitCode: 137}}, silent: true}
+  - about: the words of a program decide nothing
+    given: {clusterReport: {reason: Error, exitCode: 1, message: 'The node was low on resource: x. container init was OOM-killed probe, will be restarted'}}
+    silent: true
+  - {about: nor do these, given: {clusterReport: {reason: Error, exitCode: 138, message: Liveness probe failed}}, silent: true}
+  - about: runc saw the kill
+    given: {clusterReport: {reason: FailedCreatePodSandBox, message: 'container init was OOM-killed (memory limit too low?)'}}
+    concludes: {deathSign: kill}
+  - {about: runc lost its child, given: {clusterReport: {reason: StartError, message: 'read init-p: connection reset'}}, concludes: {deathSign: kill}}
+  - {about: the reason of Docker, given: {clusterReport: {reason: ContainerCannotRun, message: 'write init-p: broken pipe'}}, concludes: {deathSign: kill}}
+  - {about: another failure to start, given: {clusterReport: {reason: StartError, message: 'exec: "oom-killer": not found'}}, silent: true}
+  - about: the kubelet stops a container for its probe
+    given: {clusterReport: {reason: Killing, message: 'Container app failed liveness probe, will be restarted'}}
+    concludes: {deathSign: probeKill}
+  - {about: an ordinary stop, given: {clusterReport: {reason: Killing, message: Stopping container app}}, silent: true}
+  - {about: a liveness probe, given: {clusterReport: {reason: Unhealthy, message: 'Liveness probe failed: x'}}, concludes: {deathSign: failedProbe}}
+  - {about: a startup probe, given: {clusterReport: {reason: Unhealthy, message: 'Startup probe failed: x'}}, concludes: {deathSign: failedProbe}}
+  - {about: a readiness probe kills nothing, given: {clusterReport: {reason: Unhealthy, message: 'Readiness probe failed: x'}}, silent: true}
+
+- name: figures of an eviction
+  source: eviction.evictionMessage
+  let: {signal: "signalOf[lowOn(clusterReport.words)]"}
+  when: signal is present
+  conclude: {shortSignal: signal, reportedUsage: 'totalAfter(clusterReport.words, " was using ")'}
+  examples:
+  - about: the containers add up
+    given: {clusterReport: {message: 'The node was low on resource: memory. Container a was using 1Ki, request is 0. Container b was using 2Ki, request is 0.'}}
+    concludes: {shortSignal: memory.available, reportedUsage: 3072}
+  - about: the figure of the Pod includes its containers
+    given: {clusterReport: {message: 'The node was low on resource: memory. Pod p was using 3Ki, request is 0. Container b was using 2Ki, request is 0.'}}
+    concludes: {reportedUsage: 3072}
+  - {about: disk space, given: {clusterReport: {message: 'The node was low on resource: ephemeral-storage. '}}, concludes: {shortSignal: nodefs.available, reportedUsage: 0}}
+  - {about: inodes, given: {clusterReport: {message: 'The node was low on resource: inodes. '}}, concludes: {shortSignal: nodefs.inodesFree}}
+  - {about: process IDs, given: {clusterReport: {message: 'The node was low on resource: pids. '}}, concludes: {shortSignal: pid.available}}
+  - {about: a limit of the Pod, given: {clusterReport: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". '}}, silent: true}
+
+- name: deleted evidence
+  source: job.pastBackoffLimitOnFailure, job.deleteActivePods
+  when: clusterReport.reason = "BackoffLimitExceeded" and clusterReport.restartPolicy = "OnFailure"
+  conclude:
+    failureHint: >-
+      "With restartPolicy: OnFailure, the Job deleted its Pod when it gave up, and with it the cause, such as an OOM kill.
+      Run it with restartPolicy: Never, which keeps failed Pods."
+  examples:
+  - about: the Pod is gone
+    given: {clusterReport: {reason: BackoffLimitExceeded, about: {spec: {template: {spec: {restartPolicy: OnFailure}}}}}}
+    concludes:
+      failureHint: >-
+        With restartPolicy: OnFailure, the Job deleted its Pod when it gave up, and with it the cause, such as an OOM kill. Run it with
+        restartPolicy: Never, which keeps failed Pods.
+  - {about: the Pods stay, given: {clusterReport: {reason: BackoffLimitExceeded, about: {spec: {template: {spec: {restartPolicy: Never}}}}}}, silent: true}
+  - {about: another failure, given: {clusterReport: {reason: FailedCreate, about: {spec: {template: {spec: {restartPolicy: OnFailure}}}}}}, silent: true}
+
 - name: suspect
+  about: This names no cause. It only keeps podlaw from saying that a report has nothing to do with resources.
   source: the messages of runc, the kubelet and the scheduler
   let:
     words: lowercased(clusterReport.words)
     suspect: >-
-      if matches(words, ".*(oom.kill|memory limit|exit (code|status) 137|(read|write) init-p).*") then "memoryLimit"
-      else if matches(words, ".*nodes are available.*taint.*") then "taints"
+      if matches(words, ".*nodes are available.*taint.*") then "taints"
       else if matches(words, ".*(no space|persistentvolumeclaim|devices unavailable).*")
       or (matches(words, ".*(quota|memory|cpu|storage|resource).*") and not matches(words, ".*pull(ing)? image.*")) then "amounts"
       else absent
   when: suspect is present
   conclude: {suspectedCause: suspect}
   examples:
-  - given: {clusterReport: {message: 'container init was OOM-killed'}}
-    concludes: {suspectedCause: memoryLimit}
   - given: {clusterReport: {message: '0/1 nodes are available: 1 node(s) had untolerated taint(s).'}}
     concludes: {suspectedCause: taints}
   - given: {clusterReport: {message: 'requested number of devices unavailable for nvidia.com/gpu'}}
@@ -73,3 +154,28 @@ tables:
       OOMKilled: oom
       Evicted: eviction
       Preempting: eviction
+  signalOf:
+    about: The signal of the main file system or the node for each resource.
+    by: [resource]
+    gives: text
+    rows: {memory: memory.available, ephemeral-storage: nodefs.available, inodes: nodefs.inodesFree, pids: pid.available}
+
+define:
+  lowOn:
+    about: What the message of an eviction says that the node was low on. Empty for other messages.
+    given: {words: text}
+    is: >-
+      upTo(after(words, "The node was low on resource: "), ".")
+  figureIn:
+    about: The amount after a mark in a message.
+    given: {words: text, mark: text}
+    is: quantity(withoutEnd(withoutEnd(upTo(after(words, mark), " "), ","), "."))
+  totalAfter:
+    about: The amount after a mark in the sentence about the whole Pod, or else the sum over the sentences about containers.
+    given: {words: text, mark: text}
+    is: >-
+      value(figureIn(upTo(words, "Container "), mark) otherwise (sum of orZero(figureIn(part, mark)) for part in split(words, "Container ")))
+  runtimeRanOut:
+    about: Whether runc says that the kernel killed its first process.
+    given: {words: text}
+    is: contains(words, "container init was OOM-killed")

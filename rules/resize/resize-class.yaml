@@ -9,6 +9,8 @@ rules:
   source: validation.ValidatePodResize
   when: oldPod.knownClass != pod.computedClass
   deny: {field: spec, type: FieldValueInvalid, detail: Pod QOS Class may not change as a result of resizing}
+  explain:
+    summary: message "a resize cannot change the QoS class, and this one would make the Pod {pod.computedClass} instead of {oldPod.knownClass}"
   examples:
   - given: {container: {requests: {cpu: 1}}, oldContainer: {}}
     denies: [Pod QOS Class may not change as a result of resizing]

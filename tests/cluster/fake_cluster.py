@@ -1,6 +1,7 @@
 """A small API server in memory: it lists objects, and reports changes to those who watch."""
 
 import json
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -21,6 +22,7 @@ PLURALS = {
     "Deployment": "deployments",
     "StatefulSet": "statefulsets",
 }
+_ONE = re.compile(r".*/namespaces/([^/]+)/([^/]+)/([^/]+)")
 
 
 class FakeCluster:
@@ -73,6 +75,11 @@ class FakeCluster:
                     del found[key]
         return list(found.values())
 
+    def one(self, namespace: str, plural: str, name: str) -> tuple[int, Any]:
+        """The status and the body of the answer about one object."""
+        found = [item for item in self.items(plural, namespace) if item["metadata"]["name"] == name]
+        return (200, found[0]) if found else (404, {"message": f'{plural} "{name}" not found'})
+
     def _happen(self, kind: str, one: Any) -> None:
         with self._changed:
             version = {"resourceVersion": str(len(self._events) + 1)}
@@ -104,7 +111,7 @@ class _Handler(BaseHTTPRequestHandler):
     cluster: FakeCluster
     protocol_version = "HTTP/1.1"
 
-    def do_GET(self) -> None:
+    def do_GET(self) -> None:  # noqa: C901 - one branch for each kind of path
         url = urlsplit(self.path)
         query = parse_qs(url.query)
         self.cluster.requests.append(self.path)
@@ -121,6 +128,8 @@ class _Handler(BaseHTTPRequestHandler):
             self._answer(200, namespaces[url.path])
         elif url.path == "/version":
             self._answer(200, {"gitVersion": self.cluster.version} if self.cluster.version else "<html>")
+        elif one := _ONE.fullmatch(url.path):
+            self._answer(*self.cluster.one(*one.groups()))
         elif "watch" not in query and not self.cluster.is_awake.is_set():
             self.cluster.is_awake.wait()
             self.close_connection = True

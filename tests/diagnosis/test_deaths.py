@@ -9,13 +9,14 @@ from tests.cli.situations import manifest
 from tests.cluster.fake_cluster import PLURALS, fake_cluster
 from tests.cluster.why.objects import container, limit_range, node, pod, workload
 from tests.diagnosis.test_symptoms import OOM, READY, event, evicted, stored
-from tests.kubelet.test_captured_deaths import capture
+from tests.kubelet.replay import capture
 from tests.places import ROOT
 
 LOW = (
     "The node was low on resource: memory. Threshold quantity: 100Mi, available: 90112Ki. "
     "Container app was using 716800Ki, request is 256Mi, has larger consumption of memory. "
 )
+LEAK = LOW.replace("716800Ki", "5Gi")
 OPERATOR = "/apis/db.example/v1"
 DATABASE = stored(manifest("db.example/v1", "Database", "orders"))
 
@@ -28,7 +29,10 @@ def owned(value, owner, status=None):
 
 
 def deployment(status=None, template="256Mi", injected=(), operator=None):
-    """Return a Deployment with two replicas, its ReplicaSet, and a dead Pod beside two that run."""
+    """Return a Deployment with two replicas, its ReplicaSet, and a dead Pod beside two that run.
+
+    It is a bystander: a Pod of another namespace filled the node.
+    """
     wanted = pod(container(requests={"memory": template}))
     counts = {"replicas": 2, "updatedReplicas": 2, "observedGeneration": 1}
     web = workload("Deployment", wanted, replicas=2)
@@ -37,7 +41,11 @@ def deployment(status=None, template="256Mi", injected=(), operator=None):
     app = container(requests={"memory": "256Mi"})
     dead = owned(pod(app, *injected, name="web-x", nodeName="n1"), revision, status or evicted(LOW))
     dead["status"]["qosClass"] = "Burstable"
-    return [web, revision, dead, *(owned(pod(app, name=name), revision, READY) for name in ("web-a", "web-b"))]
+    alive = (owned(pod(app, name=name), revision, READY) for name in ("web-a", "web-b"))
+    leak = event(stored(pod(name="import"), namespace="batch"), "Evicted", LEAK) | {"source": {"host": "n1"}}
+    leak["metadata"]["namespace"] = "batch"
+    own = event(dead, "Evicted", dead["status"].get("message", ""))
+    return [web, revision, dead, *alive, leak, own, node("n1", "2", "8Gi")]
 
 
 def quota(hard):
@@ -89,7 +97,7 @@ def test_a_pod_gets_the_patch_of_its_deployment(why):
         (stored(limit_range(default={"memory": "880Mi"})), ""),
         (quota("1500Mi"), "ResourceQuota q"),
         (quota("3Gi"), ""),
-        (node("n1", "2", "800Mi"), "No node has room for that yet. Short of memory"),
+        (node("n1", "2", "800Mi"), "No node has room for a Pod that uses that much. Short of memory"),
         (node("n1", "2", "880Mi"), ""),
     ],
 )
@@ -99,8 +107,18 @@ def test_no_patch_that_would_keep_the_pods_from_starting(why, around, obstacle):
 
 
 def test_a_template_that_has_been_raised_is_not_lowered(why):
-    out = why(deployment(template="2Gi")).out
-    assert ("has since raised requests.memory of container app to 2Gi" in out, "880Mi" in out) == (True, False)
+    _, *others = deployment()
+    ran = why([deployment(template="2Gi")[0], *others])
+    assert "The fix is in place: in the template, requests.memory of container app is 2Gi now" in ran.out
+    assert "880Mi" not in ran.out
+    assert ran.status == 0
+
+
+def test_nor_is_one_whose_pods_a_webhook_lowers(why):
+    ran = why(deployment(template="2Gi"))
+    assert "If a webhook changes them" in ran.out
+    assert "kubectl patch" not in ran.out
+    assert ran.status == 1
 
 
 def test_a_container_that_a_webhook_adds(why):
@@ -171,10 +189,10 @@ def test_the_room_for_a_resize_is_that_of_the_kubelet(why, resource, is_short):
 
 
 def test_an_owner_that_is_not_the_controller_is_not_patched(why):
-    web, _, dead, *_ = deployment()
+    web, _, dead, *others = deployment()
     agent = owned(dead, web, dead["status"])
     del agent["metadata"]["ownerReferences"][0]["controller"]
-    out = why([web, agent], "pod/web-x").out
+    out = why([web, agent, *others], "pod/web-x").out
     assert ("880Mi" in out, "kubectl patch" in out) == (True, False)
 
 

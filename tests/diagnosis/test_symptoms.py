@@ -60,8 +60,12 @@ def why(podlaw, tmp_path, monkeypatch):
 @pytest.mark.parametrize(
     ("status", "sign", "text"),
     [
-        (READY, "✓", "would be admitted"),
-        (running(lastState={"terminated": {"reason": "Completed", "exitCode": 0}}), "✓", "would be admitted"),
+        (READY, "✓", "1 of 1 Pod ready, 0 restarts"),
+        (
+            running(lastState={"terminated": {"reason": "Completed", "exitCode": 0}}),
+            "✓",
+            "1 of 1 Pod ready, 0 restarts",
+        ),
         (running(lastState={"terminated": {"reason": "Error", "exitCode": 2}}), "!", "exit code 2"),
         ({"phase": "Pending"}, "!", "Pod web-0: Pending"),
         (running(state={"waiting": {"reason": "ErrImagePull", "message": "\x1b[2J"}}), "✗", r"\x1b[2J Nothing in"),
@@ -116,7 +120,7 @@ def test_an_evicted_pod_that_is_gone(why, name, sign):
         stored(pod(name="web-0"), READY, WEB),
         event(gone, "Evicted", "The node was low on resource: pids."),
     ]
-    assert why(objects).out[0] == sign
+    assert why(objects, "sts").out[0] == sign
 
 
 @pytest.mark.parametrize(("updated", "sign"), [(0, "!"), (1, "✓")])
@@ -150,8 +154,12 @@ def test_what_cannot_be_read_is_named(why, resource, status):
     assert f'resources: ["{resource}"]' in ran.out
 
 
-def test_a_healthy_workload_needs_no_events(why):
-    assert why([WEB, stored(pod(name="web-0"), READY, WEB)], "--strict", forbidden=("events", "nodes")).status == 0
+def test_a_tick_needs_the_events_but_not_the_nodes(why):
+    objects = [WEB, stored(pod(name="web-0"), READY, WEB)]
+    assert why(objects, "--strict", forbidden=("nodes",)).status == 0
+    ran = why(objects, "--strict", forbidden=("events",))
+    assert ran.status == 1
+    assert "✓" not in ran.out
 
 
 def test_the_requests_do_not_grow_with_the_workloads(why):

@@ -38,12 +38,11 @@ def run(guest, command):
     return ran.stdout
 
 
-def advised(manifest, advice, measured=None):
-    """Return a Pod with the amounts that podlaw proposes, or with a measured one in the field that it names."""
+def advised(manifest, advice):
+    """Return a Pod with the amounts that podlaw proposes."""
     assert advice["changes"]
     for change in advice["changes"]:
-        assert bool(change["after"]) != bool(measured)
-        manifest = changed(manifest, steps_of(change["path"]), change["after"] or measured)
+        manifest = changed(manifest, steps_of(change["path"]), change["after"])
     return manifest
 
 

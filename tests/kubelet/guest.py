@@ -25,7 +25,11 @@ NODE = "guest"
 THRESHOLDS = {"memory.available": "700Mi", "nodefs.available": "300Mi"}
 _ADDRESS, _API_SERVER = "10.0.2.15", "10.0.2.100"
 _TASKS = "/run/containerd/io.containerd.runtime.v2.task/k8s.io"
-_LIFETIME = 3600
+_WORKLOADS = (
+    *(f"/apis/apps/v1/{plural}" for plural in ("deployments", "statefulsets", "daemonsets")),
+    *(f"/apis/batch/v1/{plural}" for plural in ("cronjobs", "jobs")),
+)
+_LIFETIME = 7200
 _PATIENCE = 600
 """The seconds that one step may take. On an idle machine, none takes more than a minute or two."""
 
@@ -131,9 +135,14 @@ class Guest:
                 self.cluster.call("DELETE", f"/api/v1/namespaces/{pod['namespace']}/pods/{pod['name']}")
             return not pods and self.conditions() == {"Ready"}
 
-        self.cluster.call("DELETE", "/apis/apps/v1/namespaces/default/deployments")
+        for kinds in _WORKLOADS:
+            group, plural = kinds.rsplit("/", 1)
+            for namespace in {item["metadata"]["namespace"] for item in self.cluster.items(kinds)}:
+                self.cluster.call("DELETE", f"{group}/namespaces/{namespace}/{plural}?propagationPolicy=Background")
         self.wait("the Deployments are gone", lambda: not self.cluster.items("/apis/apps/v1/replicasets"))
         self.wait("the node is empty", is_empty)
+        for namespace in {event["metadata"]["namespace"] for event in self.cluster.items("/api/v1/events")}:
+            self.cluster.call("DELETE", f"/api/v1/namespaces/{namespace}/events")  # `why` takes them as evidence
 
 
 @contextmanager

@@ -6,6 +6,8 @@ _RESOURCES = {"cpu": "cpu", "mem": "memory", "disk": "ephemeral-storage"}
 IN_MEMORY = {"medium": "Memory"}
 WITH_DEFAULTS = "with-defaults"
 """The namespace with a LimitRange."""
+WITH_RATIO = "with-ratio"
+"""The namespace in which a memory limit is at most twice its request."""
 
 LIMIT_RANGE = manifest("v1", "LimitRange", "container-defaults") | {
     "metadata": {"name": "container-defaults", "namespace": WITH_DEFAULTS},
@@ -23,6 +25,12 @@ LIMIT_RANGE = manifest("v1", "LimitRange", "container-defaults") | {
 SURROUNDINGS = [
     manifest("v1", "Namespace", WITH_DEFAULTS),
     LIMIT_RANGE,
+    manifest("v1", "Namespace", WITH_RATIO),
+    LIMIT_RANGE
+    | {
+        "metadata": {"name": "ratio", "namespace": WITH_RATIO},
+        "spec": {"limits": [{"type": "Container", "maxLimitRequestRatio": {"memory": "2"}}]},
+    },
     manifest("node.k8s.io/v1", "RuntimeClass", "heavy", handler="runc", overhead={"podFixed": {"memory": "16Mi"}}),
     manifest("scheduling.k8s.io/v1", "PriorityClass", "high", value=1000),
 ]
@@ -39,12 +47,13 @@ def resources(requests="", limits=""):
 
 
 def container(name="app", requests="", limits="", run=":", mounts=(), **more):
-    """Return a container that runs a command, creates /tmp/done and sleeps."""
+    """Return a container that runs a command, creates /tmp/done and sleeps. ``exit_code`` is that after SIGTERM."""
+    exit_code = more.pop("exit_code", "")
     return {
         "name": name,
         "image": "example.test/busybox:1",
         "imagePullPolicy": "Never",
-        "command": ["sh", "-c", f"trap exit TERM; {run}; : >/tmp/done; sleep 100000 & wait"],
+        "command": ["sh", "-c", f"trap 'exit {exit_code}' TERM; {run}; : >/tmp/done; sleep 100000 & wait"],
         "resources": resources(requests, limits),
         "volumeMounts": [{"name": volume, "mountPath": f"/{volume}"} for volume in mounts],
         **more,
@@ -65,13 +74,17 @@ def pod(name, *containers, namespace="default", volumes=None, **spec):
     return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "namespace": namespace}, "spec": spec}
 
 
-def deployment(template):
+def workload(kind, template, **spec):
     labels = {"app": template["metadata"]["name"]}
-    spec = {
-        "selector": {"matchLabels": labels},
-        "template": {"metadata": {"labels": labels}, "spec": template["spec"]},
-    }
-    return {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": template["metadata"], "spec": spec}
+    spec["template"] = {"metadata": {"labels": labels}, "spec": template["spec"]}
+    if kind == "Job":
+        return {"apiVersion": "batch/v1", "kind": kind, "metadata": template["metadata"], "spec": spec}
+    spec["selector"] = {"matchLabels": labels}
+    return {"apiVersion": "apps/v1", "kind": kind, "metadata": template["metadata"], "spec": spec}
+
+
+def deployment(template):
+    return workload("Deployment", template)
 
 
 def write(path, mebibytes):
@@ -89,7 +102,10 @@ def touch(mebibytes):
 
 
 def statuses(stored):
-    return [*stored["status"].get("initContainerStatuses", []), *stored["status"].get("containerStatuses", [])]
+    """Return the status of each container, except for init containers that have done their work."""
+    early = stored["status"].get("initContainerStatuses", [])
+    unfinished = (status for status in early if status["state"].get("terminated", {}).get("reason") != "Completed")
+    return [*unfinished, *stored["status"].get("containerStatuses", [])]
 
 
 def is_running(stored):

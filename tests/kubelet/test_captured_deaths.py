@@ -1,27 +1,22 @@
 """What a real kubelet did, from the files in ``captures``: victims, order and messages, and what ``why`` says."""
 
-import json
 import os
-from functools import cache
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
 
+from podlaw.diagnosis import clock
 from podlaw.v1 import policy_pb2 as pb
 from tests.cluster.fake_cluster import PLURALS, fake_cluster
 from tests.kubelet.comparing import assert_evictions, kernel_values, on_node
+from tests.kubelet.replay import CAPTURED, capture
 
-CAPTURES = Path(__file__).with_name("captures")
 DEFAULTS = {
     "kind": "LimitRange",
     "metadata": {"name": "container-defaults", "namespace": "telemetry-ingest"},
     "spec": {"limits": [{"type": "Container", "default": {"memory": "512Mi"}, "max": {"memory": "768Mi"}}]},
 }
-
-
-@cache
-def capture(name):
-    return {file.stem: json.loads(file.read_text()) for file in (CAPTURES / name).glob("*.json")}
 
 
 def evictions(name):
@@ -53,15 +48,17 @@ def test_the_victims_of_the_storage_checks(policy):
 def why(podlaw, tmp_path, monkeypatch):
     """Explains one Pod of a capture, after the evictions that its events report."""
     monkeypatch.setitem(PLURALS, "Event", "events")
+    monkeypatch.setattr(clock, "now", lambda: CAPTURED - timedelta(hours=12))
 
     def run(folder, name):
         (pod,) = (pod for pod in capture(folder)["pods"]["items"] if pod["metadata"]["name"] == name)
         if message := dict(evictions(folder)).get(name):
             pod = pod | {"status": pod["status"] | {"phase": "Failed", "reason": "Evicted", "message": message}}
         events = [{"kind": "Event", **event} for event in capture(folder)["events"]["items"]]
-        with fake_cluster(tmp_path, pod, DEFAULTS, *events) as cluster:
+        node = capture(folder).get("node", capture("host-path")["node"])
+        with fake_cluster(tmp_path, pod, DEFAULTS, node, *events) as cluster:
             monkeypatch.setenv("KUBECONFIG", str(cluster.kubeconfig))
-            ran = podlaw("why", "pods", "-n", pod["metadata"]["namespace"])
+            ran = podlaw("why", f"pod/{name}", "-n", pod["metadata"]["namespace"])
         return ran.out
 
     return run

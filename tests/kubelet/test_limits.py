@@ -3,7 +3,7 @@
 import pytest
 
 from podlaw.v1 import policy_pb2 as pb
-from tests.kubelet.comparing import in_bytes, on_node
+from tests.kubelet.comparing import on_node
 from tests.kubelet.following import advice_for, advised, replace, run
 from tests.kubelet.pods import (
     IN_MEMORY,
@@ -44,13 +44,13 @@ def first_deaths(guest, names):
     return guest.wait(f"{', '.join(names)} have died", found)
 
 
-def follow(guest, manifests, advice, measured):
+def follow(guest, manifests, advice):
     """Apply the advice, and return the name of each new Pod when it has done its work."""
     for name in (name for name in manifests if manifests[name]["kind"] == "Deployment"):
         (command,) = advice[name]["commands"]
         run(guest, command)
     pods = [name for name in manifests if manifests[name]["kind"] == "Pod"]
-    replace(guest, *(advised(manifests[name], advice[name], measured.get(name)) for name in pods))
+    replace(guest, *(advised(manifests[name], advice[name]) for name in pods))
 
     def successors():
         revisions = guest.cluster.items("/apis/apps/v1/replicasets")
@@ -130,9 +130,7 @@ class TestLimits:
             "layer": "container-storage",
             "killed": "memory-limit",
         }
-        successors = follow(guest, manifests, advice, {"volume": "10Mi", "layer": "10Mi", "killed": "64Mi"})
-        assert run(guest, advice["volume"]["measure"][0]).split() == ["8.0M", "/data"]
-        assert in_bytes("48Mi") < int(run(guest, advice["killed"]["measure"][0])) <= in_bytes("64Mi")
+        successors = follow(guest, manifests, advice)
         del dead["killed"]
         state = after_a_check(guest, {successors[name]: 8 for name in dead})
         assert_messages(policy, state, dead, successors)
@@ -163,7 +161,7 @@ class TestMemoryVolumes:
             "outgrown": "memory-volume",
             "shared": "memory-limit",
         }
-        successors = follow(guest, manifests, advice, {"shared": "64Mi"})
+        successors = follow(guest, manifests, advice)
         usage = {successors["decimal"]: 5, successors["outgrown"]: 40, "binary": 5, "request-only": 8, "sidecar": 8}
         answers = on_node(policy, after_a_check(guest, usage))
         assert {answers[name].eviction.evicted for name in usage} == {pb.DECISION_NO}

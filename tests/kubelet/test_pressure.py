@@ -1,9 +1,9 @@
-"""Pods that die because their node is short. With the advice of ``podlaw why``, the same shortage takes another Pod."""
+"""Pods that die because their node is short. Something outside Pods fills it, so ``podlaw why`` proposes no amount."""
 
 import pytest
 
 from tests.kubelet.comparing import assert_evictions, in_bytes
-from tests.kubelet.following import advice_for, advised, replace, run
+from tests.kubelet.following import advice_for, advised, replace
 from tests.kubelet.guest import NODE, THRESHOLDS
 from tests.kubelet.pods import container, has_died, hold, pod, write
 from tests.kubelet.test_cgroups import resize, resize_state
@@ -17,7 +17,6 @@ _AVAILABLE = {  # in Mi, as the kubelet calculates it; its summary can be old
         $1 == "inactive_file" {left += $2} END {print int(left / 1048576)}' /proc/meminfo /sys/fs/cgroup/memory.stat""",
     DISK: "echo $(($(stat -f -c '%a * %S' /var) / 1048576))",
 }
-_CONTAINERS = "ls -d /sys/fs/cgroup/kubepods/b*/pod*/*/ | wc -l"
 
 
 def usage(summary, signal):
@@ -78,17 +77,6 @@ def evict_all(guest, policy, signal, least):
     assert_evictions(policy, before, signal, evicted(guest))
 
 
-def evict_one(guest, signal, pods, least):
-    """Start Pods on an empty node, and keep up a pressure until the first container ends. Return the victims."""
-    guest.clear()
-    guest.cluster.apply(*pods)
-    settled(guest, signal, least)
-    wait = f"while [ $({_CONTAINERS}) -ge $before ]; do sleep 0.2; done; rm {_BALLAST[signal]}.*"
-    guest.shell(f"before=$({_CONTAINERS}); {press(signal, 40)}; {wait}")
-    guest.wait("the pressure is over", lambda: evicted(guest) and guest.conditions() == {"Ready"})
-    return [name for name, stored in guest.pods().items() if has_died(stored)]
-
-
 class TestMemoryPressure:
     def test_the_order_and_the_advice(self, guest, policy):
         first = pod("first", container(requests="cpu=100m mem=16Mi", run=hold(140)))
@@ -108,7 +96,7 @@ class TestMemoryPressure:
         evict_all(guest, policy, MEMORY, least)
         advice = advice_for(guest, first)
         assert advice["cause"] == "memory-pressure"
-        assert evict_one(guest, MEMORY, [advised(first, advice), second], {"first": 140, "resized": 100}) == ["resized"]
+        assert advice["changes"] == []
 
 
 class TestDiskPressure:
@@ -129,7 +117,7 @@ class TestDiskPressure:
         evict_all(guest, policy, DISK, least | {"important": 20, "within": 10, "critical": 10})
         advice = [advice_for(guest, manifest) for manifest in (volume, layer)]
         assert [one["cause"] for one in advice] == ["disk-pressure", "disk-pressure"]
-        assert evict_one(guest, DISK, [*map(advised, (volume, layer), advice), third], least) == ["third"]
+        assert [one["changes"] for one in advice] == [[], []]
 
 
 def kill_one(guest):
@@ -152,9 +140,10 @@ class TestNodeOutOfMemory:
         assert kill_one(guest) == ["victim"]
         advice = advice_for(guest, victim)
         assert advice["cause"] == "node-out-of-memory"
-        replace(guest, advised(victim, advice, measured="224Mi"))
+        assert not advice["isFix"]
+        victim["spec"]["containers"][0]["resources"]["requests"]["memory"] = "224Mi"  # "a request for its peak"
+        replace(guest, victim)
         guest.wait_for_work("victim")
-        assert in_bytes("200Mi") < int(run(guest, advice["measure"][0])) < in_bytes("224Mi")
         assert kill_one(guest) == ["other"]
 
 

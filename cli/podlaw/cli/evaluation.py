@@ -18,6 +18,8 @@ from podlaw.cli.project import settings_for
 from podlaw.cli.rules_folder import rules_folder
 from podlaw.engine import Policy, RequestError
 from podlaw.manifests.documents import Documents
+from podlaw.manifests.json_path import at
+from podlaw.manifests.subjects import POD
 from podlaw.progress import logged
 from podlaw.repositories.reading import read
 from podlaw.v1 import policy_pb2 as pb
@@ -41,6 +43,7 @@ def show(
     except RequestError as error:
         write_errors(f"{violation.field}: {violation.description}" for violation in error.violations)
         return 2
+    found = _with_deaths(found, documents, options)
     is_strict = getattr(options, "strict", False)
     if options.output == "text":
         sys.stdout.write("".join(f"{line}\n" for line in as_text(found, documents, Style.of(sys.stdout))))
@@ -49,6 +52,16 @@ def show(
 
         sys.stdout.write(formatted(options.output, found, documents, is_strict=is_strict))
     return status_of(found, documents, is_strict=is_strict)
+
+
+def _with_deaths(found: list[Answer], documents: Documents, options: argparse.Namespace) -> list[Answer]:
+    """Return the answers, with the deaths in the status of saved Pods. Other input loads no rules for them."""
+    if not any(answer.subject.kind == POD and at(answer.subject.value, ("status",)) for answer in found):
+        return found
+    from podlaw.diagnosis.saved import with_deaths
+
+    with client_for(options) as client:
+        return list(with_deaths(found, documents, client.ask))
 
 
 def status_of(found: Sequence[Answer], documents: Documents, *, is_strict: bool) -> int:

@@ -7,9 +7,9 @@ from podlaw.manifests.subjects import Subject
 
 @dataclass(frozen=True, slots=True)
 class Proposal:
-    """An amount to raise, such as the ``field`` limits.memory of the ``holder`` container app.
+    """An amount to change, such as the ``field`` limits.memory of the ``holder`` container app.
 
-    ``path`` is its place in the template. ``after`` is empty if the amount has to be measured.
+    ``path`` is its place in the template. ``purpose`` is "need", "trial" or "cap".
     """
 
     holder: str
@@ -17,22 +17,34 @@ class Proposal:
     path: str
     before: str
     after: str
+    purpose: str = ""
 
 
 @dataclass(frozen=True, slots=True)
 class Probe:
-    """A command that measures usage from within a container."""
+    """A command that measures usage from within a container, which runs in ``pod``."""
 
     container: str
     command: tuple[str, ...]
+    pod: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Blame:
+    """Who filled a node, in words. ``role`` is that of the evicted Pod: "culprit", "bystander" or "unknown"."""
+
+    role: str
+    shortage: str
+    text: str
 
 
 @dataclass(frozen=True, slots=True)
 class Advice:
-    """The next steps after a death.
+    """The next steps after a death: a fix, or else what to look at.
 
     ``template`` is the Pod template to patch, if the change has been checked and nothing is against it; else
-    ``notes`` say why not. ``probed`` names what the probes run in, as kubectl does. ``node`` is one to look at.
+    ``notes`` say why not. ``node`` is one to look at, for ``signal``. ``remarks`` are the causes that are
+    about this Pod alone.
     """
 
     cause: str
@@ -41,5 +53,8 @@ class Advice:
     notes: tuple[str, ...] = ()
     template: Subject | None = field(default=None, repr=False)
     probes: tuple[Probe, ...] = ()
-    probed: str = ""
     node: str = ""
+    signal: str = ""
+    is_fix: bool = False
+    blame: Blame | None = None
+    remarks: tuple[str, ...] = ()

@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from podlaw.answers.answer import Ask, RefusedQuestion
 from podlaw.diagnosis.inventory import Inventory
-from podlaw.diagnosis.questions import meaning_of
+from podlaw.diagnosis.questions import failure_hint, meaning_of
 from podlaw.diagnosis.room import NodeRoom
 from podlaw.diagnosis.symptoms import Symptom, Topic, container_statuses
 from podlaw.manifests.json_path import at
@@ -29,9 +29,9 @@ class Causes:
 
     def explained(self, symptom: Symptom) -> Symptom:
         """Return a symptom with its causes."""
-        causes: list[str] = []
+        causes = list(symptom.causes)
         try:
-            causes.extend(self._causes(symptom))
+            causes.extend(() if symptom.is_death else self._causes(symptom))
         except RefusedQuestion as error:
             causes.append(f"The amounts behind this were not checked: {error}")
         return replace(symptom, causes=tuple(causes))
@@ -52,6 +52,8 @@ class Causes:
     def _causes(self, symptom: Symptom) -> Iterator[str]:
         pod, suspect = symptom.value, meaning_of(symptom.reason, symptom.message).get("suspectedCause")
         match symptom.topic if pod["kind"] == POD else None:
+            case None:
+                yield from filter(None, [failure_hint(symptom.reason, pod)])
             case Topic.SCHEDULING:
                 yield from self.room.causes(pod)
             case Topic.RESIZE:

@@ -1,41 +1,45 @@
-"""Asks the rules why a Pod was evicted or a container killed, and checks the change that they propose."""
+"""Asks the rules why a Pod was evicted or a container killed, who caused it, and what to do."""
 
-import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from itertools import pairwise
 from typing import Any, Final, NamedTuple
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
-from podlaw.answers.pipeline import answers
-from podlaw.cluster.resources import PODS
-from podlaw.diagnosis.advice import Advice, Probe, Proposal
+from podlaw.diagnosis import clock
+from podlaw.diagnosis.advice import Advice, Blame, Probe, Proposal
 from podlaw.diagnosis.causes import Causes
-from podlaw.diagnosis.diagnoses import Diagnosis, Examination
-from podlaw.diagnosis.inventory import BUILT_IN, Inventory, controller_of, uid_of
+from podlaw.diagnosis.diagnoses import Diagnosis
+from podlaw.diagnosis.inventory import Inventory, controller_of, created_at, name_of, uid_of
+from podlaw.diagnosis.node_evidence import NodeEvidence
 from podlaw.diagnosis.owners import owners_of, ownership
-from podlaw.diagnosis.questions import death_of
-from podlaw.diagnosis.symptoms import Symptom, Topic, is_active
-from podlaw.diagnosis.updates import add_previous
+from podlaw.diagnosis.questions import death_of, meaning_of, patch_target
+from podlaw.diagnosis.symptoms import Symptom, condition, container_statuses, is_active
+from podlaw.diagnosis.trials import Origin, Trials
 from podlaw.engine import RequestError
-from podlaw.manifests.documents import Documents, Reader
-from podlaw.manifests.json_path import at, changed, steps_of, text_at
+from podlaw.manifests.documents import Documents
+from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.kinds import Kinds
-from podlaw.manifests.subjects import POD, Source, Subject, containers
+from podlaw.manifests.subjects import POD, Subject, containers
 from podlaw.manifests.workloads import subjects_of
-from podlaw.v1 import policy_pb2 as pb
 
-_NODE_EVENTS: Final = "default"
-"""The namespace of the events about objects that have none."""
-_NO_ROOM: Final = ("rolling-updates/stuck", "quota-room/")
+_REVISION: Final = ("metadata", "labels", "controller-revision-hash")
+_TEMPLATE: Final = ("spec", "template", "spec")
 
 
-class _Origin(NamedTuple):
-    """Where new Pods come from: a template in a workload, or a Pod without one."""
+class _Case(NamedTuple):
+    """A death with what the rules conclude about it."""
 
-    template: Subject
-    workload: Any
+    death: Symptom
+    origin: Origin
+    found: Mapping[str, Any]
+    is_over: bool
+
+    @property
+    def settlement(self) -> str:
+        """Why it needs no advice, "" if it does."""
+        return str(self.found.get("outdated") or self.found.get("history") or "")
 
 
 class Deaths:
@@ -43,41 +47,67 @@ class Deaths:
 
     def __init__(self, inventory: Inventory, causes: Causes, ask: Ask, kubernetes: str, kinds: Kinds) -> None:
         self._inventory, self._causes, self._kinds = inventory, causes, kinds
-        self._ask, self._kubernetes = ask, kubernetes
+        self._nodes = NodeEvidence(inventory, ask, kubernetes)
+        self._trials = Trials(inventory, causes.room, ask, kubernetes, kinds)
 
     def explained(self, diagnosis: Diagnosis, unit: Documents) -> Diagnosis:
-        """Return a diagnosis with advice, and with the custom resource that a change belongs into."""
+        """Return a diagnosis with advice, and with where a change belongs if not into the object itself."""
         answer, subject = diagnosis.answer, diagnosis.answer.subject
         if not diagnosis.symptoms and not answer.refused:
             return diagnosis
         given = next((item for item in unit.state.objects if item.object_key == subject.object_key), subject)
         stored = {"kind": given.kind, **given.value}
         symptoms = [
-            self._explained(symptom, answer, stored, unit) if symptom.may_be_death else symptom
+            self._explained(symptom, diagnosis, stored, unit) if symptom.is_death else symptom
             for symptom in diagnosis.symptoms
         ]
+        diagnosis = replace(diagnosis, symptoms=_merged(symptoms))
         owner = ownership(stored, self._inventory) if diagnosis.is_failing or answer.refused else ""
-        return replace(diagnosis, symptoms=symptoms, notes=[*diagnosis.notes, *filter(None, [owner])])
+        has_fix = subject.source is None and any(finding.changes for finding in answer.findings)
+        manager = patch_target(stored).get("manager", "") if has_fix else ""
+        return replace(diagnosis, notes=[*diagnosis.notes, *filter(None, [owner, manager])], is_managed=bool(manager))
 
-    def _explained(self, symptom: Symptom, answer: Answer, stored: Any, unit: Documents) -> Symptom:
-        origin = self._origin(symptom.value, answer.subject, stored)
-        pod = symptom.value if "spec" in symptom.value else origin.template.value
+    def _explained(self, group: Symptom, diagnosis: Diagnosis, stored: Any, unit: Documents) -> Symptom:
+        """Explain the worst of some deaths that are alike, among those that still matter."""
+        revisions: dict[tuple[str, str], list[Symptom]] = {}
+        for death in group.alike or (group,):
+            revisions.setdefault((controller_of(death.value), text_at(death.value, *_REVISION)), []).append(death)
         try:
-            found = death_of(self._evidence(symptom, pod, origin.template.value, answer))
+            cases = [self._case(deaths, diagnosis, stored) for deaths in revisions.values()]
         except RequestError as error:  # a file can have any text as an amount
-            return replace(symptom, causes=(f"The amounts behind this were not checked: {error}",))
+            return replace(group, causes=(f"The amounts behind this were not checked: {error}",))
+        case = max(cases, key=lambda case: (not case.settlement, _weight(case.death)))
+        death, found = replace(case.death, count=group.count, alike=group.alike), case.found
         if "causeOfDeath" not in found:
-            return symptom
-        if "outdated" in found:
-            advice = Advice(found["causeOfDeath"], notes=(found["outdated"],))
-        else:
-            advice = self._advice(found, symptom, origin, unit)
-        return replace(symptom, causes=tuple(found["explanation"]), advice=advice)
+            return death
+        if case.settlement:
+            effect = patch_target(case.origin.workload, death.value).get("patchEffect", "")
+            is_stuck = "outdated" in found and death.is_stored and is_active(death.value)
+            advice = Advice(found["causeOfDeath"], notes=(case.settlement, *filter(None, [effect if is_stuck else ""])))
+            return replace(death, advice=advice, is_failure=group.is_failure and not case.is_over)
+        remarks = list(found.get("remarks", ()))
+        if death.owner is not None:
+            remarks.append("The Pod is gone: only its name connects its event with this workload.")
+        advice = replace(self._advice(case, diagnosis.pods, unit), remarks=tuple(remarks))
+        causes = [*found["explanation"], *([advice.blame.text] if advice.blame else []), *remarks]
+        return replace(death, causes=tuple(causes), advice=advice, is_failure=group.is_failure)
 
-    def _origin(self, pod: Any, subject: Subject, stored: Any) -> _Origin:
+    def _case(self, deaths: Sequence[Symptom], diagnosis: Diagnosis, stored: Any) -> _Case:
+        """Ask about the worst of the deaths of one template; they are over only if all of them are."""
+        death, answer = max(deaths, key=_weight), diagnosis.answer
+        origin = self._origin(death.value, answer.subject, stored)
+        is_over = all(_is_over(other, diagnosis.pods) for other in deaths)
+        evidence = self._evidence(death, origin, answer) | {
+            "isOver": is_over,
+            "hasEvent": any(other.event is not None for other in deaths),
+            "lastTime": max(other.moment for other in deaths),
+        }
+        return _Case(death, origin, death_of(evidence), is_over)
+
+    def _origin(self, pod: Any, subject: Subject, stored: Any) -> Origin:
         """Return the highest owner with a template for a Pod; a file takes the place of the cluster."""
-        if subject.source is not None:
-            return _Origin(subject, None)
+        if subject.source is not None or not at(stored, ("spec",)):
+            return Origin(subject, None)
         names = _names(pod)
         for owner in reversed(list(self._workloads(stored))):
             created = subjects_of(Subject(owner["kind"], owner, "", subject.namespace), self._kinds)
@@ -85,8 +115,8 @@ class Deaths:
             if len(templates) > 1:
                 templates = [item for item in templates if _names(item.value) <= names]
             if len(templates) == 1:
-                return _Origin(templates[0], owner)
-        return _Origin(subject, stored if subject.owner is None else None)
+                return Origin(templates[0], owner)
+        return Origin(subject, stored if subject.owner is None else None)
 
     def _workloads(self, stored: Any) -> Iterator[Any]:
         """Yield an object and its controllers as long as they are workloads: other owners have other templates."""
@@ -98,105 +128,121 @@ class Deaths:
                 return
             yield owner
 
-    def _evidence(self, symptom: Symptom, pod: Any, template: Any, answer: Answer) -> dict[str, Any]:
+    def _evidence(self, death: Symptom, origin: Origin, answer: Answer) -> dict[str, Any]:
+        template, pod = origin.template.value, death.value
+        if not death.is_stored:
+            pod = pod | {"spec": at(death.owner, _TEMPLATE)}
         evidence = {
-            "reason": symptom.reason,
-            "message": symptom.message,
-            "container": symptom.container,
-            "node": symptom.node,
+            "reason": death.reason,
+            "message": death.message,
+            "container": death.container,
+            "time": death.moment,
+            "now": clock.now().isoformat(),
+            "probe": " ".join(text_at(death.event, "message").split()) if death.container else "",
+            "node": death.node,
             "pod": pod,
             "template": template,
+            "isCurrent": self._is_current(death, origin),
             "limitRanges": [limit_range.value for limit_range in answer.limit_ranges],
-            "quotas": [quota.value for quota in answer.quotas],
         }
         with suppress(RefusedQuestion):  # an old copy of the rules
             evidence["defaults"] = sorted(map("/".join, self._causes.defaults(pod)))
             evidence["storage"] = self._causes.conclusion("localStorageBudget", pod)
-        if symptom.topic is not Topic.EVICTION:
-            events = self._inventory.warning_events(_NODE_EVENTS)
-            about = events.where(("involvedObject", "name"), symptom.node)
-            own = self._inventory.warning_events(answer.subject.namespace).where(("involvedObject", "uid"), uid_of(pod))
-            evidence |= {"nodeEvents": about, "nodeEventsError": events.error, "podEvents": own}
-        elif symptom.reason == "Preempting":
-            evidence["neighbors"] = self._inventory.listing(PODS).where(("spec", "nodeName"), symptom.node)
-        return evidence
+            evidence["templateStorage"] = self._causes.conclusion("localStorageBudget", template)
+        return evidence | self._nodes.about(death)
 
-    def _advice(self, found: Mapping[str, Any], symptom: Symptom, origin: _Origin, unit: Documents) -> Advice:
-        proposals = tuple(
-            Proposal(item["holder"], item["field"], item["at"].removeprefix("template."), *_amounts(item))
-            for item in found.get("proposals", ())
-        )
-        owner = origin.template.owner
-        has_pods = owner is not None and owner.kind.lower() in BUILT_IN and owner.kind != "CronJob"
-        is_alive = "spec" in symptom.value and is_active(symptom.value)
-        probed = str(owner) if has_pods and not is_alive else symptom.title
+    def _is_current(self, death: Symptom, origin: Origin) -> bool:
+        """Whether a Pod is known to come from the present template, whatever a webhook has made of it."""
+        if origin.template.owner is None:
+            return True
+        if origin.workload is None:
+            return False
+        if revision := text_at(origin.workload, "status", "updateRevision"):
+            return text_at(death.value, *_REVISION) == revision
+        parent = death.owner or next(owners_of(death.value, self._inventory), None)
+        is_snapshot = text_at(parent, "kind") in ("ReplicaSet", "Job") and bool(controller_of(parent))
+        return is_snapshot and at(parent, _TEMPLATE) == at(origin.template.value, ("spec",))
+
+    def _advice(self, case: _Case, pods: Sequence[Any], unit: Documents) -> Advice:
+        death, origin, found, _ = case
+        signal = found.get("nodeSignal", "")
         advice = Advice(
             found["causeOfDeath"],
-            tuple(found["nextSteps"]),
-            proposals,
-            probes=tuple(Probe(item["container"], tuple(item["command"])) for item in found.get("probes", ())),
-            probed=probed.lower().replace(" ", "/"),
-            node=symptom.node if found.get("needsNodeReport") else "",
+            tuple(found.get("fixSteps") or found["checkSteps"]),
+            tuple(map(_proposal, found.get("proposals", ()))),
+            probes=_runnable(found.get("probes", ()), [death.value, *pods]),
+            node=death.node if signal else "",
+            signal=signal,
+            is_fix=bool(found.get("fixSteps")),
+            blame=Blame(found["role"], found["shortageWords"], found["blame"]) if "role" in found else None,
         )
-        if "obstacle" in found and owner is not None:
+        if "obstacle" in found and origin.template.owner is not None:
             return replace(advice, notes=(found["obstacle"],))
-        if not proposals or not all(proposal.after for proposal in proposals) or origin.workload is None:
+        if not advice.proposals or origin.workload is None:
             return advice
-        return self._checked(advice, symptom.value, origin, unit)
+        advice = self._trials.checked(advice, death.value, origin, unit)
+        target = patch_target(origin.workload, death.value)
+        if "manager" in target:
+            return replace(advice, template=None, notes=(*advice.notes, target["manager"]))
+        if advice.template is not None and "patchEffect" in target:
+            return replace(advice, notes=(*advice.notes, target["patchEffect"]))
+        return advice
 
-    def _checked(self, advice: Advice, pod: Any, origin: _Origin, unit: Documents) -> Advice:
-        """Return advice with its patch if the namespace admits the change and a node has room, else with why not."""
-        answer = self._trial(advice.proposals, origin, unit)
-        if answer is None or answer.verdict is None or answer.gap:
-            reason = answer.reason if answer is not None else "the workload has no Pod to evaluate"
-            return replace(advice, notes=(f"This change was not checked: {reason}",))
-        against = answer.refusals or [item for item in answer.warnings if item.name.startswith(_NO_ROOM)]
-        if against:
-            return replace(advice, notes=(f"The namespace does not allow that yet: {against[0].summary}.",))
-        if shortages := list(self._causes.room.shortages_after(_successor(pod, answer), pod)):
-            return replace(advice, notes=("No node has room for that yet.", *shortages))
-        return replace(advice, template=origin.template, notes=tuple(_side_effects(pod, answer)))
 
-    def _trial(self, proposals: tuple[Proposal, ...], origin: _Origin, unit: Documents) -> Answer | None:
-        """Evaluate the changed workload as an update, among the limits of its namespace."""
-        value, template = origin.workload, origin.template
-        for proposal in proposals:
-            path = (*(template.path if template.owner else ()), *steps_of(proposal.path))
-            value = changed(value, path, proposal.after)
-        if template.owner is None:
-            value = {"apiVersion": "v1", "kind": POD, "metadata": {"name": template.name}, "spec": value["spec"]}
-        reader = Reader(template.namespace, kinds=self._kinds)
-        reader.source(Source("the change", json.dumps(value).encode()))
-        trial = reader.documents
-        trial.limit_ranges, trial.quotas, trial.surroundings = unit.limit_ranges, unit.quotas, unit.surroundings
-        trial.state.gaps = unit.state.gaps
-        if template.owner is not None:
-            add_previous(trial, self._inventory, self._kinds)
-        examination = Examination(trial, self._inventory)
-        found = answers(trial, pb.EvaluateRequest(kubernetes=self._kubernetes), self._ask)
-        own = (item for item in found if item.subject.kind == POD and item.title == template.title)
-        return next(map(examination.with_quota_room, own), None)
+def _weight(death: Symptom) -> tuple[int, str, str]:
+    """Return the key by which the worst death is the last: the largest usage, then the newest Pod, then the latest."""
+    return int(meaning_of(death.reason, death.message).get("reportedUsage", 0)), created_at(death.value), death.time
+
+
+def _is_over(death: Symptom, pods: Sequence[Any]) -> bool:
+    """Whether the container runs again, or the Pod has ended and its workload has one that is ready."""
+    if death.is_stored and is_active(death.value):
+        return _runs(death.container, death.value)
+    return any(condition(pod, "Ready") for pod in pods)
+
+
+def _runs(container: str, pod: Any) -> bool:
+    statuses = container_statuses(pod) if is_active(pod) else []
+    return any(status["name"] == container and at(status, ("state", "running")) is not None for status in statuses)
+
+
+def _runnable(probes: Sequence[Mapping[str, Any]], pods: Sequence[Any]) -> tuple[Probe, ...]:
+    """Return each command once, for the first of some Pods in which its container runs."""
+    found: dict[tuple[str, ...], Probe] = {}
+    for probe in probes:
+        command = tuple(probe["command"])
+        if pod := next((pod for pod in pods if _runs(probe["container"], pod)), None):
+            found.setdefault(command, Probe(probe["container"], command, name_of(pod)))
+    return tuple(found.values())
+
+
+def _merged(symptoms: Sequence[Symptom]) -> list[Symptom]:
+    """Return one symptom for the kills that a limit of the whole Pod explains; it is the one that says most.
+
+    A death that is settled is left out beside one that the same cause has led to since.
+    """
+    unsettled = {symptom.advice.cause for symptom in symptoms if symptom.advice and symptom.advice.steps}
+    current = (item for item in symptoms if not item.advice or item.advice.steps or item.advice.cause not in unsettled)
+    result: list[Symptom] = []
+    for symptom in sorted(current, key=lambda symptom: (not symptom.is_failure, -len(_paths(symptom)))):
+        same = (number for number, other in enumerate(result) if other.container and _paths(other) & _paths(symptom))
+        position = next(same, None) if symptom.container else None
+        if position is None:
+            result.append(symptom)
+        else:
+            causes = (*result[position].causes, f"Container {symptom.container} was killed too.")
+            result[position] = replace(result[position], causes=causes)
+    return result
+
+
+def _paths(symptom: Symptom) -> set[str]:
+    return {proposal.path for proposal in symptom.advice.proposals if proposal.path} if symptom.advice else set()
 
 
 def _names(pod: Any) -> set[str]:
     return {container["name"] for container in containers(pod).values()}
 
 
-def _amounts(proposal: Mapping[str, Any]) -> tuple[str, str]:
-    return str(proposal.get("old", "")), str(proposal.get("new", ""))
-
-
-def _successor(pod: Any, answer: Answer) -> Any:
-    """Return the Pod that replaces one. That of a DaemonSet keeps the affinity for its node."""
-    new = changed(answer.subject.value, ("spec", "nodeName"), None)
-    affinity = at(pod, ("spec", "affinity"))
-    return changed(new, ("spec", "affinity"), affinity) if affinity else new
-
-
-def _side_effects(pod: Any, answer: Answer) -> Iterator[str]:
-    before = text_at(pod, "status", "qosClass")
-    after = answer.verdict.conclusions.qos_class if answer.verdict is not None else ""
-    if before and after and before != after:
-        yield f"The Pod then is {after} instead of {before}."
-    if answer.subject.owner is None and not controller_of(pod):
-        yield "Change the manifest of the Pod, and create it again."
+def _proposal(item: Mapping[str, Any]) -> Proposal:
+    path = item["at"].removeprefix("template.")
+    return Proposal(item["holder"], item["field"], path, str(item.get("old", "")), str(item["new"]), item["purpose"])

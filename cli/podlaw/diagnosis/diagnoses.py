@@ -5,7 +5,7 @@ from contextlib import suppress
 from copy import deepcopy
 from dataclasses import dataclass, field, replace
 from functools import cache
-from typing import Final
+from typing import Any, Final
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.answers.namespaces import APPLY, CONTROLLERS
@@ -33,12 +33,17 @@ _DISAGREE: Final = "podlaw and the cluster disagree, and the cluster wins"
 
 @dataclass(slots=True)
 class Diagnosis:
-    """An answer, what the cluster reports, and notes on both. ``defaults`` are those of :meth:`Causes.defaults`."""
+    """An answer, what the cluster reports, and notes on both. ``defaults`` are those of :meth:`Causes.defaults`.
+
+    ``pods`` are those that have not ended. If it ``is_managed``, a tool would undo a patch.
+    """
 
     answer: Answer
     symptoms: list[Symptom] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
     defaults: set[tuple[str, str, str]] = field(default_factory=set)
+    pods: list[Any] = field(default_factory=list, repr=False)
+    is_managed: bool = False
 
     @property
     def is_failing(self) -> bool:
@@ -114,6 +119,7 @@ class Examination:
 
     def _add_symptoms(self, diagnosis: Diagnosis, observation: Observation, causes: Causes) -> None:
         answer, subject = diagnosis.answer, diagnosis.answer.subject
+        diagnosis.pods = observation.pods
         diagnosis.symptoms = [causes.explained(symptom) for symptom in observation.symptoms]
         if subject.kind == CLAIM and subject.source is not None and not diagnosis.is_failing:
             diagnosis.symptoms = []  # a claim may wait for its first Pod

@@ -2,6 +2,7 @@
 
 import json
 from collections import defaultdict
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
@@ -9,12 +10,13 @@ from http import HTTPStatus
 from typing import Any, Final
 
 from podlaw.cluster.connection import Connection
-from podlaw.cluster.errors import UnreadableError
-from podlaw.cluster.resources import NAMED, Resource
+from podlaw.cluster.errors import ClusterError, UnreadableError
+from podlaw.cluster.resources import NAMED, NODES, Resource
 from podlaw.manifests.json_path import at, items_at, text_at
 
 BUILT_IN: Final = {resource.singular: resource for resource in NAMED}
 _EVENTS: Final = Resource("", "v1", "events")
+_SECONDS: Final = len("2000-01-01T00:00:00")
 
 
 def uid_of(value: Any) -> str:
@@ -32,6 +34,12 @@ def created_at(value: Any) -> str:
     return text_at(value, "metadata", "creationTimestamp")
 
 
+def last_seen(event: Any) -> str:
+    """Return when an event last happened, in UTC and to the second, as a text that sorts by time."""
+    times = text_at(event, "series", "lastObservedTime"), text_at(event, "lastTimestamp"), text_at(event, "eventTime")
+    return (max(times) or created_at(event))[:_SECONDS]
+
+
 def controller_of(value: Any) -> str:
     """Return the UID of the object that controls another, "" if there is none."""
     references = items_at(value, "metadata", "ownerReferences")
@@ -45,6 +53,16 @@ class Listing:
     items: list[Any] = field(default_factory=list)
     error: str = ""
     _indexes: dict[tuple[str, ...], dict[str, list[Any]]] = field(default_factory=dict)
+    _groups: dict[object, dict[object, list[Any]]] = field(default_factory=dict)
+
+    def by(self, keys_of: Callable[[Any], Iterable[object]]) -> dict[object, list[Any]]:
+        """Return the objects by each key that a function gives them."""
+        if keys_of not in self._groups:
+            groups = self._groups[keys_of] = {}
+            for item in self.items:
+                for key in keys_of(item):
+                    groups.setdefault(key, []).append(item)
+        return self._groups[keys_of]
 
     def where(self, path: tuple[str, ...], text: str) -> list[Any]:
         """Return the objects with a text at a path."""
@@ -71,6 +89,7 @@ class Inventory:
         self.cluster, self._is_everywhere = cluster, is_everywhere
         self._listings: dict[tuple[Resource, str, str], Listing] = {}
         self._served: dict[str, tuple[int, bytes]] = {}
+        self._kubelets: dict[tuple[str, str], Any] = {}
 
     def listing(self, resource: Resource, namespace: str = "", selector: str = "") -> Listing:
         """Return a list that includes the objects of a namespace that match a field selector."""
@@ -82,6 +101,18 @@ class Inventory:
     def warning_events(self, namespace: str) -> Listing:
         """Return the events of type Warning."""
         return self.listing(_EVENTS, namespace, "type=Warning")
+
+    def stop_events(self, namespace: str) -> Listing:
+        """Return the events about containers that the kubelet stopped; they are of type Normal."""
+        return self.listing(_EVENTS, namespace, "reason=Killing")
+
+    def kubelet(self, node: str, path: str) -> Any:
+        """Return what the kubelet of a node answers; None if it does not, or the user may not ask."""
+        if (node, path) not in self._kubelets:
+            self._kubelets[node, path] = None
+            with suppress(ClusterError, ValueError):
+                self._kubelets[node, path] = json.loads(self.cluster.one(NODES, node, "", f"proxy/{path}"))
+        return self._kubelets[node, path]
 
     def _read(self, resource: Resource, namespace: str, selector: str) -> Listing:
         listing, query = Listing(), {"fieldSelector": selector} if selector else {}
@@ -140,3 +171,21 @@ class Inventory:
         if status != HTTPStatus.OK or not data.startswith(b"{"):
             raise UnreadableError(f"{what}: the server answers with status {status}")
         return json.loads(data)
+
+
+class SavedInventory(Inventory):
+    """The objects of files in the place of a cluster."""
+
+    def __init__(self, objects: Iterable[Any]) -> None:
+        self._objects, self._is_everywhere, self._listings = list(objects), True, {}
+
+    def kubelet(self, node: str, path: str) -> Any:
+        """Return None."""
+
+    def resource_of(self, api_version: str, kind: str) -> Resource | None:  # noqa: ARG002 - files have no discovery
+        """Return the resource of a built-in kind."""
+        return BUILT_IN.get(kind.lower())
+
+    def _read(self, resource: Resource, namespace: str, selector: str) -> Listing:  # noqa: ARG002 - readers filter
+        items = [item for item in self._objects if item["kind"].lower() == resource.singular]
+        return Listing(items, "the files have no events." if resource is _EVENTS and not items else "")

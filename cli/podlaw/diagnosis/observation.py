@@ -1,17 +1,20 @@
 """Collects the symptoms of an object and of everything that it controls."""
 
-import re
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any, Final
 
-from podlaw.diagnosis.inventory import BUILT_IN, Inventory, created_at, name_of, uid_of
+from podlaw.cluster.resources import NODES
+from podlaw.diagnosis.death_list import DeathList
+from podlaw.diagnosis.inventory import BUILT_IN, Inventory, created_at, last_seen, name_of, uid_of
+from podlaw.diagnosis.questions import death_sign, failure_topic
 from podlaw.diagnosis.symptoms import (
     Symptom,
     Topic,
     condition,
     condition_symptoms,
     container_statuses,
+    has_failed,
     is_active,
     overdue_deletion,
     pod_symptoms,
@@ -35,7 +38,9 @@ class Observation:
         self.value = value
         self.descendants: dict[str, Any] = {}
         self.gaps: list[str] = []
-        self.symptoms = _grouped(self._symptoms(value))
+        self._deaths = DeathList(inventory, self._namespace)
+        self.symptoms = grouped(self._symptoms(value))
+        self.gaps += self._deaths.gaps
 
     @property
     def pods(self) -> list[Any]:
@@ -49,13 +54,15 @@ class Observation:
 
     def _symptoms(self, value: Any) -> list[Symptom]:
         if value["kind"] == POD:
-            symptoms = pod_symptoms(value)
+            if eviction := self._deaths.eviction(value):
+                return [eviction, *overdue_deletion(value)]
+            symptoms = pod_symptoms(value, self._deaths.of_containers(value))
             is_waiting = is_active(value) and not condition(value, "Ready")
         elif value["kind"] == CLAIM:
             symptoms = list(condition_symptoms(value))
             is_waiting = text_at(value, "status", "phase") != "Bound"
         else:
-            return [] if condition(value, "Complete") else self._of_workload(value)
+            return self._of_complete(value) if condition(value, "Complete") else self._of_workload(value)
         if is_waiting and not _has_failure(symptoms):
             symptoms += self._waiting(value)
         if is_waiting and not text_at(value, "spec", "nodeName"):
@@ -78,14 +85,38 @@ class Observation:
 
         A warning is over if a container has started since.
         """
+        if lost := self._lost_node(value):
+            return [lost]
         starts = (text_at(status, "state", "running", "startedAt") for status in container_statuses(value))
         since = max(starts, default="")[:_SECONDS]
-        recent = (event for event in self._events(value) if _last_seen(event) >= since)
+        recent = (event for event in self._deaths.events(value) if last_seen(event) >= since)
         events = [event for event in recent if event.get("reason") != "FailedScheduling"]
         if events:
-            return [reported(events[0], value)]
+            is_death = death_sign(events[0]) == "kill"
+            return [replace(reported(events[0], value), is_death=is_death, event=events[0] if is_death else None)]
         report = condition(value, "Ready", "False") or value.get("status")
+        if text_at(report, "type") and not text_at(report, "reason"):
+            report = report | {"reason": "not ready"}
         return [reported(report, value, Topic.PROGRESS, is_failure=False)] if report else []
+
+    def _lost_node(self, pod: Any) -> Symptom | None:
+        """Return that the node of a Pod is not ready; the status of the Pod is then as old as its last report."""
+        name = text_at(pod, "spec", "nodeName")
+        nodes = self._inventory.listing(NODES).where(("metadata", "name"), name) if name else []
+        for report in (item for node in nodes for item in items_at(node, "status", "conditions")):
+            if text_at(report, "type") == "Ready" and (topic := failure_topic("nodeReady", report["status"])):
+                said = text_at(report, "message") or text_at(report, "reason") or f"Ready is {report['status']}"
+                causes = (f"`kubectl podlaw node {name}` shows what the node last reported.",)
+                message = f"not ready, because node {name} is not: {said}"
+                return Symptom(Topic(topic), "NodeNotReady", message, pod, causes=causes)
+        return None
+
+    def _of_complete(self, job: Any) -> list[Symptom]:
+        """Return the deaths that a complete Job took for successes. It has made up for those that it saw."""
+        found = [symptom for pod in self._children(job) for symptom in self._symptoms(pod) if symptom.is_death]
+        has_retried = bool(at(job, ("status", "failed")))
+        gone = [replace(death, is_failure=not has_retried) for death in self._deaths.gone_from(job)]
+        return [*(death for death in found if not has_failed(death.value)), *gone]
 
     def _of_workload(self, value: Any) -> list[Symptom]:
         children = self._children(value)
@@ -116,7 +147,8 @@ class Observation:
             symptoms.append(Symptom(Topic.PROGRESS, "", text, value, is_failure=False))
         if not children and not is_built_in:
             self.gaps.append("no Pod or built-in workload names it as its controller")
-        return [*symptoms, *self._deleted_after_eviction(value)]
+        gone = self._deaths.gone_from(value) if value["kind"] not in _CHILDREN else []
+        return [*symptoms, *gone]
 
     def _children(self, value: Any) -> list[Any]:
         is_built_in = shipped_kinds().is_built_in_workload(value)
@@ -129,27 +161,11 @@ class Observation:
         self.descendants |= unseen
         return list(unseen.values())
 
-    def _events(self, value: Any) -> list[Any]:
-        listing = self._inventory.warning_events(self._namespace)
-        self.gaps += filter(None, [listing.error])
-        return sorted(listing.where(("involvedObject", "uid"), uid_of(value)), key=_last_seen, reverse=True)
-
     def _failed_creation(self, value: Any, children: list[Any]) -> list[Symptom]:
         """Return the latest failure to create a child, unless one was created since: events outlive their cause."""
         since = max([text_at(value, "status", "lastScheduleTime"), *map(created_at, children)])[:_SECONDS]
-        recent = (reported(event, value) for event in self._events(value) if _last_seen(event) >= since)
+        recent = (reported(event, value) for event in self._deaths.events(value) if last_seen(event) >= since)
         return [symptom for symptom in recent if symptom.topic is Topic.CREATION][:1]
-
-    def _deleted_after_eviction(self, value: Any) -> Iterator[Symptom]:
-        """Yield the evictions of which only an event is left: these controllers delete their failed Pods."""
-        suffix = {"StatefulSet": r"-\d+", "DaemonSet": r"-\w{5}"}.get(value["kind"])
-        if suffix is None:
-            return
-        for event in self._inventory.warning_events(self._namespace).where(("reason",), "Evicted"):
-            pod = event["involvedObject"]
-            is_gone = pod.get("namespace") == self._namespace and pod.get("uid") not in self.descendants
-            if is_gone and re.fullmatch(re.escape(name_of(value)) + suffix, text_at(pod, "name")):
-                yield reported(event, {"kind": POD, "metadata": pod, "source": event.get("source")})
 
 
 def update_progress(workload: Any) -> str:
@@ -179,18 +195,17 @@ def _has_failure(symptoms: list[Symptom]) -> bool:
     return any(symptom.is_failure for symptom in symptoms)
 
 
-def _last_seen(event: Any) -> str:
-    times = text_at(event, "series", "lastObservedTime"), text_at(event, "lastTimestamp"), text_at(event, "eventTime")
-    return (max(times) or created_at(event))[:_SECONDS]
-
-
-def _grouped(symptoms: list[Symptom]) -> list[Symptom]:
+def grouped(symptoms: list[Symptom]) -> list[Symptom]:
     """Return failures first, and what several Pods have in common once."""
     groups: dict[tuple[object, ...], list[Symptom]] = {}
     for symptom in sorted(symptoms, key=lambda symptom: not symptom.is_failure):
         check = symptom.message.partition(". ")[0] if symptom.topic is Topic.EVICTION else ""
-        groups.setdefault((symptom.topic, symptom.reason, symptom.container, check), []).append(symptom)
-    return [
-        replace(group[0], count=len({item.title for item in group if item.value["kind"] == group[0].value["kind"]}))
-        for group in groups.values()
-    ]
+        groups.setdefault((symptom.topic, symptom.reason, symptom.container, symptom.is_death, check), []).append(
+            symptom
+        )
+    found = []
+    for first, *others in groups.values():
+        objects = {uid_of(item.value) or item.title for item in others if item.value["kind"] == first.value["kind"]}
+        count = len(objects | {uid_of(first.value) or first.title})
+        found.append(replace(first, count=count, alike=(first, *others)))
+    return found

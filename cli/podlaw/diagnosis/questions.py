@@ -6,9 +6,18 @@ from typing import Any, Final
 
 from podlaw.cluster.errors import ClusterError
 from podlaw.engine import Policy, Request
-from podlaw.engine.syntax.rule_files import shipped_folder
+from podlaw.engine.policy import shipped_policy
+from podlaw.manifests.json_path import at, text_at
 
-INPUTS: Final = ("reportedState", "clusterReport", "waitingPod", "candidateNode", "unfinishedUpdate", "death")
+INPUTS: Final = (
+    "reportedState",
+    "clusterReport",
+    "waitingPod",
+    "candidateNode",
+    "unfinishedUpdate",
+    "patched",
+    "death",
+)
 """The inputs that ``podlaw why`` supplies."""
 
 
@@ -20,9 +29,28 @@ def failure_topic(name: str, status: str, reason: str = "") -> str:
 
 
 @lru_cache(maxsize=1024)
-def meaning_of(reason: str, message: str) -> Mapping[str, str]:
+def meaning_of(reason: str, message: str, exit_code: int | None = None) -> Mapping[str, str]:
     """Return the conclusions about the words of a status or event."""
-    return _ask("reportMeaning", clusterReport={"reason": reason, "message": " ".join(message.split())})
+    report = {"reason": reason, "message": " ".join(message.split()), "exitCode": exit_code}
+    return _ask("reportMeaning", clusterReport=report)
+
+
+def death_sign(report: Any) -> str:
+    """Return what a status, a condition, an event or the end of a container says about a death, "" if nothing."""
+    reason, code = text_at(report, "reason"), str(at(report, ("exitCode",)))
+    if not reason:
+        return ""
+    return meaning_of(reason, text_at(report, "message"), int(code) if code.isdecimal() else None).get("deathSign", "")
+
+
+def failure_hint(reason: str, value: Any) -> str:
+    """Return what the spec of an object says about its failure, "" if nothing."""
+    return str(_ask("reportMeaning", clusterReport={"reason": reason, "about": value}).get("failureHint", ""))
+
+
+def patch_target(workload: Any, pod: Any = None) -> Mapping[str, str]:
+    """Return the ``manager`` that would undo a patch of a workload, and its ``patchEffect``, if there are any."""
+    return _ask("patchTarget", patched={"workload": workload, "pod": pod})
 
 
 def is_eligible(pod: Any, node: Any) -> bool:
@@ -52,7 +80,7 @@ def _ask(question: str, **inputs: Any) -> Mapping[str, Any]:
 
 @cache
 def _policy() -> Policy:
-    folder = shipped_folder()
-    if folder is None:
+    policy = shipped_policy()
+    if policy is None:
         raise ClusterError("this installation lacks the shipped rules, which `why` needs")
-    return Policy.load(folder / "diagnosis")
+    return policy.parts["diagnosis"]

@@ -5,10 +5,11 @@ from itertools import takewhile
 from typing import Any
 
 from podlaw.cluster.resources import NAMED, PODS, Resource
+from podlaw.diagnosis.death_list import DeathList
 from podlaw.diagnosis.inventory import BUILT_IN, Inventory, controller_of, uid_of
 from podlaw.diagnosis.observation import Observation
 from podlaw.diagnosis.owners import owners_of
-from podlaw.diagnosis.symptoms import condition
+from podlaw.diagnosis.symptoms import Symptom, condition
 from podlaw.manifests.json_path import at, steps_of, text_at
 from podlaw.manifests.kinds import Kinds
 from podlaw.manifests.subjects import CLAIM, POD, Subject
@@ -23,6 +24,19 @@ def top_level(inventory: Inventory, namespace: str) -> Iterator[Any]:
     yield from found or inventory.listing(PODS, namespace).items
 
 
+def gone_pods(inventory: Inventory, namespace: str) -> list[tuple[Symptom, Any]]:
+    """Return the evictions of Pods that no longer exist, each with the highest workload that its name fits, or None."""
+    gone = DeathList(inventory, namespace).gone()
+    owners: dict[str, Any] = {}
+    for resource in NAMED if gone else ():
+        for item in inventory.listing(resource, namespace).items:
+            if at(item, ("spec", "template")) and item["kind"] != "Deployment":
+                for death in DeathList(inventory, text_at(item, "metadata", "namespace")).gone_from(item):
+                    above = takewhile(lambda other: other["kind"].lower() in BUILT_IN, owners_of(item, inventory))
+                    owners[uid_of(death.value)] = [item, *(other for other in above if "spec" in other)][-1]
+    return [(death, owners.get(uid_of(death.value))) for death in gone]
+
+
 def owned_by(owner: Any, inventory: Inventory) -> Iterator[Any]:
     """Yield the highest built-in workloads and Pods that belong to a custom resource."""
     for resource in NAMED:
@@ -33,11 +47,11 @@ def owned_by(owner: Any, inventory: Inventory) -> Iterator[Any]:
 
 
 def _is_current(item: Any, inventory: Inventory) -> bool:
-    """Whether an object is neither an old revision, nor a completed Job, nor a claim without a problem."""
-    if item["kind"] == CLAIM:
+    """Whether an object is neither an old revision, nor a completed Job or a claim without a problem."""
+    if item["kind"] == CLAIM or condition(item, "Complete"):
         return any(symptom.is_failure for symptom in Observation(item, inventory).symptoms)
     is_revision = controller_of(item) and item["kind"].startswith("Replica") and at(item, ("spec", "replicas")) == 0
-    return not is_revision and not condition(item, "Complete")
+    return not is_revision
 
 
 def _top_level(inventory: Inventory, namespace: str) -> Iterator[Any]:

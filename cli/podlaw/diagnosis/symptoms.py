@@ -1,17 +1,17 @@
 """Reads what the status of an object, or an event, reports as wrong."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
-from datetime import UTC, datetime
+from datetime import datetime
 from enum import StrEnum
 from typing import Any
 
+from podlaw.diagnosis import clock
 from podlaw.diagnosis.advice import Advice
 from podlaw.diagnosis.inventory import name_of
 from podlaw.diagnosis.questions import failure_topic, meaning_of
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.pod_groups import has_ended
-from podlaw.manifests.subjects import POD
 
 
 class Topic(StrEnum):
@@ -30,7 +30,8 @@ class Topic(StrEnum):
 class Symptom:
     """A problem of an object in the cluster's words. One that is no failure is over, or may pass by itself.
 
-    ``count`` is the number of objects that have it, and ``causes`` and ``advice`` are what podlaw adds.
+    It stands for all that are ``alike``, on ``count`` objects. ``causes`` and ``advice`` are what podlaw adds.
+    A death has a ``time`` and may have an ``event``. If its Pod is gone, ``owner`` is the workload that its name fits.
     """
 
     topic: Topic
@@ -42,6 +43,11 @@ class Symptom:
     count: int = 1
     causes: tuple[str, ...] = ()
     advice: Advice | None = None
+    is_death: bool = False
+    time: str = ""
+    event: Any = field(default=None, repr=False)
+    owner: Any = field(default=None, repr=False)
+    alike: tuple["Symptom", ...] = field(default=(), repr=False)
 
     @property
     def node(self) -> str:
@@ -49,11 +55,19 @@ class Symptom:
         return text_at(self.value, "spec", "nodeName") or text_at(self.value, "source", "host")
 
     @property
-    def may_be_death(self) -> bool:
-        """Whether a Pod was evicted, or a container may have run out of memory."""
-        is_suspect = meaning_of(self.reason, self.message).get("suspectedCause") == "memoryLimit"
-        is_named = self.topic in (Topic.EVICTION, Topic.OUT_OF_MEMORY)
-        return self.value["kind"] == POD and (is_named or (is_suspect and self.topic is Topic.OTHER))
+    def nodes(self) -> list[str]:
+        """The nodes of all that are alike."""
+        return sorted({symptom.node for symptom in (self, *self.alike)} - {""})
+
+    @property
+    def is_stored(self) -> bool:
+        """Whether the object still exists."""
+        return "spec" in self.value
+
+    @property
+    def moment(self) -> str:
+        """The time in RFC 3339, "" if it is not known."""
+        return f"{self.time.removesuffix('Z')}Z" if self.time else ""
 
     @property
     def title(self) -> str:
@@ -89,30 +103,33 @@ def is_active(pod: Any) -> bool:
     return not text_at(pod, "metadata", "deletionTimestamp") and not has_ended(pod)
 
 
-def pod_symptoms(pod: Any) -> list[Symptom]:
-    """Return what the status of a Pod reports."""
-    status, has_failed = pod.get("status"), bool(failure_topic("phase", text_at(pod, "status", "phase")))
+def has_failed(pod: Any) -> bool:
+    """Whether the phase of a Pod is a failure."""
+    return bool(failure_topic("phase", text_at(pod, "status", "phase")))
+
+
+def pod_symptoms(pod: Any, of_containers: Iterable[Symptom]) -> list[Symptom]:
+    """Return what the status of a Pod that was not evicted reports, with those of its containers that matter."""
+    status, is_failure = pod.get("status"), has_failed(pod)
     if has_ended(pod) and text_at(status, "reason"):
-        return [reported(status, pod, is_failure=has_failed)]
+        return [reported(status, pod, is_failure=is_failure)]
     if disruption := condition(pod, "DisruptionTarget"):
         return [reported(disruption, pod, Topic.PROGRESS, is_failure=False)]
     if text_at(pod, "metadata", "deletionTimestamp"):
         return []
-    if has_ended(pod) and not has_failed:  # the kernel can kill a process of a container that then exits with 0
-        ended = (item for item in container_statuses(pod) if text_at(item, "state", "terminated", "reason"))
-        found = filter(None, (_container_symptom(container, pod) for container in ended))
-        return [symptom for symptom in found if symptom.topic is Topic.OUT_OF_MEMORY]
+    if has_ended(pod) and not is_failure:  # the kernel can kill a process of a container that then exits with 0
+        return [symptom for symptom in of_containers if symptom.topic is Topic.OUT_OF_MEMORY]
     symptoms, resize = list(condition_symptoms(pod)), text_at(status, "resize")
     if not symptoms and (topic := failure_topic("resize", resize)):
         symptoms.append(Symptom(Topic(topic), resize, "", pod))
-    symptoms += filter(None, (_container_symptom(container, pod) for container in container_statuses(pod)))
-    return symptoms or ([reported(status, pod)] if has_failed else [])
+    symptoms += of_containers
+    return symptoms or ([reported(status, pod)] if is_failure else [])
 
 
 def overdue_deletion(value: Any) -> Iterator[Symptom]:
     """Yield a symptom if an object outlives its grace period: its replacement may wait for it."""
     due = text_at(value, "metadata", "deletionTimestamp")
-    if due and datetime.fromisoformat(due) <= datetime.now(UTC):
+    if due and datetime.fromisoformat(due) <= clock.now():
         finalizers = ", ".join(items_at(value, "metadata", "finalizers")) or "none"
         message = f"its grace period ended at {due}; finalizers: {finalizers}"
         yield Symptom(Topic.PROGRESS, "Terminating", message, value, is_failure=False)
@@ -120,12 +137,20 @@ def overdue_deletion(value: Any) -> Iterator[Symptom]:
 
 def container_statuses(pod: Any) -> list[Any]:
     """Return the status of each container."""
-    return items_at(pod, "status", "initContainerStatuses") + items_at(pod, "status", "containerStatuses")
+    statuses = items_at(pod, "status", "initContainerStatuses") + items_at(pod, "status", "containerStatuses")
+    return [status for status in statuses if text_at(status, "name")]
 
 
-def _container_symptom(status: Any, pod: Any) -> Symptom | None:
+def last_run(status: Any) -> Any:
+    """Return how a container ended last; nothing if it has not, or the kubelet has dropped that."""
+    last = at(status, ("state", "terminated")) or at(status, ("lastState", "terminated"))
+    return last if isinstance(last, dict) else {}
+
+
+def container_symptom(status: Any, pod: Any) -> Symptom | None:
+    """Return what the status of a container reports."""
     name, waiting, ended = status["name"], at(status, ("state", "waiting")), at(status, ("state", "terminated"))
-    last = ended or at(status, ("lastState", "terminated")) or {}
+    last = last_run(status)
     time, reason = text_at(last, "finishedAt"), text_at(last, "reason")
     ending = f"exit code {last.get('exitCode')}{f' at {time}' if time else ''}" if last else ""
     restarts = f"restarts: {status['restartCount']}" if status.get("restartCount") else ""

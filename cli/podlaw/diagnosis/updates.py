@@ -30,6 +30,8 @@ def add_previous(unit: Documents, inventory: Inventory, kinds: Kinds) -> None:
             positions.setdefault((subject.object_key, subject.place), []).append(position)
     subjects = [[subject] for subject in unit.subjects]
     for index, given in enumerate(state.objects):
+        if given.source is None:  # it is the stored one
+            continue
         own = positions.get((given.object_key, given.place), [])
         try:
             stored = _stored(given, inventory, state, has_subjects=bool(own))
@@ -101,11 +103,11 @@ def as_update(answer: Answer, unit: Documents, ask: Ask) -> tuple[Answer, list[s
         if subject.kind != POD:
             return updated, []
         request.subresource, request.advice = "resize", False
-        rejections = replace(answer, verdict=ask(request).verdict).refusals
+        resized = replace(answer, verdict=ask(request).verdict)
     except RefusedQuestion as error:
         return replace(answer, verdict=None, errors=[("", str(error))]), []
-    if rejections:
-        return updated, [f"The Pod exists, and a resize would be rejected, too: {rejections[0].summary}"]
+    if resized.refused:  # no update changes amounts, so what keeps them from a resize is the cause
+        return resized, ["The Pod exists: an update cannot change its amounts, and a resize would be rejected, too."]
     return updated, ["The Pod exists. Its new amounts are admitted as a resize: `kubectl patch --subresource resize`."]
 
 

@@ -1,65 +1,166 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: death-advice
-version: 0.1.0
-about: Whether the advice about a dead Pod applies to the current template, and what all ways to die share.
+version: 0.2.0
+about: Whether a death still matters, whether its advice applies to the current template, and what all ways to die share.
 
 rules:
-- name: raised since
-  about: A failed Pod stays after its template is mended. Advice from its amounts could lower those of the template.
+- name: cut short
+  about: The kubelet keeps the reason of an eviction only if the phase stays Failed.
+  source: kubelet.generateAPIPodStatus
+  when: death.reason in ["Evicted", "Preempting"] and death.pod.phase = "Succeeded"
+  conclude:
+    remarks: >-
+      ["Its program exited with 0 when it was told to stop. So the Pod counts as Succeeded, and a Job as complete, although it was cut short."]
+  examples:
+  - about: an eviction
+    given: {status: {phase: Succeeded}}
+    concludes:
+      remarks:
+      - >-
+        Its program exited with 0 when it was told to stop. So the Pod counts as Succeeded, and a Job as complete, although it was cut
+        short.
+  - about: a preemption
+    given: {death: {reason: Preempting}, status: {phase: Succeeded}}
+    concludes:
+      remarks:
+      - >-
+        Its program exited with 0 when it was told to stop. So the Pod counts as Succeeded, and a Job as complete, although it was cut
+        short.
+  - {about: the status tells the truth, given: {status: {phase: Failed}}, silent: true}
+  - {about: the main process ended by itself, given: {death: {reason: OOMKilled, container: app}, status: {phase: Succeeded}}, silent: true}
+
+- name: long ago
+  about: A status keeps its last kill for ever, and a failed Pod stays until there are thousands.
+  source: podgc.gcTerminated
+  when: death.isOver and not death.hasEvent and time(death.lastAt) is present and time(death.now) is present and time(death.now) - time(death.lastAt) > 86400
+  conclude: {history: '"That is more than a day ago, and has not happened since."'}
+  examples:
+  - about: a day and a second
+    given: {death: {isOver: true, lastTime: '2027-01-01T00:00:00Z', now: '2027-01-02T00:00:01Z'}}
+    concludes:
+      history: That is more than a day ago, and has not happened since.
+  - {about: a day, given: {death: {isOver: true, lastTime: '2027-01-01T00:00:00Z', now: '2027-01-02T00:00:00Z'}}, silent: true}
+  - {about: nothing runs in its place, given: {death: {lastTime: '2027-01-01T00:00:00Z', now: '2028-01-01T00:00:00Z'}}, silent: true}
+  - {about: its event has not expired, given: {death: {isOver: true, hasEvent: true, lastTime: '2027-01-01T00:00:00Z', now: '2028-01-01T00:00:00Z'}}, silent: true}
+  - {about: nothing says when, given: {death: {isOver: true, now: '2028-01-01T00:00:00Z'}}, silent: true}
+
+- name: changed since
+  about: A failed Pod stays after its template is mended. Advice from its amounts could undo that.
   source: podgc.gcTerminated
   let:
-    raised: >-
-      list of message "{proposal.field} of {proposal.holder} to {orZero(proposal.current)}" for proposal in proposals
-      where orZero(proposal.current) > capped(orZero(proposal.old), proposal.new)
-  # Only a Pod has a class, so its own amounts never count as a newer template.
-  when: raised is not empty and death.template.class is empty
+    changed: >-
+      list of message "{proposal.field} of {proposal.holder} is {orZero(proposal.current)}" for proposal in proposals where proposal.isInPlace
+  when: changed is not empty and not death.isCurrent and autoscaler is empty
   conclude:
-    outdated: >-
-      "The template has since raised " + join(raised, ", and ") + ". If the new Pods stay up, delete this one."
+    outdated: '"The fix is in place: in the template, " + join(changed, ", and ") + " now."'
   examples:
-  - given:
-      message: 'Container app exceeded its local ephemeral storage limit "5Mi". '
-      resources: {limits: {ephemeral-storage: 5Mi}}
-      template: {containers: [{name: app, resources: {limits: {ephemeral-storage: 6Mi}}}]}
+  - about: any higher limit is a trial
+    given: {death: {reason: OOMKilled, container: app}, resources: {limits: {memory: 64Mi}}, template: {containers: [{name: app, resources: {limits: {memory: 65Mi}}}]}}
     concludes:
-      outdated: The template has since raised limits.ephemeral-storage of container app to 6Mi. If the new Pods stay up, delete this one.
-  - given:
-      message: 'The node was low on resource: memory. Container app was using 100Mi, request is 16Mi, has larger consumption of memory. '
-      resources: {requests: {memory: 4Gi}}
-      template: {containers: [{name: app, resources: {requests: {memory: 1Gi}}}]}
+      outdated: 'The fix is in place: in the template, limits.memory of container app is 65Mi now.'
+  - {about: the same limit, given: {death: {reason: OOMKilled, container: app}, resources: {limits: {memory: 64Mi}}, template: {containers: [{name: app, resources: {limits: {memory: 64Mi}}}]}}, silent: true}
+  - {about: a default, given: {death: {reason: OOMKilled, container: app}, resources: {limits: {memory: 64Mi}}, template: {containers: [{name: app}]}}, silent: true}
+  - about: the Pod is from this template, so a webhook lowered its limit
+    given: {death: {reason: OOMKilled, container: app, isCurrent: true}, resources: {limits: {memory: 64Mi}}, template: {containers: [{name: app, resources: {limits: {memory: 1Gi}}}]}}
+    silent: true
+  - about: an autoscaler lowers the next Pod too
+    given:
+      death: {reason: OOMKilled, container: app}
+      resources: {limits: {memory: 64Mi}}
+      metadata: {annotations: {vpaUpdates: 'Pod resources updated by sizing: container 0: memory limit'}}
+      template: {containers: [{name: app, resources: {limits: {memory: 1Gi}}}]}
+    silent: true
+  - about: a need is met
+    given: {death: {reason: Preempting}, resources: {limits: {cpu: '2', memory: 1Mi}, requests: {memory: 1Mi}}, template: {containers: [{name: app, resources: {requests: {cpu: '2'}}}]}}
     concludes:
-      outdated: The template has since raised requests.memory of container app to 1Gi. If the new Pods stay up, delete this one.
-  - given:
-      message: 'Container app exceeded its local ephemeral storage limit "5Mi". '
-      resources: {limits: {ephemeral-storage: 5Mi}}
-      template: {containers: [{name: app, resources: {limits: {ephemeral-storage: 5Mi}}}]}
+      outdated: 'The fix is in place: in the template, requests.cpu of container app is 2 now.'
+  - about: a need is not met
+    given: {death: {reason: Preempting}, resources: {limits: {cpu: '2', memory: 1Mi}, requests: {memory: 1Mi}}, template: {containers: [{name: app, resources: {requests: {cpu: '1'}}}]}}
     silent: true
-  - given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". ', app: {}, template: {containers: [{name: app}]}}
-    silent: true
-  - given:
-      message: 'Container app exceeded its local ephemeral storage limit "5Mi". '
-      resources: {limits: {ephemeral-storage: 5Mi}}
-      template: {containers: [{name: app, resources: {limits: {ephemeral-storage: 6Mi}}}]}
-      death.template.status: {qosClass: Burstable}
+  - about: the cap is set
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 650Mi, request is 0. ', app: {}, capacity: {memory: 1100Mi}, template: {containers: [{name: app, resources: {limits: {memory: 576Mi}}}]}}
+    concludes:
+      outdated: 'The fix is in place: in the template, limits.memory of container app is 576Mi now.'
+  - about: a higher limit is no cap
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 650Mi, request is 0. ', app: {}, capacity: {memory: 1100Mi}, template: {containers: [{name: app, resources: {limits: {memory: 577Mi}}}]}}
     silent: true
 
-- name: raised since the event
-  about: StatefulSets and DaemonSets delete an evicted Pod. Then only the message has the limit that it ran with.
+- name: raised since the message
+  about: If the Pod is gone, only the message has the limit that it ran with. A budget can be raised in any container.
   source: statefulset.processReplica
   let:
     isBudget: contains(death.words, "limit of containers ")
     reported: if isBudget then figure("limit of containers ") else quantity(upTo(after(death.words, " limit \""), "\""))
-    now: if isBudget then death.budget else item(proposals, 0).old
-  when: reported is present and now is present and now > reported
+    now: if isBudget then death.newBudget else item(proposals, 0).current
+  when: reported is present and now is present and now > reported and not death.isCurrent
   conclude:
-    outdated: message "That limit has since been raised to {now}. The event is about an earlier Pod, and will expire."
+    outdated: >-
+      message "The fix is in place: that limit was {reported}, and is {now} in the template now."
   examples:
-  - given: {message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. ', death.storage: {budget: 7Mi}}
-    concludes: {outdated: "That limit has since been raised to 7Mi. The event is about an earlier Pod, and will expire."}
-  - given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". ', resources: {limits: {ephemeral-storage: 6Mi}}}
-    concludes: {outdated: "That limit has since been raised to 6Mi. The event is about an earlier Pod, and will expire."}
-  - given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". ', resources: {limits: {ephemeral-storage: 5Mi}}}
+  - about: a budget
+    given: {message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. ', death.templateStorage: {budget: 7Mi}}
+    concludes:
+      outdated: 'The fix is in place: that limit was 6Mi, and is 7Mi in the template now.'
+  - about: the limit of a container
+    given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". ', app: {}, template: {containers: [{name: app, resources: {limits: {ephemeral-storage: 6Mi}}}]}}
+    concludes:
+      outdated: 'The fix is in place: in the template, limits.ephemeral-storage of container app is 6Mi now.'
+  - about: the same limit
+    given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". ', app: {}, template: {containers: [{name: app, resources: {limits: {ephemeral-storage: 5Mi}}}]}}
     silent: true
+  - about: the Pod is from this template
+    given: {message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. ', death.templateStorage: {budget: 7Mi}, death.isCurrent: true}
+    silent: true
+
+- name: set by an autoscaler
+  source: the annotation of the VerticalPodAutoscaler's admission controller, patch.resourcesUpdatesPatchCalculator
+  let:
+    scaled: list of proposal for proposal in proposals where after(proposal.field, ".") in ["cpu", "memory"]
+  when: autoscaler is not empty and scaled is not empty
+  conclude:
+    obstacle: >-
+      message "VerticalPodAutoscaler {autoscaler} sets these amounts, whatever the template says. "
+      + (if any proposal in scaled where proposal.purpose = "cap" then "Lower its maxAllowed, and give the template a limit"
+      else "Raise its minAllowed") + ": it scales a limit with its request."
+  examples:
+  - about: a higher amount
+    given: {death: {reason: OOMKilled, container: app}, resources: {limits: {memory: 64Mi}}, metadata: {annotations: {vpaUpdates: 'Pod resources updated by sizing: container 0: memory limit'}}}
+    concludes:
+      obstacle: >-
+        VerticalPodAutoscaler sizing sets these amounts, whatever the template says. Raise its minAllowed: it scales a limit with its
+        request.
+  - about: a cap
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 650Mi, request is 0. ', app: {}, capacity: {memory: 1100Mi}, metadata: {annotations: {vpaUpdates: 'Pod resources updated by sizing: x'}}}
+    concludes:
+      obstacle: >-
+        VerticalPodAutoscaler sizing sets these amounts, whatever the template says. Lower its maxAllowed, and give the template a limit:
+        it scales a limit with its request.
+  - about: cpu
+    given: {death: {reason: Preempting}, resources: {limits: {cpu: '2', memory: 1Mi}, requests: {memory: 1Mi}}, metadata: {annotations: {vpaUpdates: 'Pod resources updated by sizing: x'}}}
+    concludes:
+      obstacle: >-
+        VerticalPodAutoscaler sizing sets these amounts, whatever the template says. Raise its minAllowed: it scales a limit with its
+        request.
+  - about: it does not scale storage
+    given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". ', app: {}, metadata: {annotations: {vpaUpdates: 'Pod resources updated by sizing: x'}}}
+    silent: true
+  - {about: no autoscaler, given: {death: {reason: OOMKilled, container: app}, resources: {limits: {memory: 64Mi}}}, silent: true}
+
+- name: changed on creation
+  source: Kubernetes documentation, Dynamic Admission Control
+  when: death.isCurrent and (any proposal in proposals where proposal.isInPlace)
+  conclude:
+    obstacle: >-
+      "The template has that already, but the Pod has other amounts. If a webhook changes them, make the change in its settings."
+  examples:
+  - about: a patch would lower the template
+    given: {death: {reason: OOMKilled, container: app, isCurrent: true}, resources: {limits: {memory: 64Mi}}, template: {containers: [{name: app, resources: {limits: {memory: 1Gi}}}]}}
+    concludes:
+      obstacle: The template has that already, but the Pod has other amounts. If a webhook changes them, make the change in its settings.
+  - about: the Pod is from an earlier template
+    given: {death: {reason: OOMKilled, container: app}, resources: {limits: {memory: 64Mi}}, template: {containers: [{name: app, resources: {limits: {memory: 1Gi}}}]}}
+    silent: true
+  - {about: the template has to change, given: {death: {reason: OOMKilled, container: app, isCurrent: true}, resources: {limits: {memory: 64Mi}}}, silent: true}
 
 - name: not in the template
   source: Kubernetes documentation, Dynamic Admission Control
@@ -100,30 +201,44 @@ define:
     about: The container of the same name in the template, if there is one.
     given: {container: DeadContainer}
     is: list of other for other in death.template.containers where other.name = container.name
-  raise:
-    about: The proposal to raise a request or limit of a container.
-    given: {container: DeadContainer, side: text, resource: text, new: optional quantity}
+  propose:
+    about: The proposal to change a request or limit of a container.
+    given: {purpose: text, container: DeadContainer, side: text, resource: text, new: quantity}
     is: >-
-      Proposal(holder: "container " + container.name, field: side + "." + resource,
+      Proposal(purpose: purpose, holder: "container " + container.name, field: side + "." + resource,
       at: join(list of message "{other.path}.resources.{side}[{resource}]" for other in container.inTemplate, ""),
       old: declared(container, side, resource), new: new,
       current: item(list of declared(other, side, resource) for other in container.inTemplate
       where declared(other, side, resource) is present, 0))
-  raiseOfPod:
-    about: The proposal to raise the pod-level memory request or limit.
-    given: {side: text, new: optional quantity}
+  proposeForPod:
+    about: The proposal to change the pod-level memory request or limit.
+    given: {purpose: text, side: text, new: quantity}
     is: >-
-      Proposal(holder: "the Pod", field: side + ".memory", at: message "{death.template.path}.spec.resources.{side}[memory]", new: new,
+      Proposal(purpose: purpose, holder: "the Pod", field: side + ".memory", at: message "{death.template.path}.spec.resources.{side}[memory]", new: new,
       old: if side = "limits" then death.pod.limits["memory"] else death.pod.requests["memory"],
       current: if side = "limits" then death.template.limits["memory"] else death.template.requests["memory"])
-  raiseSize:
+  proposeSize:
     about: The proposal to raise the sizeLimit of a volume.
-    given: {volume: PodVolume, new: optional quantity}
+    given: {purpose: text, volume: PodVolume, new: quantity}
     is: >-
-      Proposal(holder: "volume " + volume.name, field: "sizeLimit", old: volume.emptyDir.sizeLimit, new: new,
+      Proposal(purpose: purpose, holder: "volume " + volume.name, field: "sizeLimit", old: volume.emptyDir.sizeLimit, new: new,
       at: join(list of other.path + ".emptyDir.sizeLimit" for other in death.template.volumes where other.name = volume.name, ""),
       current: item(list of other.sizeOrZero for other in death.template.volumes where other.name = volume.name and other.isSized, 0))
+  isInPlace:
+    about: Whether the template has what a proposal asks for.
+    given: {proposal: Proposal}
+    is: >-
+      proposal.current is present and (if proposal.purpose = "cap" then proposal.current <= proposal.new
+      else if proposal.purpose = "need" then proposal.current >= proposal.new else proposal.current > orZero(proposal.old))
+  withinRanges:
+    about: An amount, or the lowest maximum that the LimitRanges have for a Container or Pod.
+    given: {wanted: quantity, resource: text, type: text}
+    is: >-
+      capped(wanted, min of entry.max[resource] otherwise wanted for range in death.ranges for entry in range.items where entry.type = type)
 
+  autoscaler:
+    about: The VerticalPodAutoscaler that set the amounts of the Pod. Empty if none did.
+    is: upTo(after(death.pod.annotations["vpaUpdates"] otherwise "", "updated by "), ":")
   resizedAt:
     about: When the Pod was last resized. Empty if it never was.
     is: (last moment in sorted(list of write.at for write in death.pod.writes where write.subresource = "resize") where moment is not empty) otherwise ""
@@ -131,7 +246,8 @@ define:
     about: Where a request or limit comes from. The annotation of LimitRanger outlives a resize.
     given: {container: DeadContainer, side: text, resource: text}
     is: >-
-      if container.name + "/" + side + "/" + resource in death.defaults then
+      if autoscaler is not empty and resource != "ephemeral-storage" then "set by VerticalPodAutoscaler " + autoscaler
+      else if container.name + "/" + side + "/" + resource in death.defaults then
       (if defaulting(container, side, resource) is not empty then "the default of LimitRange " + join(defaulting(container, side, resource), " or ")
       else if resource != "ephemeral-storage" and resizedAt is not empty then "set by a resize"
       else if resource != "ephemeral-storage" and death.pod.generation is present and death.pod.generation > 1
@@ -154,16 +270,11 @@ define:
     about: What the namespace allows, for an amount that the reader has to choose.
     given: {resource: text}
     is: >-
-      (list of message "LimitRange {range.name} allows {allowed(range, resource)}." for range in death.ranges where allowed(range, resource) is not empty)
-      + (list of message "ResourceQuota {quota.name} counts {resource}: check the changed manifest with `why -f`."
-      for quota in death.quotas where any key in keys of quota.hard where key in [resource, "requests." + resource, "limits." + resource])
+      list of message "LimitRange {range.name} allows {allowed(range, resource)}." for range in death.ranges where allowed(range, resource) is not empty
   allowed:
-    about: The maxima and ratios of a LimitRange for a resource.
+    about: The maxima of a LimitRange for a resource.
     given: {range: Range, resource: text}
-    is: >-
-      join((list of message "at most {entry.max[resource]} per {entry.type}" for entry in range.items where entry.max[resource] is present)
-      + (list of message "a limit-to-request ratio of at most {entry.ratio[resource]}" for entry in range.items
-      where entry.ratio[resource] is present), ", and ")
+    is: join(list of message "at most {entry.max[resource]} per {entry.type}" for entry in range.items where entry.max[resource] is present, ", and ")
 
   sizeOrZero:
     about: The sizeLimit of a volume; 0 means none.
@@ -197,12 +308,11 @@ define:
       join(list of "emptyDir " + volume.name + (if volume.isSized then message " (sizeLimit {volume.sizeOrZero})" else " (no sizeLimit)")
       for volume in volumes, ", ")
   diskProbes:
-    about: How to measure volumes, each from its first writer.
+    about: How to measure volumes, from each container that keeps running and mounts one.
     given: {volumes: list of PodVolume}
     is: >-
-      list of Probe(container: item(volume.writers, 0).name otherwise "",
-      command: ["du", "-sh", item(list of folderOf(container, volume) for container in volume.writers, 0) otherwise ""])
-      for volume in volumes where volume.writers is not empty
+      list of Probe(container: container.name, command: ["du", "-sh", mount.folder])
+      for volume in volumes for container in running for mount in container.mounts where mount.name = volume.name
   theNode:
     about: The node, for the start of a sentence.
     is: if death.node is empty then "Its node" else "Node " + death.node
@@ -216,19 +326,4 @@ define:
   roundedUp:
     about: The next multiple of a step.
     given: {number: int64, step: quantity}
-    is: steps(number, step, true) * value(step)
-  inWords:
-    about: Bytes in the unit that people would choose. Usage is rounded up and what is left down, so comparisons still read right.
-    given: {size: quantity, isRoundedUp: boolean}
-    is: >-
-      if size >= 1Gi then tenths(steps(value(size) * 10, 1Gi, isRoundedUp)) + "Gi"
-      else if size >= 1Mi then message "{steps(value(size), 1Mi, isRoundedUp)}Mi"
-      else message "{steps(value(size), 1Ki, isRoundedUp)}Ki"
-  steps:
-    about: How many steps a number has.
-    given: {number: int64, step: quantity, isRoundedUp: boolean}
-    is: (if isRoundedUp then number + value(step) - 1 else number) div value(step) otherwise number
-  tenths:
-    about: Tenths as a decimal number.
-    given: {number: int64}
-    is: withoutEnd(message "{number div 10}.{number mod 10}", ".0")
+    is: roundUp(exact(number) / amount(step) otherwise 0) * value(step)

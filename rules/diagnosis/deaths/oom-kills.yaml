@@ -1,394 +1,403 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: oom-kills
-version: 0.1.0
-about: >-
-  Why the kernel killed a container, and what prevents it. The status is the same for a container at its limit and for a node
-  without memory, and it names no usage.
+version: 0.2.0
+about: The words and the next step for each cause that kill-causes finds.
+let:
+  container: killed
+  cause: killCause otherwise ""
 
 rules:
-- name: killed
-  source: oom.realWatcher, qos.GetContainerOOMScoreAdjust, kuberuntime.generateLinuxContainerResources, emptydir.calculateEmptyDirMemorySize
-  for each: {container: death.pod.containers where container.name = killedName}
-  let:
-    isCertain: death.reason = "OOMKilled"
-    status: first status in death.pod.appStatuses + death.pod.initStatuses where status.name = container.name
-    killedAt: if (status.ended otherwise "") is empty then status.endedBefore otherwise "" else status.ended otherwise ""
-    exitCode: status.exitCode otherwise status.exitCodeBefore
-    specified: container.limits["memory"]
-    limit: status.limits["memory"] otherwise specified
-    shared: death.pod.limits["memory"]
-    isNodeOut: >-
-      any event in death.nodeEvents where event.reason = "SystemOOM"
-      and (isNear(event.firstSeen, killedAt, 30) or isNear(event.lastSeen, killedAt, 30))
-    failedProbe: >-
-      first event in death.podEvents where matches(event.words, "(Liveness|Startup) probe .*") and endsWith(event.part, "{" + container.name + "}")
-      and time(killedAt) is present and time(event.firstSeen) is present and time(event.firstSeen) <= time(killedAt)
-      and (isNear(event.lastSeen, killedAt, 120) or (time(event.lastSeen) otherwise time(event.firstSeen)) > time(killedAt))
-    volumes: list of volume for volume in death.pod.volumes where volume.isInMemory and isAmong(container, volume.writers)
-    sizes: sum of volume.sizeOrZero for volume in volumes
-    isBounded: every volume in volumes where volume.isSized
-    itsLimit: >-
-      if limit is absent then message "the memory limit of {orZero(shared)} that all containers of the Pod share"
-      else if limit = orZero(specified) then "its memory limit of " + stated(container, "limits", "memory")
-      else message "its memory limit of {limit} (the resize to {orZero(specified)} is not in effect)"
-    opening: >-
-      if isCertain then message "Container {container.name} reached {itsLimit}, and the kernel killed "
-      + (if exitCode is present and exitCode = 0 then "one of its processes, although the main one ended well." else "it.")
-      else message "Container {container.name} may have reached {itsLimit}. The status does not say OOMKilled"
-      + (if exitCode is present and exitCode = 137 then ", so a failed liveness probe or another SIGKILL is possible too." else ", but the runtime failed as it does then.")
-    context: >-
-      (if limit is present and shared is present then [message "All containers also share the Pod's limit of {shared}."] else [])
-      + (if volumes is empty then []
-      else ["Its files in " + named(volumes) + " count as its memory, and stay there when it restarts."])
-      + (if not isCertain then [] else if death.eventsError is empty then ["No recent event says that the node ran out of memory."]
-      else ["Whether the node ran out of memory instead was not checked: " + death.eventsError])
-    isGuaranteed: death.pod.class = "Guaranteed"
-    keepsClass: if isGuaranteed then " Raise the request with it, so that the Pod stays Guaranteed." else ""
-    peak: 'Probe(container: container.name, command: ["cat", "/sys/fs/cgroup/memory.peak"])'
-    peaks: list of peak for other in running where other.name = container.name
-  first:
-  - when: isNodeOut or (isCertain and limit is absent and shared is absent)
-    keep: first
-    conclude:
-      causeOfDeath: '"node-out-of-memory"'
-      explanation: >-
-        [if isNodeOut then message "{theNode} ran out of memory (event SystemOOM) when container {container.name} was killed."
-        + (if limit is present then message " Raising its limit of {limit} does not help against that." else "")
-        else message "{theNode} ran out of memory: container {container.name} was killed, and it has no memory limit.",
-        "The kernel kills BestEffort Pods first, Guaranteed ones last, and in between what uses most beyond its request. "
-        + (if container.requests["memory"] is absent then "This container requests no memory."
-        else "This container requests " + stated(container, "requests", "memory") + ".")]
-      nextSteps: >-
-        if isGuaranteed then ["see what else fills the node. If it is outside Pods, reserve it with the kubelet's systemReserved."]
-        else ["request the memory that it uses at its peak. Also see what else fills the node: those Pods need limits."] + bounds("memory")
-      proposals: >-
-        list of raise(other, "requests", "memory", absent) for other in [container] where not isGuaranteed
-      probes: peaks
-      needsNodeReport: true
-  - when: not isCertain and failedProbe is present
-    keep: first
-    conclude:
-      causeOfDeath: '"failed-probe"'
-      explanation: >-
-        [message "The kubelet stopped container {container.name} because a probe failed, and killed it after the grace period.
-        Nothing points to its memory. The event says: {failedProbe.words}"]
-      nextSteps: '["find why it does not answer the probe, or give the probe more time. A low cpu limit can make it too slow."]'
-  - when: limit is absent and shared is absent
-    keep: first
-    conclude:
-      causeOfDeath: '"killed"'
-      explanation: >-
-        [message "Container {container.name} has no memory limit, and no recent event says that the node ran out of memory.
-        The status does not say OOMKilled: a failed liveness probe, or a stop that outlasts the grace period, ends with exit code 137 too.
-        So does a node without memory, whose event expires."]
-      nextSteps: >-
-        ["look for `Killed process` in the kernel log of its node at that time. If it is there, request the memory that the container
-        uses at its peak; if not, check its probes."]
-      probes: peaks
-  - when: limit is present and time(killedAt) is present and time(resizedAt) is present and time(killedAt) < time(resizedAt)
-    keep: first
-    conclude:
-      causeOfDeath: '"memory-limit"'
-      explanation: >-
-        [message "Container {container.name} was killed before the Pod was resized. Its memory limit is now {limit}, and it has not been killed since."]
-      nextSteps: '["if this limit is enough, put it into the manifest: new Pods do not inherit a resize."]'
-      proposals: >-
-        list of raise(container, "limits", "memory", limit) for other in container.inTemplate where orZero(other.limits["memory"]) < limit
-      probes: peaks
-  - when: limit is present and volumes is not empty and isBounded and sizes >= limit
-    keep: first
-    conclude:
-      causeOfDeath: '"memory-volume"'
-      explanation: '[opening] + context'
-      nextSteps: >-
-        ["add the size of the volume to the limit, so that a full volume leaves the program as much as it has now. Only a new Pod has an empty volume."]
-      proposals: >-
-        [raise(container, "limits", "memory", limit + sizes)]
-        + (list of raise(other, "requests", "memory", limit + sizes) for other in [container] where orZero(other.requests["memory"]) = limit)
-  - keep: first
-    conclude:
-      causeOfDeath: if isBounded then "memory-limit" else "memory-volume"
-      explanation: '[opening] + context'
-      nextSteps: >-
-        [(if isBounded then "set a memory limit above its peak. The kill hides the peak, so measure it under a generous limit; if it never levels off, the program leaks."
-        else "raise the limit above the peak of the program plus these files, and give the volume a sizeLimit. Only a new Pod has an empty volume.")
-        + keepsClass] + bounds("memory")
-      proposals: '[if limit is present then raise(container, "limits", "memory", absent) else raiseOfPod("limits", absent)]'
-      probes: peaks + diskProbes(volumes)
+- name: node without memory
+  source: qos.GetContainerOOMScoreAdjust
+  when: container is present and cause = "node"
+  conclude:
+    causeOfDeath: '"node-out-of-memory"'
+    explanation: >-
+      [if limitInEffect is present
+      then message "{theNode} ran out of memory (event SystemOOM) when container {container.name} was killed.
+      Raising its limit of {limitInEffect} does not help against that."
+      else message "{theNode} ran out of memory: container {container.name} was killed, and it has no memory limit.",
+      "The kernel kills BestEffort Pods first, Guaranteed ones last, and in between what uses most beyond its request. "
+      + (if container.requests["memory"] is absent then "This container requests no memory."
+      else "This container requests " + stated(container, "requests", "memory") + ".")]
+    checkSteps: >-
+      ["find who filled the node, which the kernel's log there shows. A Pod that did needs a memory limit. If it was another one, a
+      request for its peak protects this container."]
+    probes: peakOf(container)
+    nodeSignal: '"memory.available"'
   examples:
-  - given:
-      death: {reason: OOMKilled, container: app}
-      resources: {limits: {memory: 64Mi}}
-      second: {}
-      appStatus: {state: {terminated: {exitCode: 137, finishedAt: '2027-01-01T00:01:00Z'}}}
-      status: {qosClass: Guaranteed}
-      death.nodeEvents:
-      - {firstTimestamp: '2027-01-01T00:01:31Z', lastTimestamp: '2027-01-01T00:01:31Z', reason: SystemOOM}
-      - {firstTimestamp: '2027-01-01T00:01:00Z', lastTimestamp: '2027-01-01T00:01:00Z', reason: Rebooted}
-      death.podEvents:
-      - {firstTimestamp: '2027-01-01T00:01:00Z', lastTimestamp: '2027-01-01T00:01:00Z', message: Liveness probe failed, involvedObject: {fieldPath: 'spec.containers{app}'}}
-    concludes:
-      causeOfDeath: memory-limit
-      explanation:
-      - Container app reached its memory limit of 64Mi (set in its spec), and the kernel killed it.
-      - No recent event says that the node ran out of memory.
-      nextSteps:
-      - >-
-        set a memory limit above its peak. The kill hides the peak, so measure it under a generous limit; if it never levels off, the program
-        leaks. Raise the request with it, so that the Pod stays Guaranteed.
-      proposals: [{holder: container app, field: limits.memory, at: '', old: 64Mi}]
-      probes: [{container: app, command: [cat, /sys/fs/cgroup/memory.peak]}]
-  - given:
-      death: {reason: OOMKilled, container: app, nodeEventsError: no right}
-      resources: {limits: {memory: 64Mi}}
-      appStatus: {state: {terminated: {exitCode: 0, finishedAt: '2027-01-01T00:01:00Z'}}, resources: {limits: {memory: 32Mi}}}
-      spec: {resources: {limits: {memory: 1Gi}}}
-    concludes:
-      explanation:
-      - >-
-        Container app reached its memory limit of 32Mi (the resize to 64Mi is not in effect), and the kernel killed one of its processes,
-        although the main one ended well.
-      - All containers also share the Pod's limit of 1Gi.
-      - 'Whether the node ran out of memory instead was not checked: no right'
-      nextSteps:
-      - >-
-        set a memory limit above its peak. The kill hides the peak, so measure it under a generous limit; if it never levels off, the program
-        leaks.
-  - given:
-      death: {reason: OOMKilled, container: app}
-      app: {}
-      spec: {resources: {limits: {memory: 1Gi}}}
-      template: {resources: {limits: {memory: 1Gi}}}
-    concludes:
-      causeOfDeath: memory-limit
-      explanation:
-      - Container app reached the memory limit of 1Gi that all containers of the Pod share, and the kernel killed it.
-      - No recent event says that the node ran out of memory.
-      proposals: [{holder: the Pod, field: limits.memory, at: 'template.spec.resources.limits[memory]', old: 1Gi, current: 1Gi}]
-  - given:
-      death: {reason: OOMKilled, container: app}
-      resources: {limits: {memory: 700Mi}}
-      death.defaults: [app/limits/memory]
-      metadata: {generation: 2}
-    concludes:
-      explanation:
-      - Container app reached its memory limit of 700Mi (set by a resize, or an earlier default of a LimitRange), and the kernel killed it.
-      - No recent event says that the node ran out of memory.
-  - given:
-      death: {reason: OOMKilled, container: app}
-      resources: {limits: {memory: 700Mi}}
-      death.defaults: [app/limits/memory]
-      metadata: {generation: 1}
-    concludes:
-      explanation:
-      - Container app reached its memory limit of 700Mi (an earlier default of a LimitRange), and the kernel killed it.
-      - No recent event says that the node ran out of memory.
-  - given:
-      death: {reason: OOMKilled, container: app}
-      resources: {limits: {memory: 700Mi}}
-      death.defaults: [app/limits/memory]
-      metadata: {managedFields: [{subresource: resize, time: '2027-01-01T00:01:00Z'}, {subresource: status, time: '2027-01-01T00:09:00Z'}]}
-      appStatus: {state: {terminated: {exitCode: 137, finishedAt: '2027-01-01T00:01:00Z'}}}
-    concludes:
-      explanation:
-      - Container app reached its memory limit of 700Mi (set by a resize), and the kernel killed it.
-      - No recent event says that the node ran out of memory.
-  - given:
-      death: {reason: OOMKilled, container: app}
-      resources: {limits: {memory: 700Mi}}
-      metadata: {managedFields: [{subresource: resize, time: '2027-01-01T00:01:01Z'}, {subresource: status, time: '2027-01-01T00:09:00Z'}]}
-      appStatus: {lastState: {terminated: {exitCode: 137, finishedAt: '2027-01-01T00:01:00Z'}}}
-      template: {containers: [{name: app}]}
-    concludes:
-      causeOfDeath: memory-limit
-      explanation:
-      - Container app was killed before the Pod was resized. Its memory limit is now 700Mi, and it has not been killed since.
-      proposals:
-      - {holder: container app, field: limits.memory, at: 'template.spec.containers[0].resources.limits[memory]', old: 700Mi, new: 700Mi}
-      probes: [{container: app, command: [cat, /sys/fs/cgroup/memory.peak]}]
-  - given:
-      death: {reason: OOMKilled, container: app}
-      resources: {limits: {memory: 700Mi}}
-      metadata: {managedFields: [{subresource: resize, time: '2027-01-01T00:01:01Z'}, {subresource: status, time: '2027-01-01T00:09:00Z'}]}
-      appStatus: {state: {terminated: {exitCode: 137, finishedAt: '2027-01-01T00:01:00Z'}}}
-      template: {containers: [{name: app, resources: {limits: {memory: 700Mi}}}]}
-    concludes:
-      proposals: []
-  - given:
-      death: {reason: OOMKilled, container: app}
-      resources: {limits: {memory: 1Gi}, requests: {memory: 1Gi}}
-      template: {containers: [{name: app, resources: {limits: {memory: 1Gi}}}]}
-      status: {qosClass: Guaranteed}
-      appStatus: {state: {terminated: {exitCode: 137, finishedAt: '2027-01-01T00:01:00Z'}}}
-      death.nodeEvents: [{firstTimestamp: '2027-01-01T00:01:30Z', lastTimestamp: '2027-01-01T00:05:00Z', reason: SystemOOM}]
-    concludes:
-      causeOfDeath: node-out-of-memory
-      explanation:
-      - Node n1 ran out of memory (event SystemOOM) when container app was killed. Raising its limit of 1Gi does not help against that.
-      - >-
-        The kernel kills BestEffort Pods first, Guaranteed ones last, and in between what uses most beyond its request. This container requests
-        1Gi (copied from its limit).
-      nextSteps:
-      - see what else fills the node. If it is outside Pods, reserve it with the kubelet's systemReserved.
-      proposals: []
-      probes: [{container: app, command: [cat, /sys/fs/cgroup/memory.peak]}]
-      needsNodeReport: true
-  - given:
-      death: {reason: Error, container: app}
-      resources: {requests: {memory: 16Mi}}
-      template: {containers: [{name: app, resources: {requests: {memory: 16Mi}}}]}
-      appStatus: {state: {terminated: {exitCode: 137, finishedAt: '2027-01-01T00:05:30Z'}}}
-      death.nodeEvents: [{firstTimestamp: '2027-01-01T00:01:00Z', lastTimestamp: '2027-01-01T00:05:00Z', reason: SystemOOM}]
-    concludes:
-      explanation:
-      - Node n1 ran out of memory (event SystemOOM) when container app was killed.
-      - >-
-        The kernel kills BestEffort Pods first, Guaranteed ones last, and in between what uses most beyond its request. This container requests
-        16Mi (set in its spec).
-      proposals:
-      - {holder: container app, field: requests.memory, at: 'template.spec.containers[0].resources.requests[memory]', old: 16Mi, current: 16Mi}
-  - given: {death: {reason: OOMKilled, container: app}, app: {}}
+  - about: no limit and no request
+    given: {death: {reason: OOMKilled, container: app}, app: {}}
     concludes:
       causeOfDeath: node-out-of-memory
       explanation:
       - 'Node n1 ran out of memory: container app was killed, and it has no memory limit.'
       - >-
-        The kernel kills BestEffort Pods first, Guaranteed ones last, and in between what uses most beyond its request. This container requests
-        no memory.
-  - given:
-      death: {reason: Error, container: app}
-      app: {}
-      appStatus: {state: {terminated: {exitCode: 137, finishedAt: '2027-01-01T00:03:01Z'}}}
-      death.podEvents:
-      - {firstTimestamp: '2027-01-01T00:01:00Z', lastTimestamp: '2027-01-01T00:01:00Z', message: Liveness probe failed, involvedObject: {fieldPath: 'spec.containers{app}'}}
-      - {firstTimestamp: '2027-01-01T00:03:02Z', lastTimestamp: '2027-01-01T00:03:02Z', message: Liveness probe failed, involvedObject: {fieldPath: 'spec.containers{app}'}}
-      - {firstTimestamp: '2027-01-01T00:03:00Z', lastTimestamp: '2027-01-01T00:03:00Z', message: Readiness probe failed, involvedObject: {fieldPath: 'spec.containers{app}'}}
-      - {firstTimestamp: '2027-01-01T00:03:00Z', lastTimestamp: '2027-01-01T00:03:00Z', message: Liveness probe failed}
+        The kernel kills BestEffort Pods first, Guaranteed ones last, and in between what uses most beyond its request. This container
+        requests no memory.
+      checkSteps:
+      - >-
+        find who filled the node, which the kernel's log there shows. A Pod that did needs a memory limit. If it was another one, a
+        request for its peak protects this container.
+      probes: [{container: app, command: [cat, /sys/fs/cgroup/memory.peak]}]
+      nodeSignal: memory.available
+  - about: the limit played no part
+    given:
+      death: {reason: OOMKilled, container: app, time: '2027-01-01T00:01:00Z'}
+      resources: {limits: {memory: 1Gi}, requests: {memory: 1Gi}}
+      template: {containers: [{name: app, resources: {limits: {memory: 1Gi}}}]}
+      death.nodeEvents: [{firstTimestamp: '2027-01-01T00:01:00Z', reason: SystemOOM}]
+    concludes:
+      explanation:
+      - >-
+        Node n1 ran out of memory (event SystemOOM) when container app was killed. Raising its limit of 1Gi does not help against that.
+      - >-
+        The kernel kills BestEffort Pods first, Guaranteed ones last, and in between what uses most beyond its request. This container
+        requests 1Gi (copied from its limit).
+  - about: a request without a limit
+    given: {death: {reason: OOMKilled, container: app}, resources: {requests: {memory: 16Mi}}, template: {containers: [{name: app}]}}
+    concludes:
+      explanation:
+      - 'Node n1 ran out of memory: container app was killed, and it has no memory limit.'
+      - >-
+        The kernel kills BestEffort Pods first, Guaranteed ones last, and in between what uses most beyond its request. This container
+        requests 16Mi (set in its spec).
+  - {about: another cause, given: {death: {container: app, reason: Error}, app: {}}, silent: true}
+
+- name: failed probe
+  source: kuberuntime.computePodActions
+  let: {isThrottled: 'container.limits["cpu"] is present'}
+  when: container is present and cause = "probe"
+  conclude:
+    causeOfDeath: '"failed-probe"'
+    explanation: >-
+      [message "The kubelet stopped container {container.name} because a probe failed. Nothing points to its memory. The event says: {death.probeWords}"]
+    checkSteps: >-
+      ["find why it does not answer the probe, or give the probe more time."
+      + (if isThrottled then " Its cpu limit of " + stated(container, "limits", "cpu") + " can make it too slow: raise it if nr_throttled
+      in cpu.stat is close to nr_periods." else "")]
+    probes: 'if isThrottled then [Probe(container: container.name, command: ["cat", "/sys/fs/cgroup/cpu.stat"])] else []'
+  examples:
+  - about: without a cpu limit, nothing throttles it
+    given: {death: {container: app, reason: Error, probe: Liveness probe failed}, app: {}}
+    concludes:
+      causeOfDeath: failed-probe
+      explanation:
+      - >-
+        The kubelet stopped container app because a probe failed. Nothing points to its memory. The event says: Liveness probe failed
+      checkSteps: ['find why it does not answer the probe, or give the probe more time.']
+      probes: []
+  - about: a cpu limit is named with its origin
+    given:
+      death: {container: app, reason: Restarted, probe: Liveness probe failed, defaults: [app/limits/cpu]}
+      resources: {limits: {cpu: 20m}}
+      item: {default: {cpu: 20m}}
+    concludes:
+      checkSteps:
+      - >-
+        find why it does not answer the probe, or give the probe more time. Its cpu limit of 20m (the default of LimitRange bounds) can
+        make it too slow: raise it if nr_throttled in cpu.stat is close to nr_periods.
+      probes: [{container: app, command: [cat, /sys/fs/cgroup/cpu.stat]}]
+  - {about: another cause, given: {death: {reason: OOMKilled, container: app}, app: {}}, silent: true}
+
+- name: no evidence
+  source: kuberuntime.killContainer
+  when: container is present and cause = "unknown"
+  conclude:
+    causeOfDeath: '"killed"'
+    explanation: >-
+      [message "Container {container.name} was killed, and nothing says by what: the status is not OOMKilled, and no event reports a
+      failed probe or a node without memory."]
+    checkSteps: >-
+      ["look for `Killed process` in the kernel's log on its node at that time. "
+      + (if limitInEffect is present then message "If it is there, its memory limit of {limitInEffect} may be too low."
+      else "If it is there, its Pod or the node ran out of memory.") + " If not, check its probes, and whether it stops within its grace period."]
+  examples:
+  - about: no limit
+    given: {death: {container: app, reason: Error}, app: {}}
     concludes:
       causeOfDeath: killed
       explanation:
       - >-
-        Container app has no memory limit, and no recent event says that the node ran out of memory. The status does not say OOMKilled: a failed
-        liveness probe, or a stop that outlasts the grace period, ends with exit code 137 too. So does a node without memory, whose event
-        expires.
-      probes: [{container: app, command: [cat, /sys/fs/cgroup/memory.peak]}]
-  - given:
-      death: {reason: Error, container: app}
-      resources: {limits: {memory: 64Mi}}
-      appStatus: {state: {terminated: {exitCode: 137, finishedAt: '2027-01-01T00:03:00Z'}}}
-      death.podEvents:
-      - {firstTimestamp: '2027-01-01T00:01:00Z', lastTimestamp: '2027-01-01T00:01:00Z', message: Liveness probe failed, involvedObject: {fieldPath: 'spec.containers{app}'}}
-    concludes:
-      causeOfDeath: failed-probe
-      explanation:
+        Container app was killed, and nothing says by what: the status is not OOMKilled, and no event reports a failed probe or a node
+        without memory.
+      checkSteps:
       - >-
-        The kubelet stopped container app because a probe failed, and killed it after the grace period. Nothing points to its memory. The event
-        says: Liveness probe failed
-  - given:
-      death: {reason: Error, container: app}
-      resources: {limits: {memory: 64Mi}}
-      appStatus: {state: {terminated: {exitCode: 137, finishedAt: '2027-01-01T00:01:00Z'}}}
-      death.podEvents:
-      - {firstTimestamp: '2027-01-01T00:01:00Z', lastTimestamp: '2027-01-01T00:09:00Z', message: Liveness probe failed, involvedObject: {fieldPath: 'spec.containers{app}'}}
+        look for `Killed process` in the kernel's log on its node at that time. If it is there, its Pod or the node ran out of memory. If
+        not, check its probes, and whether it stops within its grace period.
+  - about: a limit is named, but not blamed
+    given: {death: {container: app, reason: Error}, resources: {limits: {memory: 64Mi}}}
     concludes:
-      causeOfDeath: failed-probe
-  - given:
-      death: {reason: Error, container: app}
-      resources: {limits: {memory: 64Mi}}
-      appStatus: {lastState: {terminated: {exitCode: 137, finishedAt: '2027-01-01T00:01:00Z'}}}
+      checkSteps:
+      - >-
+        look for `Killed process` in the kernel's log on its node at that time. If it is there, its memory limit of 64Mi may be too low.
+        If not, check its probes, and whether it stops within its grace period.
+  - {about: another cause, given: {death: {reason: OOMKilled, container: app}, app: {}}, silent: true}
+
+- name: before a resize
+  source: kuberuntime.doPodResizeAction
+  let: {limit: orZero(limitInEffect)}
+  when: container is present and cause = "resized"
+  conclude:
+    causeOfDeath: '"memory-limit"'
+    explanation: >-
+      [message "Container {container.name} was killed before the Pod was resized. Its memory limit is now {limit}, and it has not been killed since."]
+    fixSteps: '["if this limit is enough, put it into the manifest: new Pods do not inherit a resize."]'
+    proposals: '[propose("need", container, "limits", "memory", limit)]'
+    probes: peakOf(container)
+  examples:
+  - about: the template gets the limit of the Pod
+    given:
+      death: {reason: OOMKilled, container: app, time: '2027-01-01T00:01:00Z'}
+      resources: {limits: {memory: 700Mi}}
+      metadata: {managedFields: [{subresource: resize, time: '2027-01-01T00:01:01Z'}]}
+      template: {containers: [{name: other}, {name: app, resources: {limits: {memory: 64Mi}}}]}
     concludes:
       causeOfDeath: memory-limit
       explanation:
-      - >-
-        Container app may have reached its memory limit of 64Mi (set in its spec). The status does not say OOMKilled, so a failed liveness probe
-        or another SIGKILL is possible too.
-  - given: {death: {reason: FailedCreatePodSandBox}, app: {}, spec: {initContainers: [{name: setup, resources: {limits: {memory: 1Mi}}}]}}
-    concludes:
-      explanation:
-      - >-
-        Container setup may have reached its memory limit of 1Mi (set in its spec). The status does not say OOMKilled, but the runtime failed as
-        it does then.
-      probes: []
-  - given:
+      - Container app was killed before the Pod was resized. Its memory limit is now 700Mi, and it has not been killed since.
+      fixSteps: ['if this limit is enough, put it into the manifest: new Pods do not inherit a resize.']
+      proposals:
+      - {purpose: need, holder: container app, field: limits.memory, at: 'template.spec.containers[1].resources.limits[memory]', old: 700Mi, current: 64Mi, new: 700Mi}
+      probes: [{container: app, command: [cat, /sys/fs/cgroup/memory.peak]}]
+  - {about: another cause, given: {death: {reason: OOMKilled, container: app}, app: {}}, silent: true}
+
+- name: full volume
+  source: emptydir.calculateEmptyDirMemorySize
+  when: container is present and cause = "volume"
+  conclude:
+    causeOfDeath: '"memory-volume"'
+    explanation: reached(container, container.ownLimit)
+    fixSteps: >-
+      ["add the size of the volume to the limit, so that a full volume leaves the program as much as it has now. Only a new Pod has an empty volume."]
+    proposals: >-
+      higherLimit("need", container, orZero(limitInEffect) + (sum of volume.sizeOrZero for volume in memoryVolumes))
+  examples:
+  - about: a request that equals the limit grows with it
+    given:
       death: {reason: OOMKilled, container: app}
-      app: {resources: {limits: {memory: 32Mi}, requests: {memory: 32Mi}}, volumeMounts: [{name: ram, mountPath: /ram}, {name: disk, mountPath: /disk}]}
-      volumes: [{name: ram, emptyDir: {sizeLimit: 32Mi, medium: Memory}}, {name: disk, emptyDir: {}}, {name: other, emptyDir: {medium: Memory}}]
+      app: {resources: {limits: {memory: 32Mi}, requests: {memory: 32Mi}}, volumeMounts: [{name: ram, mountPath: /ram}]}
+      volumes: [{name: ram, emptyDir: {sizeLimit: 40Mi, medium: Memory}}]
     concludes:
       causeOfDeath: memory-volume
       explanation:
       - Container app reached its memory limit of 32Mi (set in its spec), and the kernel killed it.
-      - Its files in emptyDir ram (sizeLimit 32Mi) count as its memory, and stay there when it restarts.
-      - No recent event says that the node ran out of memory.
+      - Its files in emptyDir ram (sizeLimit 40Mi) count as its memory, and stay there when it restarts.
+      fixSteps:
+      - >-
+        add the size of the volume to the limit, so that a full volume leaves the program as much as it has now. Only a new Pod has an
+        empty volume.
       proposals:
-      - {holder: container app, field: limits.memory, at: '', old: 32Mi, new: 64Mi}
-      - {holder: container app, field: requests.memory, at: '', old: 32Mi, new: 64Mi}
-  - given:
+      - {purpose: need, holder: container app, field: limits.memory, at: '', old: 32Mi, new: 72Mi}
+      - {purpose: need, holder: container app, field: requests.memory, at: '', old: 32Mi, new: 72Mi}
+  - {about: another cause, given: {death: {reason: OOMKilled, container: app}, app: {}}, silent: true}
+
+- name: limit of the Pod
+  about: If the container has a limit too, either may have been reached, so the trial raises both.
+  source: cm.ResourceConfigForPod
+  let:
+    shared: orZero(sharedLimit)
+    trial: trialAbove(shared, "Pod")
+    podLimit: message "the memory limit of {shared} that all containers of the Pod share"
+    own: limitInEffect
+  when: container is present and cause = "podLimit"
+  conclude:
+    causeOfDeath: '"memory-limit"'
+    explanation: >-
+      reached(container, if own is present then "either " + podLimit + ", or " + container.ownLimit else podLimit)
+    fixSteps: trialSteps(trial > shared)
+    proposals: >-
+      if trial > shared
+      then [proposeForPod("trial", "limits", trial)]
+      + (if orZero(death.pod.requests["memory"]) = shared then [proposeForPod("trial", "requests", trial)] else [])
+      + (if own is present then higherLimit("trial", container, smaller(trial, trialAbove(own, "Container"))) else [])
+      else []
+  examples:
+  - about: only the Pod has a limit, and stays Guaranteed
+    given:
       death: {reason: OOMKilled, container: app}
-      app: {resources: {limits: {memory: 32Mi}}, volumeMounts: [{name: ram, mountPath: /ram}]}
-      volumes: [{name: ram, emptyDir: {sizeLimit: 1Gi, medium: Memory}}]
-    concludes:
-      proposals: [{holder: container app, field: limits.memory, at: '', old: 32Mi, new: 1056Mi}]
-  - given:
-      death: {reason: OOMKilled, container: app}
-      app: {resources: {limits: {memory: 32Mi}}, volumeMounts: [{name: ram, mountPath: /ram}]}
-      volumes: [{name: ram, emptyDir: {sizeLimit: 31Mi, medium: Memory}}]
+      app: {}
+      spec: {resources: {limits: {memory: 1Gi}, requests: {memory: 1Gi}}}
+      template: {resources: {limits: {memory: 1Gi}, requests: {memory: 512Mi}}}
     concludes:
       causeOfDeath: memory-limit
-  - given:
+      explanation:
+      - Container app reached the memory limit of 1Gi that all containers of the Pod share, and the kernel killed it.
+      fixSteps:
+      - >-
+        try a higher limit, because the kill hides how much it needs. /sys/fs/cgroup/memory.peak in the container then shows the peak; if
+        that never levels off, the program leaks.
+      proposals:
+      - {purpose: trial, holder: the Pod, field: limits.memory, at: 'template.spec.resources.limits[memory]', old: 1Gi, current: 1Gi, new: 2Gi}
+      - {purpose: trial, holder: the Pod, field: requests.memory, at: 'template.spec.resources.requests[memory]', old: 1Gi, current: 512Mi, new: 2Gi}
+  - about: both limits are named, that of the Pod first
+    given: {death: {reason: OOMKilled, container: app}, resources: {limits: {memory: 70Mi}}, second: {}, spec: {resources: {limits: {memory: 80Mi}, requests: {memory: 16Mi}}}}
+    concludes:
+      explanation:
+      - >-
+        Container app reached either the memory limit of 80Mi that all containers of the Pod share, or its memory limit of 70Mi (set in
+        its spec), and the kernel killed it.
+      proposals:
+      - {purpose: trial, holder: the Pod, field: limits.memory, at: 'template.spec.resources.limits[memory]', old: 80Mi, new: 160Mi}
+      - {purpose: trial, holder: container app, field: limits.memory, at: '', old: 70Mi, new: 140Mi}
+  - about: the container gets no more than the Pod may have
+    given:
       death: {reason: OOMKilled, container: app}
-      app: {resources: {limits: {memory: 32Mi}}, volumeMounts: [{name: ram, mountPath: /ram}, {name: free, mountPath: /free}]}
-      volumes: [{name: ram, emptyDir: {sizeLimit: 1Gi, medium: Memory}}, {name: free, emptyDir: {medium: Memory}}]
+      resources: {limits: {memory: 70Mi}}
+      second: {}
+      spec: {resources: {limits: {memory: 80Mi}}}
+      item: {type: Pod, max: {memory: 100Mi}}
+    concludes:
+      proposals:
+      - {purpose: trial, holder: the Pod, field: limits.memory, at: 'template.spec.resources.limits[memory]', old: 80Mi, new: 100Mi}
+      - {purpose: trial, holder: container app, field: limits.memory, at: '', old: 70Mi, new: 100Mi}
+  - about: the namespace allows no more
+    given: {death: {reason: OOMKilled, container: app}, app: {}, spec: {resources: {limits: {memory: 80Mi}}}, item: {type: Pod, max: {memory: 80Mi}}}
+    concludes:
+      fixSteps: ['make it use less: no higher limit is allowed.', LimitRange bounds allows at most 80Mi per Pod.]
+      proposals: []
+  - {about: another cause, given: {death: {reason: OOMKilled, container: app}, app: {}}, silent: true}
+
+- name: limit of the container
+  source: kuberuntime.generateLinuxContainerResources
+  let:
+    limit: orZero(limitInEffect)
+    trial: capped(trialAbove(limit, "Container"), sharedLimit)
+    unsized: list of volume for volume in memoryVolumes where not volume.isSized
+  when: container is present and cause = "limit"
+  conclude:
+    causeOfDeath: if unsized is empty then "memory-limit" else "memory-volume"
+    explanation: >-
+      reached(container, container.ownLimit) + (if sharedLimit is present then [message "All containers also share the Pod's limit of {sharedLimit}."] else [])
+    fixSteps: >-
+      trialSteps(trial > limit) + (if unsized is empty then [] else ["Give the volume a sizeLimit, so that its files cannot take all memory."])
+    proposals: if trial > limit then higherLimit("trial", container, trial) else []
+    probes: diskProbes(unsized)
+  examples:
+  - about: twice the limit
+    given: {death: {reason: OOMKilled, container: app}, resources: {limits: {memory: 100Mi}, requests: {memory: 10Mi}}, appStatus: {state: {terminated: {exitCode: 137}}}}
+    concludes:
+      causeOfDeath: memory-limit
+      explanation: ['Container app reached its memory limit of 100Mi (set in its spec), and the kernel killed it.']
+      fixSteps:
+      - >-
+        try a higher limit, because the kill hides how much it needs. /sys/fs/cgroup/memory.peak in the container then shows the peak; if
+        that never levels off, the program leaks.
+      proposals: [{purpose: trial, holder: container app, field: limits.memory, at: '', old: 100Mi, new: 200Mi}]
+      probes: []
+  - about: a tiny limit gets a usable one; the limit in effect counts, and the main process may end by itself
+    given:
+      death: {reason: OOMKilled, container: app, nodeEventsError: no right}
+      resources: {limits: {memory: 16Mi}}
+      appStatus: {lastState: {terminated: {exitCode: 143}}, resources: {limits: {memory: 8Mi}}}
+    concludes:
+      explanation:
+      - >-
+        Container app reached its memory limit of 8Mi (the resize to 16Mi is not in effect), and the kernel killed one of its processes.
+      - 'Whether the node ran out of memory instead was not checked: no right'
+      proposals: [{purpose: trial, holder: container app, field: limits.memory, at: '', old: 16Mi, new: 64Mi}]
+  - about: the maximum of a LimitRange bounds the trial, and its ratio makes the request grow by as much
+    given:
+      death: {reason: OOMKilled, container: app}
+      resources: {limits: {memory: 100Mi}, requests: {memory: 50Mi}}
+      item: {max: {memory: 150Mi}, maxLimitRequestRatio: {memory: '2'}}
+      death.limitRanges.0.spec.limits.1: {type: Pod, max: {memory: 120Mi}}
+    concludes:
+      proposals:
+      - {purpose: trial, holder: container app, field: limits.memory, at: '', old: 100Mi, new: 150Mi}
+      - {purpose: trial, holder: container app, field: requests.memory, at: '', old: 50Mi, new: 100Mi}
+  - about: the limit of the Pod bounds it
+    given: {death: {reason: OOMKilled, container: app}, resources: {limits: {memory: 100Mi}}, spec: {resources: {limits: {memory: 110Mi}}}, item: {max: {cpu: '1'}}}
+    concludes:
+      explanation:
+      - Container app reached its memory limit of 100Mi (set in its spec), and the kernel killed it.
+      - All containers also share the Pod's limit of 110Mi.
+      proposals: [{purpose: trial, holder: container app, field: limits.memory, at: '', old: 100Mi, new: 110Mi}]
+  - about: no higher limit is allowed
+    given: {death: {reason: OOMKilled, container: app}, resources: {limits: {memory: 100Mi}}, item: {max: {memory: 100Mi}}}
+    concludes:
+      fixSteps: ['make it use less: no higher limit is allowed.', LimitRange bounds allows at most 100Mi per Container.]
+      proposals: []
+  - about: a volume in memory without a sizeLimit
+    given:
+      death: {reason: OOMKilled, container: app}
+      app: {resources: {limits: {memory: 32Mi}}, volumeMounts: [{name: ram, mountPath: /ram}, {name: free, mountPath: /free}, {name: disk, mountPath: /disk}]}
+      second: {volumeMounts: [{name: other, mountPath: /other}]}
+      volumes: [{name: ram, emptyDir: {sizeLimit: 1Mi, medium: Memory}}, {name: free, emptyDir: {medium: Memory}}, {name: disk, emptyDir: {}}, {name: other, emptyDir: {medium: Memory}}]
     concludes:
       causeOfDeath: memory-volume
-      nextSteps:
-      - raise the limit above the peak of the program plus these files, and give the volume a sizeLimit. Only a new Pod has an empty volume.
-      proposals: [{holder: container app, field: limits.memory, at: '', old: 32Mi}]
-      probes:
-      - {container: app, command: [cat, /sys/fs/cgroup/memory.peak]}
-      - {container: app, command: [du, -sh, /ram]}
-      - {container: app, command: [du, -sh, /free]}
-  - given: {resources: {limits: {memory: 32Mi}}, message: 'The node was low on resource: memory. '}
-    silent: true
-  - about: a node without memory also makes probes fail
+      explanation:
+      - Container app reached its memory limit of 32Mi (set in its spec), and the kernel killed it.
+      - Its files in emptyDir ram (sizeLimit 1Mi), emptyDir free (no sizeLimit) count as its memory, and stay there when it restarts.
+      fixSteps:
+      - >-
+        try a higher limit, because the kill hides how much it needs. /sys/fs/cgroup/memory.peak in the container then shows the peak; if
+        that never levels off, the program leaks.
+      - Give the volume a sizeLimit, so that its files cannot take all memory.
+      probes: [{container: app, command: [du, -sh, /free]}]
+  - about: the annotation of a default outlives a resize
+    given: {death: {reason: OOMKilled, container: app, defaults: [app/limits/memory]}, resources: {limits: {memory: 700Mi}}, metadata: {generation: 2}}
+    concludes:
+      explanation:
+      - >-
+        Container app reached its memory limit of 700Mi (set by a resize, or an earlier default of a LimitRange), and the kernel killed
+        it.
+  - about: the Pod has not changed, so the LimitRange has
+    given: {death: {reason: OOMKilled, container: app, defaults: [app/limits/memory]}, resources: {limits: {memory: 700Mi}}, metadata: {generation: 1}}
+    concludes:
+      explanation:
+      - Container app reached its memory limit of 700Mi (an earlier default of a LimitRange), and the kernel killed it.
+  - about: the resize is on record
     given:
-      death: {reason: Error, container: app}
-      resources: {limits: {memory: 64Mi}}
-      appStatus: {state: {terminated: {exitCode: 137, finishedAt: '2027-01-01T00:01:00Z'}}}
-      death.nodeEvents: [{firstTimestamp: '2027-01-01T00:01:00Z', lastTimestamp: '2027-01-01T00:01:00Z', reason: SystemOOM}]
-      death.podEvents:
-      - {firstTimestamp: '2027-01-01T00:01:00Z', lastTimestamp: '2027-01-01T00:01:00Z', message: Liveness probe failed, involvedObject: {fieldPath: 'spec.containers{app}'}}
+      death: {reason: OOMKilled, container: app, defaults: [app/limits/memory]}
+      resources: {limits: {memory: 700Mi}}
+      metadata: {managedFields: [{subresource: resize, time: '2027-01-01T00:01:00Z'}]}
     concludes:
-      causeOfDeath: node-out-of-memory
-  - about: a failed probe explains the kill of a container without a limit too
-    given:
-      death: {reason: Error, container: app}
-      app: {}
-      appStatus: {state: {terminated: {exitCode: 137, finishedAt: '2027-01-01T00:01:00Z'}}}
-      death.podEvents:
-      - {firstTimestamp: '2027-01-01T00:01:00Z', lastTimestamp: '2027-01-01T00:01:00Z', message: Liveness probe failed, involvedObject: {fieldPath: 'spec.containers{app}'}}
+      explanation: ['Container app reached its memory limit of 700Mi (set by a resize), and the kernel killed it.']
+  - about: an autoscaler set the limit
+    given: {death: {reason: OOMKilled, container: app}, resources: {limits: {memory: 200Mi}}, metadata: {annotations: {vpaUpdates: 'Pod resources updated by sizing: container 0: memory request'}}}
     concludes:
-      causeOfDeath: failed-probe
-      proposals: null
-  - about: a kill before a resize says nothing about the present limit, whatever the volumes
-    given:
-      death: {reason: OOMKilled, container: app}
-      app: {resources: {limits: {memory: 32Mi}}, volumeMounts: [{name: ram, mountPath: /ram}]}
-      volumes: [{name: ram, emptyDir: {sizeLimit: 1Gi, medium: Memory}}]
-      metadata: {managedFields: [{subresource: resize, time: '2027-01-01T00:01:01Z'}]}
-      appStatus: {lastState: {terminated: {exitCode: 137, finishedAt: '2027-01-01T00:01:00Z'}}}
-    concludes:
-      causeOfDeath: memory-limit
-      proposals: []
-  - about: a pod-level limit binds the sandbox too
-    given: {death: {reason: FailedCreatePodSandBox}, app: {}, spec: {resources: {limits: {memory: 1Mi}}}}
-    concludes:
-      causeOfDeath: memory-limit
+      explanation:
+      - Container app reached its memory limit of 200Mi (set by VerticalPodAutoscaler sizing), and the kernel killed it.
+  - {about: another cause, given: {death: {reason: OOMKilled, container: app}, app: {}}, silent: true}
 
 define:
-  killedName:
-    about: >-
-      The container that was or may have been killed; empty for an eviction. A sandbox is bound by the limits of all containers, so
-      the first of them stands for it.
+  ownLimit:
+    about: The memory limit of a container with its origin, for a sentence.
+    given: {container: DeadContainer}
     is: >-
-      if death.reason in ["Evicted", "Preempting"] then "" else if death.containerName is not empty then death.containerName
-      else (first container in death.pod.containers where container.limits["memory"] is present or death.pod.limits["memory"] is present).name otherwise ""
+      if orZero(limitInEffect) = orZero(container.limits["memory"]) then "its memory limit of " + stated(container, "limits", "memory")
+      else message "its memory limit of {orZero(limitInEffect)} (the resize to " + text(orZero(container.limits["memory"])) + " is not in effect)"
+  reached:
+    about: The sentences about a kill at a limit. The runtime reports OOMKilled whichever process was killed.
+    given: {container: DeadContainer, limit: text}
+    is: >-
+      [message "Container {container.name} reached {limit}, and the kernel killed "
+      + (if (lastStatus.exitCode otherwise lastStatus.exitCodeBefore otherwise 137) = 137 then "it." else "one of its processes.")]
+      + (if memoryVolumes is empty then []
+      else ["Its files in " + named(memoryVolumes) + " count as its memory, and stay there when it restarts."])
+      + (if death.eventsError is empty then [] else ["Whether the node ran out of memory instead was not checked: " + death.eventsError])
+  peakOf:
+    about: How to read the peak of a container's present run.
+    given: {container: DeadContainer}
+    is: '[Probe(container: container.name, command: ["cat", "/sys/fs/cgroup/memory.peak"])]'
+  trialAbove:
+    about: Twice a memory limit and enough for a small program, as far as the LimitRanges allow.
+    given: {limit: quantity, type: text}
+    is: withinRanges(larger(limit * 2, 64Mi), "memory", type)
+  trialSteps:
+    about: What to do after a kill at a limit.
+    given: {mayGrow: boolean}
+    is: >-
+      if mayGrow
+      then ["try a higher limit, because the kill hides how much it needs. /sys/fs/cgroup/memory.peak in the container then shows the peak;
+      if that never levels off, the program leaks."]
+      else ["make it use less: no higher limit is allowed."] + bounds("memory")
+  higherLimit:
+    about: The proposals for a higher memory limit. The request grows by as much if the class or a ratio depends on it.
+    given: {purpose: text, container: DeadContainer, new: quantity}
+    is: >-
+      [propose(purpose, container, "limits", "memory", new)]
+      + (if orZero(container.requests["memory"]) = orZero(container.limits["memory"])
+      or (any range in death.ranges where any entry in range.items where entry.ratio["memory"] is present)
+      then [propose(purpose, container, "requests", "memory", new - orZero(container.limits["memory"]) + orZero(container.requests["memory"]))] else [])

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: preemptions
-version: 0.1.0
+version: 0.2.0
 about: Why the kubelet ended a Pod to admit a critical one, and what prevents it.
 
 rules:
@@ -22,7 +22,7 @@ rules:
       + (if arrivals is empty then "" else " (" + join(arrivals, ", ") + ")") + ", so the kubelet ended this one. Usage played no part.",
       message "It takes BestEffort Pods first, then Burstable, then Guaranteed ones, each by how well their requests fill the gap.
       This Pod is {death.pod.class}. A priority below the critical ones does not protect it."]
-    nextSteps: >-
+    fixSteps: >-
       if isGuaranteed then ["leave room on the node. " + room]
       else if isLimited then ["make it Guaranteed, so that the kubelet takes other Pods first. " + room]
       else ["measure its peak cpu and memory, and set both as request and limit: a Guaranteed Pod is taken last. " + room]
@@ -45,11 +45,11 @@ rules:
       - >-
         It takes BestEffort Pods first, then Burstable, then Guaranteed ones, each by how well their requests fill the gap. This Pod is
         Burstable. A priority below the critical ones does not protect it.
-      nextSteps:
+      fixSteps:
       - >-
         make it Guaranteed, so that the kubelet takes other Pods first. Critical Pods cause this only if they skip the scheduler, as static Pods
         and Pods with a nodeName do: drain the node before you add one.
-      proposals: [{holder: container app, field: requests.memory, at: '', old: 32Mi, new: 64Mi}]
+      proposals: [{purpose: need, holder: container app, field: requests.memory, at: '', old: 32Mi, new: 64Mi}]
   - given:
       death: {reason: Preempting}
       resources: {limits: {cpu: '1', memory: 1Gi}}
@@ -61,7 +61,7 @@ rules:
       - >-
         It takes BestEffort Pods first, then Burstable, then Guaranteed ones, each by how well their requests fill the gap. This Pod is
         Burstable. A priority below the critical ones does not protect it.
-      nextSteps:
+      fixSteps:
       - >-
         measure its peak cpu and memory, and set both as request and limit: a Guaranteed Pod is taken last. Critical Pods cause this only if they
         skip the scheduler, as static Pods and Pods with a nodeName do: drain the node before you add one.
@@ -71,7 +71,7 @@ rules:
       proposals: []
   - given: {death: {reason: Preempting}, status: {qosClass: Guaranteed}}
     concludes:
-      nextSteps:
+      fixSteps:
       - >-
         leave room on the node. Critical Pods cause this only if they skip the scheduler, as static Pods and Pods with a nodeName do: drain the
         node before you add one.
@@ -90,5 +90,5 @@ define:
     about: The proposals to raise the requests for a resource to the limits.
     given: {resource: text, isLimited: boolean}
     is: >-
-      list of raise(container, "requests", resource, container.limits[resource]) for container in death.pod.containers
+      list of propose("need", container, "requests", resource, orZero(container.limits[resource])) for container in death.pod.containers
       where isLimited and orZero(container.requests[resource]) < orZero(container.limits[resource])

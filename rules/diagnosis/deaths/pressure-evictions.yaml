@@ -1,270 +1,396 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: pressure-evictions
-version: 0.1.0
-about: Why a node under pressure evicted or rejected a Pod, and what prevents it.
+version: 0.2.0
+about: Why a node under pressure evicted or rejected a Pod, and the next step for each role that pressure-roles finds.
+let:
+  part: role otherwise ""
+  podUsage: usageOf("Pod " + death.pod.name)
+  over: list of container for container in death.pod.containers where usageOf("Container " + container.name) is present
 
 rules:
-- name: above its request
-  about: >-
-    The message lists the containers that used more than their request. For the disk, it leaves out the volumes, which count for the
-    rank all the same.
-  source: eviction.evictionMessage, eviction.rankMemoryPressure, eviction.rankDiskPressureFunc
+- name: what ran low
+  source: eviction.evictionMessage
   let:
-    isMemory: lowResource = "memory"
-    over: list of container for container in death.pod.containers where usageOf("Container " + container.name) is present
-    podUsage: usageOf("Pod " + death.pod.name)
-    volumes: list of volume for volume in diskVolumes where not isMemory
-    inMemory: list of volume for volume in death.pod.volumes where isMemory and volume.isInMemory
-    isMeasured: every volume in volumes where volume.isSized
-    users: list of container for container in death.pod.containers where isAmong(container, over) or ownVolumes(container, volumes) is not empty
-    raised: >-
-      list of raise(container, "requests", lowResource, if isMeasured then neededBy(container, volumes) else absent)
-      for container in users where not isMeasured
-      or neededBy(container, volumes) > (if isAmong(container, over) then container.decisiveRequest else orZero(container.requests[lowResource]))
-    order: '"The kubelet first evicts the Pods that use more than they request: the lowest priority first, then the largest excess."'
-    rest: '"That moves the Pod to the end of the order, but frees nothing: also see what else fills the node."'
-  when: lowResource in ["memory", "ephemeral-storage"]
-  first:
-  - when: podUsage is present and podUsage > orZero(death.pod.requests["memory"])
-    conclude:
-      causeOfDeath: '"memory-pressure"'
-      explanation: >-
-        [shortage, message "The Pod used {inWords(podUsage, true)}, more than its pod-level request of {orZero(death.pod.requests[lowResource])}. {order}"]
-      nextSteps: '["request what it used, plus a quarter if its limit allows. " + rest]'
-      proposals: '[raiseOfPod("requests", capped(withRoom(podUsage), death.pod.limits["memory"]))]'
-      needsNodeReport: true
-  - when: podUsage is absent and raised is not empty
-    conclude:
-      causeOfDeath: if isMemory then "memory-pressure" else "disk-pressure"
-      explanation: >-
-        [shortage, join((list of overuse(container) for container in over)
-        + (if volumes is empty then [] else ["The kubelet's message leaves out " + named(volumes) + ", which counts too."])
-        + (if inMemory is empty then [] else ["That includes the files in " + named(inMemory) + "."]), " "), order]
-      nextSteps: >-
-        if not isMeasured then ["request what the Pod writes, including its volumes. A limit alone does not protect it. " + rest] + bounds(lowResource)
-        else if volumes is empty then ["request what it used, with room to grow. " + rest]
-        else ["request what it used and what its volumes may hold. " + rest]
-      proposals: raised
-      probes: diskProbes(list of volume for volume in volumes where not volume.isSized)
-      needsNodeReport: true
-  - conclude:
-      causeOfDeath: if isMemory then "memory-pressure" else "disk-pressure"
-      explanation: >-
-        [shortage, "The kubelet reports no usage above the Pod's request. Such a Pod is evicted once all Pods above their request are gone,
-        or if the kubelet has no statistics for it."]
-      nextSteps: >-
-        ["find what fills the node. If it is outside Pods, free it, or reserve it with the kubelet's systemReserved.
-        A higher priority only moves the Pod further back."]
-      needsNodeReport: true
+    inMemory: list of volume for volume in death.pod.volumes where lowResource = "memory" and volume.isInMemory
+    used: >-
+      if not isInBytes then ["Pods cannot request these, and the evicted Pod need not be the one that used them."]
+      else if podUsage is present then [message "The Pod used {podUsage as bytes rounded up}, and requests {orZero(death.pod.requests[lowResource])}."]
+      else if usedByPod = 0 then ["The kubelet reports no container above its request."]
+      else if over is empty then [message "Its containers used {left(usedByPod, true)}."]
+      else list of overuse(container) for container in over
+  when: part is not empty
+  conclude:
+    causeOfDeath: pressureNames[lowResource]
+    shortageWords: message "{theNode} ran low on {lowResource}"
+    explanation: >-
+      [message "{theNode} ran low on {lowResource}" + (if figure("available: ") is absent then "."
+      else ": " + left(value(figure("available: ")), false) + " left; the eviction threshold is " + left(value(evictionThreshold), true) + "."),
+      join(used + (if isInBytes and unlistedVolumes is not empty then ["The message leaves out " + named(unlistedVolumes) + ", which counts too."] else [])
+      + (if inMemory is empty then [] else ["Files in " + named(inMemory) + " count as memory."]), " ")]
   examples:
-  - given:
+  - about: usage is rounded up, and what is left down
+    given:
       message: 'The node was low on resource: memory. Threshold quantity: 1Gi, available: 1048575Ki. Container app was using 114504Ki, request is 16Mi, has larger consumption of memory. '
       app: {resources: {requests: {memory: 16Mi}}, volumeMounts: [{name: data, mountPath: /data}]}
       second: {}
       volumes: [{name: ram, emptyDir: {medium: Memory}}, {name: data, emptyDir: {}}]
-      template: {containers: [{name: app, resources: {requests: {memory: 16Mi}}}]}
     concludes:
       causeOfDeath: memory-pressure
+      shortageWords: Node n1 ran low on memory
       explanation:
-      - 'Node n1 ran low on memory: 1023Mi left, below the eviction threshold of 1Gi.'
-      - Container app used 112Mi, more than its request of 16Mi (set in its spec). That includes the files in emptyDir ram (no sizeLimit).
-      - 'The kubelet first evicts the Pods that use more than they request: the lowest priority first, then the largest excess.'
-      nextSteps:
+      - 'Node n1 ran low on memory: 1023.9Mi left; the eviction threshold is 1Gi.'
       - >-
-        request what it used, with room to grow. That moves the Pod to the end of the order, but frees nothing: also see what else fills the
-        node.
-      proposals:
-      - {holder: container app, field: requests.memory, at: 'template.spec.containers[0].resources.requests[memory]', old: 16Mi, current: 16Mi, new: 144Mi}
-      probes: []
-      needsNodeReport: true
-  - given:
-      message: 'The node was low on resource: memory. Threshold quantity: 1025Ki, available: 1Mi. Container app was using 1025Mi, request is 512Mi, has larger consumption of memory. '
+        Container app used 111.9Mi, more than its request of 16Mi (set in its spec). Files in emptyDir ram (no sizeLimit) count as memory.
+  - about: the request is a default
+    given:
+      message: 'The node was low on resource: memory. Threshold quantity: 1048577, available: 1Mi. Container app was using 1025Mi, request is 512Mi, has larger consumption of memory. '
       resources: {requests: {memory: 512Mi}}
       death.defaults: [app/requests/memory]
       item: {defaultRequest: {memory: 512Mi}}
     concludes:
       explanation:
-      - 'Node n1 ran low on memory: 1Mi left, below the eviction threshold of 2Mi.'
+      - 'Node n1 ran low on memory: 1Mi left; the eviction threshold is 1.1Mi.'
       - Container app used 1.1Gi, more than its request of 512Mi (the default of LimitRange bounds).
-      - 'The kubelet first evicts the Pods that use more than they request: the lowest priority first, then the largest excess.'
-      proposals: [{holder: container app, field: requests.memory, at: '', old: 512Mi, new: 1536Mi}]
-  - given:
-      message: 'The node was low on resource: memory. Container app was using 1Gi, request is 16Mi, has larger consumption of memory. '
+  - about: a resize was not in effect
+    given:
+      message: 'The node was low on resource: memory. Threshold quantity: 1Mi, available: 1048575. Container app was using 9728Mi, request is 16Mi, has larger consumption of memory. '
       resources: {requests: {memory: 4Gi}}
     concludes:
       explanation:
-      - Node n1 ran low on memory.
-      - Container app used 1Gi, more than the request of 16Mi that was in effect then.
-      - 'The kubelet first evicts the Pods that use more than they request: the lowest priority first, then the largest excess.'
-      proposals: [{holder: container app, field: requests.memory, at: '', old: 4Gi, new: 1280Mi}]
-  - given:
-      message: 'The node was low on resource: memory. Container app was using 60Mi, which exceeds its request of 0. '
-      resources: {limits: {memory: 70Mi}}
-      death.node: ''
+      - 'Node n1 ran low on memory: 1023.9Ki left; the eviction threshold is 1Mi.'
+      - Container app used 9.5Gi, more than the request of 16Mi that was in effect then.
+  - about: the words of a kubelet before 1.27
+    given: {message: 'The node was low on resource: memory. Container app was using 60Mi, which exceeds its request of 0. ', app: {}, death.node: ''}
+    concludes:
+      explanation: [Its node ran low on memory., 'Container app used 60Mi, and has no request.']
+  - about: a pod-level request
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Pod web was using 51201Ki, request is 50Mi. ', metadata: {name: web}, spec: {resources: {requests: {memory: 50Mi}}}}
     concludes:
       explanation:
-      - Its node ran low on memory.
-      - Container app used 60Mi, and has no request.
-      - 'The kubelet first evicts the Pods that use more than they request: the lowest priority first, then the largest excess.'
-      proposals: [{holder: container app, field: requests.memory, at: '', new: 70Mi}]
-  - given:
-      message: 'The node was low on resource: memory. Container app was using 71Mi, request is 70Mi, has larger consumption of memory. '
-      resources: {limits: {memory: 70Mi}, requests: {memory: 70Mi}}
-    concludes:
-      causeOfDeath: memory-pressure
-      explanation:
-      - Node n1 ran low on memory.
-      - >-
-        The kubelet reports no usage above the Pod's request. Such a Pod is evicted once all Pods above their request are gone, or if the kubelet
-        has no statistics for it.
-  - given:
-      message: 'The node was low on resource: memory. Pod web was using 100Mi, request is 50Mi, has larger consumption of memory. '
-      metadata: {name: web}
-      spec: {resources: {requests: {memory: 50Mi}, limits: {memory: 120Mi}}}
-      template: {resources: {requests: {memory: 50Mi}, limits: {memory: 120Mi}}}
-    concludes:
-      causeOfDeath: memory-pressure
-      explanation:
-      - Node n1 ran low on memory.
-      - >-
-        The Pod used 100Mi, more than its pod-level request of 50Mi. The kubelet first evicts the Pods that use more than they request: the
-        lowest priority first, then the largest excess.
-      nextSteps:
-      - >-
-        request what it used, plus a quarter if its limit allows. That moves the Pod to the end of the order, but frees nothing: also see what
-        else fills the node.
-      proposals:
-      - {holder: the Pod, field: requests.memory, at: 'template.spec.resources.requests[memory]', old: 50Mi, current: 50Mi, new: 120Mi}
-      needsNodeReport: true
-  - given:
-      message: 'The node was low on resource: memory. Pod web was using 50Mi, request is 50Mi, has larger consumption of memory. Container app was using 50Mi, request is 0, has larger consumption of memory. '
-      metadata: {name: web}
-      app: {}
-      spec: {resources: {requests: {memory: 50Mi}}}
-    concludes:
-      causeOfDeath: memory-pressure
-      explanation:
-      - Node n1 ran low on memory.
-      - >-
-        The kubelet reports no usage above the Pod's request. Such a Pod is evicted once all Pods above their request are gone, or if the kubelet
-        has no statistics for it.
-      nextSteps:
-      - >-
-        find what fills the node. If it is outside Pods, free it, or reserve it with the kubelet's systemReserved. A higher priority only moves
-        the Pod further back.
-      needsNodeReport: true
-  - given:
-      message: 'The node was low on resource: ephemeral-storage. Container app was using 52429Ki, request is 10Mi, has larger consumption of ephemeral-storage. '
-      resources: {requests: {ephemeral-storage: 10Mi}}
-    concludes:
-      causeOfDeath: disk-pressure
-      explanation:
-      - Node n1 ran low on ephemeral-storage.
-      - Container app used 52Mi for its logs and writable layer, more than its request of 10Mi (set in its spec).
-      - 'The kubelet first evicts the Pods that use more than they request: the lowest priority first, then the largest excess.'
-      proposals: [{holder: container app, field: requests.ephemeral-storage, at: '', old: 10Mi, new: 80Mi}]
-  - given:
-      message: 'The node was low on resource: ephemeral-storage. Container app was using 16383, request is 0, has larger consumption of ephemeral-storage. '
-      app: {}
-      second: {volumeMounts: [{name: data, mountPath: /data}]}
+      - 'Node n1 ran low on memory: 90Mi left; the eviction threshold is 100Mi.'
+      - The Pod used 50.1Mi, and requests 50Mi.
+  - about: the disk, with a volume
+    given:
+      message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. Container app was using 16383, request is 0. '
+      app: {volumeMounts: [{name: data, mountPath: /data}]}
       volumes: [{name: data, emptyDir: {sizeLimit: 1Gi}}, {name: ram, emptyDir: {medium: Memory}}]
     concludes:
-      explanation:
-      - Node n1 ran low on ephemeral-storage.
-      - >-
-        Container app used 16Ki for its logs and writable layer, and has no request. The kubelet's message leaves out emptyDir data (sizeLimit
-        1Gi), which counts too.
-      - 'The kubelet first evicts the Pods that use more than they request: the lowest priority first, then the largest excess.'
-      nextSteps:
-      - >-
-        request what it used and what its volumes may hold. That moves the Pod to the end of the order, but frees nothing: also see what else
-        fills the node.
-      proposals:
-      - {holder: container app, field: requests.ephemeral-storage, at: '', new: 16Mi}
-      - {holder: container second, field: requests.ephemeral-storage, at: '', new: 1Gi}
-      probes: []
-  - given:
-      message: 'The node was low on resource: ephemeral-storage. '
-      app: {volumeMounts: [{name: data, mountPath: /data}, {name: free, mountPath: /free}]}
-      second: {volumeMounts: [{name: free, mountPath: /free}]}
-      volumes: [{name: data, emptyDir: {sizeLimit: 1Gi}}, {name: free, emptyDir: {}}]
-    concludes:
-      explanation:
-      - Node n1 ran low on ephemeral-storage.
-      - The kubelet's message leaves out emptyDir data (sizeLimit 1Gi), emptyDir free (no sizeLimit), which counts too.
-      - 'The kubelet first evicts the Pods that use more than they request: the lowest priority first, then the largest excess.'
-      nextSteps:
-      - >-
-        request what the Pod writes, including its volumes. A limit alone does not protect it. That moves the Pod to the end of the order, but
-        frees nothing: also see what else fills the node.
-      proposals: [{holder: container app, field: requests.ephemeral-storage, at: ''}]
-      probes: [{container: app, command: [du, -sh, /free]}]
-  - given:
-      message: 'The node was low on resource: ephemeral-storage. '
-      app: {volumeMounts: [{name: data, mountPath: /data}], resources: {requests: {ephemeral-storage: 1Gi}}}
-      volumes: [{name: data, emptyDir: {sizeLimit: 1Gi}}]
-    concludes:
       causeOfDeath: disk-pressure
       explanation:
-      - Node n1 ran low on ephemeral-storage.
+      - 'Node n1 ran low on ephemeral-storage: 90Mi left; the eviction threshold is 100Mi.'
       - >-
-        The kubelet reports no usage above the Pod's request. Such a Pod is evicted once all Pods above their request are gone, or if the kubelet
-        has no statistics for it.
-  - given:
-      message: 'The node was low on resource: memory. Threshold quantity: 1048577, available: 1023Ki. Container app was using 9728Mi, request is 1Gi, has larger consumption of memory. '
-      resources: {requests: {memory: 1Gi}}
+        Container app used 16Ki for its logs and writable layer, and has no request. The message leaves out emptyDir data (sizeLimit 1Gi),
+        which counts too.
+  - about: the spec of the Pod is gone
+    given: {message: 'The node was low on resource: memory. Container app was using 1, request is 0. '}
+    concludes:
+      explanation: [Node n1 ran low on memory., Its containers used 1 byte.]
+  - about: within its request
+    given: {message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. ', app: {}}
     concludes:
       explanation:
-      - 'Node n1 ran low on memory: 1023Ki left, below the eviction threshold of 2Mi.'
-      - Container app used 9.5Gi, more than its request of 1Gi (set in its spec).
-      - 'The kubelet first evicts the Pods that use more than they request: the lowest priority first, then the largest excess.'
-      proposals: [{holder: container app, field: requests.memory, at: '', old: 1Gi, new: 12Gi}]
-  - given: {message: 'The node was low on resource: pids. '}
-    silent: true
-  - about: a container that has reached its limit can still request more
-    given:
-      message: 'The node was low on resource: memory. Container app was using 70Mi, request is 16Mi, has larger consumption of memory. '
-      resources: {requests: {memory: 16Mi}, limits: {memory: 70Mi}}
-    concludes:
-      proposals: [{holder: container app, field: requests.memory, at: '', old: 16Mi, new: 70Mi}]
-  - about: usage is rounded up, so that it reads as more than the request
-    given:
-      message: 'The node was low on resource: memory. Pod web was using 51201Ki, request is 50Mi, has larger consumption of memory. '
-      metadata: {name: web}
-      spec: {resources: {requests: {memory: 50Mi}}}
-    concludes:
-      explanation:
-      - Node n1 ran low on memory.
-      - >-
-        The Pod used 51Mi, more than its pod-level request of 50Mi. The kubelet first evicts the Pods that use more than they request: the
-        lowest priority first, then the largest excess.
-
-- name: without a request
-  source: eviction.rankPIDPressure, eviction.rankDiskPressureFunc
-  when: lowResource in keys of remedies
-  conclude:
-    causeOfDeath: if lowResource = "pids" then "pid-pressure" else "inode-pressure"
-    explanation: >-
-      [shortage, "Pods cannot request these. The kubelet evicts the Pod with the lowest priority first, and among equals the one that uses most."]
-    nextSteps: '[remedies[lowResource] otherwise ""]'
-    needsNodeReport: true
-  examples:
-  - given: {message: 'The node was low on resource: pids. Threshold quantity: 1k, available: 900. '}
+      - 'Node n1 ran low on ephemeral-storage: 90Mi left; the eviction threshold is 100Mi.'
+      - The kubelet reports no container above its request.
+  - about: process IDs are counted, and volumes play no part
+    given: {message: 'The node was low on resource: pids. Threshold quantity: 1k, available: 900. ', app: {volumeMounts: [{name: data, mountPath: /data}]}, volumes: [{name: data, emptyDir: {}}]}
     concludes:
       causeOfDeath: pid-pressure
       explanation:
-      - 'Node n1 ran low on pids: 900 left, below the eviction threshold of 1000.'
-      - Pods cannot request these. The kubelet evicts the Pod with the lowest priority first, and among equals the one that uses most.
-      nextSteps:
-      - find the Pod that leaks processes or threads. The kubelet's podPidsLimit keeps one Pod from using them all.
-      needsNodeReport: true
-  - given: {message: 'The node was low on resource: inodes. '}
+      - 'Node n1 ran low on pids: 900 left; the eviction threshold is 1000.'
+      - Pods cannot request these, and the evicted Pod need not be the one that used them.
+  - {about: inodes, given: {message: 'The node was low on resource: inodes. '}, concludes: {causeOfDeath: inode-pressure}}
+  - {about: a limit of the Pod, given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". '}, silent: true}
+
+- name: culprit
+  about: >-
+    The cap ends the shortage with a tenth to spare. Kubernetes copies a limit to a missing request, which would move the Pod to the
+    end of the order, so the request is written out.
+  source: eviction.rankMemoryPressure, eviction.rankDiskPressureFunc, v1.SetDefaults_Pod
+  let:
+    largest: first container in over where (no other in over where other.usage > container.usage)
+    spared: value((podUsage otherwise (max of container.usage for container in over) otherwise 0) - shortfall)
+    cap: 16Mi * ((spared - spared div 10) div 16777216)
+    caps: >-
+      if podUsage is present then (if cap > orZero(death.pod.requests["memory"]) then [proposeForPod("cap", "limits", cap)] else [])
+      else if largest is present and cap > largest.decisiveRequest
+      then [propose("cap", largest, "limits", lowResource, cap)]
+      + (list of propose("cap", largest, "requests", lowResource, largest.decisiveRequest) for other in largest.inTemplate where other.requests[lowResource] is absent)
+      else []
+  when: part = "culprit"
+  conclude:
+    blame: message "This Pod filled the node, which has room for {left(nodeRoom otherwise nodeCapacity, false)}."
+    fixSteps: >-
+      [remedies[lowResource] otherwise (if caps is empty then "make it use less, cap it with a limit or a sizeLimit, or give it a larger node."
+      else "cap it, so that it is stopped before the node runs low. If it keeps growing, find the leak; if it needs that much, it needs a larger node.")
+      + " A higher request would only have its neighbours evicted first."]
+    proposals: caps
+  examples:
+  - about: the largest container gets the cap
+    given:
+      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container second was using 2Mi, request is 0, has larger consumption of memory. Container app was using 650Mi, request is 64Mi. '
+      resources: {requests: {memory: 64Mi}}
+      second: {}
+      template: {containers: [{name: app, resources: {requests: {memory: 64Mi}}}]}
+      capacity: {memory: 1153433601}
     concludes:
-      causeOfDeath: inode-pressure
-      nextSteps:
-      - find the Pod or the images with very many small files, and remove the files or move them to a persistent volume.
-  - given: {message: 'The node was low on resource: memory. '}
-    silent: true
+      blame: This Pod filled the node, which has room for 1000Mi.
+      fixSteps:
+      - >-
+        cap it, so that it is stopped before the node runs low. If it keeps growing, find the leak; if it needs that much, it needs a
+        larger node. A higher request would only have its neighbours evicted first.
+      proposals:
+      - {purpose: cap, holder: container app, field: limits.memory, at: 'template.spec.containers[0].resources.limits[memory]', new: 576Mi}
+  - about: a missing request is written out
+    given: {message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. Container app was using 9Gi, request is 0. ', app: {}, template: {containers: [{name: app}]}, capacity: {ephemeral-storage: 10Gi}}
+    concludes:
+      proposals:
+      - {purpose: cap, holder: container app, field: limits.ephemeral-storage, at: 'template.spec.containers[0].resources.limits[ephemeral-storage]', new: 8272Mi}
+      - {purpose: cap, holder: container app, field: requests.ephemeral-storage, at: 'template.spec.containers[0].resources.requests[ephemeral-storage]', new: '0'}
+  - about: no cap can be above its request
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 650Mi, request is 576Mi. ', resources: {requests: {memory: 576Mi}}, capacity: {memory: 1100Mi}}
+    concludes:
+      fixSteps:
+      - >-
+        make it use less, cap it with a limit or a sizeLimit, or give it a larger node. A higher request would only have its neighbours
+        evicted first.
+      proposals: []
+  - about: a Pod with pod-level amounts gets the cap as a whole
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Pod web was using 650Mi, request is 64Mi. ', metadata: {name: web}, spec: {resources: {requests: {memory: 64Mi}, limits: {memory: 2Gi}}}, capacity: {memory: 1100Mi}}
+    concludes:
+      proposals:
+      - {purpose: cap, holder: the Pod, field: limits.memory, at: 'template.spec.resources.limits[memory]', old: 2Gi, new: 576Mi}
+  - about: but not at its request
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Pod web was using 650Mi, request is 576Mi. ', metadata: {name: web}, spec: {resources: {requests: {memory: 576Mi}}}, capacity: {memory: 1100Mi}}
+    concludes: {proposals: []}
+  - about: the node still measures the Pod
+    given: {message: 'The node was low on resource: inodes. Threshold quantity: 100, available: 90. ', measured: {capacity: 1100, own: 900}}
+    concludes:
+      blame: This Pod filled the node, which has room for 1000.
+      fixSteps: ['make that Pod keep fewer files, or keep them in a persistent volume. No limit covers inodes.']
+      proposals: []
+  - {about: another role, given: {message: 'The node was low on resource: memory. '}, silent: true}
+
+- name: bystander
+  about: >-
+    A request is proposed only if the culprit was evicted after this Pod, and above its own request. With the request, this Pod would
+    have ranked after it, and every Pod that ranks before it went anyway.
+  source: eviction.rankMemoryPressure, eviction.rankDiskPressureFunc
+  let:
+    other: culprit
+    isSaved: >-
+      other is present and time(other.evictedAt) is present and time(death.at) is present
+      and time(other.evictedAt) >= time(death.at) and requestSaves(other.used, value(shortfall))
+      and (every volume in unlistedVolumes where volume.isSized) and (usedByPod > requestedByPod or unlistedVolumes is not empty)
+    requests: >-
+      if not isSaved then []
+      else if podUsage is present then [proposeForPod("need", "requests", capped(withRoom(podUsage), sharedLimit))]
+      else list of propose("need", container, "requests", lowResource, neededBy(container)) for container in running where neededBy(container) > container.decisiveRequest
+  when: part = "bystander"
+  conclude:
+    blame: >-
+      if other is present then message "Pod {other.name} filled the node: it " + (if other.evictedAt is empty then "now uses " else "used ") + left(other.used, true)
+      + (if isInBytes then "." else message " {lowResource}.")
+      else if isFilledOutside then message "The system fills the node: {left(death.outside otherwise nodeCapacity, true)} are used outside Pods." + hostPaths
+      else "Something else filled the node." + hostPaths
+    fixSteps: >-
+      if other is absent then []
+      else [remedies[lowResource] otherwise message "cap Pod {other.name}, or give it a larger node."]
+      + (if requests is empty then [] else ["With a request for what it uses, a bystander would have stayed."])
+    checkSteps: >-
+      if other is present then []
+      else if isFilledOutside then ["free what is used outside Pods, or reserve it with the kubelet's systemReserved. Changing the evicted Pods frees nothing."]
+      else ["find what fills the node. If no Pod stands out, the node is overbooked, and all its Pods need requests for what they use."]
+    proposals: requests
+    nodeSignal: if other is present and other.evictedAt is not empty then "" else signalOf[lowResource] otherwise ""
+  examples:
+  - about: the request is the usage plus a quarter, at most the limit
+    given:
+      death: {time: '2027-01-01T00:00:00Z', victims: [{pod: a/leak, time: '2027-01-01T00:00:00Z', message: 'The node was low on resource: memory. Container x was using 600Mi, request is 0. '}, {pod: a/less, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 500Mi, request is 0. '}]}
+      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 114504Ki, request is 16Mi, has larger consumption of memory. Container second was using 60Mi, request is 0. '
+      resources: {requests: {memory: 16Mi}}
+      second: {resources: {limits: {memory: 70Mi}}}
+      spec: {initContainers: [{name: side, restartPolicy: Always}]}
+      capacity: {memory: 1100Mi}
+    concludes:
+      blame: 'Pod a/leak filled the node: it used 600Mi.'
+      fixSteps:
+      - cap Pod a/leak, or give it a larger node.
+      - With a request for what it uses, a bystander would have stayed.
+      checkSteps: []
+      proposals:
+      - {purpose: need, holder: container app, field: requests.memory, at: '', old: 16Mi, new: 144Mi}
+      - {purpose: need, holder: container second, field: requests.memory, at: '', new: 70Mi}
+      nodeSignal: ''
+  - about: large requests are rounder, and a volume adds its size for its first writer
+    given:
+      death: {time: '2027-01-01T00:00:00Z', victims: [{pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: ephemeral-storage. Container x was using 900Gi, request is 0. '}]}
+      message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. Container app was using 1025Mi, request is 0. '
+      app: {}
+      second: {volumeMounts: [{name: data, mountPath: /data}]}
+      volumes: [{name: data, emptyDir: {sizeLimit: 1Gi}}]
+      capacity: {ephemeral-storage: 1Ti}
+    concludes:
+      proposals:
+      - {purpose: need, holder: container app, field: requests.ephemeral-storage, at: '', new: 1536Mi}
+      - {purpose: need, holder: container second, field: requests.ephemeral-storage, at: '', new: 1Gi}
+  - about: only the volume can have been above the request
+    given:
+      death: {time: '2027-01-01T00:00:00Z', victims: [{pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: ephemeral-storage. Container x was using 900Gi, request is 0. '}]}
+      message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. '
+      app: {volumeMounts: [{name: data, mountPath: /data}]}
+      volumes: [{name: data, emptyDir: {sizeLimit: 1Gi}}]
+      capacity: {ephemeral-storage: 1Ti}
+    concludes:
+      proposals: [{purpose: need, holder: container app, field: requests.ephemeral-storage, at: '', new: 1Gi}]
+  - about: no request is known to cover an unbounded volume
+    given:
+      death: {time: '2027-01-01T00:00:00Z', victims: [{pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: ephemeral-storage. Container x was using 900Gi, request is 0. '}]}
+      message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. Container app was using 1Mi, request is 0. '
+      app: {volumeMounts: [{name: data, mountPath: /data}]}
+      volumes: [{name: data, emptyDir: {}}]
+      capacity: {ephemeral-storage: 1Ti}
+    concludes:
+      fixSteps: ['cap Pod a/leak, or give it a larger node.']
+      proposals: []
+  - about: a pod-level request
+    given:
+      death: {time: '2027-01-01T00:00:00Z', victims: [{pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 600Mi, request is 0. '}]}
+      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Pod web was using 100Mi, request is 50Mi. '
+      metadata: {name: web}
+      spec: {resources: {requests: {memory: 50Mi}, limits: {memory: 120Mi}}}
+      capacity: {memory: 1100Mi}
+    concludes:
+      proposals:
+      - {purpose: need, holder: the Pod, field: requests.memory, at: 'template.spec.resources.requests[memory]', old: 50Mi, new: 120Mi}
+  - about: the Pod as a whole may have been within its request
+    given:
+      death: {time: '2027-01-01T00:00:00Z', victims: [{pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 600Mi, request is 0. '}]}
+      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 44Mi, request is 40Mi. '
+      resources: {requests: {memory: 40Mi}}
+      second: {resources: {requests: {memory: 4Mi}}}
+      capacity: {memory: 1100Mi}
+    concludes: {proposals: []}
+  - about: the culprit had gone already, so the request would not have helped
+    given:
+      death: {time: '2027-01-01T00:00:02Z', victims: [{pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 600Mi, request is 0. '}]}
+      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 60Mi, request is 0. '
+      app: {}
+      capacity: {memory: 1100Mi}
+    concludes: {proposals: []}
+  - about: the culprit frees just enough
+    given:
+      death: {time: '2027-01-01T00:00:00Z', victims: [{pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 10Mi, request is 0. '}]}
+      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 1Mi, request is 0. '
+      app: {}
+      capacity: {memory: 120Mi}
+    concludes:
+      proposals: [{purpose: need, holder: container app, field: requests.memory, at: '', new: 16Mi}]
+  - about: the culprit frees too little
+    given:
+      death: {time: '2027-01-01T00:00:00Z', victims: [{pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 9Mi, request is 0. '}]}
+      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 1Mi, request is 0. '
+      app: {}
+      capacity: {memory: 110Mi}
+    concludes: {proposals: []}
+  - about: the culprit still runs, so a request would have another Pod evicted
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 60Mi, request is 0. ', app: {}, capacity: {memory: 1100Mi}, measured: {users: [{pod: a/b, usage: 524288001, request: 0}]}}
+    concludes:
+      blame: 'Pod a/b filled the node: it now uses 500.1Mi.'
+      fixSteps: ['cap Pod a/b, or give it a larger node.']
+      checkSteps: []
+      proposals: []
+      nodeSignal: memory.available
+  - about: a Pod has most of the processes
+    given: {message: 'The node was low on resource: pids. ', measured: {capacity: 1000, users: [{pod: a/b, usage: 900, request: 0}]}}
+    concludes:
+      blame: 'Pod a/b filled the node: it now uses 900 pids.'
+      fixSteps:
+      - find why that Pod has so many processes or threads. The kubelet's podPidsLimit keeps one Pod from using them all.
+  - about: the system fills the disk; only a hostPath that can be written is named
+    given:
+      message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. Container app was using 12Ki, request is 0. '
+      app: {}
+      measured: {capacity: 1153433600, outside: 524288001}
+      death.neighbors: [{metadata: {namespace: a, name: backup}, spec: {volumes: [{name: out, hostPath: {path: /var/out}}, {name: etc, hostPath: {path: /etc}}, {name: tmp}], containers: [{volumeMounts: [{name: out, mountPath: /o}, {name: tmp, mountPath: /t}]}]}}]
+    concludes:
+      blame: >-
+        The system fills the node: 500.1Mi are used outside Pods. No limit covers what Pods write to a hostPath, such as /var/out of Pod
+        a/backup.
+      fixSteps: []
+      checkSteps:
+      - free what is used outside Pods, or reserve it with the kubelet's systemReserved. Changing the evicted Pods frees nothing.
+      proposals: []
+      nodeSignal: nodefs.available
+  - about: a small Pod, and no evidence; a hostPath uses no memory
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 1Mi, request is 0. ', app: {}, capacity: {memory: 1100Mi}, death.neighbors: [{metadata: {namespace: a, name: backup}, spec: {volumes: [{name: out, hostPath: {path: /var/out}}, {name: etc, hostPath: {path: /etc}}, {name: tmp}], containers: [{volumeMounts: [{name: out, mountPath: /o}, {name: tmp, mountPath: /t}]}]}}]}
+    concludes:
+      blame: Something else filled the node.
+      fixSteps: []
+      checkSteps:
+      - find what fills the node. If no Pod stands out, the node is overbooked, and all its Pods need requests for what they use.
+      proposals: []
+      nodeSignal: memory.available
+  - about: a small Pod beside a hostPath
+    given: {message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. ', app: {}, capacity: {ephemeral-storage: 1100Mi}, death.neighbors: [{metadata: {namespace: a, name: backup}, spec: {volumes: [{name: out, hostPath: {path: /var/out}}, {name: etc, hostPath: {path: /etc}}, {name: tmp}], containers: [{volumeMounts: [{name: out, mountPath: /o}, {name: tmp, mountPath: /t}]}]}}]}
+    concludes:
+      blame: Something else filled the node. No limit covers what Pods write to a hostPath, such as /var/out of Pod a/backup.
+  - {about: another role, given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. '}, silent: true}
+
+- name: unknown role
+  source: eviction.evictionMessage
+  let:
+    unsized: list of volume for volume in unlistedVolumes where isInBytes and not volume.isSized
+  when: part = "unknown"
+  conclude:
+    blame: '"podlaw cannot tell who filled the node." + hostPaths'
+    checkSteps: >-
+      [if isInBytes then "see who uses most on the node. If it is this Pod, it needs a limit or a larger node; if it is
+      another, a request for what it uses protects this one." else "see who uses most on the node, and " + (remedies[lowResource] otherwise "")]
+      + (if unsized is empty then [] else ["If its files fill the node, " + named(unsized) + " needs a cap."])
+    probes: diskProbes(unsized)
+    nodeSignal: signalOf[lowResource] otherwise ""
+  examples:
+  - about: memory
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. '}
+    concludes:
+      blame: podlaw cannot tell who filled the node.
+      checkSteps:
+      - >-
+        see who uses most on the node. If it is this Pod, it needs a limit or a larger node; if it is another, a request for what it uses
+        protects this one.
+      probes: []
+      nodeSignal: memory.available
+  - about: a volume without a sizeLimit
+    given:
+      message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. '
+      app: {volumeMounts: [{name: data, mountPath: /data}, {name: free, mountPath: /free}]}
+      volumes: [{name: data, emptyDir: {sizeLimit: 1Gi}}, {name: free, emptyDir: {}}]
+      death.neighbors: [{metadata: {namespace: a, name: backup}, spec: {volumes: [{name: out, hostPath: {path: /var/out}}, {name: etc, hostPath: {path: /etc}}, {name: tmp}], containers: [{volumeMounts: [{name: out, mountPath: /o}, {name: tmp, mountPath: /t}]}]}}]
+    concludes:
+      blame: podlaw cannot tell who filled the node. No limit covers what Pods write to a hostPath, such as /var/out of Pod a/backup.
+      checkSteps:
+      - >-
+        see who uses most on the node. If it is this Pod, it needs a limit or a larger node; if it is another, a request for what it uses
+        protects this one.
+      - If its files fill the node, emptyDir free (no sizeLimit) needs a cap.
+      probes: [{container: app, command: [du, -sh, /free]}]
+      nodeSignal: nodefs.available
+  - about: inodes
+    given: {message: 'The node was low on resource: inodes. ', app: {volumeMounts: [{name: free, mountPath: /free}]}, volumes: [{name: free, emptyDir: {}}], death.neighbors: [{metadata: {namespace: a, name: backup}, spec: {volumes: [{name: out, hostPath: {path: /var/out}}, {name: etc, hostPath: {path: /etc}}, {name: tmp}], containers: [{volumeMounts: [{name: out, mountPath: /o}, {name: tmp, mountPath: /t}]}]}}]}
+    concludes:
+      blame: podlaw cannot tell who filled the node. No limit covers what Pods write to a hostPath, such as /var/out of Pod a/backup.
+      checkSteps:
+      - >-
+        see who uses most on the node, and make that Pod keep fewer files, or keep them in a persistent volume. No limit covers inodes.
+  - about: process IDs
+    given: {message: 'The node was low on resource: pids. ', death.neighbors: [{metadata: {namespace: a, name: backup}, spec: {volumes: [{name: out, hostPath: {path: /var/out}}, {name: etc, hostPath: {path: /etc}}, {name: tmp}], containers: [{volumeMounts: [{name: out, mountPath: /o}, {name: tmp, mountPath: /t}]}]}}]}
+    concludes:
+      blame: podlaw cannot tell who filled the node.
+      checkSteps:
+      - >-
+        see who uses most on the node, and find why that Pod has so many processes or threads. The kubelet's podPidsLimit keeps one Pod
+        from using them all.
+  - {about: another role, given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. ', capacity: {memory: 1Gi}}, silent: true}
 
 - name: rejected on arrival
   source: eviction.managerImpl.Admit
@@ -272,103 +398,77 @@ rules:
     conditions: upTo(after(death.words, "["), "]")
     why: message "{theNode} had the condition {conditions} when the Pod arrived, so the Pod never ran."
   when: contains(death.words, "The node had condition") or startsWith(lowResource, "[")
-  first:
-  - when: conditions = "MemoryPressure"
-    conclude:
-      causeOfDeath: '"node-condition"'
-      explanation: '[why + " A node that is low on memory rejects BestEffort Pods."]'
-      nextSteps: '["give its containers the memory request that they need, and see what fills the node."] + bounds("memory")'
-      proposals: list of raise(container, "requests", "memory", absent) for container in death.pod.appContainers
-      needsNodeReport: true
-  - conclude:
-      causeOfDeath: '"node-condition"'
-      explanation: '[why + " Its own requests and limits played no part."]'
-      nextSteps: >-
-        ["see what fills the node. If new Pods keep arriving there, their nodeName or a toleration overrides the node's taint."]
-      needsNodeReport: true
+  conclude:
+    causeOfDeath: '"node-condition"'
+    explanation: >-
+      [why + (if conditions = "MemoryPressure" then " A node that is low on memory rejects BestEffort Pods." else " Its own requests and limits played no part.")]
+    checkSteps: >-
+      ["see what fills the node. If new Pods keep arriving there, their nodeName or a toleration overrides the node's taint."]
+    nodeSignal: if contains(conditions, "Disk") then "nodefs.available" else if contains(conditions, "PID") then "pid.available" else "memory.available"
   examples:
-  - given: {message: 'Pod was rejected: The node had condition: [MemoryPressure]. ', app: {}}
+  - about: low on memory
+    given: {message: 'Pod was rejected: The node had condition: [MemoryPressure]. ', app: {}}
     concludes:
       causeOfDeath: node-condition
       explanation:
       - >-
-        Node n1 had the condition MemoryPressure when the Pod arrived, so the Pod never ran. A node that is low on memory rejects BestEffort
-        Pods.
-      nextSteps:
-      - give its containers the memory request that they need, and see what fills the node.
-      proposals: [{holder: container app, field: requests.memory, at: ''}]
-      needsNodeReport: true
-  - given: {message: 'The node was low on resource: [DiskPressure]. '}
+        Node n1 had the condition MemoryPressure when the Pod arrived, so the Pod never ran. A node that is low on memory rejects
+        BestEffort Pods.
+      checkSteps:
+      - see what fills the node. If new Pods keep arriving there, their nodeName or a toleration overrides the node's taint.
+      nodeSignal: memory.available
+  - about: the words of an older kubelet
+    given: {message: 'The node was low on resource: [DiskPressure]. '}
     concludes:
-      causeOfDeath: node-condition
       explanation:
       - Node n1 had the condition DiskPressure when the Pod arrived, so the Pod never ran. Its own requests and limits played no part.
-      needsNodeReport: true
-  - given: {message: 'The node was low on resource: memory. '}
-    silent: true
+      nodeSignal: nodefs.available
+  - {about: process IDs, given: {message: 'The node had condition: [PIDPressure]. '}, concludes: {nodeSignal: pid.available}}
+  - {about: an eviction, given: {message: 'The node was low on resource: memory. '}, silent: true}
 
 tables:
+  pressureNames:
+    about: The cause of death for each resource.
+    by: [resource]
+    gives: text
+    rows: {memory: memory-pressure, ephemeral-storage: disk-pressure, inodes: inode-pressure}
+    otherwise: pid-pressure
   remedies:
     about: What helps if a node is low on something that Pods cannot request.
     by: [resource]
     gives: text
     rows:
-      inodes: find the Pod or the images with very many small files, and remove the files or move them to a persistent volume.
-      pids: find the Pod that leaks processes or threads. The kubelet's podPidsLimit keeps one Pod from using them all.
+      inodes: make that Pod keep fewer files, or keep them in a persistent volume. No limit covers inodes.
+      pids: find why that Pod has so many processes or threads. The kubelet's podPidsLimit keeps one Pod from using them all.
 
 define:
-  lowResource:
-    about: What the node was low on. Empty for other messages.
-    is: >-
-      upTo(after(death.words, "The node was low on resource: "), ".")
-  figure:
-    about: The amount after some words of the message.
-    given: {words: text}
-    is: quantity(withoutEnd(withoutEnd(upTo(after(death.words, words), " "), ","), "."))
-  usageOf:
-    about: The usage of `Container NAME` or `Pod NAME` in the message.
-    given: {subject: text}
-    is: figure(subject + " was using ")
-  shortage:
-    about: What ran out.
-    is: >-
-      message "{theNode} ran low on {lowResource}"
-      + (if figure("Threshold quantity: ") is absent then "."
-      else ": " + left(orZero(figure("available: ")), false) + " left, below the eviction threshold of "
-      + left(figure("Threshold quantity: "), true) + ".")
   left:
     about: An amount of what ran out.
-    given: {size: quantity, isRoundedUp: boolean}
-    is: if lowResource in keys of remedies then text(value(size)) else inWords(size, isRoundedUp)
+    given: {number: int64, isRoundedUp: boolean}
+    is: >-
+      if not isInBytes then text(number) else if isRoundedUp then message "{number as bytes rounded up}" else message "{number as bytes rounded down}"
   overuse:
-    about: What a container used, beside the request that decided. During a resize, that is not the one in the spec.
+    about: What a container used, beside the request that decided.
     given: {container: DeadContainer}
     is: >-
-      message "Container {container.name} used {inWords(container.usage, true)}"
+      message "Container {container.name} used {container.usage as bytes rounded up}"
       + (if lowResource = "memory" then "" else " for its logs and writable layer")
       + (if value(container.decisiveRequest) = 0 then ", and has no request."
       else if container.decisiveRequest = orZero(container.requests[lowResource])
       then ", more than its request of " + stated(container, "requests", lowResource) + "."
       else message ", more than the request of {container.decisiveRequest} that was in effect then.")
-  usage:
-    about: What the message says that a container used.
-    given: {container: DeadContainer}
-    is: orZero(usageOf("Container " + container.name))
-  decisiveRequest:
-    about: The request in the message. Kubelets before 1.27 wrote "exceeds its request of".
-    given: {container: DeadContainer}
+  hostPaths:
+    about: The sentence about the folders of the node that its Pods can write to, if the disk ran short.
     is: >-
-      orZero(quantity(withoutEnd(withoutEnd(item(split(after(after(death.words, "Container " + container.name + " was using "), " request "), " "), 1)
-      otherwise "", ","), ".")))
-  ownVolumes:
-    about: The volumes for which a container is to request storage, those whose first writer it is.
-    given: {container: DeadContainer, volumes: list of PodVolume}
-    is: list of volume for volume in volumes where (item(volume.writers, 0).name otherwise "") = container.name
+      hostPathHint(list of message "{volume.hostFolder} of Pod {other.namespace}/{other.name}" for other in death.neighbors for volume in other.volumes
+      where lowResource in ["ephemeral-storage", "inodes"] and volume.hostFolder is not empty
+      and (any container in other.containers where folderOf(container, volume) is not empty))
   neededBy:
-    about: The request that covers the usage and the volumes of a container. It never exceeds the limit.
-    given: {container: DeadContainer, volumes: list of PodVolume}
+    about: The request that covers the usage of a container and the volumes whose first writer it is. It never exceeds the limit.
+    given: {container: DeadContainer}
     is: >-
-      capped(withRoom(container.usage) + (sum of volume.sizeOrZero for volume in ownVolumes(container, volumes)),
+      capped(withRoom(container.usage)
+      + (sum of volume.sizeOrZero for volume in unlistedVolumes where (item(volume.writers, 0).name otherwise "") = container.name),
       container.limits[lowResource])
   withRoom:
     about: A usage plus a quarter, as a round amount.

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: storage-evictions
-version: 0.1.0
+version: 0.2.0
 about: Why one of the three checks of local storage evicted a Pod, and what prevents it. Their messages name no usage.
 let:
   quotedPart: item(split(death.words, "\""), 1) otherwise ""
@@ -14,6 +14,8 @@ rules:
     size: orZero(quantity(limit))
     writers: join(list of container.name for container in death.pod.containers where (any volume in volumes where isAmong(container, volume.writers)), " or ")
     isInMemory: any volume in volumes where volume.isInMemory
+    isInBudget: death.budget is present and not isInMemory
+    limited: first container in running where container.limits["ephemeral-storage"] is present
   when: startsWith(death.words, "Usage of EmptyDir volume")
   first:
   # The kernel rounds the size of a tmpfs up to whole pages, of up to 64Ki.
@@ -23,19 +25,21 @@ rules:
       explanation: >-
         [message "Volume {quotedPart}, an emptyDir in memory, was full. The kernel rounds its size up to whole pages, so it held slightly
         more than its sizeLimit of {limit}, and the kubelet evicted the Pod."]
-      nextSteps: >-
+      fixSteps: >-
         ["give the sizeLimit in whole Mi. A full volume then only fails writes; if the files need more room, raise it further."]
-      proposals: list of raiseSize(volume, binaryQuantity(roundedUp(value(size), 1Mi))) for volume in volumes
+      proposals: list of proposeSize("need", volume, binaryQuantity(roundedUp(value(size), 1Mi))) for volume in volumes
   - conclude:
       causeOfDeath: '"volume-size"'
       explanation: >-
         [(if writers is empty then "The Pod" else "Container " + writers)
         + message " wrote more to emptyDir {quotedPart} than its sizeLimit of {limit}. The kubelet does not report how much."]
-      nextSteps: >-
-        ["write less there, or raise the sizeLimit above what the files need."]
-        + (if death.budget is present and not isInMemory
-        then [message "The volume also counts against the Pod's storage budget of {death.budget}: raise an ephemeral-storage limit by as much."] else [])
-      proposals: list of raiseSize(volume, absent) for volume in volumes
+      fixSteps: >-
+        ["write less there, or try twice the size."]
+        + (if isInBudget then [message "The volume also counts against the Pod's storage budget of {orZero(death.budget)}, which has to grow by as much."] else [])
+      proposals: >-
+        (list of proposeSize("trial", volume, size * 2) for volume in volumes)
+        + (if isInBudget and limited is present
+        then [propose("trial", limited, "limits", "ephemeral-storage", orZero(limited.limits["ephemeral-storage"]) + size)] else [])
       probes: diskProbes(volumes)
   examples:
   - given:
@@ -46,24 +50,27 @@ rules:
       template: {volumes: [{name: other, emptyDir: {sizeLimit: 9Mi}}, {name: data, emptyDir: {sizeLimit: 5Mi}}]}
     concludes:
       causeOfDeath: volume-size
-      explanation:
-      - Container app wrote more to emptyDir data than its sizeLimit of 5Mi. The kubelet does not report how much.
-      nextSteps:
-      - write less there, or raise the sizeLimit above what the files need.
-      proposals: [{holder: volume data, field: sizeLimit, at: 'template.spec.volumes[1].emptyDir.sizeLimit', old: 5Mi, current: 5Mi}]
-      probes: [{container: app, command: [du, -sh, /data]}]
+      explanation: [Container app wrote more to emptyDir data than its sizeLimit of 5Mi. The kubelet does not report how much.]
+      fixSteps: ['write less there, or try twice the size.']
+      proposals:
+      - {purpose: trial, holder: volume data, field: sizeLimit, at: 'template.spec.volumes[1].emptyDir.sizeLimit', old: 5Mi, current: 5Mi, new: 10Mi}
+      probes: [{container: app, command: [du, -sh, /data]}, {container: second, command: [du, -sh, /d]}]
   - given:
       message: 'Usage of EmptyDir volume "data" exceeds the limit "5M". '
       volumes: [{name: data, emptyDir: {sizeLimit: 5M}}, {name: ram, emptyDir: {medium: Memory}}]
+      resources: {requests: {ephemeral-storage: 1Mi}}
+      second: {resources: {limits: {ephemeral-storage: 1G}}}
       death.storage: {budget: 1Gi}
     concludes:
       causeOfDeath: volume-size
-      explanation:
-      - The Pod wrote more to emptyDir data than its sizeLimit of 5M. The kubelet does not report how much.
-      nextSteps:
-      - write less there, or raise the sizeLimit above what the files need.
-      - 'The volume also counts against the Pod''s storage budget of 1Gi: raise an ephemeral-storage limit by as much.'
+      explanation: [The Pod wrote more to emptyDir data than its sizeLimit of 5M. The kubelet does not report how much.]
+      fixSteps:
+      - write less there, or try twice the size.
+      - The volume also counts against the Pod's storage budget of 1Gi, which has to grow by as much.
       probes: []
+      proposals:
+      - {purpose: trial, holder: volume data, field: sizeLimit, at: '', old: 5M, new: 10M}
+      - {purpose: trial, holder: container second, field: limits.ephemeral-storage, at: '', old: 1G, new: 1005M}
   - given:
       message: 'Usage of EmptyDir volume "data" exceeds the limit "5M". '
       volumes: [{name: data, emptyDir: {sizeLimit: 5M, medium: Memory}}]
@@ -72,19 +79,20 @@ rules:
       causeOfDeath: memory-volume-size
       explanation:
       - >-
-        Volume data, an emptyDir in memory, was full. The kernel rounds its size up to whole pages, so it held slightly more than its sizeLimit
-        of 5M, and the kubelet evicted the Pod.
-      nextSteps:
+        Volume data, an emptyDir in memory, was full. The kernel rounds its size up to whole pages, so it held slightly more than its
+        sizeLimit of 5M, and the kubelet evicted the Pod.
+      fixSteps:
       - give the sizeLimit in whole Mi. A full volume then only fails writes; if the files need more room, raise it further.
-      proposals: [{holder: volume data, field: sizeLimit, at: 'template.spec.volumes[0].emptyDir.sizeLimit', old: 5M, new: 5Mi}]
+      proposals:
+      - {purpose: need, holder: volume data, field: sizeLimit, at: 'template.spec.volumes[0].emptyDir.sizeLimit', old: 5M, new: 5Mi}
   - given:
       message: 'Usage of EmptyDir volume "data" exceeds the limit "64Ki". '
       volumes: [{name: data, emptyDir: {sizeLimit: 64Ki, medium: Memory}}]
       death.storage: {budget: 1Gi}
     concludes:
       causeOfDeath: volume-size
-      nextSteps:
-      - write less there, or raise the sizeLimit above what the files need.
+      fixSteps: ['write less there, or try twice the size.']
+      proposals: [{purpose: trial, holder: volume data, field: sizeLimit, at: '', old: 64Ki, new: 128Ki}]
   - given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". '}
     silent: true
   - about: the size is rounded up to the next Mi
@@ -92,7 +100,7 @@ rules:
       message: 'Usage of EmptyDir volume "data" exceeds the limit "1025Ki". '
       volumes: [{name: data, emptyDir: {sizeLimit: 1025Ki, medium: Memory}}]
     concludes:
-      proposals: [{holder: volume data, field: sizeLimit, at: '', old: 1025Ki, new: 2Mi}]
+      proposals: [{purpose: need, holder: volume data, field: sizeLimit, at: '', old: 1025Ki, new: 2Mi}]
   - about: the volume is full, so there is nothing to measure
     given:
       message: 'Usage of EmptyDir volume "data" exceeds the limit "5M". '
@@ -110,6 +118,7 @@ rules:
     sizes: sum of volume.sizeOrZero for volume in diskVolumes
     requested: sum of orZero(container.requests["ephemeral-storage"]) for container in unlimited
     needed: if sizes >= budget then larger(sizes, requested) else requested
+    more: if value(needed) = 0 then larger(budget, logBound * size(running)) else needed
     # A container that asks for storage, else one with a volume.
     likely: >-
       (list of container for container in unlimited where container.requests["ephemeral-storage"] is present)
@@ -125,17 +134,15 @@ rules:
       "It covers all logs and writable layers" + (if diskVolumes is empty then "." else ", and " + named(diskVolumes) + ".")
       + (if unlimited is empty then ""
       else " Containers without a limit use it, but add nothing to it: " + join(list of container.name for container in unlimited, ", ") + ".")]
-    nextSteps: >-
+    fixSteps: >-
       if value(needed) != 0 then ["raise the budget by what the manifest says its volumes and containers need."]
-      else ["write less, or raise a limit until the budget covers what the whole Pod needs. The kubelet does not report how much it used."]
-      + bounds("ephemeral-storage")
+      else ["write less, or try a larger budget: the kubelet does not report how much the Pod used. " + logWords]
     # A new limit is no lower than the old budget, so it evicts nothing that could stay before.
     proposals: >-
-      list of raise(container, "limits", "ephemeral-storage", if value(needed) = 0 then absent
-      else if isAmong(container, unlimited) then larger(needed, budget) else orZero(container.limits["ephemeral-storage"]) + needed)
+      list of propose(if value(needed) = 0 then "trial" else "need", container, "limits", "ephemeral-storage",
+      if isAmong(container, unlimited) then larger(more, budget) else orZero(container.limits["ephemeral-storage"]) + more)
       for container in target
     probes: diskProbes(list of volume for volume in diskVolumes where value(needed) = 0)
-    needsNodeReport: value(needed) = 0
   examples:
   - given:
       message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '
@@ -146,45 +153,40 @@ rules:
       causeOfDeath: storage-budget
       explanation:
       - >-
-        The Pod used more than its storage budget of 6Mi, which comes from the ephemeral-storage limits of its containers: app 6Mi (set in its
-        spec).
+        The Pod used more than its storage budget of 6Mi, which comes from the ephemeral-storage limits of its containers: app 6Mi (set in
+        its spec).
       - >-
-        It covers all logs and writable layers, and emptyDir data (sizeLimit 20Mi). Containers without a limit use it, but add nothing to it:
-        second.
-      nextSteps:
-      - raise the budget by what the manifest says its volumes and containers need.
-      proposals: [{holder: container second, field: limits.ephemeral-storage, at: '', new: 20Mi}]
+        It covers all logs and writable layers, and emptyDir data (sizeLimit 20Mi). Containers without a limit use it, but add nothing to
+        it: second.
+      fixSteps: [raise the budget by what the manifest says its volumes and containers need.]
+      proposals: [{purpose: need, holder: container second, field: limits.ephemeral-storage, at: '', new: 20Mi}]
       probes: []
-      needsNodeReport: false
   - given:
       message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '
       app: {resources: {limits: {ephemeral-storage: 6Mi}}}
       second: {resources: {requests: {ephemeral-storage: 1Mi}}}
     concludes:
-      proposals: [{holder: container second, field: limits.ephemeral-storage, at: '', new: 6Mi}]
+      proposals: [{purpose: need, holder: container second, field: limits.ephemeral-storage, at: '', new: 6Mi}]
   - given:
       message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '
       app: {resources: {limits: {ephemeral-storage: 2Mi}}}
       second: {resources: {limits: {ephemeral-storage: 4Mi}}, volumeMounts: [{name: data, mountPath: /data}, {name: free, mountPath: /free}]}
       volumes: [{name: data, emptyDir: {sizeLimit: 6Mi}}, {name: free, emptyDir: {}}, {name: unused, emptyDir: {sizeLimit: 1Gi}}]
     concludes:
-      proposals: [{holder: container second, field: limits.ephemeral-storage, at: '', old: 4Mi, new: 10Mi}]
+      proposals: [{purpose: need, holder: container second, field: limits.ephemeral-storage, at: '', old: 4Mi, new: 10Mi}]
       probes: []
   - given:
       message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '
       app: {resources: {limits: {ephemeral-storage: 6Mi}}, volumeMounts: [{name: data, mountPath: /data}, {name: ram, mountPath: /ram}, {name: config, mountPath: /config}]}
       second: {}
       volumes: [{name: data, emptyDir: {sizeLimit: 5Mi}}, {name: ram, emptyDir: {sizeLimit: 1Gi, medium: Memory}}, {name: config}]
-      item: {max: {ephemeral-storage: 1Gi}}
-      death.quotas: [{metadata: {name: q}, spec: {hard: {limits.ephemeral-storage: 9Gi}}}, {spec: {hard: {cpu: '1'}}}]
     concludes:
-      nextSteps:
-      - write less, or raise a limit until the budget covers what the whole Pod needs. The kubelet does not report how much it used.
-      - LimitRange bounds allows at most 1Gi per Container.
-      - 'ResourceQuota q counts ephemeral-storage: check the changed manifest with `why -f`.'
-      proposals: [{holder: container app, field: limits.ephemeral-storage, at: '', old: 6Mi}]
+      fixSteps:
+      - >-
+        write less, or try a larger budget: the kubelet does not report how much the Pod used. Logs grow to 50Mi for each container before
+        rotation deletes any, by default (the kubelet's containerLogMaxSize and containerLogMaxFiles).
+      proposals: [{purpose: trial, holder: container app, field: limits.ephemeral-storage, at: '', old: 6Mi, new: 106Mi}]
       probes: [{container: app, command: [du, -sh, /data]}]
-      needsNodeReport: true
   - given:
       message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '
       spec: {initContainers: [{name: setup}, {name: side, restartPolicy: Always}]}
@@ -193,7 +195,7 @@ rules:
       explanation:
       - The Pod used more than its storage budget of 6Mi, which comes from the ephemeral-storage limits of its containers.
       - 'It covers all logs and writable layers. Containers without a limit use it, but add nothing to it: app, side.'
-      proposals: [{holder: container app, field: limits.ephemeral-storage, at: ''}]
+      proposals: [{purpose: trial, holder: container app, field: limits.ephemeral-storage, at: '', new: 100Mi}]
   - given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". '}
     silent: true
 
@@ -201,6 +203,7 @@ rules:
   source: eviction.containerEphemeralStorageLimitEviction
   let:
     name: item(split(death.words, " "), 1) otherwise ""
+    limit: orZero(quantity(quotedPart))
     found: list of container for container in death.pod.containers where container.name = name
     source: >-
       join(list of " (" + origin(container, "limits", "ephemeral-storage") + ")" for container in found
@@ -211,10 +214,10 @@ rules:
     explanation: >-
       [message "The logs and the writable layer of container {name} grew beyond its ephemeral-storage limit of {quotedPart}{source}.
       Volumes do not count for this check, and the kubelet does not report how much it was."]
-    nextSteps: >-
-      ["log less, write files such as those in /tmp to a volume, or raise the limit above what the container needs."] + bounds("ephemeral-storage")
-    proposals: list of raise(container, "limits", "ephemeral-storage", absent) for container in found
-    needsNodeReport: true
+    fixSteps: >-
+      ["log less, write files such as those in /tmp to a volume, or try a higher limit. " + logWords]
+    proposals: >-
+      list of propose("trial", container, "limits", "ephemeral-storage", limit + larger(limit, logBound)) for container in found
   examples:
   - given:
       message: 'Container app exceeded its local ephemeral storage limit "5Mi". '
@@ -226,13 +229,13 @@ rules:
       causeOfDeath: container-storage
       explanation:
       - >-
-        The logs and the writable layer of container app grew beyond its ephemeral-storage limit of 5Mi (the default of LimitRange bounds).
-        Volumes do not count for this check, and the kubelet does not report how much it was.
-      nextSteps:
-      - log less, write files such as those in /tmp to a volume, or raise the limit above what the container needs.
-      - LimitRange bounds allows a limit-to-request ratio of at most 2.
-      proposals: [{holder: container app, field: limits.ephemeral-storage, at: '', old: 5Mi}]
-      needsNodeReport: true
+        The logs and the writable layer of container app grew beyond its ephemeral-storage limit of 5Mi (the default of LimitRange
+        bounds). Volumes do not count for this check, and the kubelet does not report how much it was.
+      fixSteps:
+      - >-
+        log less, write files such as those in /tmp to a volume, or try a higher limit. Logs grow to 50Mi for each container before
+        rotation deletes any, by default (the kubelet's containerLogMaxSize and containerLogMaxFiles).
+      proposals: [{purpose: trial, holder: container app, field: limits.ephemeral-storage, at: '', old: 5Mi, new: 55Mi}]
   - given:
       message: 'Container app exceeded its local ephemeral storage limit "5Mi". '
       resources: {limits: {ephemeral-storage: 5Mi}}
@@ -242,7 +245,28 @@ rules:
     concludes:
       explanation:
       - >-
-        The logs and the writable layer of container app grew beyond its ephemeral-storage limit of 5Mi (an earlier default of a LimitRange).
-        Volumes do not count for this check, and the kubelet does not report how much it was.
+        The logs and the writable layer of container app grew beyond its ephemeral-storage limit of 5Mi (an earlier default of a
+        LimitRange). Volumes do not count for this check, and the kubelet does not report how much it was.
   - given: {message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '}
     silent: true
+  - about: the kubelet's own settings bound the logs
+    given:
+      message: 'Container app exceeded its local ephemeral storage limit "5Mi". '
+      resources: {limits: {ephemeral-storage: 5Mi}}
+      death.kubelet: {containerLogMaxSize: 1Mi, containerLogMaxFiles: 2}
+    concludes:
+      fixSteps:
+      - >-
+        log less, write files such as those in /tmp to a volume, or try a higher limit. Logs grow to 2Mi for each container before
+        rotation deletes any (the kubelet's containerLogMaxSize and containerLogMaxFiles).
+      proposals: [{purpose: trial, holder: container app, field: limits.ephemeral-storage, at: '', old: 5Mi, new: 10Mi}]
+
+define:
+  logBound:
+    about: How large the logs of one container can grow before the kubelet deletes the oldest file.
+    is: (death.logSize otherwise 10Mi) * (death.logFiles otherwise 5)
+  logWords:
+    about: The same as a sentence.
+    is: >-
+      message "Logs grow to {logBound} for each container before rotation deletes any"
+      + (if death.logSize is present then "" else ", by default") + " (the kubelet's containerLogMaxSize and containerLogMaxFiles)."

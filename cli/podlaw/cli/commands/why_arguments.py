@@ -13,7 +13,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "names",
         metavar="KIND/NAME",
         nargs="*",
-        help="workloads, Pods, claims or custom resources, as kubectl names them (default: all workloads)",
+        help="workloads, Pods, claims, custom resources or one node, as kubectl names them (default: all workloads)",
     )
     options.filename(parser, required=False)
     options.cluster(parser)

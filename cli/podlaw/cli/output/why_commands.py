@@ -6,6 +6,7 @@ from podlaw.answers.answer import Answer
 from podlaw.cli.output.kubectl import fix_commands
 from podlaw.cli.output.text import quoted
 from podlaw.diagnosis.advice import Advice
+from podlaw.diagnosis.diagnoses import Diagnosis
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -21,8 +22,12 @@ def patch_commands(advice: Advice, options: str) -> Iterator[str]:
 def measuring_commands(advice: Advice, namespace: str, options: str) -> Iterator[str]:
     """Yield the commands that show usage."""
     for probe in advice.probes:
-        target = f"{quoted(advice.probed)} -n {quoted(namespace)} -c {quoted(probe.container)}"
+        target = f"{quoted(f'pod/{probe.pod}')} -n {quoted(namespace)} -c {quoted(probe.container)}"
         yield f"kubectl exec {target}{options} -- {' '.join(map(quoted, probe.command))}"
     if advice.node:
-        needs_tables = not advice.probes and any(not proposal.after for proposal in advice.proposals)
-        yield f"kubectl podlaw node {quoted(advice.node)}{' -v' if needs_tables else ''}{options}"
+        yield f"kubectl podlaw node {quoted(advice.node)} --signal {advice.signal}{options}"
+
+
+def rejection_commands(diagnosis: Diagnosis, options: str) -> list[str]:
+    """Return the patch that makes the cluster admit a workload, unless a tool would undo it."""
+    return [] if diagnosis.is_managed else list(fix_commands(diagnosis.answer, options))

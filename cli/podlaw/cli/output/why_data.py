@@ -6,8 +6,7 @@ from typing import Any, Final
 
 from podlaw.answers.answer import Outcome
 from podlaw.cli.output.data import answers_data
-from podlaw.cli.output.kubectl import fix_commands
-from podlaw.cli.output.why_commands import measuring_commands, patch_commands
+from podlaw.cli.output.why_commands import measuring_commands, patch_commands, rejection_commands
 from podlaw.diagnosis.advice import Advice
 from podlaw.diagnosis.diagnoses import Diagnosis
 from podlaw.diagnosis.symptoms import Symptom
@@ -29,7 +28,7 @@ def _keys(diagnosis: Diagnosis, cluster_options: str) -> dict[str, Any]:
     keys = {
         "symptoms": [_symptom(symptom, namespace, cluster_options) for symptom in diagnosis.symptoms],
         "notes": diagnosis.notes,
-        "commands": list(fix_commands(diagnosis.answer, cluster_options)),
+        "commands": rejection_commands(diagnosis, cluster_options),
     }
     return keys | _FAILING if diagnosis.is_failing and diagnosis.answer.outcome is not Outcome.REJECTED else keys
 
@@ -45,6 +44,7 @@ def _symptom(symptom: Symptom, namespace: str, cluster_options: str) -> dict[str
         "failure": symptom.is_failure,
         "causes": list(symptom.causes),
         "node": symptom.node,
+        "nodes": symptom.nodes,
         **({"advice": _advice(symptom.advice, namespace, cluster_options)} if symptom.advice else {}),
     }
 
@@ -52,6 +52,8 @@ def _symptom(symptom: Symptom, namespace: str, cluster_options: str) -> dict[str
 def _advice(advice: Advice, namespace: str, cluster_options: str) -> dict[str, Any]:
     return {
         "cause": advice.cause,
+        "role": advice.blame.role if advice.blame else "",
+        "isFix": advice.is_fix,
         "steps": list(advice.steps),
         "changes": list(map(asdict, advice.proposals)),
         "notes": list(advice.notes),

@@ -9,14 +9,12 @@ from podlaw.answers.answer import Outcome
 from podlaw.cli.commands.explain import section, steps
 from podlaw.cli.output.dry_run import dry_run_lines, noun
 from podlaw.cli.output.evaluate_text import finding_lines, screen
-from podlaw.cli.output.kubectl import fix_commands
 from podlaw.cli.output.results import is_clean
 from podlaw.cli.output.style import Style
-from podlaw.cli.output.text import printable
-from podlaw.cli.output.why_commands import measuring_commands, patch_commands
-from podlaw.diagnosis.advice import Advice
+from podlaw.cli.output.why_commands import rejection_commands
+from podlaw.cli.output.why_deaths import affected, bystander_groups, bystander_lines, death_lines
 from podlaw.diagnosis.diagnoses import Diagnosis
-from podlaw.diagnosis.symptoms import Symptom, Topic
+from podlaw.diagnosis.symptoms import Symptom, Topic, condition, container_statuses
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.names import counted
 from podlaw.manifests.subjects import POD
@@ -29,9 +27,15 @@ def why_lines(
 ) -> Iterator[str]:
     """Yield all lines; ``cluster_options`` select the cluster in the commands."""
     others, shown = [], []
+    groups = [] if detail else bystander_groups(diagnoses)
+    grouped = {id(symptom) for group in groups for _, symptom in group}
+    for group in groups:
+        yield from bystander_lines(group, style, cluster_options)
     for diagnosis in sorted(diagnoses, key=lambda diagnosis: not diagnosis.is_failing):
         if diagnosis.symptoms or diagnosis.notes or diagnosis.answer.subject.cluster_message:
-            yield from _reported(diagnosis, style, detail, cluster_options)
+            rest = replace(diagnosis, symptoms=[item for item in diagnosis.symptoms if id(item) not in grouped])
+            if rest.symptoms == diagnosis.symptoms or rest.is_failing or rest.notes or rest.answer.refused:
+                yield from _reported(rest, style, detail, cluster_options)
             shown.append(replace(diagnosis.answer, gap="the cluster reports a problem"))
         else:
             others.append(diagnosis.answer)
@@ -41,20 +45,41 @@ def why_lines(
         for answer in others
         if answer.findings or answer.outcome is not Outcome.ADMITTED or answer.subject.object_key not in troubled
     ]
-    if len(diagnoses) == len(others) == 1 and not others[0].findings and is_clean(others, documents):
-        yield style.heading("admitted", f"{others[0].title} would be admitted", others[0].subject.place)
-        yield from (line for note in documents.notes for line in style.paragraph(note, 2))
+    health = _health([diagnosis for diagnosis in diagnoses if any(diagnosis.answer is other for other in others)])
+    is_alone = len(diagnoses) == len(others) == 1 and not others[0].findings and is_clean(others, documents)
+    if is_alone:
+        state = "is running" if health else "would be admitted"
+        yield style.heading("admitted", f"{others[0].title} {state}", others[0].subject.place)
+        yield from (line for note in (health, *documents.notes) for line in style.paragraph(note, 2))
     else:
         yield from screen(others, documents, style, detail, shown)
+        yield from style.paragraph(health, 2)
     for heading, has_risk in (("To apply the fix", False), ("To cut, if you accept the risk", True)):
-        answers = (diagnosis.answer for diagnosis in diagnoses if is_risky(diagnosis.answer.findings) == has_risk)
-        if commands := [command for answer in answers for command in fix_commands(answer, cluster_options)]:
+        fixable = (diagnosis for diagnosis in diagnoses if is_risky(diagnosis.answer.findings) == has_risk)
+        if commands := [command for item in fixable for command in rejection_commands(item, cluster_options)]:
             yield f"  {style.painted(heading, 'bold')}"
             yield from (f"    {command}" for command in commands)  # never wrapped: people copy it
-    if len(diagnoses) == 1 and (detail or not any(symptom.advice for symptom in diagnoses[0].symptoms)):
+    is_told = (is_alone and health) or any(symptom.advice for item in diagnoses for symptom in item.symptoms)
+    if len(diagnoses) == 1 and (detail or not is_told):
         yield from _steps(diagnoses[0], style)
     for diagnosis in diagnoses:
         yield from section(f"Dry run of {diagnosis.answer.title}", dry_run_lines(diagnosis.answer), style)
+
+
+def _health(diagnoses: Sequence[Diagnosis]) -> str:
+    """Return what was checked about the stored workloads without a symptom, "" if they have no Pods."""
+    checked = (
+        item for item in diagnoses if item.answer.subject.source is None and item.answer.outcome is Outcome.ADMITTED
+    )
+    pods = [pod for diagnosis in checked for pod in diagnosis.pods]
+    if not pods:
+        return ""
+    ready = sum(bool(condition(pod, "Ready")) for pod in pods)
+    restarts = sum(status.get("restartCount") or 0 for pod in pods for status in container_statuses(pod))
+    return (
+        f"{ready:,} of {counted(len(pods), 'Pod')} ready, {counted(restarts, 'restart')},"
+        " and no eviction in any status or event."
+    )
 
 
 def _reported(diagnosis: Diagnosis, style: Style, detail: int, cluster_options: str) -> Iterator[str]:
@@ -68,8 +93,7 @@ def _reported(diagnosis: Diagnosis, style: Style, detail: int, cluster_options: 
         yield from style.paragraph(f"The cluster rejects its {noun(subject)}: {subject.dry_run.message}", 2)
     for symptom in diagnosis.symptoms:
         if symptom.advice is not None:
-            yield from _death_lines(symptom, style, detail)
-            yield from _advice_lines(symptom.advice, subject.namespace, style, cluster_options)
+            yield from death_lines(symptom, subject.namespace, style, detail, cluster_options)
     others = [symptom for symptom in diagnosis.symptoms if not symptom.advice]
     yield from _symptom_lines(others, style)
     is_told = others != diagnosis.symptoms and not any(symptom.is_failure for symptom in others)
@@ -86,44 +110,11 @@ def _symptom_lines(symptoms: Sequence[Symptom], style: Style) -> Iterator[str]:
     """Yield the words of the cluster under a title, and those of podlaw after them."""
     quoted: list[tuple[int, str]] = []
     for symptom in symptoms:
-        quoted.append((0, ": ".join(filter(None, (_affected(symptom), symptom.reason, symptom.message)))))
+        quoted.append((0, ": ".join(filter(None, (affected(symptom), symptom.reason, symptom.message)))))
         if symptom.causes or symptom is symptoms[-1]:
             yield from section("The cluster reports", iter(quoted), style)
             yield from (line for cause in symptom.causes for line in style.paragraph(cause, 2))
             quoted = []
-
-
-def _affected(symptom: Symptom) -> str:
-    more = f" and {symptom.count - 1:,} more" if symptom.count > 1 else ""
-    return symptom.title + more + (f", container {symptom.container}" if symptom.container else "")
-
-
-def _death_lines(symptom: Symptom, style: Style, detail: int) -> Iterator[str]:
-    """Yield what happened. The causes repeat the message of an eviction in people's units, so it needs ``-v``."""
-    where = f"{symptom.reason} on node {symptom.node}" if symptom.node else symptom.reason
-    is_repeated = symptom.topic is Topic.EVICTION and not detail
-    report = ": ".join(filter(None, (_affected(symptom), where, "" if is_repeated else symptom.message)))
-    yield from style.paragraph(report, 2, 2)
-    yield from (line for cause in symptom.causes for line in style.paragraph(cause, 2))
-
-
-def _advice_lines(advice: Advice, namespace: str, style: Style, cluster_options: str) -> Iterator[str]:
-    if advice.steps:
-        yield from style.paragraph(f"Fix: {' '.join(advice.steps)}", 2)
-    for proposal in advice.proposals:
-        if proposal.after:
-            yield from style.paragraph(f"{proposal.holder}: {proposal.field}: {proposal.after}", 4, 2)
-    yield from style.paragraph(" ".join(advice.notes), 2)
-    for heading, commands in (
-        ("To apply the fix", list(patch_commands(advice, cluster_options))),
-        (
-            "To measure in a running Pod" if advice.probes else "To see the usage",
-            list(measuring_commands(advice, namespace, cluster_options)),
-        ),
-    ):
-        if commands:
-            yield f"  {style.painted(heading, 'bold')}"
-            yield from (f"    {printable(command)}" for command in commands)
 
 
 def _steps(diagnosis: Diagnosis, style: Style) -> Iterator[str]:

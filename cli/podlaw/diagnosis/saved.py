@@ -1,0 +1,57 @@
+"""Explains the deaths that saved Pods have in their status, without a cluster."""
+
+from collections.abc import Iterator, Sequence
+
+from podlaw.answers.answer import Answer, Ask
+from podlaw.diagnosis.causes import Causes
+from podlaw.diagnosis.death_list import DeathList
+from podlaw.diagnosis.deaths import Deaths
+from podlaw.diagnosis.diagnoses import Diagnosis
+from podlaw.diagnosis.inventory import SavedInventory
+from podlaw.diagnosis.symptoms import Symptom
+from podlaw.manifests.documents import Documents
+from podlaw.manifests.kinds import shipped_kinds
+from podlaw.manifests.subjects import POD, Subject
+from podlaw.v1 import policy_pb2 as pb
+
+DIED = "status/died"
+"""The name of the warning."""
+
+
+def _is_saved(subject: Subject) -> bool:
+    """Whether a subject is a Pod that has been in a cluster."""
+    return subject.kind == POD and subject.owner is None and isinstance(subject.value.get("status"), dict)
+
+
+def with_deaths(found: Sequence[Answer], documents: Documents, ask: Ask) -> Iterator[Answer]:
+    """Yield the answers, with a warning for each death. Events and Nodes among the objects are evidence too."""
+    units = {part.unit: part for part in documents.parts}
+    objects = [{**item.value, "kind": item.kind} for part in documents.parts for item in part.state.objects]
+    inventory = SavedInventory(objects)
+    causes = Causes(inventory, ask, documents.kubernetes)
+    deaths = Deaths(inventory, causes, ask, documents.kubernetes, shipped_kinds())
+    for answer in found:
+        unit = units[answer.unit]
+        if answer.verdict is None or not _is_saved(answer.subject) or DIED in unit.ignored:
+            yield answer
+            continue
+        symptoms = _deaths(answer.subject, inventory)
+        explained = deaths.explained(Diagnosis(answer, symptoms), unit).symptoms if symptoms else []
+        yield answer.with_findings(_warning(symptom) for symptom in explained if symptom.is_failure)
+
+
+def _deaths(subject: Subject, inventory: SavedInventory) -> list[Symptom]:
+    pod, deaths = {**subject.value, "kind": POD}, DeathList(inventory, subject.namespace)
+    if eviction := deaths.eviction(pod):
+        return [eviction]
+    return [symptom for symptom in deaths.of_containers(pod) if symptom.is_death]
+
+
+def _warning(death: Symptom) -> pb.Finding:
+    where = f" on node {death.node}" if death.node else ""
+    sentences = [f"its status says {death.reason}{where}.", *(death.causes or [death.message])]
+    if advice := death.advice:
+        sentences += [f"{'Fix' if advice.is_fix else 'Next'}: {' '.join(advice.steps)}"] if advice.steps else []
+        sentences += (f"In {item.holder}, set {item.field}: {item.after}." for item in advice.proposals)
+    summary = " ".join(sentences).removesuffix(".")
+    return pb.Finding(name=DIED, severity=pb.SEVERITY_WARNING, summary=summary, message=death.message, field="status")

@@ -1,0 +1,151 @@
+# yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: pressure-roles
+version: 0.1.0
+about: >-
+  Whether an evicted Pod filled its node, or was a bystander. The evidence is its own message, the other evictions of those minutes,
+  and what the node measures now. pressure-evictions has the words for each role.
+
+rules:
+- name: role
+  about: >-
+    The message lists the containers above their request. For the disk it leaves out the volumes, so a Pod with an unbounded one may
+    have used any amount.
+  source: eviction.evictionMessage
+  let:
+    used: larger(usedByPod, death.ownUsage otherwise usedByPod)
+    atMost: used + requestedByPod + value(sum of volume.sizeOrZero for volume in unlistedVolumes)
+    isBounded: every volume in unlistedVolumes where volume.isSized
+  when: signalOf[lowResource] is present
+  first:
+  - when: nodeRoom is present and fillsNode(used, requestedByPod, nodeRoom) and (culprit is absent or culprit.used < 2 * used)
+    conclude: {role: '"culprit"'}
+  - when: culprit is present or (isBounded and (isFilledOutside or (isInBytes and nodeRoom is present and 10 * atMost < nodeRoom)))
+    conclude: {role: '"bystander"'}
+  - conclude: {role: '"unknown"'}
+  examples:
+  - about: the excess is a quarter of the room
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 260Mi, request is 10Mi. ', resources: {requests: {memory: 10Mi}}, capacity: {memory: 1100Mi}}
+    concludes: {role: culprit}
+  - about: slightly less, but too much for a bystander
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 262143999, request is 0. ', app: {}, capacity: {memory: 1100Mi}}
+    concludes: {role: unknown}
+  - about: the request of another container covers the excess
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 260Mi, request is 0. ', app: {}, second: {resources: {requests: {memory: 20Mi}}}, capacity: {memory: 1100Mi}}
+    concludes: {role: unknown}
+  - about: half of the room, whatever the request
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 500Mi, request is 499Mi. ', resources: {requests: {memory: 499Mi}}, capacity: {memory: 1100Mi}}
+    concludes: {role: culprit}
+  - about: slightly less than half
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 524287999, request is 499Mi. ', resources: {requests: {memory: 499Mi}}, capacity: {memory: 1100Mi}}
+    concludes: {role: unknown}
+  - {about: without the size of the node nobody can tell, given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 9Gi, request is 0. ', app: {}}, concludes: {role: unknown}}
+  - {about: a capacity that leaves no room is another disk's, given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 9Gi, request is 0. ', app: {}, capacity: {memory: 100Mi}}, concludes: {role: unknown}}
+  - about: another Pod uses twice as much
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 250Mi, request is 0. ', app: {}, capacity: {memory: 1100Mi}, measured: {users: [{pod: a/b, usage: 524288000, request: 0}]}}
+    concludes: {role: bystander}
+  - about: two culprits
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 250Mi, request is 0. ', app: {}, capacity: {memory: 1100Mi}, measured: {users: [{pod: a/b, usage: 524287999, request: 0}]}}
+    concludes: {role: culprit}
+  - about: a culprit was evicted five minutes later
+    given:
+      death: {time: '2027-01-01T00:00:00Z', victims: [{pod: a/b, time: '2027-01-01T00:05:00Z', message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container x was using 260Mi, request is 10Mi. '}]}
+      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 200Mi, request is 0. '
+      app: {}
+      capacity: {memory: 1100Mi}
+    concludes: {role: bystander}
+  - about: evictions of another time or resource, or of a Pod that is near its request, explain nothing
+    given:
+      death:
+        time: '2027-01-01T00:00:00Z'
+        victims:
+        - {pod: a/b, time: '2027-01-01T00:05:01Z', message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container x was using 900Mi, request is 0. '}
+        - {pod: a/c, time: '2027-01-01T00:00:00Z', message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. Container x was using 900Mi, request is 0. '}
+        - {pod: a/d, time: '2027-01-01T00:00:00Z', message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container x was using 300Mi, request is 299Mi. '}
+      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 100Mi, request is 0. '
+      app: {}
+      capacity: {memory: 1100Mi}
+    concludes: {role: unknown}
+  - about: less than a tenth of the room; volumes on disk use no memory
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 104857599, request is 0. ', app: {volumeMounts: [{name: data, mountPath: /d}]}, volumes: [{name: data, emptyDir: {}}], capacity: {memory: 1100Mi}}
+    concludes: {role: bystander}
+  - about: within its request, it may have used all of that
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. ', resources: {requests: {memory: 100Mi}}, capacity: {memory: 1100Mi}}
+    concludes: {role: unknown}
+  - about: a volume may have been full
+    given: {message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. ', app: {volumeMounts: [{name: data, mountPath: /d}]}, volumes: [{name: data, emptyDir: {sizeLimit: 100Mi}}], capacity: {ephemeral-storage: 1100Mi}}
+    concludes: {role: unknown}
+  - about: a volume without a sizeLimit may have held anything
+    given: {message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. ', app: {volumeMounts: [{name: data, mountPath: /d}]}, volumes: [{name: data, emptyDir: {}}], capacity: {ephemeral-storage: 1100Mi}}
+    concludes: {role: unknown}
+  - about: the summary still has what the message leaves out
+    given: {message: 'The node was low on resource: inodes. ', measured: {capacity: 1000, own: 250}}
+    concludes: {role: culprit}
+  - about: half is used outside Pods
+    given: {message: 'The node was low on resource: pids. Threshold quantity: 100, available: 90. ', measured: {capacity: 1100, outside: 500}}
+    concludes: {role: bystander}
+  - about: slightly less; the message never says how many processes the Pod had
+    given: {message: 'The node was low on resource: pids. Threshold quantity: 100, available: 90. ', measured: {capacity: 1100, outside: 499}}
+    concludes: {role: unknown}
+  - {about: a rejection on arrival, given: {message: 'The node was low on resource: [DiskPressure]. '}, silent: true}
+
+define:
+  lowResource:
+    about: What the node was low on. Empty for other messages.
+    is: lowOn(death.words)
+  isInBytes:
+    about: Whether Pods can request what ran short.
+    is: lowResource in ["memory", "ephemeral-storage"]
+  figure:
+    about: The amount after some words of the message.
+    given: {words: text}
+    is: figureIn(death.words, words)
+  evictionThreshold:
+    about: What had to stay free. Older kubelets do not say.
+    is: 'orZero(figure("Threshold quantity: "))'
+  shortfall:
+    about: What the kubelet had to free.
+    is: 'evictionThreshold - orZero(figure("available: "))'
+  nodeCapacity:
+    about: How much the node has of what ran short. 0 if that is not known.
+    is: death.measuredCapacity otherwise value(orZero(death.capacity[lowResource]))
+  nodeRoom:
+    about: What may be used before the kubelet evicts.
+    is: if nodeCapacity > value(evictionThreshold) then nodeCapacity - value(evictionThreshold) else absent
+  usedByPod:
+    about: The usage that the message lists.
+    is: totalAfter(death.words, " was using ")
+  requestedByPod:
+    about: The request of the whole Pod.
+    is: value(death.pod.requests[lowResource] otherwise (sum of container.decisiveRequest for container in running))
+  usageOf:
+    about: The usage of `Container NAME` or `Pod NAME` in the message.
+    given: {subject: text}
+    is: figure(subject + " was using ")
+  usage:
+    about: What the message says that a container used.
+    given: {container: DeadContainer}
+    is: orZero(usageOf("Container " + container.name))
+  decisiveRequest:
+    about: The request in the message, else in the spec; they differ during a resize. Kubelets before 1.27 wrote "exceeds its request of".
+    given: {container: DeadContainer}
+    is: >-
+      figureIn(after(after(death.words, "Container " + container.name + " was using "), " request "), " ") otherwise orZero(container.requests[lowResource])
+  unlistedVolumes:
+    about: The volumes that count for the rank, although the message leaves them out.
+    is: list of volume for volume in diskVolumes where lowResource != "memory"
+  episode:
+    about: The other evictions for the same shortage.
+    is: list of victim for victim in death.victims where lowOn(victim.words) = lowResource and isNear(victim.at, death.at, 300)
+  suspects:
+    about: The other Pods that fill or filled the node.
+    is: >-
+      list of user for user in
+      (list of User(name: victim.name, used: totalAfter(victim.words, " was using "), requested: totalAfter(victim.words, " request is "), evictedAt: victim.at)
+      for victim in episode) + death.users
+      where nodeRoom is present and fillsNode(user.used, user.requested, nodeRoom)
+  culprit:
+    about: The largest of them.
+    is: first user in suspects where (no other in suspects where other.used > user.used)
+  isFilledOutside:
+    about: Whether the node now measures most of the usage outside Pods.
+    is: death.outside is present and nodeRoom is present and takesHalf(death.outside, nodeRoom)

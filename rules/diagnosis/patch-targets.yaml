@@ -1,0 +1,100 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: patch-targets
+version: 0.1.0
+about: Whether a patch of a workload lasts, and whether it reaches the running Pods.
+
+rules:
+- name: managed
+  about: Flux and Argo CD come first, because they also install Helm charts.
+  source: the marks of Flux' helm-controller and kustomize-controller, Argo CD's resource tracking, Helm's setMetadataVisitor
+  let:
+    helmRelease: patched.labels["helm.toolkit.fluxcd.io/name"]
+    kustomization: patched.labels["kustomize.toolkit.fluxcd.io/name"]
+    application: patched.annotations["argocd.argoproj.io/tracking-id"] otherwise patched.labels["argocd.argoproj.io/instance"]
+    release: patched.annotations["meta.helm.sh/release-name"]
+    place: >-
+      if helmRelease is present then message "the values of Flux' HelmRelease {helmRelease}"
+      else if kustomization is present then message "the source of Flux' Kustomization {kustomization}"
+      else if application is present then "the source of the Argo CD Application " + upTo(application, ":")
+      else if release is present then message "the values of the Helm release {release}"
+      else absent
+  when: place is present
+  conclude:
+    manager: message "Make the change in {place}. A patch would be undone, or make the next upgrade fail."
+  examples:
+  - about: Helm
+    given: {patched.workload.metadata: {annotations: {meta.helm.sh/release-name: shop}}}
+    concludes:
+      manager: Make the change in the values of the Helm release shop. A patch would be undone, or make the next upgrade fail.
+  - about: Flux installs a chart
+    given: {patched.workload.metadata: {annotations: {meta.helm.sh/release-name: x}, labels: {helm.toolkit.fluxcd.io/name: shop}}}
+    concludes:
+      manager: Make the change in the values of Flux' HelmRelease shop. A patch would be undone, or make the next upgrade fail.
+  - about: Flux applies a kustomization
+    given: {patched.workload.metadata: {labels: {kustomize.toolkit.fluxcd.io/name: apps}}}
+    concludes:
+      manager: Make the change in the source of Flux' Kustomization apps. A patch would be undone, or make the next upgrade fail.
+  - about: Argo CD tracks by annotation
+    given: {patched.workload.metadata: {annotations: {argocd.argoproj.io/tracking-id: 'shop:apps/Deployment:shop/web'}}}
+    concludes:
+      manager: Make the change in the source of the Argo CD Application shop. A patch would be undone, or make the next upgrade fail.
+  - about: Argo CD tracks by label
+    given: {patched.workload.metadata: {labels: {argocd.argoproj.io/instance: shop}}}
+    concludes:
+      manager: Make the change in the source of the Argo CD Application shop. A patch would be undone, or make the next upgrade fail.
+  - {about: anyone may set this label, given: {patched.workload.metadata: {labels: {app.kubernetes.io/instance: shop}}}, silent: true}
+
+- name: no rollout
+  source: deployment.syncDeployment, statefulset.updateStatefulSet, daemon.updateDaemonSet, replicaset.manageReplicas
+  let:
+    effect: >-
+      if patched.isPaused then "The Deployment is paused: the patch changes no Pod until `kubectl rollout resume`."
+      else if patched.strategy = "OnDelete" or patched.kind in ["ReplicaSet", "ReplicationController"]
+      then "The patch changes no running Pod: delete each, so that it is created again."
+      else if patched.partition is present and patched.partition != 0 then message "The patch changes no Pod below the partition, {patched.partition}."
+      else if patched.kind = "StatefulSet" and patched.phase in ["Pending", "Running"]
+      then "A StatefulSet may not replace a Pod that is not ready: if it stays, delete it after the patch."
+      else if patched.kind = "Job" then "The template of a Job cannot be changed: create the Job again with it."
+      else if patched.kind = "CronJob" then "The patch applies from the next run."
+      else absent
+  when: effect is present
+  conclude: {patchEffect: effect}
+  examples:
+  - about: a paused Deployment
+    given: {patched.workload: {spec: {paused: true}}}
+    concludes:
+      patchEffect: 'The Deployment is paused: the patch changes no Pod until `kubectl rollout resume`.'
+  - about: OnDelete
+    given: {patched.workload: {spec: {updateStrategy: {type: OnDelete}}}}
+    concludes:
+      patchEffect: 'The patch changes no running Pod: delete each, so that it is created again.'
+  - about: a ReplicaSet
+    given: {patched.workload: {kind: ReplicaSet}}
+    concludes:
+      patchEffect: 'The patch changes no running Pod: delete each, so that it is created again.'
+  - about: a ReplicationController
+    given: {patched.workload: {kind: ReplicationController}}
+    concludes:
+      patchEffect: 'The patch changes no running Pod: delete each, so that it is created again.'
+  - about: a partition
+    given: {patched.workload: {spec: {updateStrategy: {rollingUpdate: {partition: 1}}}}}
+    concludes:
+      patchEffect: The patch changes no Pod below the partition, 1.
+  - about: a StatefulSet waits for its crashing Pod
+    given: {patched: {workload: {kind: StatefulSet, spec: {updateStrategy: {rollingUpdate: {partition: 0}}}}, pod: {status: {phase: Running}}}}
+    concludes:
+      patchEffect: 'A StatefulSet may not replace a Pod that is not ready: if it stays, delete it after the patch.'
+  - about: and for one whose init container crashes
+    given: {patched: {workload: {kind: StatefulSet}, pod: {status: {phase: Pending}}}}
+    concludes:
+      patchEffect: 'A StatefulSet may not replace a Pod that is not ready: if it stays, delete it after the patch.'
+  - {about: it replaces an evicted one, given: {patched: {workload: {kind: StatefulSet}, pod: {status: {phase: Failed}}}}, silent: true}
+  - about: a Job
+    given: {patched.workload: {kind: Job}}
+    concludes:
+      patchEffect: 'The template of a Job cannot be changed: create the Job again with it.'
+  - about: a CronJob
+    given: {patched.workload: {kind: CronJob}}
+    concludes:
+      patchEffect: The patch applies from the next run.
+  - {about: a Deployment rolls out, given: {patched: {workload: {kind: Deployment}, pod: {status: {phase: Running}}}}, silent: true}

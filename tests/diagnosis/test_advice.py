@@ -1,0 +1,217 @@
+"""Who is blamed for a death, and which step follows. The objects are those of a real kubelet, or changed from them."""
+
+import json
+
+import pytest
+
+from tests import builders
+from tests.diagnosis.test_death_list import STATUS, crashed, edited, symptoms, without
+from tests.kubelet.replay import capture, objects
+
+WORKER = [item for item in objects("exit-0", "workloads", "pods") if item["metadata"].get("namespace") == "plain"]
+"""The Deployment that was evicted before the leaking Pod of the capture leak."""
+
+
+def advice(replay, found, *words, **more):
+    (symptom,) = symptoms(replay(found, *words, "-o", "json", **more))
+    return symptom["advice"]
+
+
+def changes(given):
+    return {(change["holder"], change["field"]): change["after"] for change in given["changes"]}
+
+
+def test_a_leaking_pod_gets_a_cap_below_what_the_node_could_not_spare(replay):
+    given = advice(replay, objects("leak"), "deploy/leak", "-n", "plain")
+    assert given["role"] == "culprit"
+    assert changes(given) == {("container app", "limits.memory"): "432Mi"}  # it used 522Mi, 33Mi too much
+    assert len(given["commands"]) == 1
+
+
+def test_a_higher_request_is_not_taken_for_its_fix(replay):
+    path = ("spec", "template", "spec", "containers", 0, "resources", "requests", "memory")
+    ran = replay(edited(objects("leak"), "Deployment", path, "128Mi"), "deploy/leak", "-n", "plain")
+    assert ran.status == 1
+    assert "This Pod filled the node" in ran.out
+
+
+def test_a_bystander_gets_a_request_if_the_culprit_went_after_it(replay):
+    given = advice(replay, [*WORKER, *objects("leak")], "deploy/worker", "-n", "plain")
+    assert given["role"] == "bystander"
+    assert "plain/leak-56877bf9bc-8z64w" in given["steps"][0]
+    assert changes(given) == {("container app", "requests.memory"): "96Mi"}
+
+
+@pytest.mark.parametrize(
+    ("found", "name", "role"),
+    [(objects("exit-0"), "worker", "bystander"), (without(objects("leak"), "Node"), "leak", "unknown")],
+)
+def test_no_patch_without_a_known_culprit(replay, found, name, role):
+    given = advice(replay, found, f"deploy/{name}", "-n", "plain")
+    assert given["role"] == role
+    assert (given["changes"], given["commands"], given["isFix"]) == ([], [], False)
+    assert given["measure"] == ["kubectl podlaw node guest --signal memory.available --context fake"]
+
+
+def test_bystanders_share_an_entry_that_names_the_host_path(replay):
+    ran = replay(objects("host-path"), "-A", kubelet="host-path")
+    assert ran.status == 1
+    assert ran.out.count("✗") == 1
+    assert "The system fills the node: 691.5Mi are used outside Pods" in ran.out
+    assert "/var/backup of Pod plain/backup" in ran.out
+    assert "Deployment plain/web: 1 Pod" in ran.out
+    assert "kubectl patch" not in ran.out
+
+
+def test_a_culprit_with_a_higher_priority_is_named(replay):
+    ran = replay(objects("stale-statistics"), "pod/web-6577774d64-bv7jp", "-n", "plain")
+    assert "Pod plain/api-7d6445f6-78brw filled the node: it used 985.8Mi" in ran.out
+
+
+def test_the_summary_names_who_has_the_inodes(replay):
+    found = json.loads(replay(objects("inodes"), "-A", "-o", "json", kubelet="inodes").out)["pods"]
+    roles = {answer["name"].partition("-")[0]: answer["symptoms"][0]["advice"]["role"] for answer in found}
+    assert roles == {"files": "culprit", "monitor": "bystander", "web": "bystander", "cache": "bystander"}
+
+
+def test_the_limit_of_the_pod_comes_first_in_one_block(replay):
+    (symptom,) = symptoms(replay(objects("pod-level-oom"), "-n", "plain", "-o", "json"))
+    assert symptom["causes"][0].index("80Mi") < symptom["causes"][0].index("70Mi")
+    assert changes(symptom["advice"])["the Pod", "limits.memory"] == "160Mi"
+    assert symptom["advice"]["commands"]
+
+
+def test_logs_get_the_bound_of_their_rotation(replay):
+    given = advice(replay, objects("logs"), "-n", "plain")
+    assert changes(given) == {("container monitor", "limits.ephemeral-storage"): "61Mi"}  # 11Mi, and 5 files of 10Mi
+
+
+def test_a_budget_that_has_been_raised(replay):
+    ran = replay(objects("budget-raised"), "-n", "plain")
+    assert ran.status == 0
+    assert "The fix is in place" in ran.out
+    assert "Fix:" not in ran.out
+
+
+KILLED = crashed(137, "OOMKilled")
+"""Its limit of 64Mi is the default of a LimitRange."""
+
+
+@pytest.mark.parametrize(
+    ("found", "limit", "has_patch"),
+    [
+        (KILLED, "128Mi", True),
+        (edited(KILLED, "LimitRange", ("spec", "limits", 0, "max"), {"memory": "100Mi"}), "100Mi", True),
+        (edited(KILLED, "Node", ("status", "allocatable", "memory"), "127Mi"), "128Mi", False),
+    ],
+)
+def test_a_trial_limit_that_the_namespace_and_a_node_allow(replay, found, limit, has_patch):
+    given = advice(replay, found, "-n", "slow")
+    assert changes(given)["container app", "limits.memory"] == limit
+    assert bool(given["commands"]) == has_patch
+
+
+def test_a_node_needs_room_for_the_trial_limit_and_not_only_the_request(replay):
+    found = edited(KILLED, "Pod", ("spec", "containers", 0, "resources", "requests", "memory"), "8Mi")
+    found = edited(found, "LimitRange", ("spec", "limits", 0, "defaultRequest"), {"memory": "8Mi"})
+    found = edited(
+        found, "Deployment", ("spec", "template", "spec", "containers", 0, "resources"), {"requests": {"memory": "8Mi"}}
+    )
+    assert advice(replay, found, "-n", "slow")["commands"]
+    assert not advice(replay, edited(found, "Node", ("status", "allocatable", "memory"), "127Mi"), "-n", "slow")[
+        "commands"
+    ]
+
+
+@pytest.mark.parametrize("is_running", [True, False])
+def test_exec_only_in_a_running_container(replay, is_running):
+    found = objects("only-events")
+    found = (
+        found if is_running else edited(found, "Pod", (*STATUS, "state"), {"waiting": {"reason": "CrashLoopBackOff"}})
+    )
+    out = replay(found, "-n", "plain").out
+    assert ("kubectl exec pod/once-869d879c46-s4zlc" in out) == is_running
+    assert out.count("kubectl exec") == is_running
+
+
+@pytest.mark.parametrize(
+    ("kind", "marks", "named"),
+    [
+        ("Deployment", {"meta.helm.sh/release-name": "shop"}, "Helm release shop"),
+        ("Deployment", {"argocd.argoproj.io/tracking-id": "shop:apps/Deployment:slow/throttled"}, "Application shop"),
+        ("Pod", {"vpaUpdates": "Pod resources updated by sizing: container 0: memory limit"}, "Autoscaler sizing"),
+    ],
+)
+def test_a_managed_workload_gets_the_amount_and_no_patch(replay, kind, marks, named):
+    ran = replay(edited(KILLED, kind, ("metadata", "annotations"), marks), "-n", "slow")
+    assert named in ran.out
+    assert "limits.memory: 128Mi" in ran.out
+    assert "kubectl patch" not in ran.out
+
+
+def test_nor_does_a_managed_workload_that_is_rejected(replay):
+    web = builders.deployment(builders.container(limits={"cpu": "2"}))
+    web["metadata"]["annotations"] = {"meta.helm.sh/release-name": "shop"}
+    ran = replay([web, builders.limit_range(max={"cpu": "1900m"})], "-n", "shop")
+    assert "Helm release shop" in ran.out
+    assert "kubectl patch" not in ran.out
+
+
+def test_a_patch_that_changes_no_running_pod(replay):
+    out = replay(
+        edited(objects("logs"), "DaemonSet", ("spec", "updateStrategy"), {"type": "OnDelete"}), "-n", "plain"
+    ).out
+    assert "kubectl patch" in out
+    assert "changes no running Pod" in out
+
+
+def test_a_node_is_explained_by_its_own_command(replay):
+    ran = replay(objects("host-path", "pods"), "node/guest", kubelet="host-path")
+    assert ran.out.startswith("Node guest is short of disk space.")
+
+
+@pytest.mark.parametrize(
+    ("limits", "status"),
+    [
+        (builders.limit_range(default={"memory": "1Gi"}), 1),
+        (builders.limit_range(default={"memory": "2Gi"}), 0),
+        (builders.quota({"limits.memory": "10Gi"}), 1),
+        (builders.quota({"requests.memory": "10Gi"}), 0),
+    ],
+)
+def test_new_limits_are_checked_against_what_runs(replay, tmp_path, limits, status):
+    web = builders.deployment(builders.container(requests={"memory": "2Gi"}))
+    (tmp_path / "limits.json").write_text(json.dumps(limits))
+    ran = replay([web], "-f", tmp_path / "limits.json")
+    assert ran.status == status
+    assert ("✗ Deployment shop/web" in ran.out) == bool(status)
+
+
+@pytest.mark.parametrize("command", ["evaluate", "explain"])
+@pytest.mark.parametrize(
+    ("name", "parts", "told"),
+    [
+        ("leak", ["pods"], "used 522Mi"),
+        ("pod-level-oom", ["pods"], "80Mi"),
+        ("exit-0", ["pods", "events"], "budget of 10Mi"),
+    ],
+)
+def test_a_saved_pod_is_explained_without_a_cluster(podlaw, tmp_path, command, name, parts, told):  # noqa: PLR0913, PLR0917
+    items = [item for part in parts for item in capture(name)[part]["items"]]
+    (tmp_path / "saved.json").write_text(json.dumps({"kind": "List", "items": items}))
+    ran = podlaw(command, "-f", tmp_path / "saved.json")
+    assert told in " ".join(ran.out.split())
+    assert podlaw("evaluate", "--strict", "-f", tmp_path / "saved.json").status == 1
+
+
+@pytest.mark.parametrize(
+    "status",
+    [
+        {"phase": "Running"},
+        {"containerStatuses": [1, {}, {"name": "app", "state": {"terminated": "x"}, "restartCount": "y"}]},
+        {"reason": ["Evicted"], "conditions": "none"},
+    ],
+)
+def test_a_saved_pod_without_a_death(podlaw, tmp_path, status):
+    (tmp_path / "saved.json").write_text(json.dumps(builders.pod() | {"status": status}))
+    assert "its status says" not in podlaw("evaluate", "-f", tmp_path / "saved.json").out
