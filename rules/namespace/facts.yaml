@@ -3,6 +3,9 @@ about: >-
   The facts about a namespace - its objects, and what admission says about each Pod and claim alone. Amounts are listed by
   key, QUOTA/RESOURCE. A key without a quota, such as /requests.cpu, stands for the whole namespace.
 
+sets:
+  a restart policy: {members: [Always, OnFailure, Never], of: ["*.restartPolicy"]}
+
 inputs:
   objects: {type: list of Object, about: "The Namespace and its objects, in the order in which they are applied."}
   resourceQuotas: {type: list of ResourceQuota, about: The ResourceQuotas. They exist before the objects.}

@@ -7,6 +7,18 @@ units:
   files: {about: "Files of a file system, as inodes.", of: [inodes]}
   nanoseconds: {about: Nanoseconds.}
 
+sets:
+  a resource of a container:
+    members: [cpu, memory, ephemeral-storage, hugepages-*, "*/*"]
+    of: [Container.requests, Container.limits]
+  an eviction signal:
+    members: [memory.available, allocatableMemory.available, nodefs.available, nodefs.inodesFree, imagefs.available, imagefs.inodesFree,
+      containerfs.available, containerfs.inodesFree, pid.available]
+    of: [signal, signals, pressures, "*.signal", "*.signals"]
+  a QoS class: {members: [Guaranteed, Burstable, BestEffort], of: [qosClass, computedClass, "*.qosClass"]}
+  a restart policy: {members: [Always, OnFailure, Never], of: ["*.restartPolicy"]}
+  a phase of a Pod: {members: [Pending, Running, Succeeded, Failed, Unknown], of: [Pod.phase]}
+
 inputs:
   pod: {type: Pod, about: The Pod.}
   node: {type: optional Node, about: The node.}
@@ -105,6 +117,7 @@ kinds:
       namespace: {type: text, path: metadata.namespace, about: Its namespace.}
       uid: {type: text, path: metadata.uid, about: "The UID, which also identifies its statistics."}
       labels: {type: map of text, path: metadata.labels, about: "Its labels, by key."}
+      annotations: {type: map of text, path: metadata.annotations, only if read: true, about: "Its annotations, by key."}
       configSource: {type: optional text, path: [metadata, annotations, kubernetes.io/config.source], about: The source from which the kubelet got the Pod.}
       mirror: {type: optional text, path: [metadata, annotations, kubernetes.io/config.mirror], about: "The annotation of a mirror Pod, which represents a static Pod in the API."}
       priority: {type: int64, path: spec.priority, about: The priority. The default is 0.}

@@ -6,6 +6,7 @@ import shutil
 import pytest
 
 from tests.builders import container, pod
+from tests.engine.test_folder_layout import write
 from tests.places import ROOT
 from tests.server.test_lost_rules import POINTER
 
@@ -63,3 +64,12 @@ def test_each_way_to_name_the_folder_warns_once(podlaw, house, monkeypatch, word
     if "house" not in words:
         monkeypatch.setenv("PODLAW_RULES", "house")
     assert podlaw(*words).err.count("podlaw: warning: house/more.yaml:") == 1
+
+
+def test_an_input_that_nothing_supplies_gets_a_warning(podlaw, tmp_path):
+    manifest = "policy: house\nversion: 1.0.0\nextends: kubernetes-resources\n"
+    facts = "facts: 1\ninputs: {classes: {type: list of text, about: Classes.}}\n"
+    folder = write(tmp_path / "house", {"policy.yaml": manifest, "facts.yaml": facts})
+    write(tmp_path, {"a.yaml": "kind: Pod\nmetadata: {name: a}\nspec: {containers: [{name: a, image: b}]}"})
+    ran = podlaw("evaluate", "--rules", folder, "-f", tmp_path / "a.yaml")
+    assert "house/facts.yaml:2:10: no request can supply the input `classes`" in ran.err

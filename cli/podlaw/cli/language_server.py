@@ -137,6 +137,7 @@ class RuleServer:
         folder.typed = dict.fromkeys(problems, types.DiagnosticSeverity.Error)
         if not problems:
             folder.typed = dict.fromkeys(folder.rules.unused(), types.DiagnosticSeverity.Warning)
+            folder.typed |= dict.fromkeys(folder.rules.hints(), types.DiagnosticSeverity.Information)
         self._show(folder)
         return not problems
 

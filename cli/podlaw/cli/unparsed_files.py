@@ -1,14 +1,18 @@
-"""Warns of the files in the rules folders of a command that may be damaged rule files."""
+"""Warns of the files in the rules folders of a command that may be damaged, or that expect an input in vain."""
 
 import argparse
 from contextlib import suppress
 from pathlib import Path
+from typing import Final
 
 from podlaw.cli.output.text import write_errors
 from podlaw.cli.rules_folder import NoRulesError, rules_folder
-from podlaw.engine import PolicyError, Problem
+from podlaw.engine import Policy, PolicyError, Problem
 from podlaw.engine.inventory import unparsed_files
 from podlaw.engine.syntax.rule_files import rule_files, shipped_folder
+from podlaw.engine.values.own_names import unqualified
+
+_UNSUPPLIED: Final = "no request can supply the input `{}`: rules find it empty, so their answers may be wrong"
 
 
 def warn_of_unparsed_files(options: argparse.Namespace) -> bool:
@@ -21,6 +25,23 @@ def warn_of_unparsed_files(options: argparse.Namespace) -> bool:
                 problems.update(unparsed_files(folder, rule_files(folder)))
     write_errors(f"warning: {problem}" for problem in sorted(problems))
     return bool(problems)
+
+
+def warn_of_unsupplied_inputs(options: argparse.Namespace) -> None:
+    """Write a warning for each input that a folder adds, and that is absent in every request of a command."""
+    for option in _named_folders(options) if "filename" in options else ():
+        with suppress(NoRulesError, PolicyError):  # the command reports these
+            folder = rules_folder(option)
+            files = rule_files(folder) if folder != shipped_folder() else None
+            added = (*files.extended[1:], files) if files and files.extends else ()
+            if any(file.path == "facts.yaml" for each in added for file in each.files):
+                from podlaw.messages.request import SUPPLIED  # most commands have no need to load the messages here
+
+                schema = Policy.load(folder).outline.fact_schema
+                inputs = (one for name, one in schema.inputs.items() if name not in SUPPLIED.union(schema.memories))
+                write_errors(
+                    f"warning: {one.place.problem(_UNSUPPLIED.format(unqualified(one.name)))}" for one in inputs
+                )
 
 
 def _named_folders(options: argparse.Namespace) -> list[Path | None]:

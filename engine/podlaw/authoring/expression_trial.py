@@ -103,4 +103,5 @@ def _with_rule(tree: PolicyTree, rule: dict[str, Any]) -> PolicyTree:
     if reader.problems:
         raise PolicyError(reader.problems)
     stages = *tree.policy.stages, Stage(_NAME, "", 0, "", (_NAME,), NOWHERE)
-    return replace(tree, policy=replace(tree.policy, stages=stages), rule_sets={**tree.rule_sets, _NAME: rule_set})
+    rule_sets = {**tree.rule_sets, _NAME: rule_set}
+    return replace(tree, policy=replace(tree.policy, stages=stages), rule_sets=rule_sets, unread=frozenset())

@@ -10,6 +10,7 @@ from podlaw.engine.syntax.facts import FactSchema, reached
 from podlaw.engine.syntax.reader import nearest
 from podlaw.engine.syntax.rule_tree import Definition, RuleSet
 from podlaw.engine.syntax.types import Type
+from podlaw.engine.values.own_names import unqualified
 
 
 def problems(fact_schema: FactSchema, rule_sets: Iterable[RuleSet], supplied: Collection[str] = ()) -> list[Problem]:
@@ -68,7 +69,10 @@ def _definitions(sets: list[RuleSet]) -> Iterator[Problem]:
 def _tables(sets: list[RuleSet], read: set[str]) -> Iterator[Problem]:
     for table in (one for rule_set in sets if not rule_set.is_retired for one in rule_set.tables):
         if table.name not in read:
-            yield table.place.problem(f"nothing reads the table `{table.name}`", "read it, or leave it out")
+            name, hint = unqualified(table.name), "read it, or leave it out"
+            if name != table.name:
+                hint = "to change the values of an extended folder's table, write them under `tables` in policy.yaml"
+            yield table.place.problem(f"nothing reads the table `{name}`", hint)
 
 
 def _left(fact_schema: FactSchema, sets: list[RuleSet], read: set[str]) -> Iterator[Problem]:

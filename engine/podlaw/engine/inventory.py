@@ -24,8 +24,11 @@ def house_rule_count(policy: "Policy") -> int:
 
 def unparsed_files(folder: Path, files: RuleFiles) -> list[Problem]:
     """Return a problem for each skipped file that cannot be parsed: it may be a damaged rule file."""
-    if not files.skipped:
-        return []
+    folders = [*((each.path or folder, each) for each in files.extended_folders()), (folder, files)]
+    return [problem for path, each in folders if each.skipped for problem in _unparsed_in(path, each)]
+
+
+def _unparsed_in(folder: Path, files: RuleFiles) -> list[Problem]:
     from podlaw.engine.syntax.yaml_nodes import syntax_problem  # most commands need no YAML parser for their rules
 
     problems = []
@@ -41,9 +44,9 @@ def unparsed_files(folder: Path, files: RuleFiles) -> list[Problem]:
 
 def emptied_files(before: RuleFiles, now: RuleFiles) -> Iterator[Problem]:
     """Yield a problem for each file that gave rules, is still there, and gives none."""
-    read = {file.name: file for file in now.files}
-    skipped = {f"{now.folder}/{path}" for path in now.skipped}
-    for old in before.files:
+    read = {file.name: file for file in (*now.base, *now.files)}
+    skipped = {f"{folder.folder}/{path}" for folder in (*now.extended, now) for path in folder.skipped}
+    for old in (file for folder in (*before.extended_folders(), before) for file in folder.files):
         new = read.get(old.name)
         if new == old or (new is None and old.name not in skipped):
             continue

@@ -18,6 +18,7 @@ from podlaw.engine.values.versions import version_number
 
 LOCK_FILE: Final = "policy.lock"
 POLICY: Final = "the policy"
+_EXTENDED: Final = "the extended policy"
 _WITHOUT_MEANING: Final = ("version", "also serves", "extends", "examples")
 _VERSION: Final = re.compile(r"[0-9]{1,9}(\.[0-9]{1,9}){2}")
 
@@ -26,10 +27,13 @@ Versions = dict[str, dict[str, str]]
 
 
 def versions_of(policy: Policy, folder: Path | RuleFiles) -> Versions:
-    """Return the versions of the policy in a folder and of its rule sets. Only the folder's own files count."""
-    main = policy.rules.tree
-    versions: Versions = {}
-    meaning: list[Any] = [_declarations(folder if isinstance(folder, RuleFiles) else rule_files(folder))]
+    """Return the versions of the policy in a folder and of its rule sets, and of the folders that it extends.
+
+    The shipped policy does not count.
+    """
+    main, files = policy.rules.tree, folder if isinstance(folder, RuleFiles) else rule_files(folder)
+    versions = _extended_versions(files)
+    meaning: list[Any] = [_declarations(files), *(entry["digest"] for entry in versions.values())]
     for tree in (main, *main.parts.values()):
         for rule_set in sorted(tree.own_rule_sets, key=lambda rule_set: unqualified(rule_set.name)):
             own = replace(
@@ -47,6 +51,18 @@ def versions_of(policy: Policy, folder: Path | RuleFiles) -> Versions:
     meaning += [_without_about(json.loads(table)) for table in main.kinds[bool(main.extends) :]]
     digest = hashlib.sha256(json.dumps(meaning, sort_keys=True).encode()).hexdigest()
     return {POLICY: {"version": policy.version, "digest": digest}, **versions}
+
+
+def _extended_versions(files: RuleFiles) -> Versions:
+    """Return the version of each extended folder, by the name of its policy: a path can differ between machines."""
+    if not files.extended_folders():
+        return {}
+    nearest = files.extended[-1]
+    policy = Policy.from_files(nearest)
+    own = versions_of(policy, nearest)
+    versions = {name: entry for name, entry in own.items() if name.startswith(_EXTENDED)}
+    name = f"{_EXTENDED} {policy.outline.policy.name}"
+    return {**versions, f"{name} ({len(versions) + 1})" if name in versions else name: own[POLICY]}
 
 
 def _declarations(files: RuleFiles) -> dict[str, Any]:

@@ -96,13 +96,18 @@ def _lines(trial: ExpressionTrial, results: list[Result]) -> Iterator[str]:
         yield "no value: --for-each selects nothing"
 
 
+def _is_empty(value: Any) -> bool:
+    """Whether a field of a fact has nothing to show, at any depth."""
+    return all(map(_is_empty, value.values())) if isinstance(value, dict) else value in ("", [])
+
+
 def _shown(value: Any, type_: Type | None) -> str:
     """Return a value as a rule would write it; a fact as the YAML of its object."""
     if isinstance(value, list):
         return f"[{', '.join(_shown(item, type_ and type_.of) for item in value)}]"
     if isinstance(value, dict):
         entry = type_ and entry_of(type_)
-        kept = (key for key, item in value.items() if entry or (key != "." and item not in ("", [], {})))
+        kept = (key for key, item in value.items() if entry or (key != "." and not _is_empty(item)))
         return f"{{{', '.join(f'{key}: {_shown(value[key], entry)}' for key in kept)}}}"
     if isinstance(value, Fraction):
         rounded = f"{float(value):.9g}" if 0 < abs(value) < sys.float_info.max and value.denominator > 1 else str(value)

@@ -2,11 +2,13 @@
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
 from podlaw.cli.output.text import printable
-from podlaw.engine import Problem
+from podlaw.engine import PolicyError, Problem
+from podlaw.engine.syntax.rule_files import MANIFEST, rule_files
 
 _WIDTH: Final = 100
 _MAX_BYTES: Final = 2_000_000
@@ -85,9 +87,13 @@ class _Files:
 
 
 def _candidates(place: Path, file: str) -> Iterable[Path]:
-    """Yield the possible paths of a file in a problem: its name begins with the folder that was read."""
+    """Yield the possible paths of a file in a problem: its name begins with the folder that was read or extended."""
     name = place.name or place.resolve().name
     if file.startswith(f"{name}/"):
         yield place / file.removeprefix(f"{name}/")
     elif file == name:
         yield place
+    elif (place / MANIFEST).exists() or (place / "policy.yml").exists():
+        prefix, _, path = file.partition("/")
+        with suppress(PolicyError):
+            yield from (each.path / path for each in rule_files(place).extended if each.path and each.folder == prefix)

@@ -6,6 +6,8 @@ from typing import Final
 
 from podlaw.authoring.editing.cursor import MARK, Cursor
 from podlaw.authoring.editing.vocabulary_words import Role, Vocabulary, Word, type_text
+from podlaw.authoring.values.flow import Flow, Value
+from podlaw.authoring.values.sets import ValueSets
 from podlaw.engine.checker.scope import Scope, Variable
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.errors import NOWHERE, Place
@@ -40,6 +42,8 @@ class ExpressionWords:
         self._vocabulary, self._file = vocabulary, file
         self._scope = Scope()
         self._variables: dict[str, Word] = {}
+        self._key, self._sets = cursor.steps[-1], ValueSets(vocabulary.tree)
+        self._flow, self._values = Flow(vocabulary.checker, self._sets), dict[str, Value]()
         reader = Reader()
         if cursor.steps[0] == "define":
             for name, words in _entries(cursor.mappings[2:3], "given"):
@@ -76,7 +80,9 @@ class ExpressionWords:
         if tokens[at][0] in "\"'":
             yield from self.in_message(tokens[at]) if previous == "message" else self._texts(tokens[:at])
         elif previous == ".":
-            owner = self._term(_operand(tokens[: at - 1]))
+            operand = _operand(tokens[: at - 1])
+            owner = self._term(operand)
+            yield from self._vocabulary.columns(operand[0]) if operand[-1:] == ["]"] else ()
             yield from self._vocabulary.members(owner.type) if owner else ()
         elif "is" in (previous, tokens[at - 2] if previous == "not" else ""):
             yield from (Word(word, Role.KEYWORD) for word in _TESTS)
@@ -89,24 +95,43 @@ class ExpressionWords:
             yield from self.variables() if tokens[at + 1 : at + 2] != ["("] else ()
 
     def _texts(self, before: list[str]) -> Iterator[Word]:
-        """Yield the keys of a table or of amounts after `[`, and the values of a field after `=` or `!=`."""
-        schema, operand = self._vocabulary.schema, _operand(before[:-1])
-        term, table = self._term(operand), self._vocabulary.checker.tables.get("".join(operand))
+        """Yield the texts that fit after some tokens: keys after `[`, members of a set in a comparison or a list."""
+        opened = _brackets_at(before, len(before))
         texts: Iterable[str] = ()
-        if before[-1:] == ["["] and table:
-            texts = (row[0] for row in table.rows)
-        elif before[-1:] == ["["] and term and term.type == types.QUANTITIES:
-            texts = (name for name in schema.unit_of if "*" not in name)
-        elif before[-1:] in (["="], ["!="]) and term and term.operation == "field":
-            texts = schema.kinds[term.data[0]].fields[term.data[1]].words
-        elif before[-1:] in (["="], ["!="]) and term and term.operation in ("input", "conclusions"):
-            is_operation = term.data == "operation"
-            texts = self._vocabulary.tree.policy.operations if is_operation else self._declared(term.data)
+        if before[-1:] in (["="], ["!="]):
+            texts = self._members(before[:-1])
+        elif opened and before[opened[-1]] == "[":
+            texts = self._in_brackets(before[: opened[-1]], before[opened[-1] + 1 :])
         return (Word(text, Role.VALUE) for text in texts)
 
-    def _declared(self, name: str) -> tuple[str, ...]:
-        schema = self._vocabulary.schema
-        return (schema.inputs.get(name) or schema.conclusions[name]).words
+    def _in_brackets(self, before: list[str], inside: list[str]) -> Iterable[str]:
+        operand = _operand(before)
+        if table := self._vocabulary.checker.tables.get("".join(operand)):
+            commas = [at for at, token in enumerate(inside) if token == "," and not _brackets_at(inside, at)]  # noqa: S105
+            return (row[len(commas)] for row in table.rows if len(commas) < len(row))
+        if _ends_value(before):
+            term = self._term(operand)
+            if term is None or term.type != types.QUANTITIES:
+                return ()
+            keys = self._flow.of(term, self._values).keys
+            return keys.member.names if keys and keys.member else self._sets.resources.names
+        if before[-1:] == ["in"] and (members := self._members(before[: -2 if before[-2:-1] == ["not"] else -1])):
+            return members
+        # A list of its own: its first elements tell the set, or else the name of its loop.
+        written = [token[1:-1] for token in inside if token[0] in "\"'"]
+        fitting = (one for one in self._sets.all() if written and set(written) <= set(one.names))
+        values = next(fitting, self._sets.resources if self._key == "resource" else None)
+        return self._sets.offered(values) if values else ()
+
+    def _members(self, before: list[str]) -> list[str]:
+        """Return what the value at the end of some tokens can be."""
+        term = self._term(_operand(before))
+        if term is None:
+            return []
+        value = self._flow.of(term, self._values)
+        if value.member is not None:
+            return self._sets.offered(value.member)
+        return [one.text for source in value.sources() for one in source.texts]
 
     def _declare_loops(self, tokens: list[str], at: int) -> None:
         """Declare the variables of the loops around a token, the outermost first; a `for` can also come after it."""
@@ -130,6 +155,7 @@ class ExpressionWords:
         if term is not None:
             variable = Term("variable", term.type, term.optional, term.tree, data=self._vocabulary.checker.slot())
             self._scope = self._scope.with_variable(name, Variable(variable))
+            self._values[variable.data] = self._flow.of(term.definition or term, self._values)
 
     def _term(self, tokens: list[str]) -> Term | None:
         return self._vocabulary.term(" ".join(tokens), self._scope)
@@ -137,7 +163,11 @@ class ExpressionWords:
     def _element(self, tokens: list[str]) -> Term | None:
         """Return an element of the list with which the tokens begin."""
         source = self._term(_source(tokens))
-        return Term("variable", source.type.of, False, source.tree) if source and source.type.of else None
+        return (
+            Term("variable", source.type.of, False, source.tree, definition=source)
+            if source and source.type.of
+            else None
+        )
 
 
 def _entries(mappings: Iterable[Mapping], key: str) -> Iterator[tuple[Text, str]]:

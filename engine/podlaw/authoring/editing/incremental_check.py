@@ -2,10 +2,11 @@
 
 from collections import defaultdict
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from podlaw.authoring import unused
 from podlaw.authoring.lost_findings import unreported_rules
+from podlaw.authoring.values.hints import hints_in
 from podlaw.engine.checker import reachability
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.compiler import lower_policy
@@ -25,6 +26,7 @@ class _Sound:
 
     rule_set: RuleSet
     words: Mapping[str, list[Definition] | None]
+    hints: set[Problem] = field(default_factory=set)
 
     def holds_for(self, rule_set: RuleSet, definitions: Definitions) -> bool:
         is_same = self.rule_set is rule_set or self.rule_set == rule_set
@@ -35,7 +37,7 @@ class IncrementalCheck:
     """Remembers which rule sets are sound.
 
     The cache of ``podlaw rules check`` does so by digests, and computing those of all rules takes longer than this
-    whole check. Rules of an extended policy are left out: a folder cannot change what their words mean.
+    whole check. Rules of the shipped policy are left out: a folder cannot change what their words mean.
     """
 
     def __init__(self) -> None:
@@ -48,6 +50,10 @@ class IncrementalCheck:
         for name, part in {"": tree, **tree.parts}.items():
             found.update(part.problems, self._in_part(name, part) if part.facts_are_sound else ())
         return sorted(found or unreported_rules(tree))
+
+    def hints(self) -> set[Problem]:
+        """Return the hints about the values in the rule sets that were sound in the last check."""
+        return {hint for part in self._sound.values() for sound in part.values() for hint in sound.hints}
 
     def unused(self, tree: PolicyTree) -> list[Problem]:
         """Return the unused declarations of an extension; in a copy of all rules, finding them takes too long."""
@@ -66,7 +72,7 @@ class IncrementalCheck:
         for definition in (each for rule_set in part.visible_rule_sets for each in rule_set.definitions):
             definitions[definition.name].append(definition)
         problems, sound = [], {}
-        for rule_set in _own(part):
+        for rule_set in _checked(part):
             known = before.get(rule_set.name)
             if known is None or not known.holds_for(rule_set, definitions):
                 used = reached(words_in(rule_set), lambda word: words_in(*definitions.get(word, ())))
@@ -85,9 +91,18 @@ def _own(part: PolicyTree) -> list[RuleSet]:
     return [*(each for each in shared if each.name not in part.rule_sets), *part.own_rule_sets]
 
 
+def _checked(part: PolicyTree) -> list[RuleSet]:
+    """Return the same with the rule sets of extended folders, whose tables may have values from this one."""
+    own = {each.name: each for each in _own(part)}
+    return [
+        *own.values(),
+        *(each for each in part.rule_sets.values() if each.name not in own and part.is_added(each.place.file)),
+    ]
+
+
 def _problems(part: PolicyTree, checked: _Sound) -> list[Problem]:
-    """Check a rule set on each minor version on which it differs."""
-    rules = part.own_rules(checked.rule_set)
+    """Check a rule set on each minor version on which it differs, and collect its hints."""
+    rules = [rule for rule in checked.rule_set.rules if part.is_own(rule.place.file) or part.is_added(rule.place.file)]
     used = [definition for versions in checked.words.values() for definition in versions or ()]
     definitions = [*checked.rule_set.definitions, *used]
     alone, names = part.with_rules(rules), sorted({definition.name for definition in definitions})
@@ -96,7 +111,10 @@ def _problems(part: PolicyTree, checked: _Sound) -> list[Problem]:
     reaches = []
     for minor in distinct(part.policy.minors, (*rules, *cases, *definitions)):
         try:
-            reaches.append(lower_policy(alone, minor, definitions=names).reach)
+            lowered = lower_policy(alone, minor, definitions=names)
         except PolicyError as error:
             problems += error.problems
+            continue
+        reaches.append(lowered.reach)
+        checked.hints.update(hints_in(lowered))
     return problems or reachability.in_every(reaches)

@@ -13,8 +13,8 @@ from podlaw.engine.errors import PolicyError, Problem
 from podlaw.engine.loading.loader import PolicyTree, tree_of
 from podlaw.engine.loading.parsed_files import ParsedFile, parse_file
 from podlaw.engine.syntax.encodings import file_text
+from podlaw.engine.syntax.extended_folders import EXTENDS
 from podlaw.engine.syntax.rule_files import (
-    EXTENDS,
     MANIFEST,
     MAX_BYTES,
     RuleFile,
@@ -81,6 +81,10 @@ class OpenFolder:
             self.tree = self.tree or self._without({problem.file for problem in error.problems})
             return list(error.problems)
 
+    def hints(self) -> list[Problem]:
+        """Return the hints about written values; they need no examples."""
+        return sorted(self._check.hints())
+
     def unused(self) -> list[Problem]:
         """Return what the folder declares and nothing uses."""
         return self._check.unused(self.tree) if self.tree else []
@@ -108,13 +112,14 @@ class OpenFolder:
 
     def path_of(self, name: str) -> Path:
         """Return the file that a problem names; ``policy.yaml`` stands for the folder itself."""
-        for prefix, folder in ((self.files.folder, self.path), (self.files.extends, shipped_folder())):
-            if prefix and folder and name.startswith(f"{prefix}/"):
-                return folder / name.removeprefix(f"{prefix}/")
+        folders = {each.folder: each.path or shipped_folder() for each in self.files.extended}
+        prefix, _, path = name.partition("/")
+        if path and (folder := {**folders, self.files.folder: self.path}.get(prefix)):
+            return folder / path
         return self.path / MANIFEST
 
     def documents(self, path: str) -> Iterator[Node]:
-        """Yield the YAML of a ``policy.yaml`` or ``facts.yaml``: the folder's own, then the shipped one."""
+        """Yield the YAML of a ``policy.yaml`` or ``facts.yaml``: the folder's own, then the extended ones."""
         for file in (*self.files.files, *self.files.base):
             if file.path == path and file in self._parsed and (node := self._parsed[file].node):
                 yield node

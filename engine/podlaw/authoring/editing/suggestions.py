@@ -9,6 +9,7 @@ from typing import Any, Final
 from podlaw.authoring.editing.cursor import MARK, Cursor, cursor_at, word_span
 from podlaw.authoring.editing.expression_words import ExpressionWords
 from podlaw.authoring.editing.open_folder import OpenFolder
+from podlaw.authoring.editing.table_words import table_words
 from podlaw.authoring.editing.vocabulary_words import Role, Vocabulary, Word
 from podlaw.engine.loading.loader import PolicyTree
 from podlaw.engine.loading.parsed_files import SCHEMAS
@@ -77,6 +78,7 @@ class _Words:
         self.root = schema_named(self.kind)
 
     def all(self) -> Iterator[Word]:
+        yield from table_words(self.vocabulary, self.cursor)
         schemas = self._resolved(self.root)
         for step in self.cursor.steps:
             schemas = [inner for schema in schemas for inner in self._resolved(_below(schema, step))]
@@ -121,6 +123,9 @@ class _Words:
                 return vocabulary.fields(types.innermost((facts.notes | facts.memories)[str(name)].type))
             case ("kinds",) if self.kind == "facts":
                 return vocabulary.kinds()
+            case ("tables",) if self.kind == "extension":
+                tables = (one for one in self.tree.tables().values() if self.tree.is_added(one.place.file))
+                return (Word(one.name, Role.KEY, "table", one.about, one.place, "", one.internal_to) for one in tables)
             case ("switch off",):
                 return self._rules()
         return ()

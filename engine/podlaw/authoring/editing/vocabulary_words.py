@@ -17,6 +17,7 @@ from podlaw.engine.syntax.expression_parser import parse
 from podlaw.engine.syntax.expression_tree import ExpressionError, Tree
 from podlaw.engine.syntax.facts import Field, Input
 from podlaw.engine.syntax.rule_tree import Definition, RuleSet
+from podlaw.engine.syntax.tables import Table
 from podlaw.engine.syntax.types import Type
 from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Text
 from podlaw.engine.values.own_names import resolved, unqualified
@@ -103,14 +104,20 @@ class Vocabulary:
         for definition in self.checker.sources.values():
             given = ", ".join(f"{name}: {kind}" for name, kind in definition.given)
             yield self._defined(definition, f"({given})" if given else "")
-        for table in self.checker.tables.values():
-            gives = f"{'optional ' if table.otherwise is None else ''}{table.gives}"
+        for table in self.tree.tables().values():
+            gives = "columns" if table.columns else _gives(table)
             keys = f"[{', '.join(table.keys)}]"
             yield Word(table.name, Role.DEFINITION, gives, table.about, table.place, keys, table.internal_to)
         for function in FUNCTIONS.values():
             gives = f"{'optional ' if function.may_be_absent else ''}{function.gives}"
             takes = f"({', '.join(map(str, function.takes))})"
             yield Word(function.name, Role.FUNCTION, gives, function.about, parameters=takes)
+
+    def columns(self, name: str) -> Iterator[Word]:
+        """Yield the columns of a table; none if the name is not that of a table."""
+        table = self.checker.tables.get(resolved(name, self.checker.tables))
+        for column in table.columns if table else ():
+            yield Word(column.column_name, Role.FIELD, _gives(column), place=column.place)
 
     def kinds(self) -> Iterator[Word]:
         """Yield the kinds of facts."""
@@ -157,6 +164,10 @@ class Vocabulary:
             if isinstance(node, Mapping) and node.get(unqualified(field)) is not None:
                 return node.key_place(unqualified(field))
         return self.schema.kinds[kind].place
+
+
+def _gives(table: Table) -> str:
+    return f"{'optional ' if table.may_be_absent else ''}{table.gives}"
 
 
 def _about(declared: Field | Input) -> str:

@@ -60,7 +60,9 @@ class CheckerBase(ABC):
         """
         self.replacing_files = replacing_files
         self.fact_schema = fact_schema
-        self.tables = tables
+        self.tables = {**tables, **{one.name: one for table in tables.values() for one in table.named_columns()}}
+        self.fixed_keys: set[tuple[str, str]] = set()
+        """The keys that expressions name themselves, each with its table."""
         self.sources = definitions
         self.definitions: dict[str, CheckedDefinition | None] = {}
         self.mistaken: dict[str, tuple[Problem, ...]] = {}

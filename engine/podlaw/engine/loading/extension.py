@@ -6,14 +6,15 @@ from collections.abc import Mapping as Files
 from dataclasses import replace
 from functools import partial
 
+from podlaw.engine.loading.changed_tables import change_tables
 from podlaw.engine.loading.former_names import with_present_names
 from podlaw.engine.loading.gained_fields import completed
 from podlaw.engine.loading.parsed_files import ParsedFile
 from podlaw.engine.loading.qualifying import qualify, rewritten
 from podlaw.engine.loading.replacing import SwitchedOff, add_rule_sets, rules_of_kubernetes
-from podlaw.engine.loading.shadowing import FACTS, declared_meaning, shadows_of
+from podlaw.engine.loading.shadowing import FACTS, Shadows, declared_meaning, shadows_of
 from podlaw.engine.syntax.fact_schema import read_fact_schema
-from podlaw.engine.syntax.internal_words import is_shown, misuse, owner_of
+from podlaw.engine.syntax.internal_words import folder_of, is_shown, misuse, owner_of
 from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.rule_files import MANIFEST
 from podlaw.engine.syntax.rule_tree import RuleSet
@@ -23,27 +24,33 @@ from podlaw.engine.values.versions import is_in_range
 OWN = "/"
 """Begins the keys of the added files, so that they differ from all paths of the extended policy."""
 FROM_OWN = "policy", "version", "about", "also serves", "defaults are applied"
-_EXTENDS = re.compile(r"(\S+)((?: +>=[0-9.]+)?(?: +<[0-9.]+)?)")
+_EXTENDS = re.compile(r"([^<>=]*[^<>= ])((?: +>=[0-9.]+)?(?: +<[0-9.]+)?)")
 
 
 def extended(
-    files: Files[str, ParsedFile], *, simulates: bool = True
+    files: Files[str, ParsedFile], earlier: list[Shadows] | None = None, *, simulates: bool = True
 ) -> tuple[dict[str, ParsedFile], tuple[SwitchedOff, ...]]:
     """Return the files of the extended policy with the added ones, and the rules that are switched off or replaced.
 
-    Unless it ``simulates``, only warnings are switched off or replaced.
-    Problems are in the merged ``policy.yaml`` and ``facts.yaml``.
+    Problems are in the merged ``policy.yaml`` and ``facts.yaml``. In a chain, ``earlier`` has the qualified names of
+    the folders that were added before; those of this one are appended. Unless it ``simulates``, only warnings
+    and the rules of other folders are switched off or replaced.
     """
+    earlier = [] if earlier is None else earlier
     base = {name: file for name, file in files.items() if not name.startswith(OWN)}
     written = {name.removeprefix(OWN): file for name, file in files.items() if name.startswith(OWN)}
     written = with_present_names(base, written)
-    shadows = shadows_of(base, written)
+    for before in earlier:  # a name means what it means in the extended folder
+        written = {path: qualify(path, file, before) for path, file in written.items()}
+    shadows = shadows_of(base, written, next(iter(earlier), None))
+    earlier.append(shadows)
     own = {OWN + path: qualify(path, file, shadows) for path, file in written.items()}
     manifest, added = own.pop(OWN + MANIFEST), own.pop(OWN + FACTS, None)
     reader = Reader()
     top, old = reader.mapping(manifest.node), reader.mapping(base[MANIFEST].node)
     _check_range(reader, top, old)
-    fixed = frozenset() if simulates else rules_of_kubernetes(file.rule_set for file in base.values())
+    of_root = (one for file in base.values() if (one := file.rule_set) and folder_of(one.place.file) == shadows.root)
+    fixed = frozenset() if simulates else rules_of_kubernetes(of_root)
     off = [rule for rule in _switched_off(reader, top.get("switch off"), base) if rule.name not in fixed]
     merged = base | {FACTS: _facts(base[FACTS], added)}
     schema = read_fact_schema(Reader(), Reader().mapping(merged[FACTS].node))  # the loader reports its problems
@@ -52,6 +59,7 @@ def extended(
     for name, file in base.items() if off else ():
         if file.rule_set is not None:
             merged[name] = replace(file, rule_set=_without(file.rule_set, {one.name for one in off}))
+    change_tables(reader, merged, top.get("tables"), shadows.root)
     off += add_rule_sets(reader, merged, own, fixed)
     staged = [(file.stage, file.rule_set.name) for file in own.values() if file.stage and file.rule_set]
     policy = _policy(reader, old, top, staged)
@@ -117,11 +125,12 @@ def _check_range(reader: Reader, top: Mapping, old: Mapping) -> None:
     if node is None or match is None:
         return  # the schema reports it
     name, bounds = match.groups()
-    if name != known:
-        hint = f"write `{known}`, which includes the rules about nodes"
+    is_path = name.startswith((".", "/"))
+    if name != known and not is_path:
+        hint = f"write `{known}`, which includes the rules about nodes, or the path of a folder: `../{name}`"
         reader.problem(node.place, f"the policy `{name}` cannot be extended", hint, written=name)
     elif bounds and not any(is_in_range(served, bounds) for served in (version, *reader.texts(old.get("also serves")))):
-        message = f"this podlaw has {known} {version}, outside the range of `extends`"
+        message = f"{name if is_path else 'this podlaw'} has {known} {version}, outside the range of `extends`"
         reader.problem(
             node.place,
             message,

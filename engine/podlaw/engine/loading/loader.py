@@ -9,16 +9,18 @@ from functools import partial
 from pathlib import Path
 
 from podlaw.engine.errors import Place, PolicyError, Problem
-from podlaw.engine.loading.extension import OWN, extended
+from podlaw.engine.loading.chain import Merged, add_folder
+from podlaw.engine.loading.extension import OWN
 from podlaw.engine.loading.first_edition import is_first_edition, on_all
 from podlaw.engine.loading.gained_fields import added_fields, with_added_fields
 from podlaw.engine.loading.house_rules import house_rules
 from podlaw.engine.loading.parsed_files import SCHEMAS, Parse, ParsedFile, parse_file, parse_rule_set
 from podlaw.engine.loading.replacing import SwitchedOff
 from podlaw.engine.loading.shared_definitions import shared_rule_sets
-from podlaw.engine.loading.subpolicy_extension import take_additions
+from podlaw.engine.loading.unread_fields import Fields, unread_fields, without_fields
 from podlaw.engine.syntax.fact_schema import read_fact_schema
 from podlaw.engine.syntax.facts import FactSchema
+from podlaw.engine.syntax.internal_words import folder_of
 from podlaw.engine.syntax.minors import overlap, range_problems
 from podlaw.engine.syntax.outline import Outline, PolicyFile, Question
 from podlaw.engine.syntax.policy_manifest import read_policy_file
@@ -37,7 +39,7 @@ class PolicyTree:
     """Everything in a rules folder, read but not yet checked for any minor version.
 
     ``digest`` covers its meaning, not its layout. If ``facts_are_sound`` is false, rules cannot be checked against the
-    facts. ``parts`` are the subpolicies, by folder. ``extends`` names the policy that this one adds to ("" for none);
+    facts. ``parts`` are the subpolicies, by folder. ``extends`` names the policy at the end of its chain ("" for none);
     ``switched_off`` are the rules of that policy which do not apply. ``kinds`` are the tables of kinds, as JSON.
     """
 
@@ -54,7 +56,11 @@ class PolicyTree:
     shared: tuple[RuleSet, ...] = ()
     """The definitions that a subpolicy takes from the main policy."""
     unshipped: frozenset[Place] = frozenset()
-    """Without ``extends``, the places of the rules that are not copies of shipped ones."""
+    """In a copy of the shipped policy, the places of the rules that are not copies of shipped ones."""
+    folders: tuple[str, ...] = ()
+    """The rules folders that this one extends, directly or not; the shipped policy is none of them."""
+    unread: Fields = frozenset()
+    """The fields that evaluations ignore, because no rule reads them."""
 
     @property
     def visible_rule_sets(self) -> tuple[RuleSet, ...]:
@@ -62,21 +68,34 @@ class PolicyTree:
         return *self.shared, *self.rule_sets.values()
 
     def is_own(self, file: str) -> bool:
-        """Whether a file, as problems name it, belongs to this policy and not to the one that it extends."""
-        return not self.extends or not file.startswith(f"{self.extends}/")
+        """Whether a file, as problems name it, belongs to this folder and not to one that it extends."""
+        return not self.extends or folder_of(file) not in (self.extends, *self.folders)
+
+    def is_added(self, file: str) -> bool:
+        """Whether a file adds to the policy at the end of the chain: from this folder, or from one between them."""
+        return bool(self.extends) and folder_of(file) != self.extends
 
     def is_house(self, rule: Rule) -> bool:
         """Whether a rule is its author's own, so that Kubernetes does not apply it."""
-        return self.is_own(rule.place.file) if self.extends else rule.place in self.unshipped
+        return self.is_added(rule.place.file) or rule.place in self.unshipped
 
     @property
     def house_files(self) -> tuple[str, ...]:
         """The files that add rule sets to the shipped ones."""
-        if self.extends:
-            return tuple(filter(self.is_own, (rule_set.place.file for rule_set in self.rule_sets.values())))
-        rule_sets = [rule_set for rule_set in self.rule_sets.values() if rule_set.rules]
-        files = tuple(rule_set.place.file for rule_set in rule_sets if all(map(self.is_house, rule_set.rules)))
-        return files if len(files) < len(rule_sets) else ()
+        added = tuple(filter(self.is_added, (rule_set.place.file for rule_set in self.rule_sets.values())))
+        others = [one for one in self.rule_sets.values() if one.rules and one.place.file not in added]
+        unshipped = tuple(one.place.file for one in others if all(rule.place in self.unshipped for rule in one.rules))
+        return (*unshipped, *added) if len(unshipped) < len(others) else added
+
+    @property
+    def has_additions(self) -> bool:
+        """Whether any folder of the chain adds rules or definitions to this policy or subpolicy."""
+        return any(map(self.has_added_parts, self.visible_rule_sets))
+
+    def has_added_parts(self, rule_set: RuleSet) -> bool:
+        """Whether a folder of the chain adds a rule set, or one of its rules or definitions."""
+        places = rule_set.place, *(one.place for one in rule_set.rules), *(one.place for one in rule_set.definitions)
+        return any(self.is_added(place.file) for place in places)
 
     @property
     def own_rule_sets(self) -> list[RuleSet]:
@@ -90,8 +109,8 @@ class PolicyTree:
     @property
     def replacing_files(self) -> frozenset[str]:
         """The files that replace rules of the extended policy."""
-        extended_sets = (one for one in self.rule_sets.values() if not self.is_own(one.place.file))
-        return frozenset(rule.place.file for one in extended_sets for rule in self.own_rules(one))
+        files = ((one.place.file, rule.place.file) for one in self.rule_sets.values() for rule in one.rules)
+        return frozenset(of_rule for of_set, of_rule in files if folder_of(of_rule) != folder_of(of_set))
 
     def own_rules(self, rule_set: RuleSet) -> list[Rule]:
         """Return the rules of a rule set without those of the extended policy."""
@@ -103,7 +122,8 @@ class PolicyTree:
         named = {name: replace(part.policy, version=self.policy.version) for name, part in self.parts.items()}
         parts = {name: replace(part, policy=named[name]).outline for name, part in self.parts.items()}
         unapplied = () if self.policy.defaults_are_applied else self.house_files
-        schema, has_house_rules = replace(self.fact_schema, bases={}), any(map(self.is_house, self.rules()))
+        schema = without_fields(replace(self.fact_schema, bases={}), self.unread)
+        has_house_rules = any(map(self.is_house, self.rules()))
         return Outline(
             self.policy, schema, self.digest, parts, self.kinds, unapplied, has_house_rules, self.house_files
         )
@@ -160,55 +180,77 @@ def tree_of(files: RuleFiles, parse: Parse = parse_file) -> PolicyTree:
 
     :raises PolicyError: if they are not YAML; errors within them are problems of the tree.
     """
-    parsed: dict[str, ParsedFile] = {}
-    problems: list[Problem] = []
-    added = OWN if files.extends else ""
-    for key, file in (*((one.path, one) for one in files.base), *((added + one.path, one) for one in files.files)):
-        try:
-            parsed[key] = parse(file)
-        except PolicyError as error:
-            problems += error.problems
-    of_tests = [problem for file in parsed.values() if not file.digest for problem in file.problems]
-    parsed = {name: file for name, file in parsed.items() if file.digest}
-    digests = json.dumps({name: file.digest for name, file in sorted(parsed.items())})
-    digest = hashlib.sha256(digests.encode()).hexdigest()
-    tables = [parsed.pop(name) for name, file in list(parsed.items()) if file.kinds]
+    folders = (*files.extended, files)
+    parsed, problems = _parsed(folders, parse)
+    of_tests = [problem for level in parsed for file in level.values() if not file.digest for problem in file.problems]
+    parsed = [{path: file for path, file in level.items() if file.digest} for level in parsed]
+    digests = {OWN * depth + path: file.digest for depth, level in enumerate(parsed) for path, file in level.items()}
+    digest = hashlib.sha256(json.dumps(digests, sort_keys=True).encode()).hexdigest()
+    tables = [level.pop(path) for level in parsed for path, file in list(level.items()) if file.kinds]
     problems += [problem for table in tables for problem in table.problems]
     problems += _misplaced(parsed)
-    parts = {name: _taken_out(parsed, name) for name in _part_names(parsed)}
-    wanted = (*SCHEMAS, OWN + MANIFEST) if files.extends else SCHEMAS
-    missing = [name for name in wanted if name not in parsed] if not problems else ()
-    problems += [Problem(f"{files.folder}/{name}", 1, 1, f"the rules folder lacks {name}") for name in missing]
+    for depth, (folder, level) in enumerate(zip(folders, parsed, strict=True)) if not problems else ():
+        missing = (name for name in ((MANIFEST,) if depth else SCHEMAS) if name not in level)
+        problems += [Problem(f"{folder.folder}/{name}", 1, 1, f"the rules folder lacks {name}") for name in missing]
     if problems:
         raise PolicyError(problems)
-    additions = {name: take_additions(parsed, name, part) for name, part in parts.items() if files.extends}
-    merged, off = extended(parsed, simulates=files.simulates) if files.extends else (parsed, ())
-    tree = replace(_tree(merged, digest), kinds=tuple(table.kinds for table in tables), extends=files.extends)
-    trees = {name: _subpolicy(tree, part, additions.get(name, {})) for name, part in parts.items()}
-    off += tuple(rule for part in trees.values() for rule in part.switched_off)
+    root = parsed[0]
+    parts = {name: Merged(_taken_out(root, name)) for name in _part_names(root)}
+    main = Merged(root, simulates=files.simulates)
+    for level in parsed[1:]:
+        add_folder(main, parts, level)
+    names = tuple(folder.folder for folder in files.extended_folders())
+    kinds = tuple(table.kinds for table in tables)
+    tree = replace(_tree(main.files, digest), kinds=kinds, extends=files.extends, folders=names)
+    trees = {name: _subpolicy(tree, part) for name, part in parts.items()}
+    tree = replace(tree, unread=unread_fields(tree.fact_schema, tree.visible_rule_sets, files))
+    trees = {
+        name: replace(part, unread=unread_fields(part.fact_schema, part.visible_rule_sets, files))
+        for name, part in trees.items()
+    }
+    off = (*main.switched_off, *(rule for part in trees.values() for rule in part.switched_off))
     problems = [*tree.problems, *of_tests]
-    if not files.extends:
+    if not files.extends_shipped:
         rule_sets = (rule_set for part in (tree, *trees.values()) for rule_set in part.rule_sets.values())
-        tree = replace(tree, unshipped=house_rules(files, rule_sets, parse))
+        of_root = (rule_set for rule_set in rule_sets if not tree.is_added(rule_set.place.file))
+        tree = replace(tree, unshipped=house_rules(folders[0], of_root, parse))
         trees = {name: replace(part, unshipped=tree.unshipped) for name, part in trees.items()}
-    return _completed(replace(tree, problems=problems, parts=trees, switched_off=off), parsed)
+    return _completed(replace(tree, problems=problems, parts=trees, switched_off=off), main)
 
 
-def _completed(tree: PolicyTree, files: dict[str, ParsedFile]) -> PolicyTree:
-    """Return a tree whose shipped rules construct facts with the fields that an extension adds to their kinds."""
-    shipped = files["facts.yaml"].node
-    if shipped is None or f"{OWN}facts.yaml" not in files or not tree.facts_are_sound:
-        return tree
-    added = added_fields(read_fact_schema(Reader(), shipped), tree.fact_schema)
-    complete = partial(with_added_fields, schema=tree.fact_schema, added=added, is_own=tree.is_own)
-    rule_sets = {name: complete(rule_set) for name, rule_set in tree.rule_sets.items()}
-    return replace(tree, rule_sets=rule_sets, shared=tuple(map(complete, tree.shared)))
+def _parsed(folders: Iterable[RuleFiles], parse: Parse) -> tuple[list[dict[str, ParsedFile]], list[Problem]]:
+    """Return the files of each folder by their paths, and the problems of those that are not YAML."""
+    parsed: list[dict[str, ParsedFile]] = []
+    problems: list[Problem] = []
+    for folder in folders:
+        parsed.append({})
+        for file in folder.files:
+            try:
+                parsed[-1][file.path] = parse(file)
+            except PolicyError as error:
+                problems += error.problems
+    return parsed, problems
 
 
-def _subpolicy(main: PolicyTree, files: dict[str, ParsedFile], additions: dict[str, ParsedFile]) -> PolicyTree:
-    """Return the tree of a subpolicy, with the additions of an extension and what it takes from the main policy."""
-    merged, off = extended(files | additions) if additions else (files, ())
-    tree, reader = _tree(merged, main.digest, main.policy.minors), Reader()
+def _completed(tree: PolicyTree, merged: Merged) -> PolicyTree:
+    """Return a tree whose extended rules construct facts with the fields that later folders add to their kinds."""
+    for folder, facts in merged.earlier_facts.items():
+        if facts is None or facts is merged.files["facts.yaml"].node or not tree.facts_are_sound:
+            continue
+        added = added_fields(read_fact_schema(Reader(), facts), tree.fact_schema)
+        complete = partial(with_added_fields, schema=tree.fact_schema, added=added, is_own=partial(_is_outside, folder))
+        rule_sets = {name: complete(rule_set) for name, rule_set in tree.rule_sets.items()}
+        tree = replace(tree, rule_sets=rule_sets, shared=tuple(map(complete, tree.shared)))
+    return tree
+
+
+def _is_outside(folder: str, file: str) -> bool:
+    return folder_of(file) != folder
+
+
+def _subpolicy(main: PolicyTree, merged: Merged) -> PolicyTree:
+    """Return the tree of a subpolicy, with what it takes from the main policy."""
+    tree, reader = _tree(merged.files, main.digest, main.policy.minors), Reader()
     shared = shared_rule_sets(reader, tree.policy, tree.rule_sets.values(), main.rule_sets.values())
     if (handover := tree.policy.handover) is not None and not main.problems and not tree.problems:
         questions = [question.name for question in main.policy.questions]
@@ -218,24 +260,27 @@ def _subpolicy(main: PolicyTree, files: dict[str, ParsedFile], additions: dict[s
         inputs = sorted(tree.fact_schema.inputs.keys() & main.fact_schema.inputs.keys())
         for name in sorted({handover.admitted, handover.joins}.difference(inputs)):
             reader.problem(handover.place, f"`{name}` is not an input of both policies", nearest(name, inputs))
-    problems = [*tree.problems, *reader.problems]
-    tree = replace(tree, problems=problems, extends=main.extends, switched_off=off, shared=shared)
-    return _completed(tree, files | additions)
+    tree = replace(tree, problems=[*tree.problems, *reader.problems], extends=main.extends, folders=main.folders)
+    return _completed(replace(tree, switched_off=merged.switched_off, shared=shared), merged)
 
 
-def _misplaced(parsed: dict[str, ParsedFile]) -> Iterator[Problem]:
+def _misplaced(parsed: list[dict[str, ParsedFile]]) -> Iterator[Problem]:
     """Yield a problem for each ``extends`` that the reader of the files did not follow."""
-    for name, file in parsed.items():
-        node = file.node.get("extends") if isinstance(file.node, Mapping) else None
-        if node is not None and name != OWN + MANIFEST:
+    for depth, level in enumerate(parsed):
+        for path, file in level.items():
+            node = file.node.get("extends") if isinstance(file.node, Mapping) else None
+            if node is None or (depth and path == MANIFEST):
+                continue
             hint = "write it at the beginning of a line of policy.yaml, and only there"
+            if inner := path.rpartition("/")[0]:
+                hint = f"to use the rules of this folder, write `extends: ./{inner}` in the policy.yaml above it"
             yield node.place.problem("`extends` cannot be used like this", hint)
 
 
 def _part_names(nodes: Collection[str]) -> list[str]:
     """Return the folders that contain a subpolicy."""
     marks = "policy.yaml", "facts.yaml"
-    folders = {name.partition("/")[0] for name in nodes if "/" in name and not name.startswith(OWN)}
+    folders = {name.partition("/")[0] for name in nodes if "/" in name}
     return [name for name in sorted(folders) if all(f"{name}/{mark}" in nodes for mark in marks)]
 
 

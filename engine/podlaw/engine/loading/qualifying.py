@@ -87,7 +87,7 @@ def _in_yaml(shadows: Shadows, path: _Path, text: str) -> str:
 
 def rewritten(node: Any, changes: Callable[[object], dict[str, Any]]) -> Any:
     """Return a part of a rule set in which each part has the fields that ``changes`` returns for it."""
-    if isinstance(node, Place | Example):
+    if isinstance(node, Place | Example | Mapping):
         return node
     if type(node) is tuple:
         return tuple(rewritten(part, changes) for part in node)

@@ -10,7 +10,7 @@ from typing import Any
 from podlaw.engine.loading.parsed_files import ParsedFile
 from podlaw.engine.loading.plain_data import meaning
 from podlaw.engine.syntax.expression_tree import Tree, expressions
-from podlaw.engine.syntax.internal_words import VISIBILITY
+from podlaw.engine.syntax.internal_words import VISIBILITY, folder_of
 from podlaw.engine.syntax.reader import Reader
 from podlaw.engine.syntax.rule_files import MANIFEST
 from podlaw.engine.syntax.rule_tree import Definition
@@ -29,6 +29,7 @@ class Shadows:
 
     ``facts`` holds names by section, ``fields`` by kind, and ``words`` by the form of the expressions that use them.
     ``definitions`` includes tables. ``gained`` has the fields of each shipped kind that the folder may not know.
+    ``policy`` and ``root`` are the names of the policy at the end of the chain, and of its folder.
     """
 
     stages: set[str] = field(default_factory=set)
@@ -39,6 +40,8 @@ class Shadows:
     fields: dict[str, set[str]] = field(default_factory=dict)
     gained: dict[str, list[str]] = field(default_factory=dict)
     words: dict[str, set[str]] = field(default_factory=lambda: {"name": set(), "field": set(), "call": set()})
+    policy: str = ""
+    root: str = ""
 
 
 class _Declarations:
@@ -47,7 +50,7 @@ class _Declarations:
     def __init__(self, files: Files[str, ParsedFile]) -> None:
         reader = Reader()
         manifest, facts = reader.mapping(files[MANIFEST].node), _entries(files[FACTS].node if FACTS in files else None)
-        self.policy = reader.text(manifest.get("policy"))
+        self.policy, self.folder = reader.text(manifest.get("policy")), folder_of(manifest.place.file)
         stages = [reader.mapping(stage) for stage in reader.items(manifest.get("stages"))]
         self.stages = {reader.text(stage.get("stage")) for stage in stages}
         self.placed = {reader.text(stage.get("stage")) for stage in stages if stage.get("after") or stage.get("before")}
@@ -65,11 +68,18 @@ class _Declarations:
         self.names = self.defined.union(*self.facts.values())
 
 
-def shadows_of(base_files: Files[str, ParsedFile], own_files: Files[str, ParsedFile]) -> Shadows:
-    """Return the names to qualify; the files of both folders are given by their paths."""
+def shadows_of(
+    base_files: Files[str, ParsedFile], own_files: Files[str, ParsedFile], first: Shadows | None = None
+) -> Shadows:
+    """Return the names to qualify; the files of both folders are given by their paths.
+
+    In a chain, ``first`` is the result for the first added folder.
+    """
     base, own = _Declarations(base_files), _Declarations(own_files)
-    original: dict[str, list[str]] = json.loads(_ORIGINAL_NAMES.read_bytes()).get(base.policy, {})
+    policy, root = (first.policy, first.root) if first else (base.policy, base.folder)
+    original: dict[str, list[str]] = json.loads(_ORIGINAL_NAMES.read_bytes()).get(policy, {})
     shadows = Shadows(stages=own.placed & base.stages, rule_sets=own.staged & {each.name for each in base.rule_sets})
+    shadows.policy, shadows.root = policy, root
     described = {name for name, kind in own.kinds.items() if "about" in kind and name in base.kinds}
     if described := described.difference(original.get("kinds", ())):
         declarations = (node for group in (*own.facts.values(), *own.fields.values()) for node in group.values())

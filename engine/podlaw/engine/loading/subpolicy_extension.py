@@ -45,9 +45,11 @@ def take_additions(files: Files, folder: str, part: Files) -> Files:
         paths += [path for path in inside if (rule_set := files[path].rule_set) and not rule_set.rules]
     switched = reader.mapping(top.get("switch off")).entries
     off = [key for key, _ in switched if key.value.partition("/")[0] in rule_sets]
-    if not (paths or stages or off):
+    tables = _table_names(part) - _table_names(files)
+    changed = [key for key, _ in reader.mapping(top.get("tables")).entries if key.value in tables]
+    if not (paths or stages or off or changed):
         return {}
-    moved = {id(node) for node in (*stages, *off)}
+    moved = {id(node) for node in (*stages, *off, *changed)}
     files[OWN + MANIFEST] = replace(manifest, node=_filtered(top, lambda node: id(node) not in moved))
     own = _filtered(top, lambda node: id(node) in moved)
     own = Mapping(tuple(entry for entry in own.entries if entry[0].value != "extends"), own.place)
@@ -65,13 +67,18 @@ def _rule_set_names(files: Files) -> set[str]:
     return {file.rule_set.name for path, file in files.items() if file.rule_set and not path.startswith(OWN)}
 
 
+def _table_names(files: Files) -> set[str]:
+    rule_sets = (file.rule_set for path, file in files.items() if file.rule_set and not path.startswith(OWN))
+    return {table.name for rule_set in rule_sets for table in rule_set.tables}
+
+
 def _filtered(top: Mapping, keeps: Callable[[Node], bool]) -> Mapping:
-    """Return ``policy.yaml`` with only some of its stages and of the rules that it switches off."""
+    """Return ``policy.yaml`` with only some of its stages, of the rules that it switches off and of its tables."""
 
     def filtered(key: str, value: Node) -> Node:
         if key == "stages" and isinstance(value, Sequence):
             return Sequence(tuple(filter(keeps, Reader().items(value))), value.place)
-        if key == "switch off" and isinstance(value, Mapping):
+        if key in ("switch off", "tables") and isinstance(value, Mapping):
             return Mapping(tuple(entry for entry in value.entries if keeps(entry[0])), value.place)
         return value
 

@@ -16,7 +16,7 @@ from podlaw.engine.values.own_names import unqualified
 
 RELEASED: Final = Path(__file__).parent / "schema" / "released_words.json"
 """The words that releases of a policy offered; ``python -m scripts.released_rules`` writes them."""
-VISIBILITY: Final = frozenset({"internal_to"})
+VISIBILITY: Final = frozenset({"internal_to", "Table.written"})
 """What a copy of a declaration may differ in."""
 
 

@@ -18,7 +18,7 @@ from podlaw.engine.values.minors import is_minor, number
 
 MAX_NAMED = 200
 THIS_RULE_SET = "this rule set"
-EXAMPLE_KEYS = ("about", "given", "on", "kubernetes", "question")
+EXAMPLE_KEYS = ("about", "given", "on", "kubernetes", "question", "with defaults")
 
 
 class _SetReader:
@@ -33,6 +33,8 @@ class _SetReader:
         items = self.reader.items(top.get("rules"))
         rules = [self.rule(item, shared, lets) for item in items if isinstance(item, Mapping)]
         rules = [rule if rule.on else replace(rule, on=on, on_at=self.places(top.get("on"))) for rule in rules]
+        if (when := self.reader.expression(top.get("when"))) is not None:
+            rules = [replace(rule, when=_both(when, rule.when)) for rule in rules]
         check_exceptions(self.reader, rules)
         shared_exceptions, mode = read_exceptions(self.reader, top.get("except")), self.reader.text(top.get("mode"))
         rules = [replace(rule, exceptions=(*shared_exceptions, *rule.exceptions)) for rule in rules]
@@ -150,7 +152,9 @@ class _SetReader:
             lets=own,
             when=self.reader.expression(top.get("when")) if first is not None else None,
             cases=tuple(case for case in cases if case),
-            examples=tuple(map(self.example, self.reader.items(top.get("examples")))),
+            examples=tuple(
+                self.example(item, top.get("example tables")) for item in self.reader.items(top.get("examples"))
+            ),
             place=top.place,
             on=self.reader.texts(top.get("on")),
             exceptions=read_exceptions(self.reader, top.get("except")),
@@ -160,14 +164,17 @@ class _SetReader:
     def places(self, node: Node | None) -> tuple[Place, ...]:
         return tuple(item.place for item in self.reader.items(node))
 
-    def example(self, node: Node) -> Example:
+    def example(self, node: Node, tables: Node | None) -> Example:
         top = self.reader.mapping(node)
         expected = tuple((key.value, value) for key, value in top.entries if key.value not in EXAMPLE_KEYS)
         if not expected:
             hint = "add `denies:`, `fills:`, `removes:`, `concludes:`, `refuses:` or `silent: true`"
             self.reader.problem(node.place, "the example expects nothing", hint)
-        about, *options = (self.reader.text(top.get(key)) for key in EXAMPLE_KEYS if key != "given")
-        return Example(about, self.reader.mapping(top.get("given")), expected, node.place, *options)
+        about, on, minor, question, defaults = (
+            self.reader.text(top.get(key)) for key in EXAMPLE_KEYS if key != "given"
+        )
+        given, contents = self.reader.mapping(top.get("given")), tables if isinstance(tables, Mapping) else None
+        return Example(about, given, expected, node.place, on, minor, question, contents, defaults == "true")
 
     def case(
         self, top: Mapping, number: int, explain: tuple[tuple[str, Tree], ...], rule: bool = False
@@ -191,6 +198,14 @@ class _SetReader:
         elif not any(nearest(key.value, EFFECTS) for key, _ in node.entries):
             words = ", ".join(f"`{word}`" for word in (*EFFECTS, LEAVING))
             self.reader.problem(node.place, f"{what} has no effect", f"give one of {words}")
+
+
+def _both(shared: Tree, own: Tree | None) -> Tree:
+    """Return the condition of a rule set and that of a rule; the first guards the second."""
+    if own is None:
+        return shared
+    depth = 1 + max(shared.depth, own.depth)
+    return Tree("and", "and", (shared, own), own.place, written=f"({shared}) and ({own})", depth=depth)
 
 
 def read_rule_set(reader: Reader, node: Node) -> RuleSet:

@@ -151,7 +151,7 @@ def _pattern(error: Any, node: Node, title: str) -> Iterator[Problem]:
         "a version": "write three numbers, such as 1.0.0",
         "a rule set's name": "use lower-case letters, digits and -",
         "a day": "write the year, the month and the day: 2027-03-31",
-        "the extended policy": "write its name and a range, such as `kubernetes-resources >=0.1.0 <1.0.0`",
+        "the extended policy": "write `kubernetes-resources >=0.1.0 <1.0.0`, or a path such as `../company`",
     }
     yield node.place.problem(f"`{error.instance}` cannot be {title}", hints.get(title, ""), written=error.instance)
 

@@ -12,9 +12,11 @@ def qualified(name: str) -> str:
 
 def unqualified(name: str) -> str:
     """Return a name as its author wrote it."""
-    return name.removeprefix(_PREFIX)
+    return name.rpartition(_PREFIX)[2] if name.startswith(_PREFIX) else name
 
 
 def resolved(name: str, declared: Container[str]) -> str:
-    """Return the declaration that a folder means by a name: its own, if there is one."""
-    return qualified(name) if qualified(name) in declared else name
+    """Return the declaration that a folder means by a name: its own, or else that of the nearest extended folder."""
+    while qualified(name) in declared:
+        name = qualified(name)
+    return name

@@ -1,0 +1,67 @@
+"""The policies that examples run against: without the defaults of other house rules, and with their own tables."""
+
+from collections.abc import Collection
+from dataclasses import replace
+
+from podlaw.engine.errors import PolicyError
+from podlaw.engine.inspection import policy_of
+from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.plain_data import meaning
+from podlaw.engine.policy import Policy
+from podlaw.engine.syntax.effect_parser import SETTING
+from podlaw.engine.syntax.reader import Reader, nearest
+from podlaw.engine.syntax.rule_tree import Example, Source
+from podlaw.engine.syntax.tables import with_content
+from podlaw.engine.syntax.yaml_nodes import Mapping
+from podlaw.engine.values.own_names import resolved
+
+
+class ExamplePolicies:
+    """Makes the variants of a policy; examples that need the same one share it."""
+
+    def __init__(self, policy: Policy, house_files: Collection[str]) -> None:
+        """Take a policy, and the files whose rules set house defaults."""
+        self._policy, self._tree = policy, policy.rules.tree
+        self._defaults = [
+            source
+            for source in self._tree.sources()
+            if source.rule_set.place.file in house_files
+            and any(case.effect.kind in SETTING for case in source.rule.cases)
+        ]
+        self._variants: dict[tuple[frozenset[int], bytes], Policy] = {}
+
+    def other_defaults(self, source: Source) -> list[Source]:
+        """Return the house rules that set values, except for one rule."""
+        own = source.rule_set.name, source.rule.name
+        return [other for other in self._defaults if (other.rule_set.name, other.rule.name) != own]
+
+    def of(self, example: Example, without: list[Source]) -> Policy:
+        """Return the policy with the tables of an example, and without some rules.
+
+        :raises PolicyError: if these tables have errors.
+        """
+        if not without and example.tables is None:
+            return self._policy
+        left_out = frozenset(id(other.rule) for other in without)
+        key = left_out, meaning(example.tables)
+        if key not in self._variants:
+            tree = self._tree.with_rules(rule for rule in self._tree.rules() if id(rule) not in left_out)
+            self._variants[key] = policy_of(_with_tables(tree, example.tables), self._policy.rules.observer)
+        return self._variants[key]
+
+
+def _with_tables(tree: PolicyTree, contents: Mapping | None) -> PolicyTree:
+    reader, tables = Reader(), tree.tables()
+    for key, content in reader.mapping(contents).entries:
+        name = resolved(key.value, tables)
+        if name in tables:
+            tables[name] = with_content(reader, tables[name], reader.mapping(content))
+        else:
+            reader.problem(key.place, f"there is no table `{name}`", nearest(name, tables), written=name)
+    if reader.problems:
+        raise PolicyError(reader.problems)
+    rule_sets = {
+        name: replace(rule_set, tables=tuple(tables[table.name] for table in rule_set.tables))
+        for name, rule_set in tree.rule_sets.items()
+    }
+    return replace(tree, rule_sets=rule_sets)

@@ -1,0 +1,56 @@
+"""The sets that a text can belong to: the resources, the ``sets`` of ``facts.yaml``, and the ``words`` of a fact."""
+
+from fnmatch import fnmatchcase
+
+from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.shipped_facts import shipped_facts
+from podlaw.engine.syntax.facts import ValueSet
+from podlaw.engine.values.own_names import unqualified
+
+
+class ValueSets:
+    """The sets of one policy or subpolicy."""
+
+    def __init__(self, tree: PolicyTree) -> None:
+        self._schema, self._operations = tree.fact_schema, tree.policy.operations
+        self.resources = ValueSet("a resource", (*self._schema.unit_of, "*/*"))
+        self._found: dict[str, ValueSet | None] = {}
+
+    def all(self) -> list[ValueSet]:
+        """Return the declared sets, then the resources."""
+        return [*self._schema.sets, self.resources]
+
+    def are_resources(self, values: ValueSet) -> bool:
+        """Whether a set is a part of the resources, such as those of a container."""
+        return all(self.has(self.resources, member) for member in values.members)
+
+    def of_objects(self) -> list[str]:
+        """Return the resources that objects request: not those that only a quota counts."""
+        names = [name for values in self._schema.sets if self.are_resources(values) for name in values.names]
+        return names or list(self.resources.names)
+
+    def offered(self, values: ValueSet) -> list[str]:
+        """Return the members of a set that completion offers."""
+        return self.of_objects() if values is self.resources else list(values.names)
+
+    def of(self, word: str, words: tuple[str, ...] = ()) -> ValueSet | None:
+        """Return the set of a fact, a definition or a ``Kind.field``; ``words`` are those of its declaration."""
+        if word not in self._found:
+            declared = (one for one in self._schema.sets if any(fnmatchcase(word, pattern) for pattern in one.of))
+            words = self._operations if word == "operation" else words
+            name = unqualified(word.rpartition(".")[2])
+            self._found[word] = next(declared, ValueSet(f"a value of `{name}`", words) if words else None)
+        return self._found[word]
+
+    def has(self, values: ValueSet, text: str) -> bool:
+        """Whether a set has a text. The empty one stands for none, and belongs to all."""
+        if not text or any(fnmatchcase(text, member) for member in values.members):
+            return True
+        # An older copy of the rules may know fewer resources.
+        return values is self.resources and (
+            not self._schema.unit_of or any(text in schema.unit_of for schema in shipped_facts())
+        )
+
+    def unit(self, resource: str) -> str:
+        """Return the unit of a resource, "" if it is not known."""
+        return next((unit for name, unit in self._schema.unit_of.items() if fnmatchcase(resource, name)), "")
