@@ -123,16 +123,16 @@ def test_hints(podlaw, init):
     house = write(init("--only", "cpu-request", "memory-request"), {"mistakes.yaml": MISTAKES})
     text = " ".join(podlaw("check", house).out.split())
     assert text.count("`pod.qosClass` is empty on creation") == text.count("read `pod.computedClass`") == 1
-    assert re.findall(r"passes without the value set by (.*?):\d+:", text) == ["`default` at house/cpu-request.yaml"]
-    assert "2 problems" in text
+    assert "should deny `a wrong message`, but denied `no cpu`" in text
+    assert "1 problem" in text
 
 
 @pytest.mark.long
 def test_counter_examples_show_the_difference_in_realistic_amounts(podlaw, init, tmp_path):
     old = init()
-    edit(old / "memory-ratio.yaml", "> 4", "> 2.5")
+    edit(old / "parameters.yaml", "Warning: 4", "Warning: 2.5")
     new = shutil.copytree(old, tmp_path / "new" / "house")
-    edit(new / "memory-ratio.yaml", "> 2.5", "> 2.6")
+    edit(new / "parameters.yaml", "Warning: 2.5", "Warning: 2.6")
     for name in ("image-tag.yaml", "memory-limit.yaml"):
         edit(new / name, "allContainers", "containers")
     image, limit, ratio = (

@@ -5,6 +5,7 @@ import re
 
 import pytest
 
+from tests import builders
 from tests.places import ROOT
 
 STARTER = ROOT / "cli/podlaw/cli" / "starter"
@@ -52,11 +53,11 @@ def house(podlaw, tmp_path):
 def test_the_rules_are_sound_and_have_sources(podlaw, house):
     ran = podlaw("check", house)
     assert (ran.status, ran.err) == (0, "")
-    assert ran.out.startswith("10 rules in 10 rule sets: all are sound, and their examples hold\n")
+    assert ran.out.startswith("20 rules in 20 rule sets: all are sound, and their examples hold\n")
     for file in house.glob("*.yaml"):
-        if file.name != "policy.yaml":
+        if file.name not in ("policy.yaml", "parameters.yaml"):
             assert re.search(
-                r"^  source: https://github.com/\S+/(issues|pull)/\d+$", file.read_text("utf-8"), re.MULTILINE
+                r"^  source: https://(github.com|kubernetes.io)/\S+$", file.read_text("utf-8"), re.MULTILINE
             )
 
 
@@ -86,7 +87,7 @@ def test_what_the_rules_say_about_workloads(podlaw, house, tmp_path):
 @pytest.mark.long
 def test_a_file_can_be_deleted(podlaw, house):
     (house / "image-tag.yaml").unlink()
-    assert podlaw("check", house).out.startswith("9 rules in 9 rule sets: all are sound")
+    assert podlaw("check", house).out.startswith("19 rules in 19 rule sets: all are sound")
 
 
 @pytest.mark.long
@@ -96,6 +97,7 @@ def test_only_some_rules(podlaw, tmp_path):
     assert sorted(file.name for file in (tmp_path / "house").glob("*.yaml")) == [
         "image-tag.yaml",
         "memory-request.yaml",
+        "parameters.yaml",
         "policy.yaml",
     ]
     assert podlaw("check", tmp_path / "house").status == 0
@@ -124,5 +126,58 @@ def test_the_name_of_the_shipped_rules(podlaw, tmp_path, monkeypatch, inside):
 def test_an_unknown_rule(podlaw, tmp_path):
     ran = podlaw("init", tmp_path / "new", "--only", "image")
     assert ran.status == 2
-    assert ran.err.startswith("podlaw: there is no rule image; known: cpu-limit, ")
+    assert ran.err.startswith("podlaw: there is no rule image; known: claim-size, cpu-limit, ")
     assert not (tmp_path / "new").exists()
+
+
+def house_findings(podlaw, folder, *objects):
+    """Return, by the name of each object, the rule sets of the folder that reject it."""
+    file = folder.parent / "objects.json"
+    file.write_text(json.dumps({"kind": "List", "items": objects}), "utf-8")
+    ran = podlaw("evaluate", "-f", file, "--rules", folder, "-o", "json")
+    assert ran.err == ""
+    answers = json.loads(ran.out)
+    verdicts = (one["verdict"] for one in (*answers["pods"], *answers["persistentVolumeClaims"]))
+    names = ({one["name"].partition("/")[0] for one in verdict.get("findings", ())} for verdict in verdicts)
+    return [sorted(name.removeprefix("house-") for name in found if name.startswith("house-")) for found in names]
+
+
+NEW = ["required-requests", "max-limits", "guaranteed", "request-equals-limit", "ephemeral-storage", "claim-size"]
+SIZED = {"cpu": "1", "memory": "1Gi", "ephemeral-storage": "1Gi"}
+
+
+def test_a_rule_that_is_named_has_a_value_and_the_table_no_other(podlaw, tmp_path):
+    ran = podlaw("init", tmp_path / "house", "--only", *NEW)
+    assert "do nothing" not in ran.out
+    assert "largeMemory" not in (tmp_path / "house/parameters.yaml").read_text("utf-8")
+    good = builders.pod(builders.container(limits=SIZED), name="good")
+    bad = builders.pod(builders.container(requests={"memory": "1Gi"}), name="bad")
+    found = house_findings(podlaw, tmp_path / "house", good, bad, builders.claim("101Gi"), builders.claim("100Gi", "b"))
+    assert found == [[], sorted(set(NEW) - {"claim-size"}), ["claim-size"], []]
+
+
+def test_a_team_sets_its_own_amounts_and_exemptions(podlaw, tmp_path):
+    assert "max-limits" in podlaw("init", tmp_path / "company").out.partition("do nothing")[2]
+    (tmp_path / "shop").mkdir()
+    (tmp_path / "shop/policy.yaml").write_text(
+        "policy: shop\nversion: 1.0.0\nextends: ../company\ntables:\n  parameters:\n"
+        "    otherwise: {maxLimits: {memory: 1Gi}, exemptNamespaces: [lab], exemptImages: ['mesh/*']}\n"
+        "    rows: {shop: {maxLimits: {memory: 2Gi}}}\n",
+        "utf-8",
+    )
+
+    def pod(namespace, memory, image="app:1"):
+        container = builders.container(limits={"memory": memory}) | {"image": image}
+        return builders.pod(container) | {"metadata": {"name": f"{image[0]}{memory[0]}", "namespace": namespace}}
+
+    pods = pod("shop", "2Gi"), pod("shop", "3Gi"), pod("shop", "3Gi", "mesh/a:1"), pod("web", "2Gi"), pod("lab", "9Gi")
+    assert house_findings(podlaw, tmp_path / "shop", *pods) == [[], ["max-limits"], [], ["max-limits"], []]
+
+
+@pytest.mark.long
+def test_other_amounts_break_no_example(podlaw, house):
+    text = (house / "parameters.yaml").read_text("utf-8")
+    (house / "parameters.yaml").write_text(re.sub(r"\d+([GM]i)", r"3\1", re.sub(r"#(?=\w)", "", text)), "utf-8")
+    ran = podlaw("check", house)
+    assert ran.status == 0, ran.out
+    assert "hint" not in ran.out

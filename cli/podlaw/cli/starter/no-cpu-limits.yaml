@@ -2,6 +2,7 @@ ruleset: house-no-cpu-limits
 version: 1.0.0
 about: Removes cpu limits. A Guaranteed Pod becomes Burstable; a maximum or quota for cpu limits rejects the Pod.
 stage: houseDefaults
+when: not isExempt(pod.namespace, container.image)
 rules:
 - name: removed
   source: https://github.com/open-policy-agent/gatekeeper/issues/1386

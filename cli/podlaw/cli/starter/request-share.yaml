@@ -2,6 +2,7 @@ ruleset: house-request-share
 version: 1.0.0
 about: A container that has a limit but no request requests half of the limit, not all of it.
 stage: houseDefaults
+when: not isExempt(pod.namespace, container.image)
 rules:
 - name: half of the limit
   source: https://github.com/kyverno/kyverno/issues/2695

@@ -1,0 +1,36 @@
+ruleset: house-max-limits
+version: 1.0.0
+about: Every container has limits of at most `maxLimits`.
+stage: houseRules
+"on": [CREATE, UPDATE/resize]
+when: not isExempt(pod.namespace, container.image)
+rules:
+- name: exceeded
+  source: https://github.com/open-policy-agent/gatekeeper-library/tree/master/library/general/containerlimits
+  for each:
+    container: pod.allContainers
+    resource: keys of parameters[teamOf(pod.namespace)].maxLimits
+  let:
+    most: parameters[teamOf(pod.namespace)].maxLimits[resource]
+    limit: container.limits[resource] otherwise pod.resources.limits[resource] otherwise 0
+  explain: {subject: container.name, resource: resource, at: 'entry(container.path + ".resources.limits", resource)'}
+  first:
+  - when: limit = 0 and not contains(resource, "/")     # 0 means no limit; of a device, it means none
+    deny: 'container {container.name} needs a {resource} limit of at most {most}'
+  - when: limit > most
+    deny: 'the {resource} limit of container {container.name} is {limit}, more than {most}'
+    explain: {observed: limit, bound: most, atMost: most}
+  example tables: {parameters: {otherwise: {maxLimits: {memory: 2Gi, example.com/gpu: 1}}}}
+  examples:
+  - about: Just above the maximum.
+    given: {container: {requests: {memory: 1Gi}, limits: {memory: 2049Mi}}}
+    denies: ["the memory limit of container app is 2049Mi, more than 2Gi"]
+  - about: The maximum itself is allowed, and no container needs a device.
+    given: {container: {limits: {memory: 2Gi}}}
+    silent: true
+  - about: Without a limit, a container can use more than any maximum.
+    given: {container: {requests: {memory: 1Gi}}}
+    denies: [container app needs a memory limit of at most 2Gi]
+  - about: A pod-level limit bounds the container, too.
+    given: {container: {}, podLevel: {limits: {memory: 2Gi}}}
+    silent: true

@@ -1,0 +1,37 @@
+ruleset: house-request-equals-limit
+version: 1.0.0
+about: Request and limit are equal for the resources in `requestEqualsLimit`.
+stage: houseRules
+"on": [CREATE, UPDATE/resize]
+when: not isExempt(pod.namespace, container.image)
+rules:
+- name: different
+  source: https://github.com/kyverno/policies/tree/main/other/memory-requests-equal-limits
+  for each:
+    container: pod.allContainers
+    resource: parameters[teamOf(pod.namespace)].requestEqualsLimit
+  let:
+    request: container.requests[resource]
+    limit: container.limits[resource]
+  when: request is present
+  explain: {subject: container.name, resource: resource, at: 'entry(container.path + ".resources.requests", resource)'}
+  first:
+  - when: limit is absent
+    deny: 'container {container.name} needs a {resource} limit equal to its request of {request}'
+  - when: request != limit
+    deny: 'the {resource} request of container {container.name} is {request}, but must equal its limit of {limit}'
+    explain: {atLeast: limit}
+  example tables: {parameters: {otherwise: {requestEqualsLimit: [memory]}}}
+  examples:
+  - about: The request is lower.
+    given: {container: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}
+    denies: ["the memory request of container app is 1Gi, but must equal its limit of 2Gi"]
+  - about: A request without a limit.
+    given: {container: {requests: {memory: 1Gi}}}
+    denies: [container app needs a memory limit equal to its request of 1Gi]
+  - about: The notation does not matter, nor do other resources.
+    given: {container: {requests: {memory: 1024Mi, cpu: 1}, limits: {memory: 1Gi}}}
+    silent: true
+  - about: A container may have neither; `requiredLimits` asks for one.
+    given: {container: {}}
+    silent: true

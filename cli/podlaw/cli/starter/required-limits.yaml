@@ -1,0 +1,25 @@
+ruleset: house-required-limits
+version: 1.0.0
+about: Every container has limits for the resources in `requiredLimits`.
+stage: houseRules
+when: not isExempt(pod.namespace, container.image)
+rules:
+- name: missing
+  source: https://github.com/open-policy-agent/gatekeeper-library/tree/master/library/general/containerresources
+  for each:
+    container: pod.allContainers
+    resource: parameters[teamOf(pod.namespace)].requiredLimits
+  when: container.limits[resource] is absent and pod.resources.limits[resource] is absent
+  deny: 'container {container.name} has no {resource} limit'
+  explain: {subject: container.name, resource: resource, at: container.path}
+  example tables: {parameters: {otherwise: {requiredLimits: [cpu]}}}
+  examples:
+  - about: A request is not a limit.
+    given: {container: {requests: {cpu: 1}}}
+    denies: [container app has no cpu limit]
+  - about: The default of a LimitRange counts.
+    given: {container: {}, limitRange: {default: {cpu: 1}}}
+    silent: true
+  - about: A pod-level limit is for all containers.
+    given: {container: {}, podLevel: {limits: {cpu: 1}}}
+    silent: true
