@@ -233,7 +233,7 @@ types:
 
 # Any other object seems to create Pods if it has one of these fields, at any depth.
 podFields: [containers, container, podTemplate, podSpec, jobTemplate, image, imageName, replicas, instances, chart,
-  resources.requests, resources.limits]
+  resources.requests, resources.limits, requests.cpu, requests.memory, limits.cpu, limits.memory]
 
 # Any other object seems to hold limits if it has one of these fields. The objects of its namespace are then not checked.
 limitFields: [spec.hard, spec.quota.hard, "spec.limits[0].type"]
@@ -285,6 +285,7 @@ harmless:
 - machine.openshift.io/*
 - config.openshift.io/*
 - kafka.strimzi.io/KafkaTopic
+- karpenter.sh/*
 - keda.sh/ScaledObject
 - skaffold/*
 # Definitions: Pods come from the runs that refer to them.

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: unknown-usage
-version: 0.2.0
+version: 0.3.0
 about: Objects whose room depends on Pods or containers that no manifest shows. They count as not checked.
 for each: {object: objects}
 
@@ -113,22 +113,32 @@ rules:
     silent: true
 
 - name: neighbour
-  let: {key: object.limitedKey}
-  when: key is present and unknownUser is present and not object.takesUnknownShare
-  warn: "{unknownUser.kind} {unknownUser.name} takes an unknown share of ResourceQuota {quotaOf(key)}"
+  about: The Pods that are known keep their verdicts. Only the sum is open.
+  for each: {quota: resourceQuotas}
+  when: >-
+    unknownUser is present and (any object in objects where not object.takesUnknownShare
+    and (any key in keys of hard where quotaOf(key) = quota.name and needsRoom(object, key)))
+  warn: "{unknownUser.kind} {unknownUser.name} takes an unknown share of it, so its sum is open"
   explain: {notChecked: '"room"'}
   examples:
   - given: {hard: {cpu: 9}, template: {}, second: {kind: HelmRelease, unknownUsage: true}}
-    warns: ["HelmRelease second takes an unknown share of ResourceQuota q"]
+    warns: ["HelmRelease second takes an unknown share of it, so its sum is open"]
+  - about: a quota that counts nothing of the known objects has no sum to leave open
+    given:
+      hard: {cpu: 9}
+      resourceQuotas.1: {metadata: {name: other}, spec: {hard: {memory: 1Gi}}}
+      template: {}
+      second: {kind: HelmRelease, unknownUsage: true}
+    warns: ["HelmRelease second takes an unknown share of it, so its sum is open"]
   - about: a running workload needs room to replace its Pods
     given:
       hard: {cpu: 9}
       object: {metadata: {uid: a}}
       template: {}
       second: {apiVersion: serving.knative.dev/v1, kind: Service, templates: [{copies: 1, quotaUsage: {q/cpu: 1}}]}
-    warns: ["Service second takes an unknown share of ResourceQuota q"]
+    warns: ["Service second takes an unknown share of it, so its sum is open"]
   - given: {hard: {cpu: 9}, object: {kind: Pod}, podSpec: {}, second: {kind: HelmRelease, unknownUsage: true}}
-    warns: ["HelmRelease second takes an unknown share of ResourceQuota q"]
+    warns: ["HelmRelease second takes an unknown share of it, so its sum is open"]
   - given: {hard: {cpu: 9}, object: {kind: Pod, metadata: {uid: a}}, podSpec: {}, second: {kind: HelmRelease, unknownUsage: true}}
     silent: true
   - about: the usage includes a stored object
@@ -154,8 +164,13 @@ define:
     about: The first key under which the Pods or claims of an object need room, now or to be replaced.
     given: {object: Object}
     is: >-
-      first key in keys of hard where (any template in object.templates
-      where amountOf(template.quotaUsage, key) > 0 and (template.kind != object.kind or object.uid is empty))
+      first key in keys of hard where needsRoom(object, key)
+  needsRoom:
+    about: Whether they need room under a key.
+    given: {object: Object, key: text}
+    is: >-
+      any template in object.templates
+      where amountOf(template.quotaUsage, key) > 0 and (template.kind != object.kind or object.uid is empty)
   isUnbounded:
     about: Whether a Knative Service has no maximum of its own.
     given: {object: Object}

@@ -18,8 +18,8 @@ ENDS = {
     "no limits": (
         [deployment(), pod(SMALL, name="a"), claim()],
         (
-            "✓ 2 workloads and 1 claim would be admitted -v shows more Pods: 1 Guaranteed, 1 BestEffort. No LimitRange was "
-            "found: to check against those of your cluster, add their file to -f."
+            "✓ 2 workloads and 1 claim would be admitted -v shows more Pods: 1 Guaranteed, 1 BestEffort. No LimitRange "
+            "was found: to check against those of your cluster, add their file to -f."
         ),
     ),
     "limits do not count": (

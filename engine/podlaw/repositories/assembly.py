@@ -1,7 +1,7 @@
 """Reads each unit into documents of its own, and gives it the limits that are meant for all."""
 
-from collections import defaultdict
-from collections.abc import Callable, Container, Iterable, Iterator, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import closing
 from dataclasses import replace
 from itertools import chain, count
@@ -17,6 +17,7 @@ from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Source, Subj
 from podlaw.progress import logged
 from podlaw.repositories.changes import Changes
 from podlaw.repositories.charts import CHART
+from podlaw.repositories.clusters import split_by_cluster
 from podlaw.repositories.discovery import MARKERS, Discovery, Layout
 from podlaw.repositories.environments import environments
 from podlaw.repositories.files import Files, real
@@ -28,7 +29,7 @@ from podlaw.repositories.programs import RenderError
 from podlaw.repositories.rendering import Job, Renderer
 from podlaw.repositories.settings import Settings, UnitSettings
 from podlaw.repositories.settings_error import SettingsError
-from podlaw.repositories.shared_limits import Shared, give_outer_limits, mark_outside_limits
+from podlaw.repositories.shared_limits import Shared, give_only_limits, give_outer_limits, mark_outside_limits
 from podlaw.repositories.shared_quotas import share_quotas
 from podlaw.repositories.sources import file_source
 from podlaw.repositories.totals import emptiness, total
@@ -71,6 +72,7 @@ class Assembly:
         self._changes = Changes(settings, names)
         self._renderings: list[Content] = []
         self._unrendered = Documents()
+        self._failed: set[Path] = set()
 
     def documents(self) -> Documents:
         """Return the documents of the only unit, or the sum of all."""
@@ -79,19 +81,28 @@ class Assembly:
         layout = self._discovery.layout(self._names, taken)
         layout.plain += used_limits(self._names, layout, self._files, taken)
         configured = configured_sources(self._settings)
-        rest, *folders = self._plain_units(layout, configured)
-        common = self._common(layout, rest, configured)
         units = [self._unit(unit, own) for unit, own in declared]
         units += chain.from_iterable(map(self._discovered, layout.rendered))
-        unlisted = self._note_unlisted(chain(layout.unlisted, *(own.unlisted for _, own in declared)), rest)
         names = {unit.name for unit, _ in declared}
         plain = _Unit(UnitSettings(PLAIN, namespace=self._namespace), [], [source for _, source in layout.plain])
-        loose = [rest, *folders]
+        # Only rendering shows all Applications, and only they say which plain files are for different clusters.
+        loose = self._plain_units(layout, configured, {})
+        self._changes.note_limits(loose)
         parts = [*loose, *self._rendered(list(filter(self._is_affected, units)))]
+        parts += self._hidden_bases(units)
         parts = self._with_releases(parts, plain, units, names)
-        self._note_values(layout, units, rest)
+        if destinations := self._destinations(parts, plain, units):
+            rendered, loose = parts[len(loose) :], self._plain_units(layout, configured, destinations)
+            parts = [*loose, *rendered]
+        rest, layouts = loose[0], [layout, *(own for _, own in declared)]
+        common = self._common(layout, rest, configured)
+        unlisted = self._note_unlisted(chain.from_iterable(own.unlisted for own in layouts), rest)
+        self._note_unused(layouts, units, rest)
+        # Limits are handed on from the most certain to the least: named ones, the only ones, those of a neighbour.
         for part in parts:
             common.give(part)
+        discovered = [rest, *(part for part in parts[1:] if part.unit not in names)]
+        give_only_limits(discovered, [*unlisted, self._unrendered, *(part for part in parts if part.unit in names)])
         parts, shared = self._with_neighbours(parts, units, names, common)
         for part in parts:
             _count_unused(part)
@@ -136,6 +147,36 @@ class Assembly:
         if (settings.values or settings.releases) and all(job.parts for job in jobs) and self._settings.render:
             raise SettingsError(f"{self._settings.file}: unit {settings.name!r} has values, but no chart")
         return _Unit(settings, jobs, [source for _, source in layout.plain])
+
+    def _hidden_bases(self, units: list[_Unit]) -> Iterator[Documents]:
+        """Yield the bases that only broken overlays include, and add them to ``units``."""
+        jobs = [job for unit in units for job in unit.jobs]
+        seen = {part.file.parent for job in jobs if job.folder not in self._failed for part in job.parts}
+        waiting = [base for job in jobs if job.folder in self._failed and job.parts for base in job.parts[0].bases]
+        seen |= self._failed
+        kustomizations = self._discovery.kustomizations
+        while waiting := sorted(set(waiting) - seen):
+            folder = next(iter(kustomizations.roots(waiting)), waiting[0])
+            unit = self._unit(UnitSettings(self._files.label(folder)), Layout([folder]))
+            (documents,), (job,) = self._rendered([unit]), unit.jobs
+            seen.add(folder)
+            if folder in self._failed:  # the overlay already says what is broken
+                waiting += job.parts[0].bases
+            else:
+                seen.update(part.file.parent for part in job.parts)
+                units.append(unit)
+                yield documents
+
+    def _destinations(self, parts: Sequence[Documents], plain: _Unit, units: Sequence[_Unit]) -> dict[Path, set[str]]:
+        """If there are several clusters, give rendered units theirs, and return those of plain files."""
+        deployed = self._deployed(parts, plain, units)
+        destinations = list(deployed.destinations()) if deployed else []
+        by_file: dict[Path, set[str]] = defaultdict(set)
+        for content, cluster in destinations if len({cluster for _, cluster in destinations}) > 1 else ():
+            content.unit.clusters |= {cluster}
+            if content.path.is_file():
+                by_file[content.path].add(cluster)
+        return by_file
 
     def _deployed(self, parts: Sequence[Documents], plain: _Unit, units: Sequence[_Unit]) -> "Deployed | None":
         if not any(is_deployer(subject) for part in parts for subject in part.state.objects):
@@ -226,7 +267,7 @@ class Assembly:
 
     def _is_affected(self, unit: _Unit) -> bool:
         rendered = (path for job in unit.jobs for path in self._renderer.inputs(job))
-        return self._changes.touch(chain(rendered, (real(source.label) for source in unit.plain)))
+        return self._changes.touches_unit(chain(rendered, (real(source.label) for source in unit.plain)))
 
     def _read(self, given: Sequence[Source], unit: str = "", namespace: str = "") -> Documents:
         reader = self._reader(namespace or self._namespace)
@@ -246,14 +287,16 @@ class Assembly:
         is_settings = source.named_for and real(source.label) == real(self._settings.file)
         return source._replace(named_for=()) if self._settings.allow_empty or is_settings else source
 
-    def _plain_units(self, layout: Layout, configured: Sequence[Source]) -> list[Documents]:
-        """Return the plain files that stay together, then each separate folder, with the limits of those above."""
+    def _plain_units(
+        self, layout: Layout, configured: Sequence[Source], destinations: Mapping[Path, set[str]]
+    ) -> list[Documents]:
+        """Return the plain files that stay together, then each separate folder or cluster, with the limits above it."""
         given = [self._excused(source) for _, source in layout.plain]
         known = {real(source.label) for source in given} if configured else set()
         given += [source._replace(is_discovered=False) for source in configured if real(source.label) not in known]
         pooled = self._read(given, PLAIN)
         names = environments(pooled)
-        if not names:
+        if not names and not destinations:
             return [pooled]
         grouped: dict[str, list[Source]] = defaultdict(list, {PLAIN: []})
         above: dict[str, dict[str, None]] = defaultdict(dict)
@@ -262,7 +305,10 @@ class Assembly:
             own, *outer = *(names[folder] for folder in folders if folder in names), PLAIN
             grouped[own].append(source)
             above[own] |= dict.fromkeys(outer)
+        clusters = split_by_cluster(grouped, above, destinations, PLAIN)
         units = {name: self._read(group, name) for name, group in logged(grouped.items(), len(grouped), "read")}
+        for name, own_clusters in clusters.items():
+            units[name].clusters = own_clusters
         shared = {name: Shared(unit, unit.state.objects, unit.errors, unit.gaps) for name, unit in units.items()}
         for name, unit in units.items():
             for other in filter(shared.__contains__, above[name]):
@@ -304,6 +350,7 @@ class Assembly:
 
     def _note_failure(self, job: Job, error: RenderError, documents: Documents) -> None:
         """Note that a folder is not checked. If a broken manifest is the cause, that is an error."""
+        self._failed.add(job.folder)
         title = f"{'Kustomization' if job.parts else 'Chart'} {self._files.label(job.folder)}"
         label = self._files.label(job.file)
         documents.unchecked.append(Notice(title, str(error), label, name=NOT_RENDERED, reason=error.reason))
@@ -352,9 +399,15 @@ class Assembly:
                 rest.skipped.update(content.skipped)
         return contents
 
-    def _note_values(self, layout: Layout, units: Sequence[_Unit], rest: Documents) -> None:
+    def _note_unused(self, layouts: Sequence[Layout], units: Sequence[_Unit], rest: Documents) -> None:
+        """Note the values files and Components that no unit uses, and the assertions of tests."""
+        included = {part.file for unit in units for job in unit.jobs for part in job.parts}
+        for file in sorted({file for own in layouts for file in own.components} - included):
+            title, reason = f"Component {self._files.label(file.parent)}", "no kustomization includes it: add it to one"
+            rest.unchecked.append(Notice(title, f"{reason}, or exclude it", self._files.label(file), name=UNUSED_PATCH))
+        rest.skipped += Counter({"test assertion": sum(own.assertions for own in layouts)})
         used = {real(name) for unit in units for name in unit.settings.all_values}
-        for label in (self._files.label(file) for file in layout.values if real(file) not in used):
+        for label in (self._files.label(file) for file in layouts[0].values if real(file) not in used):
             rest.unchecked.append(Notice("Values file", "name it for a unit in podlaw.yaml", label))
 
 

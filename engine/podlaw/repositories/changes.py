@@ -21,6 +21,7 @@ class Changes:
         self._real = cache(real)
         self._paths = {above for path in map(real, settings.changed) for above in (path, *path.parents)}
         common = (str(settings.file), *settings.around, *(name for name in names if name != "."))
+        self._has_limits = False
         self._is_all = not self._paths or any(map(self._has, common))
 
     def _has(self, name: str) -> bool:
@@ -32,6 +33,15 @@ class Changes:
     def touch(self, paths: Iterable[Path]) -> bool:
         """Whether one of these files or folders is affected."""
         return self._is_all or not self._paths.isdisjoint(paths)
+
+    def note_limits(self, units: Iterable[Documents]) -> None:
+        """Note the changed limits in plain files, which may be the only ones for the charts of their namespace."""
+        limits = (subject for unit in units for subject in unit.subjects if subject.kind in LIMITING)
+        self._has_limits = any(map(self._is_changed, limits))
+
+    def touches_unit(self, paths: Iterable[Path]) -> bool:
+        """Whether a unit that reads these files and folders may be affected."""
+        return self._has_limits or self.touch(paths)
 
     def touches_any(self, unit: Documents) -> bool:
         """Whether one of the objects of plain files is affected."""

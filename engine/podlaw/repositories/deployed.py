@@ -56,6 +56,12 @@ class Deployed:
                 if is_own and folder in charts and (settings := _release(top, target)):
                     yield folder, settings, deployer
 
+    def destinations(self) -> Iterator[tuple[Content, str]]:
+        """Yield what is deployed to a known cluster, with the name of that cluster."""
+        for top, deployed in map(self._targets, self._deployers()):
+            for target in (target for target in deployed if target.cluster):
+                yield from ((content, target.cluster) for content in self._closest(top, target))
+
     def follow(self) -> None:
         """Drop the notices about those whose folders were checked, and give the others an exact reason."""
         for top, deployed in map(self._targets, self._deployers()):

@@ -11,6 +11,7 @@ from podlaw.manifests.documents import KUSTOMIZATIONS
 from podlaw.manifests.file_types import is_object
 from podlaw.manifests.named_files import ANY
 from podlaw.manifests.subjects import Source
+from podlaw.repositories.assertions import assertions_among
 from podlaw.repositories.charts import CHART
 from podlaw.repositories.files import Files, real
 from podlaw.repositories.kustomizations import Kustomizations
@@ -32,7 +33,8 @@ class Layout:
 
     ``rendered`` are the folders of charts and kustomizations. ``plain`` are the files that are read as they are, each
     with the name that it was found under. ``unlisted`` lie among the files of a kustomization that does not use them,
-    and ``values`` are further values files of charts. ``links`` lead to folders.
+    and ``values`` are further values files of charts. ``links`` lead to folders. ``components`` are the files of
+    Components that nothing includes, and ``assertions`` counts the files that only say what a test waits for.
     """
 
     rendered: list[Path] = field(default_factory=list)
@@ -40,6 +42,8 @@ class Layout:
     unlisted: list[Source] = field(default_factory=list)
     values: list[Path] = field(default_factory=list)
     links: list[Path] = field(default_factory=list)
+    components: list[Path] = field(default_factory=list)
+    assertions: int = 0
 
 
 class Discovery:
@@ -66,7 +70,8 @@ class Discovery:
         roots = self.kustomizations.roots([*folders, *taken.difference(folders)]) if self.settings.render else []
         used = {path for part in self.kustomizations.closure(roots) for path in part.paths}
         parts = self.kustomizations.closure(folders)
-        used.update(path for part in parts if part.is_component for path in part.other_files)
+        layout.components = [part.file for part in parts if part.is_component and part.file not in used]
+        used.update(path for part in parts if part.is_component for path in (part.file, *part.other_files))
         managed = {path.parent for part in parts for path in part.paths}
         rendered = dict.fromkeys(roots)
         for name, listing in listings.items():
@@ -91,6 +96,7 @@ class Discovery:
                 else:
                     layout.plain.append((name, source))
         self._find_values(layout, [path.parent for path in listed_paths if path.name == CHART], named)
+        _drop_assertions(layout)
         layout.rendered = sorted(folder for folder in rendered if taken.isdisjoint((folder, *folder.parents)))
         self._add_unread(layout, walked, {above for path in used for above in path.parents} | used, taken)
         return layout
@@ -167,6 +173,13 @@ class Discovery:
         while chart not in named and chart.parent.name == "charts" and (chart.parent.parent / CHART).is_file():
             chart = chart.parent.parent
         return chart
+
+
+def _drop_assertions(layout: Layout) -> None:
+    assertions = assertions_among([*layout.unlisted, *(source for _, source in layout.plain)])
+    layout.assertions = len(assertions)
+    layout.plain = [(name, source) for name, source in layout.plain if source.label not in assertions]
+    layout.unlisted = [source for source in layout.unlisted if source.label not in assertions]
 
 
 def _is_further_values(path: Path) -> bool:

@@ -9,6 +9,7 @@ from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import at, other_settings, text_at
 from podlaw.manifests.kinds import group_of
 from podlaw.manifests.subjects import Subject
+from podlaw.repositories.clusters import LOCAL, cluster_name
 from podlaw.repositories.files import listed
 from podlaw.repositories.settings import UnitSettings
 
@@ -62,6 +63,7 @@ class Target(NamedTuple):
     is_recursive: bool = True
     release: str = ""
     values: tuple[str, ...] = ()
+    cluster: str = ""
 
 
 class Content(NamedTuple):
@@ -103,6 +105,7 @@ def _unapplied(value: Any, what: str) -> tuple[str, ...]:
 
 def _of_flux(spec: Any, source: Any) -> Target:
     revisions = (at(source, ("ref", key)) for key in ("commit", "name", "semver", "tag", "branch"))
+    remotes = (text_at(spec, "kubeConfig", key, "name") for key in ("secretRef", "configMapRef"))
     return Target(
         text_at(source, "url"),
         str(next(filter(None, revisions), "")),
@@ -110,6 +113,7 @@ def _of_flux(spec: Any, source: Any) -> Target:
         text_at(spec, "targetNamespace"),
         _unapplied(spec, "Kustomization") + _unapplied(source, "GitRepository"),
         is_flux=True,
+        cluster=cluster_name(next(filter(None, remotes), LOCAL)),
     )
 
 
@@ -137,6 +141,7 @@ def _of_application(application: Any, parameters: Any, of_set: tuple[str, ...]) 
             is_recursive=at(source, ("directory", "recurse")) is True,
             release=filled(source, "helm", "releaseName") or filled(application, "metadata", "name"),
             values=values,
+            cluster=cluster_name(filled(spec, "destination", "name") or filled(spec, "destination", "server")),
         )
 
 

@@ -31,7 +31,7 @@ _INERT: Final = frozenset({"apiversion", "kind", "metadata", "nameprefix", "name
 """The fields of a kustomization that cannot put a URL into the objects that it includes."""
 _TEMPLATE: Final = re.compile(rb"^[^#\n]*(\{\{|\{%|<%)", re.MULTILINE)
 _PIPE: Final = "pipe its output to `-f -`"
-_FAILS: Final = f"`kustomize build` fails here: {_PIPE}, or exclude it"
+_FAILS: Final = "`kustomize build` fails here: correct or exclude it"
 _IS_TEMPLATE: Final = "it is a template: render it and pipe the result to `-f -`, or exclude it"
 _NEEDS: Final = {
     "is not in or below": f"may read files outside of the repository: {_PIPE}",
@@ -62,6 +62,13 @@ class Kustomization:
     def is_component(self) -> bool:
         """Whether it only works as a part of another kustomization."""
         return self.fields.get("kind") == "Component"
+
+    @property
+    def bases(self) -> list[Path]:
+        """The kustomizations whose objects it includes."""
+        names = (name for key in ("resources", "bases") for name in listed(self.fields.get(key)))
+        folders = {real(self.file.parent / name) for name in names if isinstance(name, str)}
+        return [folder for folder in self.includes if folder in folders]
 
     @property
     def paths(self) -> list[Path]:

@@ -11,6 +11,7 @@ from podlaw.manifests.gaps import Gap
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.state import EVERYWHERE, NAMESPACE, ClusterState, is_surrounding
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Subject
+from podlaw.repositories.clusters import are_apart
 
 
 class Shared:
@@ -60,20 +61,43 @@ def _copies(quota: Subject, namespaces: Iterable[str]) -> list[Subject]:
     return [replace(quota, namespace=n, value=changed(quota.value, ("metadata", "namespace"), n)) for n in namespaces]
 
 
+def give_only_limits(units: Sequence[Documents], others: Sequence[Documents]) -> None:
+    """Give units without limits the only set that their namespace has, if that is not meant for one unit alone.
+
+    The first unit is that of the plain files. The limits of ``others`` are given to nobody, but are another set.
+    """
+    owners: dict[str, dict[int, Documents]] = defaultdict(dict)
+    for part in (*units, *others):
+        for limit in (subject for subject in part.subjects if subject.kind in LIMITING):
+            owners[limit.namespace][id(part)] = part
+    givers = {id(unit): unit.used_namespaces for unit in units} | {id(units[0]): set()}
+    for unit in units:
+        for namespace in unit.used_namespaces:
+            sets = [owner for owner in owners[namespace].values() if not are_apart(owner, unit)]
+            has_own = any(unit.state.limits_in(namespace, kind) for kind in LIMITING)
+            if has_own or len(sets) != 1 or namespace in givers.get(id(sets[0]), [namespace]):
+                continue
+            for limit in (limit for kind in LIMITING for limit in sets[0].state.limits_in(namespace, kind)):
+                unit.state.add_stored(limit)
+                sets[0].shared.add(limit.place)
+
+
 def mark_outside_limits(units: Sequence[Documents], unlisted: Sequence[Documents]) -> None:
     """Give units a gap for the limits that are probably meant for them; the first unit is that of the plain files.
 
     These are the limits in plain, unlisted and unrendered files, and those that apply to nothing in their own unit.
     """
-    loose, others = (units[0], *unlisted), units[1:]
-    gaps = [gap for part in loose for gap in part.gaps]
-    for unit in others:
-        gaps += [gap for gap in unit.gaps if not _is_for_own_objects(gap, unit)]
-    outside = _with_gaps(gaps)
-    for limit in chain(*(part.subjects for part in loose), *(unit.unused_limits for unit in others)):
-        if limit.kind in LIMITING:
-            outside.add_stored(limit)
+    loose = (units[0], *unlisted)
+    gaps = [(part, gap) for part in loose for gap in part.gaps]
+    gaps += ((unit, gap) for unit in units[1:] for gap in unit.gaps if not _is_for_own_objects(gap, unit))
+    limits = [(part, subject) for part in loose for subject in part.subjects if subject.kind in LIMITING]
+    limits += ((unit, limit) for unit in units[1:] for limit in unit.unused_limits)
+    by_clusters: dict[frozenset[str], ClusterState] = {}
     for unit in units:
+        if (outside := by_clusters.get(unit.clusters)) is None:
+            outside = by_clusters[unit.clusters] = _with_gaps(gap for owner, gap in gaps if not are_apart(owner, unit))
+            for limit in (limit for owner, limit in limits if not are_apart(owner, unit)):
+                outside.add_stored(limit)
         _pass_gaps(outside, unit)
         for namespace, kind in product(unit.used_namespaces, LIMITING):
             own = {limit.name for limit in unit.state.limits_in(namespace, kind)}

@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from podlaw.manifests.documents import Documents, SharedNamespace
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Subject
+from podlaw.repositories.clusters import are_apart
 
 _AMBIGUOUS: Final = (
     "several units have other limits for its namespace: say under `units` in podlaw.yaml what is deployed together"
@@ -38,7 +39,7 @@ class _Tenant:
 
     def fits(self, other: "_Tenant") -> bool:
         """Whether both can be in one cluster. Variants of one base or chart that differ in their quotas are not."""
-        if self.rivals(other):
+        if self.rivals(other) or are_apart(self.unit, other.unit):
             return False
         if self.is_declared or other.is_declared:
             is_closed = any(tenant.is_declared and tenant.has_own_quota for tenant in (self, other))

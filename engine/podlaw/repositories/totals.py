@@ -1,13 +1,16 @@
 """What can only be said about all units together."""
 
 import re
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from itertools import chain, islice
 from typing import Final
 
 from podlaw.manifests.documents import Documents, SharedNamespace
 from podlaw.manifests.names import counted
-from podlaw.manifests.subjects import LIMITING, Source
+from podlaw.manifests.subjects import LIMITING, Source, Subject
+from podlaw.repositories.clusters import are_apart
 from podlaw.repositories.sources import STANDARD_INPUT
 
 _MAX_NAMES: Final = 3
@@ -43,15 +46,16 @@ def _sharing(shared: Sequence[SharedNamespace]) -> Iterator[str]:
 
 def _limits_elsewhere(parts: Sequence[Documents]) -> Iterator[str]:
     """Yield a remark if objects lack limits that another unit has for their namespace: they may share a cluster."""
-    groups = (group for part in parts for group in (*part.limit_ranges.values(), *part.quotas.values()))
-    limits = {(limit.kind, limit.namespace): limit for group in groups for limit in group}
-    missed = [
-        limits[kinds[0], subject.namespace]
-        for part in parts
-        for subject in part.subjects
-        if subject.kind not in LIMITING
-        if (kinds := [k for k in LIMITING if (k, subject.namespace) in limits and not part.state.limits_of(subject, k)])
-    ]
+    owners: dict[tuple[str, str], list[tuple[Documents, Subject]]] = defaultdict(list)
+    for part in parts:
+        for limit in chain(*part.limit_ranges.values(), *part.quotas.values()):
+            owners[limit.kind, limit.namespace].append((part, limit))
+    missed: list[Subject] = []
+    for part in parts:
+        for subject in (subject for subject in part.subjects if subject.kind not in LIMITING):
+            lacking = (kind for kind in LIMITING if not part.state.limits_of(subject, kind))
+            others = (entry for kind in lacking for entry in reversed(owners[kind, subject.namespace]))
+            missed += islice((limit for owner, limit in others if not are_apart(owner, part)), 1)
     if missed:
         yield (
             f"Limits of other units, such as {missed[0].title} in {missed[0].place}, were not applied to "

@@ -1,0 +1,113 @@
+"""What a report leaves open, and what it does not: neighbours, broken overlays, unused parts, tests, clusters."""
+
+import subprocess
+
+import pytest
+import yaml
+
+from tests.builders import container, deployment, limit_range, manifest, quota
+from tests.repositories.manifests import CHART, words
+
+URL = "https://example.com/shop/config.git"
+LARGE = yaml.dump(deployment(container(limits={"memory": "3Gi"})))
+BOUNDS = yaml.dump(limit_range(max={"memory": "1Gi"}))
+WEB = {"web/Chart.yaml": CHART, "web/templates/app.yaml": LARGE}
+
+
+def test_an_unknown_neighbour_leaves_only_the_sum_open(repository):
+    unknown = manifest("Portal", "p", "example.com/v1", spec={"web": {"requests": {"cpu": "1"}}})
+    ran = repository({"all.yaml": yaml.dump_all([deployment(), deployment(name="b"), quota({"pods": "9"}), unknown])})
+    assert words(ran).count("Portal p takes an unknown share") == 1
+    assert "? 1 not checked, 2 admitted, 1 ResourceQuota not checked" in words(ran)
+
+
+@pytest.mark.parametrize(
+    ("version", "spec"), [("example.com/v1", {"limits": {"calls": 5}}), ("karpenter.sh/v1", {"limits": {"cpu": 5}})]
+)
+def test_other_limits_are_no_sign_of_pods(repository, version, spec):
+    objects = [deployment(), manifest("NodePool", "p", version, spec=spec)]
+    assert repository({"all.yaml": yaml.dump_all(objects)}, "--strict").status == 0
+
+
+@pytest.mark.renderers
+def test_the_only_limits_of_a_namespace_apply_to_its_charts(repository):
+    assert repository(WEB | {"limits.yaml": BOUNDS}).status == 1
+    assert repository({}, "--changed", "limits.yaml").status == 1
+    other = {"other/kustomization.yaml": "resources: [a.yaml]", "other/a.yaml": BOUNDS.replace("1Gi", "4Gi")}
+    assert "is for its namespace, but not in its unit" in words(repository(other))
+
+
+@pytest.mark.renderers
+def test_a_base_is_evaluated_only_if_nothing_that_includes_it_renders(repository):
+    files = {
+        "base/kustomization.yaml": "resources: [app.yaml, limits.yaml]",
+        "base/app.yaml": LARGE,
+        "base/limits.yaml": BOUNDS,
+        "middle/kustomization.yaml": "resources: [../base, gone.yaml]",
+        "prod/kustomization.yaml": "resources: [../middle]",
+    }
+    assert "✗ base 1 rejected ✗ 1 rejected, 1 unit not rendered" in words(repository(files))
+    text = words(repository({"dev/kustomization.yaml": "resources: [../base]"}))
+    assert "✗ dev 1 rejected ✗ 1 rejected, 1 unit not rendered" in text
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("components", "status"), [("", 1), ("components: [../large]", 0)])
+def test_an_unused_component_is_not_checked(repository, components, status):
+    files = {
+        "app/kustomization.yaml": f"resources: [app.yaml]\n{components}",
+        "app/app.yaml": yaml.dump(deployment()),
+        "large/kustomization.yaml": "apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\npatches: [path: a.yaml]",
+        "large/a.yaml": LARGE,
+    }
+    ran = repository(files, "--strict")
+    assert (ran.status, "Component large" in ran.out) == (status, bool(status))
+
+
+PARTIAL = yaml.dump(manifest("StatefulSet", "db", "apps/v1", spec={"replicas": 3}))
+TEST = "apiVersion: chainsaw.kyverno.io/v1alpha1\nkind: Test\nspec: {steps: [try: [%s: {file: ../ready.yaml}]]}"
+
+
+@pytest.mark.parametrize(
+    ("files", "is_skipped"),
+    [
+        ({"e2e/01-assert.yaml": PARTIAL}, True),
+        ({"e2e/ready.yaml": PARTIAL, "e2e/a/chainsaw-test.yaml": TEST % "assert"}, True),
+        ({"e2e/ready.yaml": yaml.dump(manifest("StatefulSet", "db", "apps/v1", status={"replicas": 3}))}, True),
+        ({"e2e/ready.yaml": PARTIAL, "e2e/a/chainsaw-test.yaml": TEST % "apply"}, False),
+    ],
+)
+def test_assertions_of_tests_are_skipped(repository, files, is_skipped):
+    ran = repository({"app.yaml": yaml.dump(deployment())} | files)
+    assert (ran.status == 0, "1 test assertion" in words(ran)) == (is_skipped, is_skipped)
+
+
+def argo(path, cluster):
+    source = {"repoURL": URL, "targetRevision": "main", "path": path}
+    spec = {"source": source, "destination": {"name": cluster, "namespace": "shop"}}
+    return manifest("Application", path, "argoproj.io/v1alpha1", spec=spec)
+
+
+def flux(path, cluster):
+    spec = {"path": path, "kubeConfig": {"secretRef": {"name": cluster}}}
+    spec["sourceRef"] = {"kind": "GitRepository", "name": "config"}
+    return manifest("Kustomization", path, "kustomize.toolkit.fluxcd.io/v1", spec=spec)
+
+
+@pytest.mark.parametrize(("deployer", "second", "status"), [(argo, "us", 1), (argo, "eu", 0), (flux, "us", 1)])
+@pytest.mark.parametrize("is_rendered", [False, pytest.param(True, marks=pytest.mark.renderers)])
+def test_clusters_share_no_limits(repository, deployer, second, status, is_rendered):
+    """The quota needs a memory limit, which only the LimitRange of the other folder would add."""
+    for command in ("init -q -b main", f"remote add origin {URL}"):
+        subprocess.run(["git", *command.split()], check=True)  # noqa: S607
+    source = manifest("GitRepository", "config", "source.toolkit.fluxcd.io/v1", spec={"url": URL})
+    files = {
+        "apps/all.yaml": yaml.dump_all([source, deployer("a", "eu"), deployer("b", second)]),
+        "a/all.yaml": yaml.dump(limit_range(default={"memory": "1Gi"})),
+        "b/all.yaml": yaml.dump_all([deployment(), quota({"limits.memory": "8Gi"})]),
+    }
+    if is_rendered:
+        files["a/kustomization.yaml"] = "resources: [all.yaml]"
+    text = words(repository(files))
+    assert ("but not in its unit" in text) == (is_rendered and not status)
+    assert ("requires amounts that are missing" in text) == (is_rendered or bool(status))
