@@ -381,6 +381,8 @@ rules:
     subject: quotaOf(key)
     resource: resourceOf(key)
     atLeast: restNeed[key]
+    table: quotaTable(demand.exceededAtOnce, larger(restNeed, demand.usedBefore + demand.applied))
+    inTable: raises(demand.exceededAtOnce, larger(restNeed, demand.usedBefore + demand.applied))
     forUpdates: peakAbove(demand.exceededAtOnce, larger(restNeed, demand.usedBefore + demand.applied))
   examples:
   - about: a rejected object leaves room for the next

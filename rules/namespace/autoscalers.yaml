@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: autoscalers
-version: 0.1.0
+version: 0.2.0
 about: Whether an autoscaler can measure its workload, and scale it to its maximum.
 for each: {object: objects, demand: demands where demand.object = object}
 
@@ -15,7 +15,12 @@ rules:
   warn: >-
     {object.autoscalerTitle} scales to {object.mostReplicas} replicas, but ResourceQuota {quotaOf(firstOf(short))} {limit}.
     {raiseQuota(short, scaleNeed)}{demand.lowerMaximum}
-  explain: {subject: quotaOf(firstOf(short)), resource: resourceOf(firstOf(short)), atLeast: "scaleNeed[firstOf(short)]"}
+  explain:
+    subject: quotaOf(firstOf(short))
+    resource: resourceOf(firstOf(short))
+    atLeast: scaleNeed[firstOf(short)]
+    table: quotaTable(short, scaleNeed)
+    inTable: raises(short, scaleNeed)
   examples:
   - given: {hard: {cpu: 5}, template: {}, autoscaler: {maxReplicas: 10}}
     warns:
@@ -51,7 +56,12 @@ rules:
   warn: >-
     with the autoscalers at their maximum, a rolling update will be {result}: it needs {shortage(short, need)}.
     {raiseQuota(short, need)}{demand.lowerMaximum}
-  explain: {subject: quotaOf(firstOf(short)), resource: resourceOf(firstOf(short)), atLeast: "need[firstOf(short)]"}
+  explain:
+    subject: quotaOf(firstOf(short))
+    resource: resourceOf(firstOf(short))
+    atLeast: need[firstOf(short)]
+    table: quotaTable(short, need)
+    inTable: raises(short, need)
   examples:
   - given: {hard: {cpu: 3}, template: {}, autoscaler: {maxReplicas: 3}}
     warns:

@@ -19,6 +19,8 @@ notes:
 
 conclusions:
   quotaNeeds: {type: list of QuotaNeed, about: What the namespace needs of each resource.}
+  smallestPods: {type: list of ResizedPod, internal: true, about: The smallest Pods that VerticalPodAutoscalers can make.}
+  largestPods: {type: list of ResizedPod, internal: true, about: The largest ones.}
 
 kinds:
   Object:
@@ -273,6 +275,20 @@ kinds:
       name: {type: text, about: Its name.}
       least: {type: int64, about: The fewest replicas.}
       most: {type: int64, about: The most replicas.}
+  ResizedPod:
+    about: A template at one bound of its VerticalPodAutoscaler.
+    fields:
+      object: {type: int64, internal: true, about: The position of its workload.}
+      template: {type: int64, internal: true, about: Its position there.}
+      scaler: {type: text, internal: true, about: The name of the autoscaler.}
+      amounts: {type: list of ResizedAmount, internal: true, about: What the autoscaler sets.}
+  ResizedAmount:
+    about: What a VerticalPodAutoscaler gives a container of one resource.
+    fields:
+      container: {type: text, internal: true, about: The name of the container.}
+      resource: {type: text, internal: true, about: The resource.}
+      request: {type: quantity, internal: true, about: The request.}
+      limit: {type: optional quantity, internal: true, about: The limit.}
   NumberedClaim:
     about: A claim that a StatefulSet may use instead of creating one.
     fields:

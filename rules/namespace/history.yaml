@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: history
-version: 0.2.0
+version: 0.3.0
 about: Finished Jobs, their Pods and old revisions count until they are deleted.
 for each: {object: objects, demand: demands where demand.object = object}
 explain:
@@ -8,6 +8,8 @@ explain:
   resource: resourceOf(firstOf(short))
   bound: hard[firstOf(short)]
   atLeast: need[firstOf(short)]
+  table: quotaTable(short, need)
+  inTable: raises(short, need)
 let:
   need: restNeed + historyGrowth
   short: exceededBy(demand.history, usedAtRest + historyGrowth)

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: lingering-pods
-version: 0.2.0
+version: 0.3.0
 about: Pods that still count when their successors start. How long they run is unknown, so these rules go by their settings.
 for each: {object: objects, demand: demands where demand.object = object}
 explain:
@@ -8,6 +8,8 @@ explain:
   resource: resourceOf(firstOf(short))
   bound: hard[firstOf(short)]
   atLeast: need[firstOf(short)]
+  table: quotaTable(short, need)
+  inTable: raises(short, need)
 let:
   extra: demand.surge + lingering(demand, demand.replicas)
   need: restNeed + extra

@@ -10,7 +10,7 @@ questions:
   about: What happens when the objects of a namespace are applied together, and how much quota they need.
   stages: [demands, apply, controllers]
   needs: [objects]
-  answers: [quotaNeeds]
+  answers: [quotaNeeds, smallestPods, largestPods]
   as given: true
 
 stages:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-room
-version: 0.2.0
+version: 0.3.0
 about: Whether the ResourceQuotas have room for all replicas, and for all objects together.
 for each: {object: objects, demand: demands where demand.object = object}
 explain:
@@ -8,6 +8,8 @@ explain:
   resource: resourceOf(firstOf(short))
   bound: hard[firstOf(short)]
   atLeast: need[firstOf(short)]
+  table: quotaTable(short, need)
+  inTable: raises(short, need)
   forUpdates: peakAbove(short, need)
 
 rules:
@@ -44,6 +46,21 @@ rules:
     warns:
     - >-
       the namespace needs 4 cpu, but ResourceQuota q allows 2. Container init has no cpu request of its own: LimitRange sizes adds 4.
+      Set what it needs, or raise cpu of quota q to 4
+  - about: a sidecar runs beside the others, so its default adds up
+    given:
+      hard: {cpu: 2}
+      object: {kind: Job}
+      template:
+        object: {spec: {initContainers: [{name: init}, {name: proxy, restartPolicy: Always}]}}
+        quotaUsage: {q/cpu: 4}
+        rejection: quota-limits/exceeded
+        defaults:
+        - {path: "spec.initContainers[0]", container: init, list: requests, resource: cpu, amount: 3, limitRange: sizes}
+        - {path: "spec.initContainers[1]", container: proxy, list: requests, resource: cpu, amount: 3, limitRange: sizes}
+    warns:
+    - >-
+      the namespace needs 4 cpu, but ResourceQuota q allows 2. Container proxy has no cpu request of its own: LimitRange sizes adds 3.
       Set what it needs, or raise cpu of quota q to 4
   - about: these defaults play no part, or only a small one
     given:
@@ -289,13 +306,21 @@ define:
       join(list of message "{resourceOf(key)} of quota {quotaOf(key)} to {amountOf(need, key)}"
       + (if amountOf(peakNeed, key) > amountOf(need, key) then message " ({amountOf(peakNeed, key)} covers all updates and scaling)" else "")
       for key in short, " and ")
+  quotaTable:
+    about: The same as a table, if there are several keys.
+    given: {short: list of text, need: quantities}
+    is: >-
+      if size(short) = 1 then absent else "quota,key,now,needed,with updates and scaling;"
+      + join(list of message "{quotaOf(key)},{resourceOf(key)},{amountOf(hard, key)},{amountOf(need, key)},"
+      + text(larger(amountOf(need, key), amountOf(peakNeed, key))) for key in short, ";")
   defaultsIn:
-    about: The defaults that count under a key. That of an init container counts only if it sets the amount of the Pod.
+    about: The defaults that count under a key. That of an init container that is no sidecar counts only if it sets the amount of the Pod.
     given: {template: Template, key: text}
     is: >-
       list of filled for filled in template.defaults
       where resourceOf(key) in [filled.side + "." + filled.resource, if filled.side = "requests" then filled.resource else ""]
-      and (not startsWith(filled.field, "spec.initContainers") or filled.amount >= amountOf(template.quotaUsage, key))
+      and (not startsWith(filled.field, "spec.initContainers") or filled.amount >= amountOf(template.quotaUsage, key)
+      or (any container in template.initContainers where container.name = filled.container and container.restartPolicy = "Always"))
   mainDefaults:
     about: The same for an object, if they are most of the amount of a Pod.
     given: {object: Object, key: text}

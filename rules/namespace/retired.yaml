@@ -43,3 +43,27 @@ define:
       + (list of "spec.template.metadata.labels: `selector` does not match template `labels`" for key in keys of object.selectedLabels
       where object.podLabels is not empty and (object.podLabels[key] otherwise "") != object.selectedLabels[key]
       and matches(key + object.selectedLabels[key] + (object.podLabels[key] otherwise ""), "[^${]*"))
+  lowestLimit:
+    about: The limit that follows from minAllowed, at the ratio that the container has. 0 if the limit stays.
+    given: {scaler: Object, container: Container, resource: text}
+    is: >-
+      if (policyFor(scaler, container, resource).values otherwise "") = "RequestsOnly" then 0
+      else scaledBy(policyFor(scaler, container, resource).least[resource], container.resources.limits[resource],
+      container.resources.requests[resource], resource) otherwise 0
+  canOutgrow:
+    about: Whether a VerticalPodAutoscaler has no bound for a container, or one at which its replicas alone exceed a quota.
+    given: {scaler: Object, quota: ResourceQuota, name: text}
+    is: >-
+      matches(name, "(requests.|limits.)?(cpu|memory)") and scaler.updateMode != "Off"
+      and (any target in objects where target.kind = scaler.resized.kind and target.name = scaler.resized.name
+      and (any pod in target.created where any container in pod.containers
+      where mayExceed(scaler, container, name, target.replicas, amountOf(quota.hard, name))))
+  mayExceed:
+    about: The same for one container, under one key of a quota.
+    given: {scaler: Object, container: Container, name: text, number: int64, allowed: quantity}
+    is: >-
+      chosenPolicy(scaler, container) is absent
+      or (any resource in ["cpu", "memory"] where endsWith(name, resource) and policyFor(scaler, container, resource) is present
+      and not (startsWith(name, "limits.") and chosenPolicy(scaler, container).values = "RequestsOnly")
+      and (no most in [chosenPolicy(scaler, container).most] where resource in keys of most
+      and amountOf(multipliedBy(most, number), resource) <= allowed))

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: rolling-updates
-version: 0.1.1
+version: 0.2.0
 about: Whether a rolling update has room for its extra Pods. Recreate and StatefulSets delete a Pod before they replace it.
 for each: {object: objects, demand: demands where demand.object = object}
 explain:
@@ -8,6 +8,8 @@ explain:
   resource: resourceOf(firstOf(short))
   bound: hard[firstOf(short)]
   atLeast: need[firstOf(short)]
+  table: quotaTable(short, need)
+  inTable: raises(short, need)
   forUpdates: peakAbove(short, need)
 let:
   start: usedAtRest + demand.shrinkage

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: uncounted
-version: 0.3.0
+version: 0.4.0
 about: Limits of a ResourceQuota whose usage does not follow from the manifests.
 
 rules:
@@ -10,8 +10,8 @@ rules:
     isUnmatched: startsWith(name, "count/") and meantName(name) != name and (no object in objects where name in object.ownCountNames)
     cause: first object in objects where addsTo(object, name) or isUnmatched and not object.isBuiltIn and object.group = after(name, ".")
     key: quota.name + "/" + name
-    scaler: first object in objects where canOutgrow(object, quota, name)
-    firstOutgrown: (first other in keys of quota.hard where any object in objects where canOutgrow(object, quota, other)) otherwise ""
+    scaler: first object in objects where growsWithoutBound(object, name)
+    firstOutgrown: (first other in keys of quota.hard where any object in objects where growsWithoutBound(object, other)) otherwise ""
   first:
   - when: cause is present
     warn: "its limit on {name} was not checked: podlaw cannot count what {cause.kind} {cause.name} adds to it"
@@ -117,19 +117,6 @@ rules:
           VerticalPodAutoscaler:
             spec:
               targetRef: {kind: Deployment, name: web}
-              resourcePolicy: {containerPolicies: [{containerName: app, maxAllowed: {cpu: 2}}]}
-    warns:
-    - VerticalPodAutoscaler second can raise cpu beyond this quota, which then rejects the new Pods. Give it a maxAllowed that fits
-  - given:
-      hard: {cpu: 3}
-      template: {copies: 2, quotaUsage: {}}
-      podSpec: {containers: [{name: app}]}
-      second:
-        kind: VerticalPodAutoscaler
-        byKind:
-          VerticalPodAutoscaler:
-            spec:
-              targetRef: {kind: Deployment, name: web}
               resourcePolicy: {containerPolicies: [{containerName: app, mode: "Off"}]}
     silent: true
   - given:
@@ -145,20 +132,6 @@ rules:
               resourcePolicy: {containerPolicies: [{containerName: app, controlledValues: RequestsOnly}]}
     warns:
     - VerticalPodAutoscaler second can raise requests.cpu beyond this quota, which then rejects the new Pods. Give it a maxAllowed that fits
-  - about: the replicas at rest count, not the maximum of a HorizontalPodAutoscaler
-    given:
-      hard: {cpu: 4}
-      template: {copies: 2, quotaUsage: {}}
-      podSpec: {containers: [{name: app}]}
-      autoscaler: {maxReplicas: 3}
-      third:
-        kind: VerticalPodAutoscaler
-        byKind:
-          VerticalPodAutoscaler:
-            spec:
-              targetRef: {kind: Deployment, name: web}
-              resourcePolicy: {containerPolicies: [{containerName: app, maxAllowed: {cpu: 2}}]}
-    silent: true
   - about: an irregular plural
     given: {hard: {count/redis.example.com: 1}, object: {apiVersion: example.com/v1, kind: Redis}}
     warns: ["its limit on count/redis.example.com was not checked: podlaw cannot count what Redis web adds to it"]
@@ -202,23 +175,14 @@ define:
       else if startsWith(name, "openshift.io/") then object.kind = "ImageStream"
       else (any plural in split(dependentsOf[withoutEnd(object.kind + "." + object.group, ".")], " ")
       where name in [plural, countName(plural) otherwise ""])
-  canOutgrow:
-    about: Whether a VerticalPodAutoscaler has no bound for a container, or one at which its replicas alone exceed a quota.
-    given: {scaler: Object, quota: ResourceQuota, name: text}
+  growsWithoutBound:
+    about: Whether nothing bounds what a VerticalPodAutoscaler gives a container, under a key of a quota.
+    given: {scaler: Object, name: text}
     is: >-
-      matches(name, "(requests.|limits.)?(cpu|memory)") and scaler.updateMode != "Off"
-      and (any target in objects where target.kind = scaler.resized.kind and target.name = scaler.resized.name
-      and (any pod in target.created where any container in pod.containers
-      where mayExceed(scaler, container, name, target.replicas, amountOf(quota.hard, name))))
-  mayExceed:
-    about: The same for one container, under one key of a quota.
-    given: {scaler: Object, container: Container, name: text, number: int64, allowed: quantity}
-    is: >-
-      chosenPolicy(scaler, container) is absent
-      or (any resource in ["cpu", "memory"] where endsWith(name, resource) and policyFor(scaler, container, resource) is present
-      and not (startsWith(name, "limits.") and chosenPolicy(scaler, container).values = "RequestsOnly")
-      and (no most in [chosenPolicy(scaler, container).most] where resource in keys of most
-      and amountOf(multipliedBy(most, number), resource) <= allowed))
+      any target in objects where resizes(scaler, target) and (any pod in target.created where any container in pod.containers
+      where any resource in ["cpu", "memory"] where name in [resource, "requests." + resource, "limits." + resource]
+      and isResized(scaler, container, resource) and highestRequest(scaler, container, resource) is absent
+      and not (startsWith(name, "limits.") and keepsLimits(scaler, container)))
   hasNewRelease:
     about: Whether Helm manages an object that is not stored yet. The usage includes the Secrets of a stored release.
     is: any object in objects where object.existing is absent and (object.labels["app.kubernetes.io/managed-by"] otherwise "") = "Helm"

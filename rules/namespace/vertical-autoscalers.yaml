@@ -1,171 +1,154 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: vertical-autoscalers
-version: 0.1.0
-about: A VerticalPodAutoscaler keeps within the LimitRanges, unless its own policy contradicts them. Then its policy wins.
+version: 0.2.0
+about: >-
+  The smallest and the largest Pod that a VerticalPodAutoscaler can make. The usual rules then judge both. It keeps within the
+  minimum and maximum of the LimitRanges, unless its own policy contradicts them; it reads neither ratios nor quotas.
 for each:
   object: objects
-  scaler: objects where scaler.resized.kind = object.kind and scaler.resized.name = object.name and scaler.updateMode != "Off"
-  pod: object.templates
-  range: limitRanges
-  bounds: range.items
-  resource: keys of (bounds.least + bounds.most)
+  scaler: objects where resizes(scaler, object)
+  pod: object.created where pod.kind = "Pod" and pod.rejection is empty
 
 rules:
 - name: above maximum
-  source: vertical-pod-autoscaler, "Limits control"
+  about: The largest Pod. An amount without any bound stays as it is; `uncounted` warns about it.
+  source: vertical-pod-autoscaler, getCappedRecommendationForContainer
   let:
-    most: bounds.most[resource]
-    raised: first container in pod.containers where most is present and lowestLimit(scaler, container, resource) > most
-    total: sum of lowestLimit(scaler, container, resource) for container in pod.containers
-    advice: >-
-      message "LimitRange {range.name} allows at most {most otherwise total}, and will reject the new Pods. "
-      + "Lower minAllowed, or set controlledValues: RequestsOnly"
-  first:
-  - when: bounds.type = "Container" and raised is present
-    warn: >-
-      VerticalPodAutoscaler {scaler.name} will raise the {resource} limit of container {raised.name} to at least
-      {lowestLimit(scaler, raised, resource)}, but {advice}
-  - when: bounds.type = "Pod" and most is present and total > most
-    warn: VerticalPodAutoscaler {scaler.name} will raise the {resource} limit of the Pod to at least {total}, but {advice}
+    amounts: >-
+      list of resized(scaler, container, resource, highestRequest(scaler, container, resource))
+      for container in pod.containers for resource in ["cpu", "memory"]
+      where isResized(scaler, container, resource) and highestRequest(scaler, container, resource) is present
+  when: amounts is not empty
+  conclude:
+    largestPods: "ResizedPod(object: object.position, template: pod.position, scaler: scaler.name, amounts: amounts)"
+  keep: each
   examples:
-  - given:
+  - about: the limit keeps its ratio, and a policy by name comes first
+    given:
+      podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}, {name: log}, {name: own, resources: {limits: {cpu: 1}}}, {name: "off"}]}
+      objects.1.byKind.VerticalPodAutoscaler.spec:
+        targetRef: {kind: Deployment, name: web}
+        resourcePolicy: {containerPolicies: [{containerName: "*", maxAllowed: {memory: 3Gi}}, {containerName: own, maxAllowed: {cpu: 2, memory: 1Gi}, controlledResources: [cpu]}, {containerName: "off", mode: "Off", maxAllowed: {cpu: 2}}]}
+    concludes:
+      largestPods:
+      - {object: 0, template: 0, scaler: second, amounts: [{container: app, resource: memory, request: 3Gi, limit: 6Gi}, {container: log, resource: memory, request: 3Gi}, {container: own, resource: cpu, request: 2, limit: 2}]}
+  - about: the lowest maximum for containers bounds the limit
+    given:
+      podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
+      limitRanges.0.spec: {limits: [{type: Container, max: {memory: 8Gi}}, {type: Container, max: {memory: 4Gi}}, {type: Pod, max: {memory: 3Gi}}]}
+      objects.1.byKind.VerticalPodAutoscaler.spec:
+        targetRef: {kind: Deployment, name: web}
+        resourcePolicy: {containerPolicies: []}
+    concludes:
+      largestPods:
+      - {object: 0, template: 0, scaler: second, amounts: [{container: app, resource: memory, request: 2Gi, limit: 4Gi}]}
+  - about: the policy wins against the LimitRange
+    given:
       podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
       limitRanges.0.spec: {limits: [{type: Container, max: {memory: 4Gi}}]}
       objects.1.byKind.VerticalPodAutoscaler.spec:
         targetRef: {kind: Deployment, name: web}
-        resourcePolicy: {containerPolicies: [{containerName: "*", minAllowed: {memory: 3Gi}}]}
-    warns:
-    - >-
-      VerticalPodAutoscaler second will raise the memory limit of container app to at least 6Gi,
-      but LimitRange bounds allows at most 4Gi, and will reject the new Pods. Lower minAllowed, or set controlledValues: RequestsOnly
-  - given:
-      podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 1Gi}}}, {resources: {requests: {memory: 1Gi}, limits: {memory: 1Gi}}}]}
-      limitRanges.0.spec: {limits: [{type: Pod, max: {memory: 4Gi}}]}
+        resourcePolicy: {containerPolicies: [{containerName: app, minAllowed: {memory: 3Gi}, maxAllowed: {memory: 5Gi}}]}
+    concludes:
+      largestPods:
+      - {object: 0, template: 0, scaler: second, amounts: [{container: app, resource: memory, request: 3Gi, limit: 6Gi}]}
+  - about: a limit that stays bounds the request
+    given:
+      podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
       objects.1.byKind.VerticalPodAutoscaler.spec:
         targetRef: {kind: Deployment, name: web}
-        resourcePolicy: {containerPolicies: [{containerName: "*", minAllowed: {memory: 3Gi}}]}
-    warns:
-    - >-
-      VerticalPodAutoscaler second will raise the memory limit of the Pod to at least 6Gi,
-      but LimitRange bounds allows at most 4Gi, and will reject the new Pods. Lower minAllowed, or set controlledValues: RequestsOnly
-  - given:
-      podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
-      limitRanges.0.spec: {limits: [{type: Container, max: {memory: 4Gi}}, {type: Pod, max: {memory: 4Gi}}]}
-      objects.1.byKind.VerticalPodAutoscaler.spec:
-        targetRef: {kind: Deployment, name: web}
-        resourcePolicy: {containerPolicies: [{containerName: app, minAllowed: {memory: 2Gi}}, {containerName: "*", minAllowed: {memory: 3Gi}}]}
-    silent: true
-  - given:
-      podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
-      limitRanges.0.spec: {limits: [{type: PersistentVolumeClaim, max: {memory: 4Gi}}, {type: Pod, min: {memory: 1Gi}}]}
-      objects.1.byKind.VerticalPodAutoscaler.spec:
-        targetRef: {kind: Deployment, name: web}
-        resourcePolicy: {containerPolicies: [{containerName: "*", minAllowed: {memory: 3Gi}}]}
-    silent: true
-  - given:
-      podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
-      limitRanges.0.spec: {limits: [{type: Container, max: {memory: 4Gi}}]}
-      objects.1.byKind.VerticalPodAutoscaler.spec:
-        targetRef: {kind: Deployment, name: web}
-        resourcePolicy: {containerPolicies: [{containerName: "*", minAllowed: {memory: 3Gi}}]}
-        updatePolicy: {updateMode: "Off"}
-    silent: true
-  - given:
-      podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
-      limitRanges.0.spec: {limits: [{type: Container, max: {memory: 4Gi}}]}
-      objects.1.byKind.VerticalPodAutoscaler.spec:
-        targetRef: {kind: Deployment, name: other}
-        resourcePolicy: {containerPolicies: [{containerName: "*", minAllowed: {memory: 3Gi}}]}
-    silent: true
-  - given:
-      podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
-      limitRanges.0.spec: {limits: [{type: Container, max: {memory: 4Gi}}]}
-      objects.1.byKind.VerticalPodAutoscaler.spec:
-        targetRef: {kind: StatefulSet, name: web}
-        resourcePolicy: {containerPolicies: [{containerName: "*", minAllowed: {memory: 3Gi}}]}
-    silent: true
-  - given:
-      podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
-      limitRanges.0.spec: {limits: [{type: Container, max: {memory: 4Gi}}]}
-      objects.1.byKind.VerticalPodAutoscaler.spec:
-        targetRef: {kind: Deployment, name: web}
-        resourcePolicy: {containerPolicies: [{containerName: "*", minAllowed: {memory: 3Gi}, mode: "Off"}]}
-    silent: true
-  - given:
-      podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
-      limitRanges.0.spec: {limits: [{type: Container, max: {memory: 4Gi}}]}
-      objects.1.byKind.VerticalPodAutoscaler.spec:
-        targetRef: {kind: Deployment, name: web}
-        resourcePolicy: {containerPolicies: [{containerName: "*", minAllowed: {memory: 3Gi}, controlledValues: RequestsOnly}]}
-    silent: true
-  - given:
-      podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
-      limitRanges.0.spec: {limits: [{type: Container, max: {memory: 4Gi}}]}
-      objects.1.byKind.VerticalPodAutoscaler.spec:
-        targetRef: {kind: Deployment, name: web}
-        resourcePolicy: {containerPolicies: [{containerName: "*", minAllowed: {memory: 3Gi}, controlledResources: [cpu]}]}
-    silent: true
-  - given:
-      podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
-      limitRanges.0.spec: {limits: [{type: Container, max: {memory: 4Gi}}]}
-      objects.1.byKind.VerticalPodAutoscaler.spec:
-        targetRef: {kind: Deployment, name: web}
-        resourcePolicy: {containerPolicies: [{containerName: other, minAllowed: {memory: 3Gi}}]}
-    silent: true
+        resourcePolicy: {containerPolicies: [{containerName: app, controlledValues: RequestsOnly}]}
+    concludes:
+      largestPods:
+      - {object: 0, template: 0, scaler: second, amounts: [{container: app, resource: memory, request: 2Gi, limit: 2Gi}]}
   - about: cpu counts in thousandths
     given:
-      podSpec: {containers: [{name: app, resources: {requests: {cpu: 100m}, limits: {cpu: 150m}}}, {name: log}]}
-      limitRanges.0.spec: {limits: [{type: Pod, max: {cpu: 400m}}]}
+      podSpec: {containers: [{name: app, resources: {requests: {cpu: 100m}, limits: {cpu: 150m}}}]}
       objects.1.byKind.VerticalPodAutoscaler.spec:
         targetRef: {kind: Deployment, name: web}
-        resourcePolicy: {containerPolicies: [{containerName: app, minAllowed: {cpu: 300m}}]}
-    warns:
-    - >-
-      VerticalPodAutoscaler second will raise the cpu limit of the Pod to at least 450m,
-      but LimitRange bounds allows at most 400m, and will reject the new Pods. Lower minAllowed, or set controlledValues: RequestsOnly
-  - about: a limit that stays adds nothing
+        resourcePolicy: {containerPolicies: [{containerName: app, maxAllowed: {cpu: 300m}}]}
+    concludes:
+      largestPods:
+      - {object: 0, template: 0, scaler: second, amounts: [{container: app, resource: cpu, request: 300m, limit: 450m}]}
+  - about: no bound, and 0 is none
     given:
-      podSpec: {containers: [{name: app, resources: {requests: {cpu: 100m}, limits: {cpu: 150m}}}, {name: log}]}
-      limitRanges.0.spec: {limits: [{type: Pod, max: {cpu: 400m}}]}
+      podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
       objects.1.byKind.VerticalPodAutoscaler.spec:
         targetRef: {kind: Deployment, name: web}
-        resourcePolicy: {containerPolicies: [{containerName: app, minAllowed: {cpu: 300m}}, {containerName: log, controlledValues: RequestsOnly}]}
-    warns:
-    - >-
-      VerticalPodAutoscaler second will raise the cpu limit of the Pod to at least 450m,
-      but LimitRange bounds allows at most 400m, and will reject the new Pods. Lower minAllowed, or set controlledValues: RequestsOnly
+        resourcePolicy: {containerPolicies: [{containerName: app, minAllowed: {memory: 3Gi}, maxAllowed: {memory: 0}}]}
+    silent: true
+  - about: it only recommends
+    given:
+      podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
+      objects.1.byKind.VerticalPodAutoscaler.spec:
+        targetRef: {kind: Deployment, name: web}
+        resourcePolicy: {containerPolicies: [{containerName: app, maxAllowed: {memory: 3Gi}}]}
+        updatePolicy: {updateMode: "Off"}
+    silent: true
+  - about: a rejected Pod is never resized
+    given:
+      podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
+      objects.0.templates.0.rejection: limit-range/maximum
+      objects.1.byKind.VerticalPodAutoscaler.spec:
+        targetRef: {kind: Deployment, name: web}
+        resourcePolicy: {containerPolicies: [{containerName: app, maxAllowed: {memory: 3Gi}}]}
+    silent: true
 
 - name: below minimum
-  source: vertical-pod-autoscaler, "Limits control"
+  about: The smallest Pod. By default, the recommender gives a Pod at least 25m of cpu and 250Mi of memory.
+  source: vertical-pod-autoscaler, getCappedRecommendationForContainer, podResourceRecommender
   let:
-    least: bounds.least[resource]
-    lowered: >-
-      first container in pod.containers where least is present and (policyFor(scaler, container, resource).most[resource] otherwise least) < least
-  when: bounds.type = "Container" and least is present and lowered is present
-  warn: >-
-    VerticalPodAutoscaler {scaler.name} will lower the {resource} request of container {lowered.name} below {least}, the minimum of
-    LimitRange {range.name}, which will reject the new Pods. Raise maxAllowed
+    amounts: >-
+      list of resized(scaler, container, resource, capped(scaler, container, resource, if resource = "cpu" then 25m else 250Mi))
+      for container in pod.containers for resource in ["cpu", "memory"] where isResized(scaler, container, resource)
+  when: amounts is not empty
+  conclude:
+    smallestPods: "ResizedPod(object: object.position, template: pod.position, scaler: scaler.name, amounts: amounts)"
+  keep: each
   examples:
-  - given:
+  - about: the least recommendations
+    given:
+      podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
+      objects.1.byKind.VerticalPodAutoscaler.spec:
+        targetRef: {kind: Deployment, name: web}
+        resourcePolicy: {containerPolicies: []}
+    concludes:
+      smallestPods:
+      - {object: 0, template: 0, scaler: second, amounts: [{container: app, resource: cpu, request: 25m}, {container: app, resource: memory, request: 250Mi, limit: 500Mi}]}
+  - about: the highest minimum for containers, and the policy
+    given:
+      podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
+      limitRanges.0.spec: {limits: [{type: Container, min: {cpu: 50m}}, {type: Container, min: {cpu: 40m}}, {type: Pod, min: {cpu: 1}}]}
+      objects.1.byKind.VerticalPodAutoscaler.spec:
+        targetRef: {kind: Deployment, name: web}
+        resourcePolicy: {containerPolicies: [{containerName: app, minAllowed: {memory: 512Mi}, controlledValues: RequestsOnly}]}
+    concludes:
+      smallestPods:
+      - {object: 0, template: 0, scaler: second, amounts: [{container: app, resource: cpu, request: 50m}, {container: app, resource: memory, request: 512Mi, limit: 2Gi}]}
+  - about: the policy wins against the LimitRange
+    given:
       podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
       limitRanges.0.spec: {limits: [{type: Container, min: {memory: 1Gi}}]}
       objects.1.byKind.VerticalPodAutoscaler.spec:
         targetRef: {kind: Deployment, name: web}
-        resourcePolicy: {containerPolicies: [{containerName: app, maxAllowed: {memory: 512Mi}}]}
-    warns:
-    - >-
-      VerticalPodAutoscaler second will lower the memory request of container app below 1Gi, the minimum of LimitRange bounds,
-      which will reject the new Pods. Raise maxAllowed
-  - given:
+        resourcePolicy: {containerPolicies: [{containerName: app, maxAllowed: {memory: 512Mi}, controlledResources: [memory]}]}
+    concludes:
+      smallestPods:
+      - {object: 0, template: 0, scaler: second, amounts: [{container: app, resource: memory, request: 512Mi, limit: 1Gi}]}
+  - about: no container is resized
+    given:
       podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
-      limitRanges.0.spec: {limits: [{type: Container, min: {memory: 1Gi}}, {type: Pod, min: {memory: 2Gi}}]}
       objects.1.byKind.VerticalPodAutoscaler.spec:
         targetRef: {kind: Deployment, name: web}
-        resourcePolicy: {containerPolicies: [{containerName: app, maxAllowed: {memory: 1Gi}}]}
+        resourcePolicy: {containerPolicies: [{containerName: "*", mode: "Off"}]}
     silent: true
 
 internal: true
 define:
+  resizes:
+    about: Whether an object is a VerticalPodAutoscaler that changes the Pods of another.
+    given: {scaler: Object, target: Object}
+    is: scaler.resized.kind = target.kind and scaler.resized.name = target.name and scaler.updateMode != "Off"
   chosenPolicy:
     about: The policy for a container, else that for all.
     given: {scaler: Object, container: Container}
@@ -178,13 +161,50 @@ define:
     is: >-
       first policy in scaler.containerPolicies where chosenPolicy(scaler, container) is present and policy = chosenPolicy(scaler, container)
       and policy.mode != "Off" and resource in (policy.resources otherwise ["cpu", "memory"])
-  lowestLimit:
-    about: The limit that follows from minAllowed, at the ratio that the container has. 0 if the limit stays.
+  isResized:
+    about: Whether the autoscaler changes a resource of a container; without a policy, it does.
+    given: {scaler: Object, container: Container, resource: text}
+    is: chosenPolicy(scaler, container) is absent or policyFor(scaler, container, resource) is present
+  keepsLimits:
+    about: Whether it changes only the requests of a container.
+    given: {scaler: Object, container: Container}
+    is: (chosenPolicy(scaler, container).values otherwise "") = "RequestsOnly"
+  ceilingOf:
+    about: The lower of two bounds, each of which may be absent. As for the autoscaler, 0 is no bound.
+    given: {one: optional quantity, other: optional quantity}
+    is: min of bound for bound in [one otherwise 0, other otherwise 0] where bound != 0
+  rangeCeiling:
+    about: The request at which the limit of a container reaches the maximum of a LimitRange.
+    given: {container: Container, resource: text}
+    is: >-
+      min of scaledBy(bounds.most[resource], container.resources.requests[resource], container.resources.limits[resource], resource) otherwise 0
+      for range in limitRanges for bounds in range.items where bounds.type = "Container" and resource in keys of bounds.most
+  ownCeiling:
+    about: The bound of the policy, or a limit that stays.
     given: {scaler: Object, container: Container, resource: text}
     is: >-
-      if (policyFor(scaler, container, resource).values otherwise "") = "RequestsOnly" then 0
-      else scaledBy(policyFor(scaler, container, resource).least[resource], container.resources.limits[resource],
-      container.resources.requests[resource], resource) otherwise 0
+      ceilingOf(chosenPolicy(scaler, container).most[resource],
+      if keepsLimits(scaler, container) then container.resources.limits[resource] else absent)
+  capped:
+    about: The request that a recommendation becomes, first within the LimitRanges and then within the policy.
+    given: {scaler: Object, container: Container, resource: text, wanted: quantity}
+    is: >-
+      ceilingOf(larger(ceilingOf(larger(wanted, (max of bounds.least[resource] otherwise 0 for range in limitRanges
+      for bounds in range.items where bounds.type = "Container") otherwise 0), rangeCeiling(container, resource)) otherwise 0,
+      chosenPolicy(scaler, container).least[resource] otherwise 0), ownCeiling(scaler, container, resource)) otherwise 0
+  highestRequest:
+    about: The most that a container can get. Absent if nothing bounds it.
+    given: {scaler: Object, container: Container, resource: text}
+    is: >-
+      item(list of capped(scaler, container, resource, bound)
+      for bound in [ceilingOf(rangeCeiling(container, resource), ownCeiling(scaler, container, resource)) otherwise 0] where bound != 0, 0)
+  resized:
+    about: A new request, with the limit that goes with it.
+    given: {scaler: Object, container: Container, resource: text, request: quantity}
+    is: >-
+      ResizedAmount(container: container.name, resource: resource, request: request,
+      limit: if keepsLimits(scaler, container) or container.resources.limits[resource] is absent then container.resources.limits[resource]
+      else scaledBy(request, container.resources.limits[resource], container.resources.requests[resource], resource) otherwise request)
   scaledBy:
     about: An amount times the ratio of a limit to a request.
     given: {least: optional quantity, limit: optional quantity, request: optional quantity, resource: text}

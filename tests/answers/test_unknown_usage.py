@@ -30,10 +30,22 @@ def reason(run):  # noqa: F811
     return of_first_pod
 
 
+@pytest.fixture
+def open_sum(run):  # noqa: F811
+    """Return why the quota is not checked; the first Pod keeps its verdict."""
+
+    def of_quota(*objects):
+        answers = json.loads(run("evaluate -o json", *objects).out)
+        assert answers["pods"][0]["outcome"] == "admitted"
+        return answers["resourceQuotas"][0].get("reason", "")
+
+    return of_quota
+
+
 @pytest.mark.parametrize("other", UNKNOWN)
-def test_a_neighbour_takes_an_unknown_share(reason, other):
-    assert f"{other['kind']} other" in reason(quota({"cpu": 9}), WEB, other)
-    assert not reason(quota({"configmaps": 9}), WEB, other)
+def test_a_neighbour_takes_an_unknown_share(open_sum, other):
+    assert f"{other['kind']} other" in open_sum(quota({"cpu": 9}), WEB, other)
+    assert not open_sum(quota({"configmaps": 9}), WEB, other)
 
 
 @pytest.mark.parametrize(
@@ -45,14 +57,14 @@ def test_a_neighbour_takes_an_unknown_share(reason, other):
         named("HelmRelease", "other", {"targetNamespace": "elsewhere"}, "helm.toolkit.fluxcd.io/v2"),
     ],
 )
-def test_other_objects_take_nothing(reason, other):
-    assert not reason(quota({"cpu": 9}), WEB, other)
+def test_other_objects_take_nothing(open_sum, other):
+    assert not open_sum(quota({"cpu": 9}), WEB, other)
 
 
-def test_a_release_takes_from_its_target_namespace(reason):
+def test_a_release_takes_from_its_target_namespace(open_sum):
     release = named("HelmRelease", "other", {"targetNamespace": "default"}, "helm.toolkit.fluxcd.io/v2")
     release["metadata"]["namespace"] = "flux-system"
-    assert "HelmRelease other" in reason(quota({"cpu": 9}), WEB, release)
+    assert "HelmRelease other" in open_sum(quota({"cpu": 9}), WEB, release)
 
 
 def test_knative_scales_without_bound_and_adds_a_container(reason):
@@ -61,7 +73,7 @@ def test_knative_scales_without_bound_and_adds_a_container(reason):
     assert not reason(knative("0"))
 
 
-def test_the_reason_can_be_ignored(reason, tmp_path, monkeypatch):
+def test_the_reason_can_be_ignored(open_sum, tmp_path, monkeypatch):
     (tmp_path / "podlaw.yaml").write_text("ignore: [{finding: unknown-usage/neighbour, reason: it is small}]")
     monkeypatch.chdir(tmp_path)
-    assert not reason(quota({"cpu": 9}), WEB, DATABASE)
+    assert not open_sum(quota({"cpu": 9}), WEB, DATABASE)

@@ -76,10 +76,10 @@ def test_values_beside_those_of_a_declared_unit(repository):
     assert "web/values-prod.yaml not checked" in words(repository({"web/values-prod.yaml": "a: 2"}))
 
 
-@pytest.mark.parametrize(("field", "status"), [("patches: [{path: a.yaml}]", 0), ("resources: [a.yaml]", 1)])
-def test_the_patch_of_an_unused_component_is_no_manifest(repository, field, status):
+@pytest.mark.parametrize(("field", "count"), [("patches: [{path: a.yaml}]", 1), ("resources: [a.yaml]", 2)])
+def test_the_patch_of_an_unused_component_is_no_manifest(repository, field, count):
     files = {"large/kustomization.yaml": f"kind: Component\n{field}", "large/a.yaml": deployment()}
-    assert repository(WEB | files, "--strict").status == status
+    assert f"? {count} not checked, 1 admitted" in words(repository(WEB | files))
 
 
 def test_a_quota_that_rejects_a_service_applies_to_something(repository):

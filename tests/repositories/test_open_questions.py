@@ -11,6 +11,7 @@ from tests.repositories.manifests import CHART, words
 URL = "https://example.com/shop/config.git"
 LARGE = yaml.dump(deployment(container(limits={"memory": "3Gi"})))
 BOUNDS = yaml.dump(limit_range(max={"memory": "1Gi"}))
+COMPONENT = "apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\n"
 WEB = {"web/Chart.yaml": CHART, "web/templates/app.yaml": LARGE}
 
 
@@ -57,7 +58,7 @@ def test_an_unused_component_is_not_checked(repository, components, status):
     files = {
         "app/kustomization.yaml": f"resources: [app.yaml]\n{components}",
         "app/app.yaml": yaml.dump(deployment()),
-        "large/kustomization.yaml": "apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\npatches: [path: a.yaml]",
+        "large/kustomization.yaml": f"{COMPONENT}patches: [path: a.yaml]",
         "large/a.yaml": LARGE,
     }
     ran = repository(files, "--strict")

@@ -30,7 +30,7 @@ def evaluated_template(subject: Subject, verdict: pb.Verdict, alone: pb.Verdict 
         quota_usage={f"{amount['quota']}/{amount['resource']}": amount["requested"] for amount in amounts},
         rejection=rejections[0].name if rejections else "",
         errors=_rejections(alone) if alone is not None else (),
-        defaults=(value for value in verdict.values if amounts and value.origin.source_name),
+        defaults=(value for value in verdict.values if amounts and value.origin.source.startswith("limitRanges")),
     )
 
 

@@ -3,12 +3,13 @@
 import json
 import re
 from collections import defaultdict
-from collections.abc import Callable, Collection, Container, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import islice
 from typing import Any, Final
 
 from podlaw.answers.namespace_request import evaluated_template, namespace_object, namespace_request
+from podlaw.answers.resizes import Resize, resizes_in
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.state import EVERYWHERE, ClusterState, is_surrounding
@@ -136,8 +137,35 @@ class Namespaces:
                 _attach(finding, carrier)
             elif finding.name not in self._ignored:
                 carrier.gap = carrier.gap or finding.summary
+        self._check_resizes(namespace, members, verdict)
         conclusions = verdict.conclusions.more
         return json.loads(conclusions[_NEEDS].json) if _NEEDS in conclusions else []
+
+    def _check_resizes(self, namespace: str, members: Sequence[Member], verdict: pb.Verdict) -> None:
+        """Evaluate each Pod at both bounds of its VerticalPodAutoscaler, then the namespace with the largest Pods."""
+        largest: dict[int, Evaluated] = {}
+        waiting: dict[int, Resize] = {}
+        warned: set[int] = set()
+        for resize in resizes_in(verdict):
+            position = self._template_positions(members[resize.member])[resize.template]
+            subject, admitted = self._evaluated[position]
+            pod = resize.applied(subject, admitted or pb.Verdict())
+            wanted = pb.EvaluateRequest(kubernetes=self._kubernetes)
+            judged = self._evaluate(request_with(self._state.inputs_for(pod), wanted))
+            if isinstance(judged, list) or resize.member in warned:
+                continue
+            if rejection := next(resize.rejections(judged), None):
+                warned.add(resize.member)
+                _attach(resize.rejected(rejection), members[resize.member])
+            elif resize.is_largest and self._state.limits_in(namespace, QUOTA):
+                judged.ClearField("findings")
+                largest[position], waiting[resize.member] = (pod, judged), resize
+        grown = self._ask(namespace, members, largest) if largest else []
+        for finding in () if isinstance(grown, list) else grown.findings:
+            root = _ROOT.match(finding.root)
+            number = int(root[2]) if root and root[1] == "objects" else -1
+            if finding.explanation.at_least and number in waiting and not _is_known(finding, members[number]):
+                _attach(waiting.pop(number).short(finding), members[number])
 
     def _about(self, finding: pb.Finding, namespace: str, members: Sequence[Member]) -> Member | None:
         """Return the object that carries a finding; None for a stand-in, of which the rules saw only the name.
@@ -160,8 +188,10 @@ class Namespaces:
         is_admitted = all(verdict is not None and verdict.allowed for verdict in verdicts)
         return None not in verdicts, is_admitted, bool(verdicts), member.subject.kind not in LIMITING
 
-    def _ask(self, namespace: str, members: Sequence[Member]) -> pb.Verdict | list[tuple[str, str]]:
-        objects = list(map(self._object, members))
+    def _ask(
+        self, namespace: str, members: Sequence[Member], resized: Mapping[int, Evaluated] | None = None
+    ) -> pb.Verdict | list[tuple[str, str]]:
+        objects = [self._resized(member, resized) if resized else self._object(member) for member in members]
         malformed = (member.subject for member in self.members[namespace] if member.gap and member.positions)
         unknown = {subject.object_key: subject for subject in (*self._state.unknown_users[namespace], *malformed)}
         for member, sent in zip(members, objects, strict=True):
@@ -170,7 +200,20 @@ class Namespaces:
         objects += (_stand_in(subject) for key, subject in unknown.items() if key not in present)
         request = namespace_request(self._state, namespace, objects, self._kubernetes)
         request.node_count = self._node_count
+        if any(map(_target, members)):
+            request.ClearField("facets")  # older copies of the rules know no facet for resized Pods
         return self._evaluate(request)
+
+    def _resized(self, member: Member, resized: Mapping[int, Evaluated]) -> pb.NamespaceObject:
+        """Return an object with other Pods. If it is stored, the usage of the quotas includes the former ones."""
+        sent = self._object(member)
+        for number, position in enumerate(self._template_positions(member)):
+            if position in resized:
+                if text_at(member.subject.value, "metadata", "uid") and not sent.HasField("stored"):
+                    sent.stored.CopyFrom(self._object(member))
+                subject, verdict = resized[position]
+                sent.templates[number].CopyFrom(evaluated_template(subject, verdict or pb.Verdict()))
+        return sent
 
     def _object(self, member: Member) -> pb.NamespaceObject:
         """Return an object for the rules; for an update, with the stored one."""
@@ -189,9 +232,13 @@ class Namespaces:
         return sent
 
     def _templates(self, member: Member) -> Iterator[pb.EvaluatedTemplate]:
-        for subject, verdict in map(self._evaluated.__getitem__, member.positions):
-            if verdict is not None and subject.kind not in LIMITING:
+        for subject, verdict in map(self._evaluated.__getitem__, self._template_positions(member)):
+            if verdict is not None:
                 yield evaluated_template(subject, verdict, self._alone(subject, verdict))
+
+    def _template_positions(self, member: Member) -> list[int]:
+        pairs = zip(member.positions, map(self._evaluated.__getitem__, member.positions), strict=True)
+        return [position for position, (one, verdict) in pairs if verdict is not None and one.kind not in LIMITING]
 
     def _alone(self, subject: Subject, verdict: pb.Verdict) -> pb.Verdict | None:
         """Return the verdict on a template in a file without the defaults of LimitRanges."""
@@ -207,6 +254,12 @@ class Namespaces:
 def shortages_among(findings: Iterable[pb.Finding]) -> list[str]:
     """Return what findings say about room for all replicas, without the advice that follows."""
     return [finding.explanation.more[_SHORTAGE] for finding in findings if _SHORTAGE in finding.explanation.more]
+
+
+def _is_known(finding: pb.Finding, member: Member) -> bool:
+    """Whether an object already has a finding of this name about the same key of a quota."""
+    key = finding.name, finding.explanation.subject, finding.explanation.resource
+    return any((own.name, own.explanation.subject, own.explanation.resource) == key for own in member.findings)
 
 
 def _stand_in(subject: Subject) -> pb.NamespaceObject:

@@ -3,11 +3,14 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from itertools import islice
 from typing import Any, Final
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion, with_changes
+from podlaw.answers.large_nodes import MAX_SINGLY, Residents
 from podlaw.answers.node_files import NodeFiles, first_node, node_files
 from podlaw.answers.node_room import TOGETHER, SharedRoom, new_pod_count
 from podlaw.manifests.decoder import decode, encode
@@ -19,6 +22,10 @@ from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
 _NO_SUMMARY: Final = "Without a summary of the kubelet, the assumed usage is not compared with that of other Pods."
+_PINNED: Final = (
+    ". With spec.nodeName there is no scheduler: the kubelet fails each Pod that has no room, and its controller "
+    "makes another. Use a nodeSelector instead"
+)
 _STATISTICS: Final = "node.summary.pods"
 """The input that ``unknown`` names for a Pod without statistics."""
 
@@ -74,6 +81,7 @@ class _Placer:
                 self._bound["" if answer.subject.owner else _node_name(answer.subject)].append(answer)
         self._names = {(pod.subject.namespace, pod.subject.name) for pod in pods if pod.subject.owner is None}
         self._states: dict[str, pb.NodeState] = {}
+        self._residents: dict[str, Residents] = {}
         self._has_nodes = self._has_files = False
         self._room = SharedRoom()
         self._running: set[tuple[str, str]] = set()
@@ -100,7 +108,15 @@ class _Placer:
             if state.summary:
                 unbound = self._bound[""] if name else [pod for pods in self._bound.values() for pod in pods]
                 self._add_measured(state, unbound, pb.NodeReport() if report.pods else report)
+            if len(state.pods) > MAX_SINGLY:
+                self._add_residents(name, state)
             state.only_pod = True
+
+    def _add_residents(self, name: str, state: pb.NodeState) -> None:
+        request = pb.EvaluateRequest(kubernetes=self._context.kubernetes, node=state)
+        request.node.ClearField("assumed_usage")
+        with suppress(RefusedQuestion):  # the answer about each Pod has the same error
+            self._residents[name] = Residents(self._ask(request).node_report)
 
     def _add_measured(self, state: pb.NodeState, unbound: Sequence[Answer], report: pb.NodeReport) -> None:
         """Report on a node with Pods that name none, and leave those on it that have statistics."""
@@ -147,7 +163,8 @@ class _Placer:
     def placed(self, answer: Answer) -> Answer:
         """Return an answer with what happens on the node; a problem of the node's state is a finding only once."""
         subject = answer.subject
-        on_node = self._on_node(subject, 0 if answer.refused or self._is_running(subject) else new_pod_count(subject))
+        count = 0 if answer.refused or self._is_running(subject) else new_pod_count(subject)
+        on_node = self._on_node(subject, count, is_as_written=True)
         fixed = with_changes(answer.subject, answer.refusals)
         if fixed is not answer.subject:
             on_node.after_fix.CopyFrom(self._on_node(fixed))
@@ -168,10 +185,10 @@ class _Placer:
     def _is_running(self, subject: Subject) -> bool:
         return subject.owner is None and _identity(self._identified(subject.value, subject)) in self._running
 
-    def _on_node(self, subject: Subject, count: int = 0) -> pb.PodOnNode:
+    def _on_node(self, subject: Subject, count: int = 0, *, is_as_written: bool = False) -> pb.PodOnNode:
         """Return what happens on the first node with room; ``count`` new Pods take their room, node by node."""
         tried, hosts, placed = [], [], 0
-        for on_node in self._attempts(subject):
+        for on_node in self._attempts(subject, is_as_written=is_as_written):
             tried.append(on_node)
             if taken := self._room.take(on_node, count - placed):
                 hosts.append(on_node)
@@ -181,29 +198,41 @@ class _Placer:
         best = min(hosts or tried, key=lambda pod: (pod.fit.fits != pb.DECISION_YES, pod.fit.fits == pb.DECISION_NO))
         if placed < count and best.fit.fits == pb.DECISION_YES:
             text = f"the Pod {self._room.shortage(best, placed, count)}"
-            if len(self._states) > 1:
+            if subject.owner is not None and _node_name(subject):
+                text += _PINNED
+            elif len(self._states) > 1:
                 text += f". The {len(self._states)} nodes were filled in order; the scheduler may pack them differently"
             best.findings.add(
                 name=TOGETHER, severity=pb.SEVERITY_WARNING, root="pod", object=best.object, message=text, summary=text
             )
+        elif best.fit.fits == pb.DECISION_NO and subject.owner is not None and _node_name(subject):
+            for finding in (finding for finding in best.findings if finding.stage == "fit"):
+                finding.summary += _PINNED
         return best
 
-    def _attempts(self, subject: Subject) -> Iterator[pb.PodOnNode]:
+    def _attempts(self, subject: Subject, *, is_as_written: bool) -> Iterator[pb.PodOnNode]:
         """Yield what happens to a Pod on its own: on the node that it names, or else on each."""
         name = _node_name(subject) if self._has_nodes else ""
         if name and name not in self._states:
             yield _unknown("node.node", f"is missing: the Pod is bound to node {name}")
             return
-        inputs = self._unit.state.inputs_for(replace(subject, value=self._identified(subject.value, subject)))
-        for state in [self._states[name]] if name else self._states.values():
-            try:
-                request = request_with(inputs, self._context)
-                request.node.CopyFrom(state)
-                if state.assumed_usage and self._is_running(subject):
-                    request.node.ClearField("assumed_usage")
-                yield self._ask(request).verdict.on_node
-            except RefusedQuestion as error:
-                yield _unknown("node", str(error))
+        pod = replace(subject, value=self._identified(subject.value, subject))
+        for node in [name] if name else self._states:
+            state, residents = self._states[node], self._residents.get(node)
+            keeps_usage = bool(state.assumed_usage) and not self._is_running(subject)
+            ask = partial(self._beside_others, pod, state, keeps_usage=keeps_usage)
+            is_reported = is_as_written and not keeps_usage and (subject.owner is None or bool(state.summary))
+            yield residents.on_node(_identity(pod.value), ask) if residents and is_reported else ask()
+
+    def _beside_others(self, pod: Subject, state: pb.NodeState, *, keeps_usage: bool) -> pb.PodOnNode:
+        request = request_with(self._unit.state.inputs_for(pod), self._context)
+        request.node.CopyFrom(state)
+        if not keeps_usage:
+            request.node.ClearField("assumed_usage")
+        try:
+            return self._ask(request).verdict.on_node
+        except RefusedQuestion as error:
+            return _unknown("node", str(error))
 
 
 def _identity(pod: Any) -> tuple[str, str]:

@@ -17,6 +17,7 @@ from podlaw.cli.output.budget import budget_lines
 from podlaw.cli.output.causes import Warned, amounts_of, causes_of, lines_of, rejection_groups, warning_groups
 from podlaw.cli.output.closing import closing_lines
 from podlaw.cli.output.conclusions import speaker
+from podlaw.cli.output.finding_table import finding_paragraph
 from podlaw.cli.output.on_node import on_node_lines
 from podlaw.cli.output.orders import order_lines
 from podlaw.cli.output.style import Style
@@ -163,11 +164,11 @@ def _cause_lines(answer: Answer, style: Style, detail: int) -> Iterator[str]:
         seen.add(finding.summary)
         related = [one for one in warnings if one.explanation.limit_range and _same_amount(one, finding)]
         warnings = [one for one in warnings if one not in related]
-        yield from style.paragraph(". ".join(_capital(one.summary) for one in (finding, *related)), 2)
+        yield from finding_paragraph(". ".join(_capital(one.summary) for one in (finding, *related)), finding, style)
         if detail:
             yield from _details(finding, style)
     for finding in warnings:
-        yield from style.paragraph(f"Also: {finding.summary}", 2)
+        yield from finding_paragraph(f"Also: {finding.summary}", finding, style)
 
 
 def _place_lines(answer: Answer, findings: Sequence[pb.Finding], style: Style) -> Iterator[str]:
@@ -225,7 +226,7 @@ def _warned(group: Warned, style: Style, detail: int) -> Iterator[str]:
     sign = "warning" if answer.warnings or answer.gap else "admitted"
     yield style.heading(sign, answer.label + and_more(group.others), answer.subject.place)
     for finding in group.findings:
-        yield from style.paragraph(_capital(finding.summary), 2)
+        yield from finding_paragraph(_capital(finding.summary), finding, style)
         yield from budget_lines(answer, finding, style)
         if detail:
             yield from _details(finding, style)

@@ -7,7 +7,7 @@ from typing import Any, Final
 from weakref import WeakKeyDictionary
 
 from podlaw.engine import Policy, Request, RequestError
-from podlaw.engine.syntax.rule_files import shipped_folder
+from podlaw.engine.policy import shipped_policy
 from podlaw.engine.values.functions import quantity_of
 from podlaw.engine.verdict import Finding, Verdict
 
@@ -110,5 +110,5 @@ def _rejection(finding: Finding) -> dict[str, str]:
 
 @cache
 def _shipped() -> Policy | None:
-    folder = shipped_folder()
-    return Policy.load(folder / _FOLDER) if folder else None
+    policy = shipped_policy()
+    return policy.parts[_FOLDER] if policy else None

@@ -1,0 +1,86 @@
+"""The Pods that a VerticalPodAutoscaler can make, and what their verdicts mean for their workload."""
+
+import json
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from typing import Any, Final
+
+from podlaw.manifests.json_path import changed, steps_of
+from podlaw.manifests.subjects import Subject, container_names
+from podlaw.v1 import policy_pb2 as pb
+
+_SMALLEST: Final = "smallestPods"
+_LARGEST: Final = "largestPods"
+"""The conclusions of the rules about namespaces."""
+TOO_LARGE: Final = "vertical-autoscalers/above-maximum"
+TOO_SMALL: Final = "vertical-autoscalers/below-minimum"
+
+
+@dataclass(frozen=True, slots=True)
+class Resize:
+    """A template at one bound of its autoscaler; ``member`` and ``template`` are positions in the request."""
+
+    member: int
+    template: int
+    is_largest: bool
+    scaler: str
+    amounts: list[dict[str, str]]
+
+    def applied(self, subject: Subject, verdict: pb.Verdict) -> Subject:
+        """Return the Pod with these amounts. The autoscaler sees it after the defaults of LimitRanges."""
+        value: Any = subject.value
+        paths = {name: path for path, name in container_names(value).items()}
+        for default in (default for default in verdict.values if default.subject):
+            value = changed(value, steps_of(default.path), default.value)
+        for amount in self.amounts:
+            for side in ("request", "limit"):
+                steps = (*steps_of(paths[amount["container"]]), "resources", f"{side}s", amount["resource"])
+                value = changed(value, steps, amount.get(side))
+        return replace(subject, value=value)
+
+    def rejections(self, verdict: pb.Verdict) -> Iterator[pb.Finding]:
+        """Yield the rejections of the Pod that the autoscaler does not avoid.
+
+        It scales a Pod into the bounds of LimitRanges for whole Pods, as far as its policy allows. So such a bound only
+        counts if even the smallest Pod is above it, or the largest below it. Quotas are judged with all replicas.
+        """
+        for finding in (finding for finding in verdict.findings if finding.severity == pb.SEVERITY_REFUSED):
+            about = finding.explanation
+            passed = about.at_most if self.is_largest else about.at_least
+            is_avoided = about.limit_range and passed == about.bound and not about.at.startswith("spec")
+            if not is_avoided and (about.limit_range or finding.field or finding.rule.house):
+                yield finding
+
+    def rejected(self, rejection: pb.Finding) -> pb.Finding:
+        """Return the warning about a rejection of the Pod."""
+        is_too_large = (
+            bool(rejection.explanation.at_most) and rejection.explanation.at_most == rejection.explanation.bound
+        )
+        text = f"its new Pods are rejected: {rejection.summary}. Change minAllowed, maxAllowed or controlledValues"
+        return self._warning(TOO_LARGE if is_too_large else TOO_SMALL, text, rejection.explanation.resource)
+
+    def short(self, shortage: pb.Finding) -> pb.Finding:
+        """Return the warning about a finding that the namespace gets with this Pod."""
+        warning = self._warning(TOO_LARGE, f"{shortage.summary}. A lower maxAllowed helps, too", "")
+        warning.stage = shortage.stage
+        warning.explanation.CopyFrom(shortage.explanation)
+        warning.explanation.more.pop("shortage", None)  # today's replicas have room
+        return warning
+
+    def _warning(self, name: str, text: str, resource: str) -> pb.Finding:
+        bound = "largest" if self.is_largest else "smallest"
+        summary = f"at the {bound} size that VerticalPodAutoscaler {self.scaler} can set, {text}"
+        warning = pb.Finding(name=name, severity=pb.SEVERITY_WARNING, summary=summary, message=summary)
+        warning.explanation.resource = resource
+        return warning
+
+
+def resizes_in(verdict: pb.Verdict) -> list[Resize]:
+    """Return the Pods that the rules ask to try, the smallest first."""
+    conclusions = verdict.conclusions.more
+    return [
+        Resize(int(pod["object"]), int(pod["template"]), name == _LARGEST, pod["scaler"], pod["amounts"])
+        for name in (_SMALLEST, _LARGEST)
+        if name in conclusions
+        for pod in json.loads(conclusions[name].json)
+    ]

@@ -1,0 +1,63 @@
+"""On a large node, the work grows with the number of Pods, and the answers are those that each Pod would get alone."""
+
+import json
+
+import pytest
+
+from podlaw.answers import placement
+from podlaw.answers.local_client import LocalClient
+from podlaw.answers.pipeline import answers
+from podlaw.manifests.subjects import Source
+from podlaw.repositories.reading import read_sources
+from podlaw.v1 import policy_pb2 as pb
+from tests.builders import GI, MI, container, deployment, node, pod, summary, usage
+
+
+def evaluated(policy, *objects):
+    """Return the answers, and how many Pods of nodes were sent in all."""
+    client, sent = LocalClient(policy), []
+
+    def ask(request):
+        sent.append(len(request.node.pods))
+        return client.ask(request)
+
+    documents = read_sources([Source("all.yaml", "\n---\n".join(map(json.dumps, objects)).encode())])
+    return list(answers(documents, pb.EvaluateRequest(), ask)), sum(sent)
+
+
+def crowd(count, cpu="900", sizes=1000):
+    requests = [
+        {"cpu": f"{100 + n % sizes}m", **({"memory": f"{1 + n % sizes}Mi"} if n % 2 else {})} for n in range(count)
+    ]
+    pods = [pod(container(requests=own), name=f"p{n}", nodeName="node-1") for n, own in enumerate(requests)]
+    memory = {"availableBytes": 50 * MI, "workingSetBytes": 4 * GI}
+    measured = summary(*(usage(f"p{n}", (n + 1) * MI) for n in range(count)), memory=memory)
+    return *pods, node(allocatable={"cpu": cpu, "memory": "900Gi", "pods": "900"}), measured
+
+
+def test_each_pod_is_sent_only_a_few_times(policy):
+    assert evaluated(policy, *crowd(120))[1] <= 5 * 120
+
+
+@pytest.mark.parametrize("cpu", ["900", "1"], ids=["room", "overfull"])
+def test_the_answers_are_those_of_single_requests(policy, monkeypatch, cpu):
+    objects = crowd(12, cpu, sizes=4)
+    singly, _ = evaluated(policy, *objects)
+    monkeypatch.setattr(placement, "MAX_SINGLY", 5)
+    together, sent = evaluated(policy, *objects)
+    assert sent < 12 * 12
+    for one, other in zip(singly, together, strict=True):
+        assert sorted(map(str, one.findings)) == sorted(map(str, other.findings))
+        for answer in (one, other):
+            for name in ("usage_thresholds", "unknown", "findings"):
+                answer.verdict.on_node.ClearField(name)
+        assert one.verdict.on_node == other.verdict.on_node
+
+
+@pytest.mark.parametrize(
+    ("memory", "spec"), [("3Gi", {"nodeName": "node-1"}), ("5Gi", {"nodeName": "node-1"}), ("3Gi", {})]
+)
+def test_pinned_replicas_name_their_field(policy, memory, spec):
+    (answer,), _ = evaluated(policy, deployment(container(requests={"memory": memory}), replicas=2, **spec), node())
+    (warning,) = answer.warnings
+    assert ("spec.nodeName" in warning.summary) == bool(spec)
