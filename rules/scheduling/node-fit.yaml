@@ -468,7 +468,7 @@ rules:
 
 - name: does not fit
   source: noderesources.fitsRequest
-  when: shortResources is not empty and not pod.isFinished
+  when: shortResources is not empty and (not pod.isFinished or pod.uid is empty)
   warn: '{join(certainReasons, ", ")}'
   explain:
     summary: >-
@@ -478,10 +478,13 @@ rules:
       for name in shortResources, "; ")
   examples:
   - {given: {container: {requests: {cpu: 2}}, allocatable: {pods: 9, cpu: 1}}, warns: [Insufficient cpu]}
+  - about: the API server resets the status of a new Pod
+    given: {container: {requests: {cpu: 2}}, pod.status: {phase: Succeeded}, allocatable: {pods: 9, cpu: 1}}
+    warns: [Insufficient cpu]
   - {given: {container: {requests: {cpu: 2}}, allocatable: {pods: 0}}, warns: ["Too many pods, Insufficient cpu"]}
   - {given: {container: {requests: {cpu: 2}}, allocatable: {cpu: 1}}, warns: [Insufficient cpu]}
   - {given: {container: {requests: {cpu: 1}}, allocatable: {pods: 1, cpu: 1}}, silent: true}
-  - {given: {container: {}, pod.status: {phase: Failed}, allocatable: {pods: 0}}, silent: true}
+  - {given: {container: {}, pod.metadata: {uid: u}, pod.status: {phase: Failed}, allocatable: {pods: 0}}, silent: true}
   - {given: {container: {requests: {cpu: 1}}, node: {}}, silent: true}
 
 - name: incomplete Node

@@ -191,3 +191,9 @@ def test_a_stored_pod_has_no_notes_either(policy):
     state = pb.NodeState(node={"text": json.dumps(node())}, pods=[{"text": json.dumps(other)}], stored=True)
     request = request_with({"pod": pod(container(requests={"cpu": "1"}))}, pb.EvaluateRequest(node=state))
     assert evaluate(request, policy).verdict.on_node.fit.fits == pb.DECISION_NO
+
+
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+def test_the_pods_of_a_workload_come_from_its_controller(podlaw, rules, tmp_path, command):
+    files = written(tmp_path, app=deployment(container(limits={"nvidia.com/gpu": 1})))
+    assert podlaw(command, "--rules", rules, "--user", "ann", "--group", "ml", "-f", *files).status == 1

@@ -6,7 +6,7 @@ import json
 import pytest
 
 from podlaw.cli.arguments import parser
-from tests.builders import deployment, limit_range, pod
+from tests.builders import container, deployment, limit_range, node, pod
 
 CONTENTS = {
     "": "is empty",
@@ -97,3 +97,27 @@ def test_a_second_input_is_an_error(podlaw, arguments):
 def test_the_same_input_and_a_setting_can_be_repeated(podlaw, app):
     ran = podlaw("evaluate", "-f", app, "--rules", "rules", "--rules", "rules", "-o", "yaml", "-o", "json")
     assert json.loads(ran.out)["outcome"] == "admitted"
+
+
+def test_the_pods_of_a_node_add_up(podlaw, tmp_path):
+    halves = {name: pod(container(requests={"cpu": "1500m"}), name=name) for name in ("a", "b", "new")}
+    for name, value in (halves | {"node": node()}).items():
+        (tmp_path / name).write_text(json.dumps(value))
+    arguments = "node", "--node", tmp_path / "node", "--pod", tmp_path / "new", "--pods", tmp_path / "a"
+    assert podlaw(*arguments).status == 0
+    assert podlaw(*arguments, "--pods", tmp_path / "b").status == 1
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "evaluate -f examples/at-the-maximum.yaml --config",
+        "cases replay tests/cases/qos.jsonl",
+        "cases record --requests",
+        "node simulate --steps",
+        "node --node examples/node/node.json --pods",
+    ],
+)
+def test_other_empty_files(podlaw, tmp_path, command):
+    (tmp_path / "empty").touch()
+    assert podlaw(*command.split(), tmp_path / "empty") == (2, "", f"podlaw: {tmp_path / 'empty'}: is empty\n")

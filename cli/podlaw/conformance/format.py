@@ -108,6 +108,8 @@ def _files(paths: Iterable[Path], errors: list[str]) -> Iterator[tuple[str, Path
             yield from shipped
         elif path.is_dir():
             errors.append(f"{path}: has no .jsonl file")
+        elif path.is_file() and not path.stat().st_size:
+            errors.append(f"{path}: is empty")
         else:
             yield str(path), path
 

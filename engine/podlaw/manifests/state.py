@@ -8,6 +8,7 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.engine.input_adapter import NOT_CHECKED as NOT_CHECKED_RULE
 from podlaw.manifests.classes import CLASSES, RUNTIME_CLASS, default_class, depends_on, lacks_class
+from podlaw.manifests.creators import creator_of
 from podlaw.manifests.gaps import EVERYWHERE as EVERYWHERE  # noqa: PLC0414 - it belongs to the interface of the state
 from podlaw.manifests.gaps import may_be_same
 from podlaw.manifests.json_path import at, changed, text_at
@@ -54,7 +55,7 @@ class ClusterState:
     _defaults: dict[str, str] = field(default_factory=dict, repr=False, compare=False)
     _variable_namespaces: set[str] = field(default_factory=set, repr=False, compare=False)
     user: Mapping[str, Any] | None = None
-    """Who creates the objects, as the rules read it; None if that is not known."""
+    """Who applies the objects; None if that is not known. The Pods of workloads come from their controllers."""
 
     def add(self, subject: Subject) -> None:
         """Add an object of any kind, as it was read."""
@@ -154,12 +155,12 @@ class ClusterState:
                 value = changed(value, ("spec", CLASSES[kind].field), name)
         if subject.kind in OBJECT_INPUTS:
             inputs[OBJECT_INPUTS[subject.kind]] = value
-            if self.user:
-                inputs["user"] = self.user
         if subject.owner is not None:
             inputs["owner"] = subject.owner.manifest
         elif subject.kind == POD and (owner := owner_of(value)):
             inputs["owner"] = owner
+        if self.user and subject.kind in OBJECT_INPUTS:
+            inputs["user"] = creator_of(subject, text_at(inputs, "owner", "kind")) or self.user
         if subject.may_exist and subject.owner is None:  # a stored Pod keeps its overhead if its class changes
             inputs.pop("runtimeClass", None)
         return inputs

@@ -28,6 +28,8 @@ def misspelt_limits(inputs: Mapping[str, Any]) -> str:
 
 
 def _reason(kind: str, value: Any) -> str:
+    if not value:
+        return f"a {kind} of the request is empty"
     entry = shipped_kinds().built_in.get(kind)
     title = f"{kind} {text_at(value, 'metadata', 'name')}".strip()
     limits = {key: inner for key, inner in value.items() if key not in ("metadata", "status")}

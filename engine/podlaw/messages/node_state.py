@@ -59,7 +59,7 @@ def _objects(state: pb.NodeState, errors: list[FieldViolation], kept: NodeObject
     else:
         pods = state.pods[:]  # a slice is faster to loop over
         sent = [pod.SerializeToString() for pod in pods]
-        inputs["nodePods"] = decoded(b"P", sent, lambda index: read(pods[index], f"node.pods[{index}]", "Pod", errors))
+        inputs["nodePods"] = decoded(b"P", sent, lambda index: _pod(pods[index], f"node.pods[{index}]", errors))
     for name, data in (("summary", state.summary), ("summaryAfterReclaim", state.summary_after_reclaim)):
         if data:
             summary = _document(data, f"node.{name}", errors, SUMMARY)
@@ -68,6 +68,14 @@ def _objects(state: pb.NodeState, errors: list[FieldViolation], kept: NodeObject
         document = partial(_document, settings, "node.kubeletConfig", errors, CONFIGURATION)
         (inputs["kubeletConfig"],) = decoded(b"C", [settings.encode()], lambda _: configuration(document()))
     return inputs
+
+
+def _pod(sent: pb.KubernetesObject, path: str, errors: list[FieldViolation]) -> Any:
+    """Return a Pod on the node. Any other document would count as a Pod that needs no room."""
+    count, value = len(errors), read(sent, path, "Pod", errors)
+    if len(errors) == count and value.keys().isdisjoint(("kind", "metadata", "spec", "status")):
+        errors.append(FieldViolation(path, "is not a Pod: it has no kind, metadata or spec", INVALID))
+    return value
 
 
 def _assumed_usage(state: pb.NodeState, errors: list[FieldViolation]) -> dict[str, Any]:

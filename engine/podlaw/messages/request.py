@@ -210,6 +210,8 @@ def _surroundings(fields: Mapping[str, Any], errors: list[FieldViolation]) -> di
         if field in fields:
             name = _JSON_NAMES[field]
             inputs[name] = read(fields[field], name, kind, errors)
+    if "namespace" in fields and not at(inputs, ("namespace", "metadata")):  # it says nothing about the labels
+        del inputs["namespace"]
     if "time" in fields:
         inputs["time"] = fields["time"]
         if time_of(fields["time"]) is None:

@@ -143,6 +143,8 @@ def read_settings(file: Path | None = None) -> Settings:
         raise SettingsError(f"{path}: {error.strerror}") from None
     except ManifestError as error:
         raise SettingsError(f"{path}: {error}") from None
+    if not documents and file is not None and path.is_file() and not path.read_bytes().strip():
+        raise SettingsError(f"{path}: is empty")
     if not documents:  # all lines are comments
         return Settings()
     if len(documents) > 1 or not isinstance(documents[0].value, dict):

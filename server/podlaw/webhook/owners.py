@@ -5,8 +5,9 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from podlaw.cluster.errors import ClusterError, ForbiddenError
+from podlaw.manifests.creators import SYSTEM_ACCOUNTS, creator_of
 from podlaw.manifests.json_path import changed, items_at, text_at
-from podlaw.manifests.subjects import CLAIM, POD, Owner, Subject
+from podlaw.manifests.subjects import POD, Owner, Subject
 from podlaw.manifests.workloads import CONTROLLERS, subjects_of
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.messages import Review, controller_of
@@ -16,30 +17,13 @@ _SECONDS: Final = 0.3
 _LEVELS: Final = 2
 """A Pod belongs to a ReplicaSet or Job, and that to a Deployment or CronJob."""
 
-_SYSTEM_ACCOUNTS: Final = "system:serviceaccounts:kube-system"
 _CONTROLLER_MANAGER: Final = "system:kube-controller-manager"
 _ADMINISTRATORS: Final = "system:masters"
 
-_ACCOUNTS: Final = {
-    "Deployment": "replicaset-controller",
-    "ReplicaSet": "replicaset-controller",
-    "DaemonSet": "daemon-set-controller",
-    "StatefulSet": "statefulset-controller",
-    "ReplicationController": "replication-controller",
-    "Job": "job-controller",
-    "CronJob": "job-controller",
-}
-"""The service accounts that create the Pods of workloads, with ``--use-service-account-credentials``."""
-
-_EPHEMERAL_VOLUMES: Final = "ephemeral-volume-controller"
-
 
 def controller_user(subject: Subject) -> pb.User:
-    """Return the user that will create a Pod or claim of a workload."""
-    is_ephemeral = subject.kind == CLAIM and "ephemeral" in subject.path
-    account = _EPHEMERAL_VOLUMES if is_ephemeral or not subject.owner else _ACCOUNTS.get(subject.owner.kind, "")
-    groups = ["system:serviceaccounts", _SYSTEM_ACCOUNTS, "system:authenticated"]
-    return pb.User(username=f"system:serviceaccount:kube-system:{account}", groups=groups)
+    """Return the user that will create a Pod or claim of a workload; an empty one if it is not known."""
+    return pb.User(**creator_of(subject, subject.owner.kind if subject.owner else "") or {})
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,7 +49,7 @@ async def ownership_of(review: Review, view: View) -> Ownership:
     """Return what owns a Pod. Anyone can write an owner reference, so a new one counts only from a controller."""
     if review.kind != POD:
         return Ownership()
-    is_trusted = review.user == _CONTROLLER_MANAGER or not {_SYSTEM_ACCOUNTS, _ADMINISTRATORS}.isdisjoint(review.groups)
+    is_trusted = review.user == _CONTROLLER_MANAGER or not {SYSTEM_ACCOUNTS, _ADMINISTRATORS}.isdisjoint(review.groups)
     if not is_trusted and review.old is None:
         return Ownership(is_unproven=True)
     owner, controller, value, failure = None, None, review.value, ""

@@ -21,7 +21,8 @@ from podlaw.manifests.names import counted
 
 def record_audit_log(options: argparse.Namespace, policy: Policy) -> int:
     """Return 0, or 2 if there is no case or a part of the log cannot be read."""
-    errors: list[str] = []
+    files = filter(Path.is_file, map(Path, options.audit_log))
+    errors = [f"{file}: is empty" for file in files if not file.stat().st_size]
     history, count = LimitHistory(), 0
     recorder = AuditCases(policy, history, options.kubernetes)
     try:

@@ -27,7 +27,11 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         ("--limit-ranges", "the LimitRanges of the new Pod's namespace"),
         ("--steps", "for simulate: observations, each with `at` (such as 30s) and `summary`"),
     ):
-        parser.add_argument(name, metavar="FILE", type=options.text, help=f"{what}; - for standard input")
+        action = "append" if name in ("--pods", "--pod", "--limit-ranges") else options.Store
+        parser.add_argument(
+            name, metavar="FILE", type=options.text, action=action, help=f"{what}; - for standard input"
+        )
+    options.user(parser)
     parser.add_argument(
         "--signal",
         metavar="SIGNAL",

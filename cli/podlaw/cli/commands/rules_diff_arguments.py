@@ -26,6 +26,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     options.namespace(parser, "default; of a cluster, all of them")
     options.kubernetes(parser)
     options.config(parser)
+    options.user(parser)
     options.strict(parser, "also fail if something is not checked")
     options.output(parser, "text", "json")
 

@@ -14,6 +14,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     options.filename(parser, required=True)
     options.namespace(parser)
     options.config(parser)
+    options.user(parser)
     options.minors(parser, is_required=True)
     options.strict(parser, "also fail if something is not checked")
     options.output(parser, "text", "json")

@@ -26,6 +26,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     options.where(parser)
     options.kubernetes(parser, "the Kubernetes version (default: that of the cluster)")
     options.config(parser)
+    options.user(parser)
     options.strict(parser)
     options.output(parser, "text", "json", "yaml")
     parser.add_argument("-v", "--verbose", action="count", default=0, help="also show rules and Kubernetes' messages")
