@@ -59,12 +59,18 @@ class ControlPlane(ApiServer):
 
 @contextmanager
 def control_plane(
-    folder: Path, *flags: str, scheduler: bool = False, has_kubelet: bool = False, seconds: int = SECONDS
+    folder: Path,
+    *flags: str,
+    scheduler: bool = False,
+    has_kubelet: bool = False,
+    seconds: int = SECONDS,
+    controller_accounts: bool = False,
 ) -> Iterator[ControlPlane]:
     """Start a control plane that keeps its files and logs in a folder; the flags are those of the API server.
 
     With a scheduler, only Pods that have a node become ready. Nodes are objects that the test creates.
-    If the test has a real kubelet, nothing stands in for it.
+    If the test has a real kubelet, nothing stands in for it. With ``controller_accounts``, each controller uses its own
+    service account, as in most clusters, and ephemeral volumes get their claims.
     """
     defaults = ("--disable-admission-plugins=TaintNodesByCondition", "--service-cluster-ip-range=10.96.0.0/16")
     with ExitStack() as stack:
@@ -74,6 +80,11 @@ def control_plane(
         common = [f"--kubeconfig={server.kubeconfig}", "--secure-port=0", "--leader-elect=false"]
         common += ["--kube-api-qps=1000", "--kube-api-burst=1000"]
         programs = {"kube-controller-manager": [*common, f"--controllers={_CONTROLLERS}"]}
+        if controller_accounts:
+            programs["kube-controller-manager"] += [
+                "--use-service-account-credentials",
+                "--controllers=ephemeral-volume",
+            ]
         for name, options in (programs | ({"kube-scheduler": common} if scheduler else {})).items():
             stack.enter_context(running(server.programs / name, options, folder / f"{name}.log", seconds))
         wait_until(lambda: cluster.items("/api/v1/namespaces/default/serviceaccounts"))

@@ -16,6 +16,14 @@ from tests.webhook.real_cluster import Cluster
 
 Reply = namedtuple("Reply", "denial warnings body")
 _UNCHECKED = ("podlaw did not check", "no time", "status unknown for quota", "has not counted", "has been modified")
+UNREVIEWED = "tests.podlaw/unreviewed"
+"""The label of an object for which the API server does not call podlaw."""
+NO_DEFAULTS = "tests.podlaw/no-defaults"
+"""The label of a namespace without the mutating webhook."""
+
+
+def _without(label):
+    return {"matchExpressions": [{"key": label, "operator": "DoesNotExist"}]}
 
 
 class Enforcing(Cluster):
@@ -28,7 +36,12 @@ class Enforcing(Cluster):
         defaults["webhooks"][0]["clientConfig"] = validating["webhooks"][0]["clientConfig"] | {"url": url}
         configurations = [validating, defaults] if mutating else [validating]
         for value in configurations:
-            value["webhooks"][0] |= {"failurePolicy": "Fail", "timeoutSeconds": 30}
+            value["webhooks"][0] |= {
+                "failurePolicy": "Fail",
+                "timeoutSeconds": 30,
+                "objectSelector": _without(UNREVIEWED),
+            }
+        defaults["webhooks"][0]["namespaceSelector"]["matchExpressions"] += _without(NO_DEFAULTS)["matchExpressions"]
         with self.webhook(*options) as webhook:
             self.server.apply(*configurations)
             try:
@@ -58,28 +71,34 @@ class Enforcing(Cluster):
         return self.dry_run("PATCH", f"{collection(value, namespace)}/{value['metadata']['name']}{subresource}", patch)
 
     def dry_run(self, method, path, body):
+        return self.until_checked(method, f"{path}?dryRun=All", body)
+
+    def until_checked(self, method, path, body, headers=()):
         """Repeat a request until the webhook has had time for it."""
 
         def checked():
-            reply = self.send(method, f"{path}?dryRun=All", body)
+            reply = self.send(method, path, body, headers)
             return None if any(text in reply.denial + reply.warnings for text in _UNCHECKED) else reply
 
         return wait_until(checked)
 
-    def send(self, method, path, body):
+    def send(self, method, path, body, headers=()):
         pool = self.server.connections
         kind = "application/strategic-merge-patch+json" if method == "PATCH" else "application/json"
-        response = pool.request(method, path, body=json.dumps(body), headers={**pool.headers, "Content-Type": kind})
+        text = body if isinstance(body, str) else json.dumps(body)
+        response = pool.request(
+            method, path, body=text, headers={**pool.headers, "Content-Type": kind, **dict(headers)}
+        )
         return Reply(response.json().get("message", ""), response.headers.get("Warning", ""), response.json())
 
 
 @contextmanager
-def enforcing(folder):
+def enforcing(folder, **options):
     (folder / "webhook").mkdir()
     policies = (
         "--feature-gates=MutatingAdmissionPolicy=true",
         "--runtime-config=admissionregistration.k8s.io/v1beta1=true",
     )
-    with control_plane(folder, "--authorization-mode=RBAC", *policies) as server:
+    with control_plane(folder, "--authorization-mode=RBAC", *policies, **options) as server:
         server.apply(*(value for value in objects() if value["kind"] != "ValidatingWebhookConfiguration"))
         yield Enforcing(server, folder / "webhook")

@@ -1,0 +1,197 @@
+"""Under ``deny``, a house rule holds whatever the author of an object writes. ``test_enforced.py`` has a cluster."""
+
+import asyncio
+import json
+
+import jsonpatch
+import pytest
+
+from podlaw.cluster.errors import ForbiddenError, UnreadableError
+from podlaw.engine import Policy
+from podlaw.messages.status import BusyError, WorkerLostError
+from podlaw.server.jobs import failure
+from podlaw.webhook.messages import read_head, read_review
+from podlaw.webhook.modes import Modes
+from podlaw.webhook.reviewer import Reviewer
+from tests.builders import claim, container, deployment, limit_range, namespace, pod
+from tests.serving import DEADLINE
+from tests.webhook.in_process import Calls, View, answered, review_of
+from tests.webhook.rule_folders import NAMES, write_folder
+
+SHOP = namespace()
+OWN_WEBHOOK = {
+    "name": "defaults.podlaw.dev",
+    "rules": [{"operations": ["CREATE"], "apiGroups": [""], "resources": ["pods", "persistentvolumeclaims"]}],
+}
+MANY = range(10_001)
+CONTROLLER = {"username": "system:kube-controller-manager"}
+
+
+@pytest.fixture(scope="module")
+def house(tmp_path_factory):
+    return Policy.load(write_folder(tmp_path_factory.mktemp("around") / "house", *NAMES))
+
+
+def marked(value, annotations=None, **labels):
+    metadata = value["spec"]["template"]["metadata"] if "template" in value["spec"] else value["metadata"]
+    metadata["labels"] = metadata.get("labels", {}) | labels
+    metadata["annotations"] = annotations or {}
+    return value
+
+
+def with_defaults(*objects):
+    view = View(SHOP, *objects)
+    view.limits("shop")["mutators"]["podlaw"] = [OWN_WEBHOOK]
+    return view
+
+
+def mutated(policy, review, view, calls=Calls):
+    return asyncio.run(Reviewer(view, calls(policy), DEADLINE).defaults(read_review(json.dumps(review).encode())))
+
+
+@pytest.mark.parametrize(
+    ("default", "is_fixed", "modes"),
+    [
+        ("warn", False, "warn off warn deny warn"),
+        ("deny", False, "deny off warn deny deny"),
+        ("deny", True, "deny deny deny deny deny"),
+        ("warn", True, "warn warn warn deny warn"),
+        ("off", False, "off off warn deny warn"),
+    ],
+)
+def test_the_mode_of_a_label(default, is_fixed, modes):
+    assert [Modes(default, is_fixed).of(label) for label in ("", "off", "warn", "deny", "dney")] == modes.split()
+
+
+@pytest.mark.parametrize("kind", [pod, deployment])
+def test_an_object_beyond_a_limit_is_rejected_only_if_house_rules_are_enforced(house, policy, kind):
+    review = review_of(kind(volumes=[{"name": f"v{number}"} for number in MANY]))
+    answer = answered(house, review, View(SHOP))
+    assert "web cannot be checked against the house rules: pod.spec.volumes" in answer.denied
+    assert "at most 10000" in answer.denied
+    for rules, mode in ((house, "warn"), (policy, "deny")):
+        answer = answered(rules, review, View(SHOP, mode=mode))
+        assert (answer.denied, answer.error, answer.result) == ("", "", "unchecked")
+        assert "at most 10000" in answer.warnings[0]
+
+
+@pytest.mark.parametrize(("team", "denial"), [("closed", "Pod web breaks a house rule: a closed team"), ("open", "")])
+def test_fields_that_no_rule_reads_change_nothing(house, team, denial):
+    value = marked(pod(container() | {"env": [{"name": f"V{number}"} for number in MANY]}), team=team)
+    value["metadata"]["managedFields"] = [{"fieldsV1": "DEEP"}]
+    text = json.dumps(review_of(value)).replace('"DEEP"', '{"f:a":' * 5000 + "{}" + "}" * 5000)
+    answer = asyncio.run(Reviewer(View(SHOP), Calls(house), DEADLINE).answer(read_review(text.encode())))
+    assert (answer.denied, answer.is_checked) == (denial, True)
+
+
+def test_a_review_that_is_too_large_to_read(house):
+    review = read_head(json.dumps(review_of(pod())).encode()[:-50], 5_000_000)
+    answer = asyncio.run(Reviewer(View(SHOP), Calls(house), DEADLINE).answer(review))
+    assert answer.denied == "Pod web cannot be checked against the house rules: its review is larger than 4096 KiB"
+
+
+def failing(error):
+    class Failing(Calls):
+        async def answer(self, *_):
+            if isinstance(error, KeyError):
+                raise error
+            return failure(error, "1")
+
+    return Failing
+
+
+@pytest.mark.parametrize("ask", [answered, mutated])
+@pytest.mark.parametrize("error", [BusyError(), WorkerLostError(), ValueError(), KeyError()], ids=repr)
+def test_a_failure_is_an_error_only_under_deny(house, ask, error):
+    strict, lenient = (
+        ask(house, review_of(pod()), View(SHOP, mode=mode), calls=failing(error)) for mode in ("deny", "warn")
+    )
+    assert strict.error.startswith("podlaw did not check Pod: ")
+    assert (lenient.error, lenient.denied, lenient.warnings, lenient.result) == ("", "", (), "unchecked")
+
+
+def test_a_large_object_cannot_cause_a_failure_that_lets_it_pass(house):
+    large = pod(*(container(f"c{number}") for number in range(1000)))
+    answer = answered(house, review_of(large), View(SHOP), calls=failing(WorkerLostError()))
+    assert "it is larger than 32 KiB" in answer.denied
+
+
+def test_scaling_never_fails(house):
+    review = review_of(deployment(replicas=3), old=deployment(replicas=1))
+    answer = answered(house, review, View(SHOP), calls=failing(BusyError()))
+    assert (answer.error, answer.denied, answer.result) == ("", "", "unchecked")
+
+
+def test_a_label_cannot_be_changed_afterwards(house):
+    before = marked(pod(), team="open")
+    assert "a closed team" in answered(house, review_of(marked(pod(), team="closed"), old=before), View(SHOP)).denied
+    assert answered(house, review_of(marked(pod(), team="other"), old=before), View(SHOP)).result == "admitted"
+
+
+@pytest.mark.parametrize(("user", "is_denied"), [(None, True), (CONTROLLER, False)])
+@pytest.mark.parametrize("version", ["apps/v1", "made.up/v1"])
+def test_only_a_controller_can_name_an_owner(house, version, user, is_denied):
+    agent = marked(pod(), agent="yes")
+    reference = {"apiVersion": version, "kind": "DaemonSet", "name": "agent", "uid": "1", "controller": True}
+    agent["metadata"]["ownerReferences"] = [reference]
+    assert ("no agent" in answered(house, review_of(agent, user=user), View(SHOP)).denied) is is_denied
+
+
+@pytest.mark.parametrize(("error", "fails"), [(UnreadableError("overloaded"), True), (ForbiddenError("no"), False)])
+def test_a_workload_that_cannot_be_read(house, error, fails):
+    class Unreadable(View):
+        async def stored(self, *_):
+            raise error
+
+    owned = pod()
+    owned["metadata"]["ownerReferences"] = [{"apiVersion": "batch/v1", "kind": "Job", "name": "a", "controller": True}]
+    assert bool(answered(house, review_of(owned, user=CONTROLLER), Unreadable(SHOP)).error) is fails
+
+
+@pytest.mark.parametrize(
+    "annotations",
+    [
+        {"kubernetes.io/limit-ranger": "LimitRanger plugin set: memory limit for container app"},
+        {"kubectl.kubernetes.io/last-applied-configuration": json.dumps(pod(container(limits={"memory": "1Gi"})))},
+    ],
+)
+def test_a_forged_note_hides_no_amount(house, annotations):
+    large = {"memory": "9Gi"}
+    review = review_of(marked(pod(container(limits=large, requests=large)), annotations))
+    view = View(namespace(env="prod"), limit_range(default={"memory": "1Gi"}))
+    assert "too large" in answered(house, review, view).denied
+    assert mutated(house, review, view).patch == ""
+
+
+def test_a_default_counts_only_where_it_is_applied(house):
+    """The folder says `defaults are applied: true`."""
+    workload = review_of(marked(deployment(), bounded="yes"))
+    assert answered(house, workload, with_defaults()).result == "admitted"
+    assert "no bound" in answered(house, workload, View(SHOP)).denied
+    assert "no bound" in answered(house, review_of(marked(pod(), bounded="yes")), with_defaults()).denied
+
+
+def test_rules_see_that_a_limit_is_the_default_of_a_limit_range(house):
+    note = {"kubernetes.io/limit-ranger": "LimitRanger plugin set: cpu limit for container app"}
+    value = marked(pod(container(requests={"cpu": "350m"}, limits={"cpu": "300m"})), note)
+    patch = mutated(house, review_of(value), with_defaults(limit_range(default={"cpu": "300m"}))).patch
+    assert jsonpatch.apply_patch(value, patch)["spec"]["containers"][0]["resources"]["limits"]["cpu"] == "350m"
+
+
+@pytest.mark.parametrize(("account", "result"), [("replicaset-controller", "admitted"), ("job-controller", "denied")])
+def test_a_template_is_judged_with_its_controller_as_the_user(house, account, result):
+    assert answered(house, review_of(marked(deployment(), by=account)), with_defaults()).result == result
+
+
+@pytest.mark.parametrize(
+    ("size", "before", "denial"),
+    [("10Gi", None, ""), ("11Gi", None, "a large claim"), ("2Gi", "1Gi", ""), ("3Gi", "1Gi", "more than doubled")],
+)
+def test_claims(house, size, before, denial):
+    answer = answered(house, review_of(claim(size), old=before and claim(before)), View(SHOP))
+    assert answer.denied == (denial and f"PersistentVolumeClaim data breaks a house rule: {denial}")
+
+
+def test_a_claim_gets_house_values(house):
+    patch = mutated(house, review_of(claim("60Gi")), View(SHOP)).patch
+    assert jsonpatch.apply_patch(claim("60Gi"), patch) == claim("10Gi")

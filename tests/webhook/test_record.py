@@ -1,0 +1,47 @@
+"""Each review leaves a line in the log, and its verdicts in the decision log."""
+
+import json
+
+import pytest
+
+from tests.builders import container, deployment, limit_range, namespace, pod
+from tests.cluster.fake_cluster import fake_cluster
+from tests.places import ROOT
+from tests.serving import wait_until
+from tests.webhook.asking import asked, changed
+from tests.webhook.in_process import review_of
+
+HOUSE = ROOT / "examples" / "house"
+
+
+def test_a_denial_has_a_line(webhook):
+    review = changed("Deployment web", namespace="strict")
+    review["request"]["uid"] = "denied-1"
+    assert not webhook.review(review)["allowed"]
+
+    def lines():
+        return [line for line in webhook.running.log("review") if line["requestId"] == "denied-1" and line["findings"]]
+
+    (line,) = wait_until(lines)
+    wanted = {"kind": "Deployment", "namespace": "strict", "name": "web", "user": "admin", "operation": "CREATE"}
+    assert line | wanted | {"level": "warning", "mode": "deny", "result": "denied"} == line
+    assert line["findings"][0] == "resource-requirements/request-within-limit"
+    assert f'podlaw_findings_total{{name="{line["findings"][0]}"}}' in webhook.send("GET", "/metrics")[1].decode()
+
+
+@pytest.mark.long
+def test_the_decision_log_has_what_decided_and_replays(tmp_path, podlaw):
+    """The label cannot loosen the default mode. No mutating webhook adds the house default."""
+    file, objects = (
+        tmp_path / "decisions.jsonl",
+        (namespace(**{"podlaw.dev/mode": "off"}), limit_range(max={"cpu": "1"})),
+    )
+    options = ("--rules", HOUSE, "--decision-log", file, "--default-mode=deny", "--ignore-looser-labels")
+    values = (pod(), deployment(), deployment(container(limits={"memory": "1Gi"})))
+    with fake_cluster(tmp_path, *objects) as cluster, asked(tmp_path, cluster.kubeconfig, *options) as webhook:
+        wait_until(lambda: webhook.send("GET", "/readyz")[0] == 200)
+        assert [webhook.review(review_of(value))["allowed"] for value in values] == [False, False, True]
+        wait_until(lambda: file.read_text().count("\n") >= len(values))
+    cases = [json.loads(line) for line in file.read_text().splitlines()]
+    assert [case["expect"]["admission"]["allowed"] for case in cases] == [False, False, True]
+    assert podlaw("cases", "replay", file, "--rules", HOUSE).status == 0
