@@ -25,6 +25,7 @@ from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.kinds import Kinds, kinds_of
 from podlaw.manifests.state import EVERYWHERE, SURROUNDINGS, ClusterState
 from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, POD, Source, Subject
+from podlaw.messages.findings import labelled
 from podlaw.messages.namespace_inputs import has_namespace_rules
 from podlaw.processes import ProcessPool
 from podlaw.v1 import policy_pb2 as pb
@@ -152,7 +153,7 @@ def _facts(documents: Documents, wanted: pb.EvaluateRequest, policy: Policy, clu
                 answer.refusals, LimitTitle(answer.title + within), answer.subject.namespace + within
             )
         elif answer.subject.kind in LIMITING:
-            yield from (("warning", answer.title + within, finding.summary) for finding in answer.warnings)
+            yield from (("warning", answer.title + within, labelled(finding)) for finding in answer.warnings)
     for member in namespaces_of(singles, documents, ask).checked():
         title, namespace = member.subject.title + within, member.subject.namespace + within
         title = LimitTitle(title) if member.subject.kind in LIMITING else title
@@ -163,12 +164,12 @@ def _facts(documents: Documents, wanted: pb.EvaluateRequest, policy: Policy, clu
         yield from _rejections((f for f in rejections if f.rule.house or not is_reported), title, namespace)
         for finding in member.findings:
             if finding.severity == pb.SEVERITY_WARNING and finding.name not in documents.ignored:
-                yield "warned", PLANNED, title, finding.name, finding.summary, namespace
+                yield "warned", PLANNED, title, finding.name, labelled(finding), namespace
 
 
 def _rejections(findings: Iterable[pb.Finding], title: str, namespace: str) -> Iterator[Fact]:
     for number, finding in enumerate(findings):
-        yield "also refused" if number else "refused", PLANNED, title, finding.name, finding.summary, namespace
+        yield "also refused" if number else "refused", PLANNED, title, finding.name, labelled(finding), namespace
 
 
 def _identity(fact: Fact) -> Fact:

@@ -23,6 +23,11 @@ _EXPLANATION: Final = {
 }
 
 
+def labelled(finding: pb.Finding | Finding) -> str:
+    """Return the summary of a finding for people; that of a house rule says so, as Kubernetes does not apply it."""
+    return f"{finding.summary} (house rule)" if finding.rule.house else finding.summary
+
+
 def name_objects(response: pb.EvaluateResponse, inputs: Mapping[str, Any]) -> None:
     """Add to each finding the name of the object that it is about."""
     objects: dict[str, ObjectName] = {}

@@ -8,7 +8,10 @@ _DETAILS: Final = ("rule", "comparisons", "object", "stage", "type")
 
 
 def shorten(verdict: pb.Verdict, *, keeps_details: bool) -> None:
-    """Remove repetitions, the terms of sums and, unless ``keeps_details``, how each finding came about."""
+    """Remove repetitions, the terms of sums and, unless ``keeps_details``, how each finding came about.
+
+    That a finding is from a house rule stays.
+    """
     verdict.ClearField("order")
     verdict.ClearField("has_namespace_rules")
     on_node = verdict.on_node
@@ -22,7 +25,10 @@ def shorten(verdict: pb.Verdict, *, keeps_details: bool) -> None:
         if not storage.ByteSize():
             on_node.ClearField("storage")
     for finding in () if keeps_details else verdict.findings:
+        is_house = finding.rule.house
         for name in _DETAILS:
             finding.ClearField(name)
+        if is_house:
+            finding.rule.house = True
         if not finding.changes:  # with changes, it has their risk
             finding.ClearField("explanation")

@@ -265,7 +265,7 @@ function finding(one, tools) {
   return h(
     "div",
     { class: `finding ${isRefusal(one) ? "refusal" : "warning"}`, "data-finding": one.name },
-    h("p", {}, sentence(summary)),
+    h("p", {}, sentence(rule?.house ? `${summary} (house rule)` : summary)),
     h(
       "small",
       {},

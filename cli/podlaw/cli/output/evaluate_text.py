@@ -27,6 +27,7 @@ from podlaw.manifests.documents import Documents
 from podlaw.manifests.names import counted, listed
 from podlaw.manifests.notices import NOT_RENDERED
 from podlaw.manifests.subjects import LIMITING, POD, container_names
+from podlaw.messages.findings import labelled
 from podlaw.messages.fix_notes import Advice, fix_advice
 from podlaw.v1 import policy_pb2 as pb
 
@@ -108,13 +109,20 @@ def _rejections(answers: Sequence[Answer], style: Style, detail: int) -> Iterato
 
 
 def _accepted_by_apply(rejected: Sequence[Answer], style: Style) -> Iterator[str]:
-    """Yield a note if a workload is stored although its Pods or claims are rejected."""
+    """Yield a note if a workload is stored although its Pods or claims are rejected, and one about house rules."""
     workloads = [answer for answer in rejected if answer.subject.owner and answer.subject.source]
     at_once = {answer.subject.place for answer in workloads if any(item.stage == APPLY for item in answer.refusals)}
-    if any(answer.subject.place not in at_once for answer in workloads):
+    of_house = [answer for answer in rejected if all(finding.rule.house for finding in answer.refusals)]
+    notes = []
+    if any(answer.subject.place not in at_once and answer not in of_house for answer in workloads):
         which = "the other" if at_once else "these"
-        text = f"`kubectl apply` will accept {which} workloads, but Kubernetes will not create what is rejected here."
-        yield from style.paragraph(text, 0)
+        what = "what it rejects" if of_house else "what is rejected here"
+        notes.append(f"`kubectl apply` will accept {which} workloads, but Kubernetes will not create {what}.")
+    if of_house:
+        notes.append("Kubernetes does not apply house rules: `podlaw rules check` says where they take effect.")
+    for note in notes:
+        yield from style.paragraph(note, 0)
+    if notes:
         yield ""
 
 
@@ -164,11 +172,11 @@ def _cause_lines(answer: Answer, style: Style, detail: int) -> Iterator[str]:
         seen.add(finding.summary)
         related = [one for one in warnings if one.explanation.limit_range and _same_amount(one, finding)]
         warnings = [one for one in warnings if one not in related]
-        yield from finding_paragraph(". ".join(_capital(one.summary) for one in (finding, *related)), finding, style)
+        yield from finding_paragraph(". ".join(_capital(labelled(one)) for one in (finding, *related)), finding, style)
         if detail:
             yield from _details(finding, style)
     for finding in warnings:
-        yield from finding_paragraph(f"Also: {finding.summary}", finding, style)
+        yield from finding_paragraph(f"Also: {labelled(finding)}", finding, style)
 
 
 def _place_lines(answer: Answer, findings: Sequence[pb.Finding], style: Style) -> Iterator[str]:
@@ -226,7 +234,7 @@ def _warned(group: Warned, style: Style, detail: int) -> Iterator[str]:
     sign = "warning" if answer.warnings or answer.gap else "admitted"
     yield style.heading(sign, answer.label + and_more(group.others), answer.subject.place)
     for finding in group.findings:
-        yield from finding_paragraph(_capital(finding.summary), finding, style)
+        yield from finding_paragraph(_capital(labelled(finding)), finding, style)
         yield from budget_lines(answer, finding, style)
         if detail:
             yield from _details(finding, style)

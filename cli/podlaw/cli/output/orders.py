@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from podlaw.cli.output.style import Style
+from podlaw.messages.findings import labelled
 from podlaw.v1 import policy_pb2 as pb
 
 if TYPE_CHECKING:
@@ -30,4 +31,4 @@ def _outcome(one: pb.Outcome) -> str:
     if one.allowed:
         filled = [f"{value.path} {value.value}" for value in one.values if value.origin.kind == pb.ORIGIN_KIND_FILLED]
         return f"{order}: admitted, with {', '.join(filled) or 'no defaults'}"
-    return f"{order}: rejected, because {'; '.join(dict.fromkeys(finding.summary for finding in one.findings))}"
+    return f"{order}: rejected, because {'; '.join(dict.fromkeys(map(labelled, one.findings)))}"

@@ -13,6 +13,7 @@ from podlaw.cli.output.evaluate_text import fix_text
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.read_error import ReadError
+from podlaw.messages.findings import labelled
 from podlaw.messages.fix_notes import fix_lines, own_changes
 from podlaw.v1 import policy_pb2 as pb
 
@@ -77,7 +78,7 @@ def input_results(documents: Documents) -> Iterator[Result]:
 def finding_text(answer: Answer, finding: pb.Finding) -> str:
     """Return what is wrong, and the fix."""
     changes = fix_text(answer, own_changes(finding, answer.findings))
-    return ". ".join((finding.summary, *fix_lines(changes, [finding])))
+    return ". ".join((labelled(finding), *fix_lines(changes, [finding])))
 
 
 def _error_notice(error: ReadError) -> Notice:
