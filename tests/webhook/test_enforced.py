@@ -9,6 +9,7 @@ import random
 import signal
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
+from threading import Event
 
 import pytest
 
@@ -23,6 +24,7 @@ pytestmark = pytest.mark.cluster
 WORKLOADS = int(os.environ.get("PODLAW_WORKLOADS", "0"))
 DENIED = "denied the request: "
 RULE, LIMIT = "breaks a house rule: a closed team", "cannot be checked against the house rules: "
+ERROR = "podlaw did not check Pod"
 TENANT = {"Impersonate-User": "tenant"}
 PODS = "/api/v1/namespaces/shop/pods"
 RBAC = "rbac.authorization.k8s.io"
@@ -138,23 +140,28 @@ class TestAllRules:
 
     @pytest.mark.parametrize("harm", [signal.SIGSTOP, signal.SIGKILL], ids=["frozen", "killed"])
     def test_no_pod_is_stored_while_workers_fail(self, cluster, webhook, harm):
-        errors = 0
+        denials, is_enough = [], Event()
+
+        def create():
+            while not is_enough.is_set():
+                denials.append(cluster.send("POST", PODS, closed(), TENANT).denial)
+
+        def signalled(number):
+            for worker in webhook.running.processes()[1:]:
+                with suppress(ProcessLookupError):
+                    os.kill(worker, number)
+            return sum(ERROR in denial for denial in denials)
+
         with ThreadPoolExecutor(8) as threads:
-            sent = [
-                threads.submit(cluster.send, "POST", PODS, closed(), TENANT) for _ in range(100 if WORKLOADS else 16)
-            ]
-            while not all(future.done() for future in sent):
-                for worker in webhook.running.processes()[1:]:
-                    with suppress(ProcessLookupError):
-                        os.kill(worker, harm)
-        for worker in webhook.running.processes()[1:]:
-            with suppress(ProcessLookupError):
-                os.kill(worker, signal.SIGCONT)
-        for denial in (future.result().denial for future in sent):
-            errors += "podlaw did not check Pod" in denial
-            assert RULE in denial or "podlaw did not check Pod" in denial
-        print(harm.name, errors, "errors of", len(sent))  # noqa: T201 - for `pytest -s`
-        assert errors
+            senders = [threads.submit(create) for _ in range(8)]
+            try:
+                wait_until(lambda: signalled(harm) >= (50 if WORKLOADS else 3))
+            finally:
+                is_enough.set()
+                signalled(signal.SIGCONT)
+        assert [sender.result() for sender in senders] == [None] * 8
+        print(harm.name, signalled(signal.SIGCONT), "errors of", len(denials))  # noqa: T201 - for `pytest -s`
+        assert [denial for denial in denials if RULE not in denial and ERROR not in denial] == []
         assert cluster.server.items(PODS) == []
 
 

@@ -11,6 +11,8 @@ from podlaw.webhook.modes import DENY
 LARGE_BYTES: Final = 32 * 1024
 """A larger object can take all the time or memory by itself; most have a few thousand bytes."""
 
+_OF_SIZE: Final = ("TOO_SLOW", "WORKER_LOST")
+
 
 def without_answer(review: Review, error: NoAnswerError, mode: str, *, has_house_rules: bool) -> AdmissionResponse:
     """Reject an object beyond a limit, or fail so that the ``failurePolicy`` decides, or allow it."""
@@ -20,7 +22,8 @@ def without_answer(review: Review, error: NoAnswerError, mode: str, *, has_house
     if review.only_scales or (review.kind in LIMITING and not has_house_rules):
         return allowed  # no answer could have denied it
     size = review.size // (1 if review.old is None else 2)
-    if has_house_rules and (error.is_about_request or size > LARGE_BYTES):
+    is_too_large = size > LARGE_BYTES and error.reason in _OF_SIZE
+    if has_house_rules and (error.is_about_request or is_too_large):
         why = str(error)
         if not error.is_about_request:
             why += f", and with {size // 1024} KiB it is larger than {LARGE_BYTES // 1024} KiB"

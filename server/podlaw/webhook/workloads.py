@@ -7,6 +7,7 @@ from typing import Any, Final
 
 from podlaw.cluster.errors import UnreadableError
 from podlaw.engine.house_defaults import ASSUMED
+from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import CLAIM, POD, QUOTA, RANDOM, Subject
 from podlaw.manifests.workloads import subjects_of
 from podlaw.messages.outcome import outcome_of
@@ -64,6 +65,7 @@ class WorkloadReview:
         if not is_growing and not self._changed:
             return [], []
         state = state_of(limits, namespace)
+        _add_missing_classes(state, created, limits)
         checks = [(replace(subject, may_exist=subject.may_exist or not is_growing), state) for subject in created]
         stored = self._stored if self._changed and limits[QUOTA] else []
         checks += ((replace(subject, may_exist=True), state) for subject in stored)
@@ -122,6 +124,15 @@ def _created(review: Review, value: dict[str, Any]) -> list[Subject]:
     subjects = islice(subjects_of(Subject(review.kind, value, "", review.namespace)), _MAX_SUBJECTS + 1)
     is_new = review.old is None  # but it has a uid
     return [replace(subject, may_exist=subject.may_exist and not is_new) for subject in subjects]
+
+
+def _add_missing_classes(state: ClusterState, created: Sequence[Subject], limits: Limits) -> None:
+    """Note the classes that the Pod of a workload names in vain. That denies nothing: they may be applied next."""
+    for pod in (subject for subject in created if subject.kind == POD and subject.owner):
+        _, *classes = state.references(pod)
+        for kind, name in classes:
+            if kind in limits and name not in limits[kind]:
+                state.add_missing_class(kind, name)
 
 
 def _is_wanted(subject: Subject) -> bool:
