@@ -36,7 +36,7 @@ def amounts_of(pod: Any) -> Amounts:
 def amounts_in(verdict: pb.Verdict) -> Amounts:
     """Return the amounts that the rules give a Pod."""
     paths = ((steps_of(value.path), value.value) for value in verdict.values)
-    return {path: text for path, text in paths if path[1] in _LISTS and path[3] == "resources"}
+    return {path: text for path, text in paths if path[3:4] == ("resources",) and path[1] in _LISTS}
 
 
 def differences(given: Amounts, wanted: Amounts) -> Changes:
