@@ -20,7 +20,7 @@ from podlaw.webhook import as_written
 from podlaw.webhook.evaluation import Evaluation, NoAnswerError
 from podlaw.webhook.messages import AdmissionResponse
 from podlaw.webhook.owners import Ownership, ownership_of
-from podlaw.webhook.view import View, state_of
+from podlaw.webhook.view import View, missing_classes, state_of
 from podlaw.webhook.wording import rejection_text, response_with, warning_text
 
 _ROUNDING: Final = ("patched pod-level request is rounded", "patched pod-level limit is rounded")
@@ -46,9 +46,11 @@ class HouseReview:
         review = evaluation.review
         limits = view.limits(review.namespace)
         state = state_of(limits, review.namespace)
-        _, *classes = state.references(Ownership().subject(review, review.value))
-        is_checked = review.kind == POD and review.old is None  # the API server has found the classes of a new Pod
-        if is_checked and any(kind in limits and name not in limits[kind] for kind, name in classes):
+        missing = missing_classes(Ownership().subject(review, review.value), state, limits)
+        if review.old is not None:  # a Pod can outlive its class
+            for kind, name in missing:
+                state.add_missing_class(kind, name)
+        elif missing:
             state = state_of(await view.current_limits(review.namespace), review.namespace)
         return cls(evaluation, state, await ownership_of(review, view))
 

@@ -7,7 +7,6 @@ from typing import Any, Final
 
 from podlaw.cluster.errors import UnreadableError
 from podlaw.engine.house_defaults import ASSUMED
-from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import CLAIM, POD, QUOTA, RANDOM, Subject
 from podlaw.manifests.workloads import subjects_of
 from podlaw.messages.outcome import outcome_of
@@ -16,7 +15,7 @@ from podlaw.webhook.certainty import UNREAD_MUTATORS, doubt_about, is_step_towar
 from podlaw.webhook.evaluation import Evaluation, NoAnswerError, findings_of
 from podlaw.webhook.messages import AdmissionResponse, Review
 from podlaw.webhook.room import Templates, add_room
-from podlaw.webhook.view import MUTATORS, Limits, View, as_if_empty, state_of
+from podlaw.webhook.view import MUTATORS, Limits, View, as_if_empty, missing_classes, state_of
 from podlaw.webhook.wording import Text, gap_text, rejection_text, response_with, title_of, warning_text
 
 _MAX_SUBJECTS: Final = 100
@@ -65,7 +64,9 @@ class WorkloadReview:
         if not is_growing and not self._changed:
             return [], []
         state = state_of(limits, namespace)
-        _add_missing_classes(state, created, limits)
+        for pod in (subject for subject in created if subject.owner):
+            for kind, name in missing_classes(pod, state, limits):  # this denies nothing: they may be applied next
+                state.add_missing_class(kind, name)
         checks = [(replace(subject, may_exist=subject.may_exist or not is_growing), state) for subject in created]
         stored = self._stored if self._changed and limits[QUOTA] else []
         checks += ((replace(subject, may_exist=True), state) for subject in stored)
@@ -124,15 +125,6 @@ def _created(review: Review, value: dict[str, Any]) -> list[Subject]:
     subjects = islice(subjects_of(Subject(review.kind, value, "", review.namespace)), _MAX_SUBJECTS + 1)
     is_new = review.old is None  # but it has a uid
     return [replace(subject, may_exist=subject.may_exist and not is_new) for subject in subjects]
-
-
-def _add_missing_classes(state: ClusterState, created: Sequence[Subject], limits: Limits) -> None:
-    """Note the classes that the Pod of a workload names in vain. That denies nothing: they may be applied next."""
-    for pod in (subject for subject in created if subject.kind == POD and subject.owner):
-        _, *classes = state.references(pod)
-        for kind, name in classes:
-            if kind in limits and name not in limits[kind]:
-                state.add_missing_class(kind, name)
 
 
 def _is_wanted(subject: Subject) -> bool:

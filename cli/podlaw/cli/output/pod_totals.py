@@ -9,6 +9,7 @@ from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.cli.output.style import Style
 from podlaw.manifests.names import amounts
 from podlaw.manifests.subjects import container_names
+from podlaw.messages.findings import labelled
 from podlaw.messages.node_report import fill_message
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
@@ -69,4 +70,4 @@ def default_lines(answer: Answer, verdict: pb.Verdict, ask: Ask, style: Style) -
         yield from style.paragraph(f"{side}: {amounts(given[side])}", 4, 2)
     for finding in bare.findings:
         if finding.severity == pb.SEVERITY_REFUSED and finding.reported and not finding.rule.house:
-            yield from style.paragraph(f"Its Pod is rejected: {finding.summary}", 4, 2)
+            yield from style.paragraph(f"Its Pod is rejected: {labelled(finding)}", 4, 2)
