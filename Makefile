@@ -42,9 +42,10 @@ SHARDS = $(if $(IS_SHORT),48,24)
 
 # Long tests, mutants and comparisons, with a time limit for each part. It needs Go, whose first build takes minutes.
 # SEED selects the mutants and the generated requests.
-# PART=short takes half as many mutants, and half as many requests for the second opinion.
+# PART=short takes half as many mutants, none for profiles, and half as many requests for the second opinion.
 test-long: install
 	timeout 15m $(MAKE) mutate SHARD=$$(($(SEED) % $(SHARDS) + 1))/$(SHARDS)
+	$(if $(IS_SHORT),,timeout 15m $(BIN)/python -m scripts.profile_mutants)
 	timeout 6m $(MAKE) second-opinion COUNT=$(if $(IS_SHORT),2500,5000) SECONDS=120
 	timeout 20m $(MAKE) differential COUNT=4000 SECONDS=300 MINORS=1.35,1.37
 	timeout 5m $(MAKE) triples COUNT=800 MINORS=1.35,1.37

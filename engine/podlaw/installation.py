@@ -1,4 +1,4 @@
-"""The commands that complete or repair this installation of podlaw."""
+"""The version of this installation, and the commands that complete or repair it."""
 
 import re
 import shlex
@@ -9,6 +9,16 @@ from typing import Final
 
 _COMPILER_FLAG: Final = "CPPFLAGS=-DPyEval_CallObject=PyObject_CallObject"
 """durable_rules calls a function that has another name since Python 3.13."""
+
+
+def installed_version() -> str:
+    """Return the version of podlaw. The lookup is slow, so its module is imported only here."""
+    from importlib import metadata
+
+    try:
+        return metadata.version("podlaw")
+    except metadata.PackageNotFoundError:
+        return "(not installed)"
 
 
 def missing_extra(feature: str, extra: str) -> str:

@@ -1,6 +1,6 @@
 """Records files of tests/cases again, then brings the tags and checksums of all files up to date.
 
-python -m recorder.corpus whole-call statements real-kubelet
+python -m recorder.corpus whole-call statements real-kubelet profiles
 """
 
 import argparse
@@ -16,6 +16,7 @@ from typing import Final
 from podlaw.conformance.tags import tags_of
 from recorder.chain import ask, expectation
 from recorder.corpus import captures, statements, whole_calls
+from recorder.corpus.profiles import recording
 from recorder.differential.draw import Object
 from recorder.differential.generator import MINORS
 from recorder.differential.recorders import RecorderError, Recorders, build
@@ -50,10 +51,19 @@ def _statements() -> Iterator[Object]:
     recorders.close()
 
 
+def _profiles() -> Iterator[Object]:
+    recorders = Recorders(build(MINORS))
+    for minor in sorted(MINORS):
+        source = _source(minor)
+        yield from (case | {"source": source} for case in recording.cases(minor, partial(ask, recorders, minor)))
+    recorders.close()
+
+
 _FILES: Final[dict[str, Callable[[], Iterator[Object]]]] = {
     "whole-call": _whole_calls,
     "statements": _statements,
     "real-kubelet": captures.cases,
+    "profiles": _profiles,
 }
 
 

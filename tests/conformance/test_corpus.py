@@ -64,6 +64,29 @@ def test_the_report_counts_by_tag(podlaw, file):
     ]
 
 
+@pytest.mark.parametrize(
+    ("options", "expected"),
+    [
+        ("--facets qosClass", {"qos": "pass"}),
+        ("--facets admission,qosClass", {"admission": "pass", "limit-ranges": "pass", "qos": "pass"}),
+        ("--facets podRequests,qosClass", {"qos": "pass", "totals": "fail"}),
+        (
+            "--expected-failures known",
+            {"admission": "pass", "limit-ranges": "fail", "qos": "pass", "sidecars": "fail", "totals": "fail"},
+        ),
+    ],
+)
+def test_a_tag_counts_only_where_its_facets_were_compared(podlaw, tmp_path, monkeypatch, options, expected):
+    monkeypatch.chdir(tmp_path)
+    one = case("one", initContainers=[{"name": "log", "image": "log", "restartPolicy": "Always"}])
+    one["input"]["limitRanges"] = [{"metadata": {"name": "none"}, "spec": {"limits": []}}]
+    one["expect"] |= {"admission": {"allowed": True, "stage": "", "errors": []}, "podRequests": {"cpu": "1"}}
+    (tmp_path / "one.jsonl").write_text(json.dumps(one))
+    (tmp_path / "known").write_text("one")
+    ran = podlaw("cases", "replay", "one.jsonl", *options.split())
+    assert dict(re.findall(r"^tag (\S+) .* 1 (pass|fail)", ran.out, re.MULTILINE)) == expected
+
+
 @pytest.mark.parametrize(("flag", "tag"), [("--tags", "sidecar"), ("--exclude-tags", "x-other")])
 def test_an_unknown_tag_in_an_option(podlaw, file, flag, tag):
     ran = podlaw("cases", "replay", file, flag, f"qos,{tag}")

@@ -3,6 +3,7 @@
 import hashlib
 import itertools
 import json
+import re
 import shlex
 import subprocess
 from xml.etree import ElementTree
@@ -262,7 +263,8 @@ def test_a_server_gives_the_same_answers(podlaw, address, cases):
     options = ("--operation", "CREATE", "--kubernetes", "1.35", "--facets", facets)
     here = podlaw("replay", cases, *options)
     assert here.status == 0
-    assert podlaw("replay", cases, *options, "--server", address).out == here.out
+    there = podlaw("replay", cases, *options, "--server", address)
+    assert there.out == re.sub(r"(?m)^target: .*", f"target: server {address}", here.out)
 
 
 def test_a_server_that_is_not_there(podlaw, file):

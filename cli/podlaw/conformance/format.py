@@ -3,8 +3,9 @@
 import gzip
 import hashlib
 import json
+import os
 import zlib
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from importlib.resources import files
 from pathlib import Path
@@ -66,6 +67,18 @@ class Case:
         return f"{operation}/{subresource}" if subresource else operation
 
 
+@dataclass(frozen=True, slots=True)
+class Corpus:
+    """The cases of some files, and whether these are exactly the shipped ones.
+
+    ``digest`` is the SHA-256 of what ``sha256sum`` prints for the decompressed files, in the order of their names.
+    """
+
+    cases: list[Case]
+    digest: str
+    is_shipped: bool
+
+
 class CasesError(Exception):
     """Case files or options that cannot be used, with a text for every error found."""
 
@@ -75,6 +88,11 @@ class CasesError(Exception):
 
 
 def read_cases(paths: Iterable[Path]) -> list[Case]:
+    """Return the cases of :func:`read_corpus`."""
+    return read_corpus(paths).cases
+
+
+def read_corpus(paths: Iterable[Path]) -> Corpus:
     """Return the cases of files, and of the ``.jsonl`` files in folders, in order; ``.gz`` files are decompressed.
 
     ``shipped`` names the cases that come with podlaw, unless the working directory has cases under this name.
@@ -83,8 +101,11 @@ def read_cases(paths: Iterable[Path]) -> list[Case]:
     """
     found: dict[str, Case] = {}
     errors: list[str] = []
+    sums: list[tuple[str, str]] = []
+    read: set[Path] = set()
     for name, file in _files(paths, errors):
-        for case in _cases(name, file, errors):
+        checksum = hashlib.sha256()  # while reading, because a pipe can be read only once
+        for case in _cases(name, file, errors, checksum.update):
             before = found.setdefault(case.id, case)
             if before is not case:
                 errors.append(f"{case.place}: the id {case.id[:_SHOWN]!r} is that of {before.place}, too")
@@ -92,11 +113,15 @@ def read_cases(paths: Iterable[Path]) -> list[Case]:
                 raise CasesError([f"{case.place}: more than {MAX_CASES} cases"])
             if len(errors) >= MAX_MISTAKES:
                 raise CasesError([*errors, "and perhaps more"])
+        sums.append((file.name.removesuffix(".gz"), checksum.hexdigest()))
+        read.add(Path(os.path.realpath(file)))
     if not found and not errors:
         errors.append("there is no case in what was given")
     if errors:
         raise CasesError(errors)
-    return list(found.values())
+    listing = b"".join(os.fsencode(f"{checksum}  {name}\n") for name, checksum in sorted(sums))
+    is_shipped = read == {file.resolve() for file in shipped_files().values()}
+    return Corpus(list(found.values()), f"sha256:{hashlib.sha256(listing).hexdigest()}", is_shipped)
 
 
 def _files(paths: Iterable[Path], errors: list[str]) -> Iterator[tuple[str, Path]]:
@@ -120,13 +145,14 @@ def _shipped(path: Path) -> list[tuple[str, Path]]:
     return [(name, file) for name, file in shipped_files().items() if str(path) in (SHIPPED, name)]
 
 
-def _cases(name: str, file: Path, errors: list[str]) -> Iterator[Case]:
+def _cases(name: str, file: Path, errors: list[str], on_line: Callable[[bytes], None]) -> Iterator[Case]:
     is_checked = name != str(file)  # podlaw's tests check the shipped cases, which takes longer than to read them
     try:
         with gzip.open(file) if file.suffix == ".gz" else file.open("rb") as stream:
             number = 0
             while line := stream.readline(LINE.size + 2):
                 number += 1
+                on_line(line)
                 if line.strip():
                     yield from _case(line, name, number, errors, is_checked=is_checked)
                 if len(line) > LINE.size + 1:

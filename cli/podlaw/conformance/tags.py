@@ -4,7 +4,7 @@ The schema of the format describes each tag.
 """
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import Any, Final
 
 from podlaw.manifests.json_path import at, items_at, text_at
@@ -36,6 +36,9 @@ _INPUTS: Final = {
     "assumed-usage": ("assumedUsage",),
     "feature-gates": ("kubeletConfig", "featureGates"),
 }
+_OF_ADMISSION: Final = frozenset({"limit-ranges", "quotas", "volume-claims", "updates"})
+"""The features that the facet ``admission`` shows by itself."""
+
 _POD_FIELDS: Final = {"pod-level-resources": "resources", "overhead": "overhead"}
 _AMOUNT_LISTS: Final = frozenset(
     {"requests", "limits", "overhead", "podFixed", "capacity", "allocatable", "hard", "used"}
@@ -61,6 +64,16 @@ def tags_of(given: Mapping[str, Any], expect: Mapping[str, Any]) -> list[str]:
         if name not in ("summary", "summaryAfterReclaim", "steps"):
             tags.update(_of_amounts(value))
     return sorted(tags)
+
+
+def facets_showing(tag: str, expect: Mapping[str, Any], compared: Collection[str]) -> list[str]:
+    """Return those of the compared facets of a case that say something about one of its tags."""
+    if tag in _CHECKS:
+        return [facet for facet in compared if not set(_checked({facet: expect[facet]})).isdisjoint(_CHECKS[tag])]
+    if expect.keys() <= set(compared):
+        return list(compared)
+    # The feature may matter only to a facet that was left out.
+    return ["admission"] if tag in _OF_ADMISSION and "admission" in compared else []
 
 
 def _checked(expect: Mapping[str, Any]) -> Iterator[str]:

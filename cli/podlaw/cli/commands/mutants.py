@@ -51,7 +51,7 @@ def run(options: argparse.Namespace) -> int:
     """Test every mutant; return 0 if enough are killed, 1 if not, 2 if the input has errors."""
     folder = rules_folder(options.folder or options.rules)
     try:
-        reasons = _reasons(options.equivalent or folder / EQUIVALENT_FILE, required=options.equivalent is not None)
+        reasons = read_reasons(options.equivalent or folder / EQUIVALENT_FILE, required=options.equivalent is not None)
         _Work.mutation = Mutation(folder)
         _Work.evidence = evidence(_Work.mutation, read_cases(options.cases) if options.cases else [])
         chosen = _chosen(options)
@@ -66,7 +66,7 @@ def run(options: argparse.Namespace) -> int:
     return _Report(_Work.mutation.mutants, fates, reasons, options).write()
 
 
-def _reasons(file: Path, *, required: bool) -> dict[str, str]:
+def read_reasons(file: Path, *, required: bool) -> dict[str, str]:
     """Return the equivalent mutants that a file lists, each with its reason: the comment above it.
 
     :raises CasesError: if a mutant has no reason.

@@ -18,6 +18,12 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         type=options.path,
         help="case files, folders of .jsonl files, or `shipped` for the cases that come with podlaw",
     )
+    parser.add_argument(
+        "--profile",
+        metavar="NAME",
+        type=options.text,
+        help="the cases and facets of a profile: limit-range, qos, local-storage, eviction or all",
+    )
     options.kubernetes(parser, "only cases of this minor")
     for name, metavar, what in (
         ("operation", "OPERATION", "only cases of this operation"),
@@ -76,7 +82,7 @@ COMMAND: Final = Command(
     "compare answers with recorded cases",
     add_arguments,
     (
-        "podlaw cases replay shipped --tags whole-call",
+        "podlaw cases replay shipped --profile qos --program ./mine",
         "podlaw cases replay cases.jsonl --server 127.0.0.1:50051",
     ),
 )

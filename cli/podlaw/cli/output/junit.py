@@ -1,6 +1,6 @@
 """JUnit reports, as CI systems show them."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import KW_ONLY, dataclass
 from pathlib import Path
 from xml.etree import ElementTree
@@ -33,13 +33,16 @@ def prepare(file: Path | None) -> None:
         file.open("ab").close()
 
 
-def write(tests: Iterable[Entry], file: Path) -> None:
+def write(tests: Iterable[Entry], file: Path, properties: Mapping[str, str] | None = None) -> None:
     """Write a report to a file."""
-    file.write_text(text(tests), "utf-8")
+    file.write_text(text(tests, properties), "utf-8")
 
 
-def text(tests: Iterable[Entry]) -> str:
-    """Return a report with one suite per suite name; characters that XML does not allow are escaped."""
+def text(tests: Iterable[Entry], properties: Mapping[str, str] | None = None) -> str:
+    """Return a report with one suite per suite name; characters that XML does not allow are escaped.
+
+    Each suite begins with the properties, because the format has no place for those of a whole report.
+    """
     suites: dict[str, list[Entry]] = {}
     for test in tests:
         suites.setdefault(test.suite, []).append(test)
@@ -54,6 +57,8 @@ def text(tests: Iterable[Entry]) -> str:
         suite = ElementTree.SubElement(
             root, "testsuite", {"name": printable(name)} | {what: str(count) for what, count in counts.items()}
         )
+        if properties:
+            suite.append(_properties(properties))
         for test in own:
             case = ElementTree.SubElement(
                 suite, "testcase", name=printable(test.name), classname=printable(name), file=printable(test.file)
@@ -70,3 +75,10 @@ def text(tests: Iterable[Entry]) -> str:
             if test.output:
                 ElementTree.SubElement(case, "system-out").text = printable_lines(test.output)
     return ElementTree.tostring(root, "unicode", xml_declaration=True) + "\n"
+
+
+def _properties(values: Mapping[str, str]) -> ElementTree.Element:
+    element = ElementTree.Element("properties")
+    for name, value in values.items():
+        ElementTree.SubElement(element, "property", name=name, value=printable(value))
+    return element

@@ -1,0 +1,40 @@
+"""Reads the profiles: named parts of the shipped cases, each with its facets and the rules that specify it."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from importlib.resources import files
+from typing import Any, Final
+
+import yaml
+
+from podlaw.conformance.format import Case
+
+
+@dataclass(frozen=True, slots=True)
+class Profile:
+    """One profile.
+
+    ``facets_by_prefix`` has the facets to compare by the beginning of a case's id. ``rules`` has pairs of a rule file
+    and the name of a rule or definition in it; the name is "" for the whole file.
+    """
+
+    name: str
+    facets_by_prefix: Mapping[str, tuple[str, ...]]
+    rules: frozenset[tuple[str, str]]
+
+    def facets_of(self, case: Case) -> tuple[str, ...]:
+        """Return the facets to compare, or none if the case is not in the profile."""
+        return next((facets for prefix, facets in self.facets_by_prefix.items() if case.id.startswith(prefix)), ())
+
+
+def _profile(name: str, entries: Mapping[str, Any]) -> Profile:
+    parts = [entries[part] for part in entries[name].get("includes", [name])]
+    rules: set[tuple[str, str]] = set()
+    for part in parts:
+        for file, names in part["rules"].items():
+            rules.update((file, one) for one in ([""] if names == "all" else names))
+    return Profile(name, {part["prefix"]: tuple(part["facets"]) for part in parts}, frozenset(rules))
+
+
+_ENTRIES: Final = yaml.safe_load(files("podlaw.conformance").joinpath("profiles.yaml").read_text("utf-8"))
+PROFILES: Final = {name: _profile(name, _ENTRIES) for name in _ENTRIES}

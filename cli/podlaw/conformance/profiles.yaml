@@ -1,0 +1,64 @@
+# The profiles of `podlaw cases replay --profile`; docs/profiles.md specifies them.
+#
+# prefix    the ids of its cases begin with this
+# facets    what is compared
+# rules     the files under rules/ that specify it, each with its rules and definitions that do, or `all`
+# includes  other profiles, whose cases, facets and rules it has
+
+limit-range:
+  prefix: profile/limit-range/
+  facets: [admission]
+  rules:
+    limit-range/limit-range-defaulting.yaml: all
+    pod/pod-defaulting.yaml: all
+    limit-range/limit-range-injection.yaml: all
+    validation/resource-requirements.yaml: [request within limit]
+    limit-range/limit-range.yaml: all
+    limit-range/limit-range-claims.yaml: all
+    limit-range/limit-range-arithmetic.yaml: [scaleFor, scaled, ratioOf, providedRatio, allowedRatio]
+    pod/effective-totals.yaml: [effectiveRequests, effectiveLimits, limitRangerRequests, limitRangerLimits]
+    pod/containers.yaml: [allContainers, sidecar, sidecars, role]
+
+qos:
+  prefix: profile/qos/
+  facets: [qosClass]
+  rules:
+    pod/pod-defaulting.yaml: all
+    pod/pod-level-defaulting.yaml:
+    - pod-level request from the containers
+    - pod-level limit becomes request
+    - hasOwnResources
+    - writtenRequestsWithLimits
+    - writtenEffectiveRequests
+    pod/pod-level-preparation.yaml:
+    - prepared request from the containers
+    - prepared limit becomes request
+    - limit of the Pod from its containers
+    qos/qos-class.yaml:
+    - class
+    - computedClass
+    - isClassedAsAWhole
+    - hasPodLevelAmounts
+    - classOfLists
+    - positive
+    - classRequests
+    - classLimits
+    - isLimitedThroughout
+
+local-storage:
+  prefix: profile/local-storage/
+  facets: [localStorageEviction]
+  rules:
+    node/local-storage/local-storage.yaml: all
+    node/pods.yaml: [isProtected]
+
+eviction:
+  prefix: profile/eviction/
+  facets: [evicted, ranking]
+  rules:
+    node/eviction/ranking.yaml: all
+    node/eviction/eviction.yaml: [eviction, firstEvictable]
+    node/pods.yaml: [isProtected]
+
+all:
+  includes: [limit-range, qos, local-storage, eviction]
