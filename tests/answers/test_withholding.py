@@ -18,11 +18,13 @@ from tests.repetition import long_except
 IN_EVERY_CLUSTER = ("namespace", "user", "time", "node", "pods", "summary", "kubelet_config")
 NAMED_BY_THE_POD = ("priority_class", "runtime_class")
 
-CLASS_RULES = """ruleset: classes
+FIXED_RULES = """ruleset: fixed
 version: 1.0.0
 stage: houseRules
 rules:
 - {name: too urgent, when: priorityClass is present and priorityClass.value > 100, deny: "no"}
+- {name: edge, when: '(namespace.labels["zone"] otherwise "") = "edge" and pod.labels["team"] is present', deny: "no"}
+- {name: bob, when: '(user.name otherwise "") = "bob" and size(pod.containers) > 1', deny: "no"}
 - {name: sandbox, when: 'runtimeClass is present and size(pod.containers) > 1', deny: "no"}
 """
 FORBIDDEN = {"kind": "Status", "apiVersion": "v1", "status": "Failure", "message": "forbidden", "code": 403}
@@ -111,7 +113,7 @@ def faults(given, ask, random, counts):
 def house_rules(random, folder):
     """Return a folder of random rules that the checker accepts."""
     folder.mkdir()
-    (folder / "classes.yaml").write_text(CLASS_RULES)
+    (folder / "fixed.yaml").write_text(FIXED_RULES)
     while True:
         (folder / "sets.yaml").unlink(missing_ok=True)
         write_rules(random, random.choice(("open", "three inputs")), folder)
@@ -121,7 +123,7 @@ def house_rules(random, folder):
             continue
 
 
-QUICK = (0, 1)
+QUICK = (0, 3)
 
 
 @pytest.mark.parametrize("seed", long_except(range(10), QUICK))
@@ -137,6 +139,8 @@ def test_a_no_never_becomes_a_plain_yes(seed, policy, podlaw, tmp_path, monkeypa
     for number in range(count):
         has_node = number % 2 == 0
         given = situation(random, has_node)
+        if not has_house_rules:
+            del given["user"]  # no rule reads it
         facets = ("onNode",) if has_node else ("", "decision")
         ways = {f"Evaluate {facet}".strip(): partial(call, facet=facet) for facet in facets}
         if number < by_commands:  # they are slower
