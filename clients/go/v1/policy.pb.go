@@ -475,9 +475,9 @@ type EvaluateRequest struct {
 	// The workload that creates the pod, such as a Deployment. Default: the kind and the name of the owner in the
 	// metadata of the pod.
 	Owner *KubernetesObject `protobuf:"bytes,19,opt,name=owner,proto3" json:"owner,omitempty"`
-	// The PriorityClass of the pod. A class with another name, or with none, says that the cluster lacks the pod's.
+	// The PriorityClass of the pod. An empty one says that the cluster lacks the class that the pod names.
 	PriorityClass *KubernetesObject `protobuf:"bytes,20,opt,name=priority_class,json=priorityClass,proto3" json:"priority_class,omitempty"`
-	// The RuntimeClass of the pod. Its overhead counts as requests of the pod. Another name means the same as above.
+	// The RuntimeClass of the pod. Its overhead counts as requests of the pod. An empty one means the same as above.
 	RuntimeClass *KubernetesObject `protobuf:"bytes,21,opt,name=runtime_class,json=runtimeClass,proto3" json:"runtime_class,omitempty"`
 	// The ResourceQuotas of the namespace, in the order in which they apply. What counts is their status, as in
 	// Kubernetes: hard and used. Each is validated as LimitRanges are.
