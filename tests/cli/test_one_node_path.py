@@ -1,0 +1,111 @@
+"""``node``, ``evaluate`` and ``audit`` take one path to a node: the same version, Pods, files and findings."""
+
+import json
+
+import pytest
+
+from tests.builders import GI, MI, container, deployment, manifest, node, pod, quota, summary, usage
+
+HALF = container(requests={"cpu": "500m"})
+SUMMARY = summary(usage(memory=GI), memory={"availableBytes": 300 * MI, "workingSetBytes": GI})
+SETTINGS = {"evictionHard": {"memory.available": "500Mi"}}
+CONFIGURATION = {"apiVersion": "kubelet.config.k8s.io/v1beta1", "kind": "KubeletConfiguration", **SETTINGS}
+RUNNING = pod(nodeName="node-1")
+
+
+@pytest.fixture
+def saved(tmp_path):
+    def save(name, *objects):
+        (tmp_path / name).write_text("".join(f"---\n{json.dumps(value)}\n" for value in objects))
+        return tmp_path / name
+
+    return save
+
+
+def with_selector(labels):
+    workload = deployment()
+    workload["spec"]["selector"]["matchLabels"] = labels
+    return workload
+
+
+@pytest.mark.parametrize(
+    ("objects", "status"),
+    [
+        ([with_selector({"app": "other"})], 1),
+        ([with_selector({"app": "web"})], 0),
+        ([quota({"cpu": "700m"}), pod(HALF, name="a"), pod(HALF, name="b")], 1),
+        ([quota({"cpu": "1"}), pod(HALF, name="a"), pod(HALF, name="b")], 0),
+        ([quota({"services": "0"}), manifest("Service", "web"), pod()], 1),
+    ],
+)
+def test_node_rejects_what_evaluate_rejects(podlaw, saved, objects, status):
+    on, new = saved("node.yaml", node()), saved("new.yaml", *objects)
+    assert podlaw("evaluate", "-f", on, new).status == status
+    assert podlaw("node", "--node", on, "--pod", new).status == status
+
+
+@pytest.mark.parametrize(("named", "version"), [((), "1.37"), (("--kubernetes", "1.34"), "1.34")])
+def test_the_version_is_that_of_the_node_unless_one_is_named(podlaw, saved, named, version):
+    on, new = saved("node.yaml", node(nodeInfo={"kubeletVersion": "v1.37.0"})), saved("new.yaml", pod())
+    (entry,) = json.loads(podlaw("evaluate", "-f", on, new, "-o", "json", *named).out)["pods"]
+    assert entry["verdict"]["kubernetes"] == version
+    assert json.loads(podlaw("node", "--node", on, "--pod", new, "-o", "json", *named).out)["kubernetes"] == version
+
+
+@pytest.mark.parametrize(("name", "status"), [("node-1", 1), ("node-2", 0)])
+def test_only_the_pods_of_the_node_take_room(podlaw, saved, name, status):
+    pods = saved("pods.yaml", pod(container(requests={"cpu": "3900m"}), name="large", nodeName=name))
+    on, new = saved("node.yaml", node()), saved("new.yaml", pod(HALF))
+    assert podlaw("evaluate", "--strict", "-f", on, pods, new).status == status
+    ran = podlaw("node", "--node", on, "--pods", pods, "--pod", new)
+    assert ran.status == status
+    assert ("Pods of other nodes do not count" in ran.out) == (name == "node-2")
+
+
+def test_a_pod_on_its_node_is_ranked_although_house_rules_reject_it(podlaw, saved):
+    file = saved("all.yaml", node(), RUNNING, SUMMARY)
+    (entry,) = json.loads(podlaw("evaluate", "-f", file, "--rules", "examples/house", "-o", "json").out)["pods"]
+    assert entry["outcome"] != "admitted"
+    assert entry["verdict"]["onNode"]["ranks"][0]["rank"] == 1
+
+
+@pytest.mark.parametrize(
+    "documents",
+    [
+        [CONFIGURATION],
+        [{"kubeletconfig": SETTINGS}],
+        [manifest("ClusterConfiguration", "a", "kubeadm.k8s.io/v1beta4"), CONFIGURATION],
+    ],
+    ids=["file", "configz", "kubeadm"],
+)
+def test_both_commands_read_a_configuration(podlaw, saved, documents):
+    files = {"node": [node()], "pods": [RUNNING], "summary": [SUMMARY], "kubelet-config": documents}
+    paths = {name: saved(f"{name}.yaml", *objects) for name, objects in files.items()}
+    assert "evicted/node-pressure" in podlaw("evaluate", "-f", *paths.values(), "-o", "json").out
+    assert podlaw("node", *(word for name, path in paths.items() for word in (f"--{name}", path))).status == 1
+
+
+@pytest.mark.parametrize(
+    ("option", "documents", "text"),
+    [
+        ("--kubelet-config", [manifest("ConfigMap", "kubelet-config")], "is of kind ConfigMap"),
+        ("--kubelet-config", [{"kind": "Status", "code": 403}], "is of kind Status"),
+        ("--kubelet-config", [SUMMARY], "is the output of a kubelet's /stats/summary, not"),
+        ("--kubelet-config", [{"replicas": 1}], "is not a kubelet's configuration"),
+        ("--summary", [{"kubeletconfig": SETTINGS}], "is a kubelet's configuration, not"),
+        ("--summary", [], "is empty"),
+        ("--node", [], "is empty"),
+    ],
+)
+def test_a_file_of_another_kind_gets_one_line(podlaw, saved, option, documents, text):
+    ran = podlaw("node", "--pods", saved("pods.yaml", RUNNING), option, saved("wrong.yaml", *documents))
+    assert (ran.status, ran.out, len(ran.err.splitlines())) == (2, "", 1)
+    assert text in ran.err
+
+
+def test_audit_has_the_findings_of_the_report(podlaw, saved):
+    short = summary(usage(memory=GI), memory={"availableBytes": MI, "workingSetBytes": GI})
+    on, pods, statistics = saved("node.yaml", node()), saved("pods.yaml", RUNNING), saved("summary.yaml", short)
+    report = json.loads(podlaw("node", "--node", on, "--pods", pods, "--summary", statistics, "-o", "json").out)
+    (finding,) = report["nodeReport"]["pods"][0]["findings"]
+    assert finding["summary"] in podlaw("audit", "-f", on, pods, "--nodes", statistics, "-o", "jsonl").out
