@@ -34,11 +34,11 @@ rules:
     warns: ["Pods of other nodes do not count: 2, such as api on b"]
 
 - name: the Pod of the request
-  about: If the node has this Pod already, it takes that place, and the identity that its author could not write.
+  about: If the node has this Pod already, it takes that place, and the identity that its author could not write. A manifest alone does not show that it runs.
   source: pod.podStrategy.PrepareForCreate, priority.admitPod
   conclude:
     arrival: >-
-      Placement(index: twin.position, presence: if (twin.presence otherwise "new") is empty then "running" else "new",
+      Placement(index: twin.position, presence: if twin is present and twin.presence is empty and (twin.uid is not empty or twin.phase = "Running") then "running" else "new",
       uid: if pod.uid is empty then twin.uid else absent,
       mirror: if (twin.mirrorAnnotation otherwise "") is empty then absent else twin.mirrorAnnotation,
       priority: pod.priority otherwise (if pod.priorityClassName is empty then twin.priority else pod.priorityOfClass),
@@ -59,6 +59,14 @@ rules:
   - question: placement
     given: {container: {}, owner: {kind: DaemonSet}}
     concludes: {arrival: {patch: {podlaw: {presence: new, isDaemon: true}, status: {qosClass: BestEffort}}}}
+  - about: a manifest with spec.nodeName
+    question: placement
+    given: {container: {}, nodePods: [{metadata: {name: web}}]}
+    concludes: {arrival: {index: 0, patch: {podlaw: {presence: new}, metadata: {uid: ""}, status: {qosClass: BestEffort}}}}
+  - about: the same with a status
+    question: placement
+    given: {container: {}, nodePods: [{metadata: {name: web}, status: {phase: Running}}]}
+    concludes: {arrival: {index: 0, patch: {podlaw: {presence: running}, metadata: {uid: ""}, status: {qosClass: BestEffort}}}}
   - about: the priority of another class says nothing
     question: placement
     given: {container: {}, pod.spec: {priorityClassName: high}, nodePods: [{metadata: {name: web, uid: u}, spec: {priority: 3}}]}

@@ -75,10 +75,10 @@ def _add_node(asked, chance):
     version = chance.choice(("", "v1.34.3", "v1.37.0-eks-1", "v1.37.1", "v1.31.9"))
     system = chance.choices(("linux", "windows"), (9, 1))[0]
     asked.node = node(nodeInfo={"kubeletVersion": version, "operatingSystem": system})
-    for name in "abc"[: chance.randrange(4)]:
+    for name in "abc"[: 0 if asked.quotas else chance.randrange(4)]:
         other = _pod(chance, name, nodeName=chance.choices(("node-1", "node-2"), (5, 1))[0])
-        # Without a uid, files apply LimitRanges and quotas to it, as to any manifest.
-        if asked.limit_ranges or asked.quotas or chance.random() < 0.5:
+        # Without a uid, files apply LimitRanges to it, as to any manifest.
+        if asked.limit_ranges or chance.random() < 0.5:
             other["metadata"]["uid"] = f"uid-{name}"
         asked.pods.append(other)
     if chance.random() < 0.75:

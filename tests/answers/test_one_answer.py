@@ -4,8 +4,10 @@ Each way returns the parts that it is asked for, and they must equal those of ``
 These differences are intended; no other is allowed:
 
 1. Findings about the state of the node come with the Pod of ``Evaluate``, but only with the first Pod of files. Files
-   may hold many nodes, so they leave out the Pods of other nodes without a warning.
-2. Only files have places, ``after_fix``, and the findings about a namespace as a whole (``quota-room``).
+   may hold many nodes, so they leave out the Pods of other nodes without a warning. For the other Pods of files, a
+   new Pod with ``spec.nodeName`` is a neighbour, whose statistics they miss.
+2. Only files have places, ``after_fix``, and the findings about a namespace as a whole (``quota-room``). They
+   also count the other Pods in a quota, so no question has both.
 3. The service gives advice only on request. Here it is requested; ``node``, ``audit`` and the webhook give none.
 4. ``evaluate()`` of the library takes no quota and no Namespace, so it is asked only without them.
 5. ``node`` has no values, and prints a notice about the version instead of a finding.
@@ -77,7 +79,8 @@ def is_own(finding):
 
 
 def of_node(findings):
-    return {(one.name, one.message) for one in findings if one.root == "node" and one.name != ELSEWHERE}
+    own = (one for one in findings if one.root == "node" and one.name != ELSEWHERE)
+    return {(one.name, one.message) for one in own if "Pod new;" not in one.message}
 
 
 def on_node(message):
