@@ -4,6 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Final
 
 from podlaw.analysis.node_report import QuestionResult
+from podlaw.manifests.json_path import text_at
 
 OF_PODS: Final = ("totals", "oomScore", "cgroup")
 """Questions that are evaluated for each Pod."""
@@ -66,10 +67,7 @@ def name_of(value: Any) -> str:
 
 def _named(value: Any) -> tuple[str, str]:
     """Return namespace and name of an object, "" where one is missing or not a text."""
-    metadata = value.get("metadata") if isinstance(value, Mapping) else None
-    parts = [metadata.get(part) if isinstance(metadata, Mapping) else None for part in ("namespace", "name")]
-    namespace, name = (part if isinstance(part, str) else "" for part in parts)
-    return namespace, name
+    return text_at(value, "metadata", "namespace"), text_at(value, "metadata", "name")
 
 
 def _called(inputs: Mapping[str, Any]) -> list[str]:
