@@ -15,7 +15,7 @@ These differences are intended; no other is allowed:
 7. ``audit`` is about what runs: its Pod needs no room in a quota again. Of a rejected Pod, it lists only the
    rejections that Kubernetes reports.
 8. The webhook always knows the Namespace, so it is asked only with one. It gets the Pod as a Deployment, because the
-   API server itself rejects a Pod, and has all findings in one text.
+   API server itself rejects a Pod, and has its findings in one text. Of rejections, it too may list only those.
 """
 
 import json
@@ -236,7 +236,7 @@ def differences(ways):
 def compared(way, reference):
     for part, value in way().items():
         if part == "text":  # one text with all findings
-            if missing := {text for text in reference["texts"] if text not in value}:
+            if missing := {text for text in reference["reported"] or reference["texts"] if text not in value}:
                 yield way.__name__, part, value, missing
         elif value != reference[part]:
             yield way.__name__, part, value, reference[part]
