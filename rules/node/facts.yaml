@@ -49,6 +49,7 @@ notes:
   contests: {type: list of Contest, internal: true, about: "For each order, what decides whether the Pod of the request goes first."}
   orders: {type: list of Order, internal: true, about: The eviction orders.}
   gauges: {type: list of Gauge, internal: true, about: "Each observation with each of its thresholds, or else without one."}
+  tallies: {type: list of Tally, internal: true, about: Who uses each resource.}
   forecasts: {type: list of Forecast, internal: true, about: One for each group of signals that measure the same.}
   reprieves: {type: list of Reprieve, internal: true, about: The Pods that are evicted when a grace period is over.}
   tiedVictims: {type: list of text, internal: true, about: The Pods that share the first place for a signal under pressure.}
@@ -72,6 +73,7 @@ conclusions:
   outlooks: {type: list of Outlook, internal: true, about: "For each Pod, whether the kubelet evicts it."}
   shortages: {type: list of Shortage, about: "What is left of each resource, and who uses it."}
   obstacle: {type: Obstacle, about: Why the node does not take the Pod of the request.}
+  notReady: {type: text, internal: true, about: What it means that the Node is not ready.}
   conditionsOfNode: {type: list of text, about: The conditions of pressure in the status of the Node.}
   evictedWith: {type: text, internal: true, about: "The kubelet's message, if it has evicted the Pod."}
   remarks: {type: list of Remark, internal: true, about: Where the node differs from what the spec of the Pod suggests.}
@@ -305,6 +307,7 @@ kinds:
       restartPolicy: {type: text, path: restartPolicy, about: "`Always` makes an init container a sidecar."}
       requests: {type: quantities, path: resources.requests, about: "Its requests, by resource."}
       limits: {type: quantities, path: resources.limits, about: "Its limits, by resource."}
+      mounts: {type: list of VolumeUse, path: volumeMounts, internal: true, about: Its mounts.}
       wantedRequests: {type: quantities, path: podlaw.requests, internal: true, about: "Set by podlaw: the requests that a resize waits for."}
       wantedLimits: {type: quantities, path: podlaw.limits, internal: true, about: The same for limits.}
   PodCgroup:
@@ -347,6 +350,7 @@ kinds:
       name: {type: text, path: name, about: Its name.}
       emptyDir: {type: optional EmptyDir, path: emptyDir, about: "The emptyDir, if the volume is one."}
       hostPath: {type: optional Other, path: hostPath, about: "The directory of the node, if the volume is one."}
+      hostFolder: {type: text, path: hostPath.path, internal: true, about: The directory of a hostPath volume.}
       gitRepo: {type: optional Other, path: gitRepo, about: "The Git repository, if the volume is one."}
       configMap: {type: optional Other, path: configMap, about: "The ConfigMap, if the volume is one."}
   EmptyDir:
@@ -368,11 +372,18 @@ kinds:
       taints: {type: list of Taint, path: spec.taints, about: Its taints.}
       system: {type: text, path: status.nodeInfo.operatingSystem, internal: true, about: Its operating system.}
       systemLabel: {type: text, path: [metadata, labels, kubernetes.io/os], internal: true, about: The same as a label.}
+  VolumeUse:
+    about: A volume in a container.
+    fields:
+      name: {type: text, path: name, internal: true, about: The name of the volume.}
+      isReadOnly: {type: boolean, path: readOnly, internal: true, about: Whether the container cannot write to it.}
   NodeCondition:
     about: A condition in the status of a Node.
     fields:
       type: {type: text, path: type, about: "Its type, such as MemoryPressure."}
       status: {type: text, path: status, about: "True, False or Unknown."}
+      words: {type: text, path: message, internal: true, about: Its message.}
+      since: {type: text, path: lastTransitionTime, internal: true, about: When it changed.}
   Taint:
     about: A taint of a Node.
     fields:
@@ -406,6 +417,19 @@ kinds:
       gauge: {type: Gauge, about: The observation and the threshold that matter most.}
       places: {type: list of Ranked, about: The eviction order. Empty if the Pods are not ranked for the signal.}
       lastToGo: {type: optional Ranked, about: "The Pod whose eviction frees enough, after those before it."}
+  Tally:
+    about: How the usage of a resource is divided.
+    fields:
+      forecast: {type: Forecast, internal: true, about: What the kubelet will do about the resource.}
+      state: {type: text, words: [evicting, reclaiming, waiting, reported, unguarded, none], internal: true, about: The same in a word.}
+      isDetailed: {type: boolean, internal: true, about: Whether the users matter because it is short or was asked about.}
+      places: {type: list of Ranked, internal: true, about: The Pods with a measured usage.}
+      culprits: {type: list of Ranked, internal: true, about: Those that fill the node.}
+      inPods: {type: int64, internal: true, about: What all Pods use together.}
+      unassigned: {type: int64, internal: true, about: The part of it that the statistics of single Pods lack.}
+      outside: {type: int64, internal: true, about: What else is used.}
+      usable: {type: int64, internal: true, about: "The capacity without the threshold, or the usage if that is more."}
+      isComplete: {type: boolean, internal: true, about: Whether every Pod is known and measured.}
   Reprieve:
     about: A Pod that a soft threshold evicts when its grace period is over.
     fields:
@@ -418,7 +442,7 @@ kinds:
       signals: {type: list of text, about: All signals with the same eviction order.}
       resource: {type: text, about: The resource.}
       title: {type: text, about: What people call it.}
-      state: {type: text, words: [evicting, reclaiming, waiting, reported, none], about: What the kubelet does about it.}
+      state: {type: text, words: [evicting, reclaiming, waiting, reported, unguarded, none], about: What the kubelet does about it.}
       available: {type: optional int64, about: The available amount.}
       capacity: {type: optional int64, about: The capacity.}
       threshold: {type: optional int64, about: The amount that must stay free.}
@@ -447,6 +471,8 @@ kinds:
       maxPodGrace: {type: int64, path: evictionMaxPodGracePeriod, about: The maximum grace period in seconds after a soft threshold.}
       enforced: {type: optional list of text, path: enforceNodeAllocatable, about: Which limits the kubelet enforces for all Pods together.}
       isolation: {type: optional boolean, path: localStorageCapacityIsolation, about: Whether the kubelet measures and limits local storage.}
+      logSize: {type: text, path: containerLogMaxSize, internal: true, about: The size at which a log is rotated.}
+      logFiles: {type: optional int64, path: containerLogMaxFiles, internal: true, about: How many log files of a container are kept.}
       cfsQuota: {type: optional boolean, path: cpuCFSQuota, about: Whether the kubelet enforces CPU limits.}
       cfsPeriod: {type: text, path: cpuCFSQuotaPeriod, about: The period of CPU quotas.}
       singleProcessOom: {type: boolean, path: singleProcessOOMKill, about: Whether the kernel ends a single process instead of the whole container.}

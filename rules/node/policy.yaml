@@ -27,6 +27,10 @@ shares:
 - largestMemoryVolume
 - memoryForPods
 - namespaceOrDefault
+- fillsNode
+- takesHalf
+- requestSaves
+- hostPathHint
 
 questions:
 - question: totals
@@ -120,7 +124,7 @@ questions:
   about: Whether the conditions and taints of the Node keep the Pod of the request away. It needs no summary.
   stages: [newPod]
   needs: [node, nodePods]
-  answers: [obstacle, conditionsOfNode]
+  answers: [obstacle, notReady, conditionsOfNode]
   in reports: false
 - question: assumedUsage
   internal: true
@@ -206,7 +210,7 @@ stages:
   about: A node under pressure keeps new Pods away.
   of: nodePods
   questions only: true
-  rulesets: [new-pods]
+  rulesets: [readiness, new-pods]
 - stage: kubeletAdmission
   about: The kubelet decides which new Pods it admits.
   rulesets: [kubelet-admission]

@@ -26,3 +26,14 @@ define:
     about: A number in a unit, rounded to tenths.
     given: {number: int64, unit: quantity}
     is: inTenths(int64(float64(number) / float64(value(unit)) * float64(10) + 0.5))
+  adviceFor:
+    about: What protects the Pod that goes first.
+    given: {place: Ranked}
+    is: >-
+      if resourceOf[place.signal] in ["inodes", "pids"]
+      then message "Make {place.name} use fewer {shortageTitle[resourceOf[place.signal]]}. No request protects against this; a higher priority does."
+      else if place.isAboveRequest
+      then message "Make {place.name} use less, or raise its {resourceOf[place.signal]} request above {place.usage as bytes rounded up}:"
+      + " Pods within their requests go last."
+      else message "{place.name} is within its request, so the node promises more than it has."
+      + " Move Pods away, and reserve more with the kubelet's systemReserved."

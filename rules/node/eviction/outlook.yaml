@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: outlook
-version: 0.4.0
+version: 0.5.0
 about: For each Pod, whether the kubelet evicts it, and its place in each eviction order with the reason.
 rules:
 - name: order of a signal
@@ -373,6 +373,20 @@ rules:
         eviction: {isProtected: false}
         storage: {usageTerms: []}
         unknown: [{part: eviction, input: summary, reason: "ranks web and api the same, so either may go first"}]
+  - about: the Node reports a pressure that the summary does not explain
+    question: outlook
+    given:
+      at: 0s
+      node.status: {conditions: [{type: PIDPressure, status: "True"}]}
+      measured: {rlimit: {maxpid: 9, curproc: 1}}
+      first: {}
+      statistics: {}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {evicted: false, message: it exceeds no limit on local storage; node pressure is not checked, isProtected: false}
+        storage: {usageTerms: [], checks: []}
+        unknown: [{part: nodePressure, input: node, reason: 'reports PIDPressure, so the kubelet may still be evicting'}]
   - about: the limit of a volume needs no total
     question: outlook
     given: {first: {spec: {volumes: [{name: v, emptyDir: {sizeLimit: 1}}]}}, statistics: {volume: [{name: v, usedBytes: 1}]}}
@@ -459,6 +473,8 @@ define:
     is: >-
       if refusals is not empty then [Unknown(part: "nodePressure", input: "kubeletConfig", reason: "is invalid: " + join(refusals, "; "))]
       else if observationsIn(summary) is empty then [Unknown(part: "nodePressure", input: "summary.node", reason: "has no measurements of the node")]
+      else if unexplainedConditions is not empty
+      then [Unknown(part: "nodePressure", input: "node", reason: "reports " + join(unexplainedConditions, " and ") + ", so the kubelet may still be evicting")]
       else []
   whyItStays:
     about: Why the kubelet does not evict a Pod.

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: shortages
-version: 0.2.0
+version: 0.3.0
 about: >-
   What is left of each resource, who uses it, and what to do if it runs short. Signals that share an eviction order
   count as one, with the threshold that matters most.
@@ -23,12 +23,23 @@ tables:
       inodes: Find it with `du --inodes -x -d 3 /` on the node (images, hostPath volumes).
       pids: Find it with `ps -eo nlwp,comm --sort -nlwp` on the node; threads count as processes.
     otherwise: ""
+  whenExhausted:
+    about: What happens if a resource runs out, and the kubelet has no threshold for it.
+    by: [resource]
+    gives: text
+    rows:
+      memory: the kernel will kill processes. Active page cache counts as used, so `free` shows more.
+      pids: new processes will fail.
+    otherwise: writes will fail.
 
 rules:
 - name: signal with a threshold
+  about: >-
+    A summary has no history. If the Node reports a condition that no crossed threshold explains, the threshold was met before, and
+    the kubelet goes on until the minimum reclaim is free too.
   source: eviction.thresholdsMet
   for each:
-    threshold: inForce where threshold.isObserved or not (onlyPod otherwise false)
+    threshold: inForce where threshold.isObserved or threshold.isReclaiming or not (onlyPod otherwise false)
     seen: observationsIn(summary) where seen.signal = threshold.signal
   note:
     gauges:
@@ -36,11 +47,21 @@ rules:
       threshold: threshold
       measure: measureOf(seen.signal)
       minimum: value(needed(threshold, seen))
-      toFree: if threshold.isObserved then amount(wanted(threshold, seen)) - seen.leaves else absent
-      isDue: threshold.isObserved and threshold.isMet
+      toFree: if threshold.isObserved or threshold.isReclaiming then amount(wanted(threshold, seen)) - seen.leaves else absent
+      isDue: threshold.isReclaiming or (threshold.isObserved and threshold.isMet)
   examples:
   - {question: outlook, given: {at: 0s, first: {}, settings: {evictionHard: {pid.available: "5"}}, measured: {rlimit: {maxpid: 9, curproc: 8}}, onlyPod: true}, concludes: {}}
   - {question: outlook, given: {at: 0s, first: {}, settings: {evictionHard: {pid.available: "5"}}, measured: {rlimit: {maxpid: 9, curproc: 1}}, onlyPod: true}, silent: true}
+  - about: the minimum reclaim counts for a single Pod too
+    question: outlook
+    given:
+      at: 0s
+      first: {}
+      settings: {evictionHard: {pid.available: "5"}, evictionMinimumReclaim: {pid.available: "4"}}
+      node.status: {conditions: [{type: PIDPressure, status: "True"}]}
+      measured: {rlimit: {maxpid: 9, curproc: 1}}
+      onlyPod: true
+    concludes: {}
 
 - name: signal without a threshold
   source: eviction.makeSignalObservations
@@ -89,11 +110,11 @@ rules:
     concludes: {}
   - {question: outlook, given: {at: 0s, settings: {evictionHard: {pid.available: "5"}}, measured: {rlimit: {maxpid: 9, curproc: 8}}, first: {}}, silent: true}
 
-- name: shortage
+- name: tally
   about: >-
-    A Pod that has not started uses nothing yet. If the node stays short without any Pods, a higher request protects none
-    of them.
-  source: eviction.thresholdsMet, synchronize
+    A Pod that has not started uses nothing yet. The statistics of single Pods can be older than the figure for all of them,
+    so what these lack is not outside Pods.
+  source: stats.summaryProviderImpl.Get
   for each: {forecast: forecasts}
   let:
     gauge: forecast.gauge
@@ -101,32 +122,58 @@ rules:
     resource: resourceOf[seen.signal]
     state: gauge.pressureState
     isDetailed: state != "none" or (signal is present and measureOf(signal) = gauge.measure)
-    places: if isDetailed then (list of place for place in forecast.places where hasFigure(place.pod.statistics, resource)) else []
-    inPods: roundUp(sum of place.usage for place in places)
-    outside: larger((seen.capacity otherwise 0) - (seen.available otherwise 0) - inPods, 0)
-    victim: first place in places where not place.pod.isProtected
-    isComplete: >-
-      (every place in forecast.places where hasFigure(place.pod.statistics, resource) or place.pod.phase = "Pending")
-      and (every entry in summary.pods where entry.position in matchedEntries)
-    isEndless: isComplete and gauge.toFree is present and forecast.lastToGo is absent
-    isOutside: isComplete and outside >= inPods
+    places: list of place for place in forecast.places where hasFigure(place.pod.statistics, resource)
+    assigned: roundUp(sum of place.usage for place in places)
+    inPods: larger(assigned, if resource = "memory" then memoryOfPods otherwise assigned else assigned)
+    used: plain((seen.capacity otherwise 0) - (seen.available otherwise 0))
+    usable: larger(plain((seen.capacity otherwise 0) - (gauge.minimum otherwise 0)), used)
   when: not (onlyPod otherwise false)
+  note:
+    tallies:
+      forecast: forecast
+      state: state
+      isDetailed: isDetailed
+      places: if isDetailed then places else []
+      culprits: list of place for place in places where fillsNode(roundUp(place.usage), place.requested, usable)
+      inPods: inPods
+      unassigned: inPods - assigned
+      outside: larger(used - inPods, 0)
+      usable: usable
+      isComplete: >-
+        (every place in forecast.places where hasFigure(place.pod.statistics, resource) or place.pod.phase = "Pending")
+        and (every entry in summary.pods where entry.position in matchedEntries)
+  examples:
+  - {about: each resource has one, question: outlook, given: {at: 0s, measured: {rlimit: {maxpid: 9, curproc: 1}}, first: {}}, concludes: {}}
+  - about: a single Pod needs none
+    question: outlook
+    given: {at: 0s, settings: {evictionHard: {pid.available: "9"}}, measured: {rlimit: {maxpid: 9, curproc: 1}}, first: {}, onlyPod: true}
+    silent: true
+
+- name: shortage
+  source: eviction.thresholdsMet, synchronize
+  for each: {tally: tallies}
+  let:
+    forecast: tally.forecast
+    gauge: forecast.gauge
+    seen: gauge.seen
+    resource: resourceOf[seen.signal]
+    isEndless: tally.isComplete and gauge.toFree is present and forecast.lastToGo is absent
+    isKnown: tally.places is not empty or tally.isComplete
   conclude:
     shortages: >-
       Shortage(signal: seen.signal, signals: list of name for name in keys of resourceOf where measureOf(name) = gauge.measure,
-      resource: resource, title: shortageTitle[resource], state: state, available: seen.available, capacity: seen.capacity,
-      threshold: gauge.minimum, isAssumed: gauge.isDefault, summary: gauge.inWords + consequence(forecast, state)
+      resource: resource, title: shortageTitle[resource], state: tally.state, available: seen.available, capacity: seen.capacity,
+      threshold: gauge.minimum, isAssumed: gauge.isDefault, summary: gauge.inWords + consequence(forecast, tally.state)
       + (if isEndless then " Evicting all Pods would not end it." else ""),
       pods: list of Consumer(name: place.name, pod: place.pod.qualifiedName, usage: roundUp(place.usage), parts: partsOf(place),
-      isNeeded: place.pod.position in forecast.doomed) for place in places,
-      outsidePods: if isDetailed and (places is not empty or isComplete)
-      then Consumer(name: if isComplete then "outside Pods" else "outside Pods, or in unknown Pods", pod: absent, isNeeded: absent, usage: outside,
-      parts: list of part for part in outsideParts(seen.signal) where part.usage <= outside) else absent,
-      advice: if state = "none" or (places is empty and not isComplete) then []
-      else (if isOutside then ["At least half is used outside Pods. " + searchOutside[resource]]
-      else if outside > inPods
-      then ["The measured Pods use less than half. Pass all Pods and their statistics."] else [])
-      + (if victim is present and not (isEndless and isOutside and victim.isAboveRequest) then [adviceFor(victim)] else []))
+      isNeeded: place.pod.position in forecast.doomed) for place in tally.places,
+      outsidePods: if tally.isDetailed and isKnown
+      then Consumer(name: if tally.isComplete then "outside Pods" else "outside Pods, or in unknown Pods", pod: absent, isNeeded: absent,
+      usage: tally.outside, parts: list of part for part in outsideParts(seen.signal) where part.usage <= tally.outside) else absent,
+      advice: (if tally.state = "none" or not isKnown then []
+      else if blameWords(tally, resource) is empty then [withoutCulprit(tally.state, resource)]
+      else blameWords(tally, resource) + requestAdvice(forecast, tally.culprits))
+      + (if tally.state = "unguarded" then [message "Add {seen.signal} to the kubelet's evictionHard."] else []))
   keep: each
   examples:
   - about: no pressure; the closer of two thresholds counts
@@ -169,12 +216,13 @@ rules:
         isAssumed: true
         summary: memory.available is 90Mi of 105Mi, below the hard threshold of 100Mi (assumed). Pods are evicted to free 10Mi.
         pods:
-        - {name: web, pod: shop/web, usage: 10485760, isNeeded: true, parts: [{name: container app, usage: 9, parts: []}, {name: volume cache, usage: 5, parts: []}]}
-        - {name: api, pod: api, usage: 1048576, isNeeded: false, parts: []}
+        - {name: web, pod: shop/web, usage: 10485760, parts: [{name: container app, usage: 9, parts: []}, {name: volume cache, usage: 5, parts: []}], isNeeded: true}
+        - {name: api, pod: api, usage: 1048576, parts: [], isNeeded: false}
         outsidePods: {name: outside Pods, usage: 4194304, parts: [{name: kubelet, usage: 4194304, parts: []}]}
         advice:
         - >-
-          Make web use less, or raise its memory request above 10Mi: Pods within their requests go last.
+          web fills the node. It needs a memory limit below what it uses, or it needs a larger node. A higher request would only have its
+          neighbours evicted first.
   - about: a soft threshold on disk, with a protected Pod and one within its request
     question: outlook
     given:
@@ -197,23 +245,26 @@ rules:
         threshold: 2048
         isAssumed: false
         summary: >-
-          nodefs.available is 1Ki of 5Ki, below the soft threshold of 2Ki. Pods are evicted unless it ends within the grace
-          period of 1m30s. Evicting all Pods would not end it.
+          nodefs.available is 1Ki of 5Ki, below the soft threshold of 2Ki. Pods are evicted unless it ends within the grace period of 1m30s.
+          Evicting all Pods would not end it.
         pods:
-        - {name: web, pod: web, usage: 2044, isNeeded: false, parts: [{name: writable layer of app, usage: 2044, parts: []}]}
+        - {name: web, pod: web, usage: 2044, parts: [{name: writable layer of app, usage: 2044, parts: []}], isNeeded: false}
         - name: api
           pod: api
           usage: 6
+          parts:
+          - {name: writable layer of app, usage: 1, parts: []}
+          - {name: logs of app, usage: 2, parts: []}
+          - {name: volume data, usage: 3, parts: []}
           isNeeded: true
-          parts: [{name: writable layer of app, usage: 1, parts: []}, {name: logs of app, usage: 2, parts: []}, {name: volume data, usage: 3, parts: []}]
         outsidePods: {name: outside Pods, usage: 2050, parts: [{name: images, usage: 20, parts: []}]}
         advice:
         - >-
-          At least half is used outside Pods. Find it with `du -x -d 3 /` on the node (images, system logs, hostPath volumes),
-          or enlarge the disk.
+          At least half is used outside Pods. Find it with `du -x -d 3 /` on the node (images, system logs, hostPath volumes), or enlarge
+          the disk.
         - >-
-          api is within its request, so the node promises more than it has. Move Pods away, and reserve more with the
-          kubelet's systemReserved.
+          web fills the node. It needs an ephemeral-storage limit below what it uses, or it needs a larger node. A higher request would only
+          have its neighbours evicted first.
   - about: inodes of a separate image file system; the kubelet deletes images first
     question: outlook
     given:
@@ -237,11 +288,11 @@ rules:
         threshold: 5
         isAssumed: false
         summary: >-
-          imagefs.inodesFree is 4 of 6, below the hard threshold of 5. Pods are evicted unless deleting unused containers
-          and images frees 1.
-        pods: [{name: web, pod: web, usage: 3, isNeeded: true, parts: [{name: writable layer of app, usage: 3, parts: []}]}]
-        outsidePods: {name: "outside Pods, or in unknown Pods", usage: 0, parts: []}
-        advice: [Make web use fewer inodes. No request protects against this; a higher priority does.]
+          imagefs.inodesFree is 4 of 6, below the hard threshold of 5. Pods are evicted unless deleting unused containers and images frees
+          1.
+        pods: [{name: web, pod: web, usage: 3, parts: [{name: writable layer of app, usage: 3, parts: []}], isNeeded: true}]
+        outsidePods: {name: 'outside Pods, or in unknown Pods', usage: 0, parts: []}
+        advice: ['web fills the node. Make it keep fewer files, or keep them in a persistent volume.']
   - about: only the Node reports pressure; of its two resources, the one that is closer to its threshold is meant
     question: outlook
     given:
@@ -254,8 +305,18 @@ rules:
       statistics: {containers: [{name: app, rootfs: {inodesUsed: 3}, logs: {inodesUsed: 20}}], volume: [{name: data, usedBytes: 0, inodesUsed: 7}]}
     concludes:
       shortages:
-      - {signal: nodefs.available, signals: [nodefs.available], resource: ephemeral-storage, title: disk space, state: none, available: 10, capacity: 10,
-         threshold: 5, isAssumed: false, summary: "nodefs.available is 10 bytes of 10 bytes; the threshold is 5 bytes.", pods: [], advice: []}
+      - signal: nodefs.available
+        signals: [nodefs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: none
+        available: 10
+        capacity: 10
+        threshold: 5
+        isAssumed: false
+        summary: nodefs.available is 10 bytes of 10 bytes; the threshold is 5 bytes.
+        pods: []
+        advice: []
       - signal: nodefs.inodesFree
         signals: [nodefs.inodesFree]
         resource: inodes
@@ -266,11 +327,12 @@ rules:
         threshold: 5
         isAssumed: false
         summary: >-
-          nodefs.inodesFree is 50 of 100; the threshold is 5. The Node still reports DiskPressure: the pressure has just ended,
-          or the kubelet has other thresholds.
-        pods: [{name: web, pod: web, usage: 27, isNeeded: false, parts: [{name: logs of app, usage: 20, parts: []}, {name: volume data, usage: 7, parts: []}]}]
+          nodefs.inodesFree is 50 of 100; the threshold is 5. The Node still reports DiskPressure: the pressure has just ended, or the
+          kubelet has other thresholds.
+        pods:
+        - {name: web, pod: web, usage: 27, parts: [{name: logs of app, usage: 20, parts: []}, {name: volume data, usage: 7, parts: []}], isNeeded: false}
         outsidePods: {name: outside Pods, usage: 23, parts: []}
-        advice: [Make web use fewer inodes. No request protects against this; a higher priority does.]
+        advice: ['web fills the node. Make it keep fewer files, or keep them in a persistent volume.']
   - about: a met threshold comes before a deeper one that waits; no Pod has a figure
     question: outlook
     given:
@@ -305,14 +367,12 @@ rules:
         threshold: 15
         isAssumed: true
         summary: >-
-          imagefs.available (the same disk as nodefs) is 4 bytes of 100 bytes, below the hard threshold of 15 bytes (assumed).
-          Pods are evicted to free 11 bytes.
-        pods: [{name: web, pod: web, usage: 1, isNeeded: true, parts: [{name: logs of app, usage: 1, parts: []}]}]
-        outsidePods: {name: "outside Pods, or in unknown Pods", usage: 95, parts: []}
-        advice:
-        - "The measured Pods use less than half. Pass all Pods and their statistics."
-        - "Make web use less, or raise its ephemeral-storage request above 1 byte: Pods within their requests go last."
-  - about: a Pod that has not started hides nothing, and no request helps if all Pods go
+          imagefs.available (the same disk as nodefs) is 4 bytes of 100 bytes, below the hard threshold of 15 bytes (assumed). Pods are
+          evicted to free 11 bytes.
+        pods: [{name: web, pod: web, usage: 1, parts: [{name: logs of app, usage: 1, parts: []}], isNeeded: true}]
+        outsidePods: {name: 'outside Pods, or in unknown Pods', usage: 95, parts: []}
+        advice: ['The measured Pods use less than half: the rest is outside Pods, or in Pods without statistics.']
+  - about: a Pod that has not started hides nothing
     question: outlook
     given:
       at: 0s
@@ -328,7 +388,7 @@ rules:
          summary: "memory.available is 512 bytes of 4Ki, below the hard threshold of 1Ki. Pods are evicted to free 512 bytes. Evicting all Pods would not end it.",
          pods: [{name: web, pod: web, usage: 84, isNeeded: true, parts: []}], outsidePods: {name: outside Pods, usage: 3500, parts: []},
          advice: ["At least half is used outside Pods. Find it with `systemd-cgtop -m` on the node, and reserve it with the kubelet's systemReserved."]}
-  - about: a request helps if one eviction is enough, whoever uses the most
+  - about: a Pod and the system both fill the node
     question: outlook
     given:
       at: 0s
@@ -338,12 +398,24 @@ rules:
       statistics: {memory: {workingSetBytes: 1024}}
     concludes:
       shortages:
-      - {signal: memory.available, signals: [memory.available, allocatableMemory.available], resource: memory, title: memory, state: evicting,
-         available: 512, capacity: 4096, threshold: 1024, isAssumed: false,
-         summary: "memory.available is 512 bytes of 4Ki, below the hard threshold of 1Ki. Pods are evicted to free 512 bytes.",
-         pods: [{name: web, pod: web, usage: 1024, isNeeded: true, parts: []}], outsidePods: {name: outside Pods, usage: 2560, parts: []},
-         advice: ["At least half is used outside Pods. Find it with `systemd-cgtop -m` on the node, and reserve it with the kubelet's systemReserved.",
-                  "Make web use less, or raise its memory request above 1Ki: Pods within their requests go last."]}
+      - signal: memory.available
+        signals: [memory.available, allocatableMemory.available]
+        resource: memory
+        title: memory
+        state: evicting
+        available: 512
+        capacity: 4096
+        threshold: 1024
+        isAssumed: false
+        summary: memory.available is 512 bytes of 4Ki, below the hard threshold of 1Ki. Pods are evicted to free 512 bytes.
+        pods: [{name: web, pod: web, usage: 1024, parts: [], isNeeded: true}]
+        outsidePods: {name: outside Pods, usage: 2560, parts: []}
+        advice:
+        - >-
+          At least half is used outside Pods. Find it with `systemd-cgtop -m` on the node, and reserve it with the kubelet's systemReserved.
+        - >-
+          web fills the node. It needs a memory limit below what it uses, or it needs a larger node. A higher request would only have its
+          neighbours evicted first.
   - about: Pods that all go use the most
     question: outlook
     given:
@@ -354,11 +426,24 @@ rules:
       statistics: {memory: {workingSetBytes: 2048}}
     concludes:
       shortages:
-      - {signal: memory.available, signals: [memory.available, allocatableMemory.available], resource: memory, title: memory, state: evicting,
-         available: 0, capacity: 3072, threshold: 3072, isAssumed: false,
-         summary: "memory.available is 0 bytes of 3Ki, below the hard threshold of 3Ki. Pods are evicted to free 3Ki. Evicting all Pods would not end it.",
-         pods: [{name: web, pod: web, usage: 2048, isNeeded: true, parts: []}], outsidePods: {name: outside Pods, usage: 1024, parts: []},
-         advice: ["Make web use less, or raise its memory request above 2Ki: Pods within their requests go last."]}
+      - signal: memory.available
+        signals: [memory.available, allocatableMemory.available]
+        resource: memory
+        title: memory
+        state: evicting
+        available: 0
+        capacity: 3072
+        threshold: 3072
+        isAssumed: false
+        summary: >-
+          memory.available is 0 bytes of 3Ki, below the hard threshold of 3Ki. Pods are evicted to free 3Ki. Evicting all Pods would not end
+          it.
+        pods: [{name: web, pod: web, usage: 2048, parts: [], isNeeded: true}]
+        outsidePods: {name: outside Pods, usage: 1024, parts: []}
+        advice:
+        - >-
+          web fills the node. It needs a memory limit below what it uses, or it needs a larger node. A higher request would only have its
+          neighbours evicted first.
   - about: the usage of a Pod that is not listed is not blamed on the node
     question: outlook
     given:
@@ -370,11 +455,19 @@ rules:
       secondStatistics: {process_stats: {process_count: 7}}
     concludes:
       shortages:
-      - {signal: pid.available, signals: [pid.available], resource: pids, title: process IDs, state: evicting, available: 1, capacity: 9, threshold: 5, isAssumed: false,
-         summary: "pid.available is 1 of 9, below the hard threshold of 5. Pods are evicted to free 4.", pods: [{name: web, pod: web, usage: 1, isNeeded: true, parts: []}],
-         outsidePods: {name: "outside Pods, or in unknown Pods", usage: 7, parts: []},
-         advice: ["The measured Pods use less than half. Pass all Pods and their statistics.",
-           Make web use fewer process IDs. No request protects against this; a higher priority does.]}
+      - signal: pid.available
+        signals: [pid.available]
+        resource: pids
+        title: process IDs
+        state: evicting
+        available: 1
+        capacity: 9
+        threshold: 5
+        isAssumed: false
+        summary: pid.available is 1 of 9, below the hard threshold of 5. Pods are evicted to free 4.
+        pods: [{name: web, pod: web, usage: 1, parts: [], isNeeded: true}]
+        outsidePods: {name: 'outside Pods, or in unknown Pods', usage: 7, parts: []}
+        advice: ['The measured Pods use less than half: the rest is outside Pods, or in Pods without statistics.']
   - about: the measured Pods use half
     question: outlook
     given:
@@ -386,10 +479,19 @@ rules:
       secondStatistics: {process_stats: {process_count: 4}}
     concludes:
       shortages:
-      - {signal: pid.available, signals: [pid.available], resource: pids, title: process IDs, state: evicting, available: 1, capacity: 9, threshold: 5, isAssumed: false,
-         summary: "pid.available is 1 of 9, below the hard threshold of 5. Pods are evicted to free 4.", pods: [{name: web, pod: web, usage: 4, isNeeded: true, parts: []}],
-         outsidePods: {name: "outside Pods, or in unknown Pods", usage: 4, parts: []},
-         advice: [Make web use fewer process IDs. No request protects against this; a higher priority does.]}
+      - signal: pid.available
+        signals: [pid.available]
+        resource: pids
+        title: process IDs
+        state: evicting
+        available: 1
+        capacity: 9
+        threshold: 5
+        isAssumed: false
+        summary: pid.available is 1 of 9, below the hard threshold of 5. Pods are evicted to free 4.
+        pods: [{name: web, pod: web, usage: 4, parts: [], isNeeded: true}]
+        outsidePods: {name: 'outside Pods, or in unknown Pods', usage: 4, parts: []}
+        advice: [web fills the node. Find why it has so many processes or threads; the kubelet's podPidsLimit caps them.]
   - about: the signal of the request has details without pressure
     question: outlook
     given: {at: 0s, signal: pid.available, measured: {rlimit: {maxpid: 9, curproc: 8}}, first: {}, statistics: {process_stats: {process_count: 2}}}
@@ -460,8 +562,463 @@ rules:
         pods: [{name: web, pod: web, usage: 3, isNeeded: false, parts: [{name: writable layer of app, usage: 2, parts: []}, {name: logs of log, usage: 1, parts: []}]}]
         outsidePods: {name: outside Pods, usage: 2, parts: []}
         advice: []
+  - about: a volume fills the disk; the Pod that goes before it would stay with a request
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "100"}}
+      measured: {fs: {availableBytes: 90, capacityBytes: 1100}}
+      first: {spec: {priority: 1, volumes: [{name: small, emptyDir: {}}, {name: config, configMap: {}}, {name: data, emptyDir: {}}]}}
+      second: {}
+      statistics: {volume: [{name: small, usedBytes: 1}, {name: config, usedBytes: 450}, {name: data, usedBytes: 451}]}
+      secondStatistics: {containers: [{name: app, rootfs: {usedBytes: 9}}]}
+    concludes:
+      shortages:
+      - signal: nodefs.available
+        signals: [nodefs.available, imagefs.available, containerfs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: reclaiming
+        available: 90
+        capacity: 1100
+        threshold: 100
+        isAssumed: false
+        summary: >-
+          nodefs.available is 90 bytes of 1.1Ki, below the hard threshold of 100 bytes. Pods are evicted unless deleting unused containers
+          and images frees 10 bytes.
+        pods:
+        - {name: api, pod: api, usage: 9, parts: [{name: writable layer of app, usage: 9, parts: []}], isNeeded: true}
+        - name: web
+          pod: web
+          usage: 902
+          parts:
+          - {name: volume small, usage: 1, parts: []}
+          - {name: volume config, usage: 450, parts: []}
+          - {name: volume data, usage: 451, parts: []}
+          isNeeded: true
+        outsidePods: {name: outside Pods, usage: 99, parts: []}
+        advice:
+        - >-
+          web fills the node. Its volume data needs a sizeLimit below what it holds, or it needs a larger node. A higher request would only
+          have its neighbours evicted first.
+        - A request for ephemeral-storage above 9 bytes would let api stay.
+  - about: logs fill it, within the request, so no request saves the other Pod
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "100"}}
+      measured: {fs: {availableBytes: 90, capacityBytes: 1100}}
+      first: {spec: {containers: [{name: app, resources: {requests: {ephemeral-storage: 1Ki}}}]}}
+      second: {}
+      statistics: {containers: [{name: app, logs: {usedBytes: 900}}]}
+      secondStatistics: {containers: [{name: app, rootfs: {usedBytes: 9}}]}
+    concludes:
+      shortages:
+      - signal: nodefs.available
+        signals: [nodefs.available, imagefs.available, containerfs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: reclaiming
+        available: 90
+        capacity: 1100
+        threshold: 100
+        isAssumed: false
+        summary: >-
+          nodefs.available is 90 bytes of 1.1Ki, below the hard threshold of 100 bytes. Pods are evicted unless deleting unused containers
+          and images frees 10 bytes.
+        pods:
+        - {name: api, pod: api, usage: 9, parts: [{name: writable layer of app, usage: 9, parts: []}], isNeeded: true}
+        - {name: web, pod: web, usage: 900, parts: [{name: logs of app, usage: 900, parts: []}], isNeeded: true}
+        outsidePods: {name: outside Pods, usage: 101, parts: []}
+        advice:
+        - >-
+          web fills the node. Its logs need a smaller containerLogMaxSize or containerLogMaxFiles in the kubelet, or it needs a larger node.
+          A higher request would only have its neighbours evicted first.
+  - about: a request would save the first Pod, but the culprit is not evicted without it
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "100"}}
+      measured: {fs: {availableBytes: 90, capacityBytes: 1100}}
+      first: {spec: {priority: 1}}
+      second: {}
+      statistics: {containers: [{name: app, rootfs: {usedBytes: 900}}]}
+      secondStatistics: {containers: [{name: app, rootfs: {usedBytes: 10}}]}
+    concludes:
+      shortages:
+      - signal: nodefs.available
+        signals: [nodefs.available, imagefs.available, containerfs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: reclaiming
+        available: 90
+        capacity: 1100
+        threshold: 100
+        isAssumed: false
+        summary: >-
+          nodefs.available is 90 bytes of 1.1Ki, below the hard threshold of 100 bytes. Pods are evicted unless deleting unused containers
+          and images frees 10 bytes.
+        pods:
+        - {name: api, pod: api, usage: 10, parts: [{name: writable layer of app, usage: 10, parts: []}], isNeeded: true}
+        - {name: web, pod: web, usage: 900, parts: [{name: writable layer of app, usage: 900, parts: []}], isNeeded: false}
+        outsidePods: {name: outside Pods, usage: 100, parts: []}
+        advice:
+        - >-
+          web fills the node. It needs an ephemeral-storage limit below what it uses, or it needs a larger node. A higher request would only
+          have its neighbours evicted first.
+  - about: only a hostPath that can be written is named; memory of Pods is not disk space
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "100"}}
+      measured: {fs: {availableBytes: 90, capacityBytes: 1100}, systemContainers: [{name: pods, memory: {workingSetBytes: 900}}]}
+      first: {spec: {volumes: [{name: out, hostPath: {path: /out}}, {name: etc, hostPath: {path: /etc}}, {name: tmp}], containers: [{name: app, volumeMounts: [{name: out}, {name: tmp}, {name: etc, readOnly: true}]}]}}
+      statistics: {containers: [{name: app, rootfs: {usedBytes: 1}}]}
+    concludes:
+      shortages:
+      - signal: nodefs.available
+        signals: [nodefs.available, imagefs.available, containerfs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: reclaiming
+        available: 90
+        capacity: 1100
+        threshold: 100
+        isAssumed: false
+        summary: >-
+          nodefs.available is 90 bytes of 1.1Ki, below the hard threshold of 100 bytes. Pods are evicted unless deleting unused containers
+          and images frees 10 bytes. Evicting all Pods would not end it.
+        pods: [{name: web, pod: web, usage: 1, parts: [{name: writable layer of app, usage: 1, parts: []}], isNeeded: true}]
+        outsidePods: {name: outside Pods, usage: 1009, parts: []}
+        advice:
+        - >-
+          At least half is used outside Pods. Find it with `du -x -d 3 /` on the node (images, system logs, hostPath volumes), or enlarge
+          the disk. No limit covers what Pods write to a hostPath, such as /out of Pod web.
+  - about: a quarter of the usage is in Pods with old statistics
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "100"}, enforceNodeAllocatable: []}
+      measured: {memory: {availableBytes: 90, workingSetBytes: 1010}, systemContainers: [{name: kubelet, memory: {workingSetBytes: 5}}, {name: pods, memory: {workingSetBytes: 254}}]}
+      first: {}
+      statistics: {memory: {workingSetBytes: 1}}
+    concludes:
+      shortages:
+      - signal: memory.available
+        signals: [memory.available, allocatableMemory.available]
+        resource: memory
+        title: memory
+        state: evicting
+        available: 90
+        capacity: 1100
+        threshold: 100
+        isAssumed: false
+        summary: >-
+          memory.available is 90 bytes of 1.1Ki, below the hard threshold of 100 bytes. Pods are evicted to free 10 bytes. Evicting all Pods
+          would not end it.
+        pods: [{name: web, pod: web, usage: 1, parts: [], isNeeded: true}]
+        outsidePods: {name: outside Pods, usage: 756, parts: [{name: kubelet, usage: 5, parts: []}]}
+        advice: [253 bytes are in Pods whose statistics are older or missing. Ask again in a minute.]
+  - about: slightly less; a hostPath uses no memory
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "100"}, enforceNodeAllocatable: []}
+      measured: {memory: {availableBytes: 90, workingSetBytes: 1010}, systemContainers: [{name: pods, memory: {workingSetBytes: 253}}]}
+      first: {spec: {volumes: [{name: out, hostPath: {path: /out}}, {name: etc, hostPath: {path: /etc}}, {name: tmp}], containers: [{name: app, volumeMounts: [{name: out}, {name: tmp}, {name: etc, readOnly: true}]}]}}
+      statistics: {memory: {workingSetBytes: 1}}
+    concludes:
+      shortages:
+      - signal: memory.available
+        signals: [memory.available, allocatableMemory.available]
+        resource: memory
+        title: memory
+        state: evicting
+        available: 90
+        capacity: 1100
+        threshold: 100
+        isAssumed: false
+        summary: >-
+          memory.available is 90 bytes of 1.1Ki, below the hard threshold of 100 bytes. Pods are evicted to free 10 bytes. Evicting all Pods
+          would not end it.
+        pods: [{name: web, pod: web, usage: 1, parts: [], isNeeded: true}]
+        outsidePods: {name: outside Pods, usage: 757, parts: []}
+        advice:
+        - >-
+          At least half is used outside Pods. Find it with `systemd-cgtop -m` on the node, and reserve it with the kubelet's systemReserved.
+  - about: no Pod stands out
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "100"}, enforceNodeAllocatable: []}
+      measured: {memory: {availableBytes: 90, workingSetBytes: 1010}}
+      first: {spec: {containers: [{name: app, resources: {requests: {memory: "499"}}}]}}
+      second: {}
+      statistics: {memory: {workingSetBytes: 499}}
+      secondStatistics: {memory: {workingSetBytes: 249}}
+    concludes:
+      shortages:
+      - signal: memory.available
+        signals: [memory.available, allocatableMemory.available]
+        resource: memory
+        title: memory
+        state: evicting
+        available: 90
+        capacity: 1100
+        threshold: 100
+        isAssumed: false
+        summary: memory.available is 90 bytes of 1.1Ki, below the hard threshold of 100 bytes. Pods are evicted to free 10 bytes.
+        pods:
+        - {name: api, pod: api, usage: 249, parts: [], isNeeded: true}
+        - {name: web, pod: web, usage: 499, parts: [], isNeeded: false}
+        outsidePods: {name: outside Pods, usage: 262, parts: []}
+        advice:
+        - >-
+          No Pod stands out: the node has too many for its size. Move some away, and let all request what they use, so that the scheduler
+          leaves room.
+  - about: no Pod has many of the processes, and the pressure has ended
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "5"}}
+      node.status: {conditions: [{type: PIDPressure, status: "True"}]}
+      measured: {rlimit: {maxpid: 100, curproc: 1}}
+      first: {}
+      statistics: {process_stats: {process_count: 1}}
+    concludes:
+      shortages:
+      - signal: pid.available
+        signals: [pid.available]
+        resource: pids
+        title: process IDs
+        state: reported
+        available: 99
+        capacity: 100
+        threshold: 5
+        isAssumed: false
+        summary: >-
+          pid.available is 99 of 100; the threshold is 5. The Node still reports PIDPressure: the pressure has just ended, or the kubelet
+          has other thresholds.
+        pods: [{name: web, pod: web, usage: 1, parts: [], isNeeded: false}]
+        outsidePods: {name: outside Pods, usage: 0, parts: []}
+        advice: ['Ask again later: by default, a condition outlasts its pressure by five minutes.']
+  - about: Pods cannot request process IDs, so only moving them helps
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "10"}}
+      measured: {rlimit: {maxpid: 100, curproc: 91}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: c, uid: c}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 20}}, {podRef: {uid: b}, process_stats: {process_count: 19}}, {podRef: {uid: c}, process_stats: {process_count: 18}}]
+    concludes:
+      shortages:
+      - signal: pid.available
+        signals: [pid.available]
+        resource: pids
+        title: process IDs
+        state: evicting
+        available: 9
+        capacity: 100
+        threshold: 10
+        isAssumed: false
+        summary: pid.available is 9 of 100, below the hard threshold of 10. Pods are evicted to free 1.
+        pods:
+        - {name: a, pod: a, usage: 20, parts: [], isNeeded: true}
+        - {name: b, pod: b, usage: 19, parts: [], isNeeded: false}
+        - {name: c, pod: c, usage: 18, parts: [], isNeeded: false}
+        outsidePods: {name: outside Pods, usage: 34, parts: []}
+        advice: ['No Pod stands out: the node has too many for its size. Move some away.']
+  - about: of two culprits, the larger is named
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "10"}}
+      measured: {rlimit: {maxpid: 100, curproc: 91}}
+      first: {}
+      second: {}
+      statistics: {process_stats: {process_count: 40}}
+      secondStatistics: {process_stats: {process_count: 41}}
+    concludes:
+      shortages:
+      - signal: pid.available
+        signals: [pid.available]
+        resource: pids
+        title: process IDs
+        state: evicting
+        available: 9
+        capacity: 100
+        threshold: 10
+        isAssumed: false
+        summary: pid.available is 9 of 100, below the hard threshold of 10. Pods are evicted to free 1.
+        pods:
+        - {name: api, pod: api, usage: 41, parts: [], isNeeded: true}
+        - {name: web, pod: web, usage: 40, parts: [], isNeeded: false}
+        outsidePods: {name: outside Pods, usage: 10, parts: []}
+        advice: [api fills the node. Find why it has so many processes or threads; the kubelet's podPidsLimit caps them.]
+  - about: the kubelet still frees the minimum reclaim
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "5"}, evictionMinimumReclaim: {pid.available: "10"}}
+      node.status: {conditions: [{type: PIDPressure, status: "True"}]}
+      measured: {rlimit: {maxpid: 100, curproc: 86}}
+      first: {spec: {volumes: [{name: out, hostPath: {path: /out}}, {name: etc, hostPath: {path: /etc}}, {name: tmp}], containers: [{name: app, volumeMounts: [{name: out}, {name: tmp}, {name: etc, readOnly: true}]}]}}
+      statistics: {process_stats: {process_count: 1}}
+    concludes:
+      shortages:
+      - signal: pid.available
+        signals: [pid.available]
+        resource: pids
+        title: process IDs
+        state: reclaiming
+        available: 14
+        capacity: 100
+        threshold: 5
+        isAssumed: false
+        summary: >-
+          pid.available is 14 of 100; the threshold is 5. The Node reports PIDPressure, so Pods are evicted until 15 is free: the threshold
+          plus evictionMinimumReclaim.
+        pods: [{name: web, pod: web, usage: 1, parts: [], isNeeded: true}]
+        outsidePods: {name: outside Pods, usage: 85, parts: []}
+        advice:
+        - At least half is used outside Pods. Find it with `ps -eo nlwp,comm --sort -nlwp` on the node; threads count as processes.
+  - about: it has freed that
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "5"}, evictionMinimumReclaim: {pid.available: "10"}}
+      node.status: {conditions: [{type: PIDPressure, status: "True"}]}
+      measured: {rlimit: {maxpid: 100, curproc: 85}}
+      first: {}
+    concludes:
+      shortages:
+      - signal: pid.available
+        signals: [pid.available]
+        resource: pids
+        title: process IDs
+        state: reported
+        available: 15
+        capacity: 100
+        threshold: 5
+        isAssumed: false
+        summary: >-
+          pid.available is 15 of 100; the threshold is 5. The Node still reports PIDPressure: the pressure has just ended, or the kubelet
+          has other thresholds.
+        pods: []
+        advice: []
+  - about: another threshold explains the condition
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "5", nodefs.inodesFree: "5"}, evictionMinimumReclaim: {nodefs.available: "10"}}
+      node.status: {conditions: [{type: DiskPressure, status: "True"}]}
+      measured: {fs: {availableBytes: 14, capacityBytes: 100, inodesFree: 4, inodes: 100}}
+      first: {}
+    concludes:
+      shortages:
+      - signal: nodefs.available
+        signals: [nodefs.available, imagefs.available, containerfs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: none
+        available: 14
+        capacity: 100
+        threshold: 5
+        isAssumed: false
+        summary: nodefs.available is 14 bytes of 100 bytes; the threshold is 5 bytes.
+        pods: []
+        advice: []
+      - signal: nodefs.inodesFree
+        signals: [nodefs.inodesFree, imagefs.inodesFree, containerfs.inodesFree]
+        resource: inodes
+        title: inodes
+        state: reclaiming
+        available: 4
+        capacity: 100
+        threshold: 5
+        isAssumed: false
+        summary: >-
+          nodefs.inodesFree is 4 of 100, below the hard threshold of 5. Pods are evicted unless deleting unused containers and images frees
+          1.
+        pods: []
+        advice: []
+  - about: less than a twentieth is left of resources without a threshold
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {}}
+      measured: {memory: {availableBytes: 49, workingSetBytes: 951}, rlimit: {maxpid: 100, curproc: 96}, fs: {availableBytes: 4, capacityBytes: 100, inodesFree: 5, inodes: 100}}
+      first: {}
+      statistics: {memory: {workingSetBytes: 900}}
+    concludes:
+      shortages:
+      - signal: memory.available
+        signals: [memory.available, allocatableMemory.available]
+        resource: memory
+        title: memory
+        state: unguarded
+        available: 49
+        capacity: 1000
+        isAssumed: false
+        summary: >-
+          memory.available is 49 bytes of 1000 bytes, and has no threshold. So nothing is evicted, and the kernel will kill processes.
+          Active page cache counts as used, so `free` shows more.
+        pods: [{name: web, pod: web, usage: 900, parts: [], isNeeded: false}]
+        outsidePods: {name: outside Pods, usage: 51, parts: []}
+        advice:
+        - >-
+          web fills the node. It needs a memory limit below what it uses, or it needs a larger node. A higher request would only have its
+          neighbours evicted first.
+        - Add memory.available to the kubelet's evictionHard.
+      - signal: pid.available
+        signals: [pid.available]
+        resource: pids
+        title: process IDs
+        state: unguarded
+        available: 4
+        capacity: 100
+        isAssumed: false
+        summary: pid.available is 4 of 100, and has no threshold. So nothing is evicted, and new processes will fail.
+        pods: []
+        advice: [Add pid.available to the kubelet's evictionHard.]
+      - signal: nodefs.available
+        signals: [nodefs.available, imagefs.available, containerfs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: unguarded
+        available: 4
+        capacity: 100
+        isAssumed: false
+        summary: nodefs.available is 4 bytes of 100 bytes, and has no threshold. So nothing is evicted, and writes will fail.
+        pods: []
+        advice: [Add nodefs.available to the kubelet's evictionHard.]
+      - signal: nodefs.inodesFree
+        signals: [nodefs.inodesFree, imagefs.inodesFree, containerfs.inodesFree]
+        resource: inodes
+        title: inodes
+        state: none
+        available: 5
+        capacity: 100
+        isAssumed: false
+        summary: nodefs.inodesFree is 5 of 100, and has no threshold.
+        pods: []
+        advice: []
 
 define:
+  isReclaiming:
+    about: Whether a threshold is no longer crossed, but the kubelet is still freeing its minimum reclaim.
+    given: {threshold: Threshold}
+    is: >-
+      conditionOf[resourceOf[threshold.signal]] in unexplainedConditions
+      and (any seen in observationsIn(summary) where seen.signal = threshold.signal and amount(wanted(threshold, seen)) > seen.leaves)
+  unexplainedConditions:
+    about: The conditions that the Node reports, although the summary crosses none of their thresholds.
+    is: >-
+      list of name for name in reportedConditions
+      where no threshold in inForce where threshold.isObserved and conditionOf[resourceOf[threshold.signal]] = name
+  memoryOfPods:
+    about: The working set of all Pods together.
+    is: plain((first system in summary.systemContainers where system.name = "pods").memory.workingSet)
   headroom:
     about: What is available above the threshold.
     given: {gauge: Gauge}
@@ -490,11 +1047,12 @@ define:
     given: {gauge: Gauge}
     is: >-
       if gauge.isDue and gauge.threshold is present
-      then (if gauge.threshold.calls is empty or (summaryAfterReclaim is present and isStillCrossed) then "evicting" else "reclaiming")
+      then (if gauge.threshold.isObserved and (gauge.threshold.calls is empty or (summaryAfterReclaim is present and isStillCrossed)) then "evicting" else "reclaiming")
       else if gauge.toFree is present then "waiting"
       else if gauge.conditionCaused in reportedConditions
       and (no other in gauges where other.conditionCaused = gauge.conditionCaused and other.share is present and gauge.share is present and other.share < gauge.share)
-      then "reported" else "none"
+      then "reported"
+      else if gauge.threshold is absent and gauge.share is present and gauge.share < 0.05 then "unguarded" else "none"
   evictable:
     about: An eviction order without the protected Pods.
     given: {places: list of Ranked}
@@ -538,6 +1096,10 @@ define:
     is: >-
       if state = "reported"
       then message " The Node still reports {forecast.gauge.conditionCaused}: the pressure has just ended, or the kubelet has other thresholds."
+      else if state = "unguarded" then " So nothing is evicted, and " + whenExhausted[resourceOf[forecast.gauge.seen.signal]]
+      else if forecast.gauge.toFree is present and forecast.gauge.threshold is present and not forecast.gauge.threshold.isObserved
+      then message " The Node reports {forecast.gauge.conditionCaused}, so Pods are evicted until "
+      + signalAmount(forecast.gauge, roundUp(forecast.gauge.toFree + forecast.gauge.seen.leaves)) + " is free: the threshold plus evictionMinimumReclaim."
       else if forecast.gauge.toFree is absent then ""
       else (if state = "waiting" then " Pods are evicted unless it ends within the grace period of " + (forecast.gauge.threshold.gracePeriod otherwise "")
       else (if state = "reclaiming" then " Pods are evicted unless deleting unused containers and images frees " else " Pods are evicted to free ")
@@ -577,14 +1139,3 @@ define:
       then (list of part for system in summary.systemContainers for part in usagePart(system.name, plain(system.memory.workingSet)) where system.name != "pods")
       else if resourceOf[name] = "ephemeral-storage" and measureOf(name) = measureOf("imagefs.available") then usagePart("images", plain(summary.imageFs.used))
       else []
-  adviceFor:
-    about: What protects the Pod that goes first.
-    given: {place: Ranked}
-    is: >-
-      if resourceOf[place.signal] in ["inodes", "pids"]
-      then message "Make {place.name} use fewer {shortageTitle[resourceOf[place.signal]]}. No request protects against this; a higher priority does."
-      else if place.isAboveRequest
-      then message "Make {place.name} use less, or raise its {resourceOf[place.signal]} request above {place.usage as bytes rounded up}:"
-      + " Pods within their requests go last."
-      else message "{place.name} is within its request, so the node promises more than it has."
-      + " Move Pods away, and reserve more with the kubelet's systemReserved."

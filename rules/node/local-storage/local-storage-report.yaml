@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: local-storage-report
-version: 0.6.0
+version: 0.7.0
 about: >-
   The numbers behind the checks of local storage - the limit and the usage of each Pod as sums, the space that is
   left, and what to change.
@@ -189,6 +189,64 @@ rules:
         - {check: emptyDir, part: volume b, most: "1", used: "1048578", left: "-1048577", isOver: true, toChange: "2Mi less in use, or a limit of at least 2Mi"}
         - {check: emptyDir, part: volume c, most: 1Ei, used: "1152921504606846977", left: "-1", isOver: true,
            toChange: "1Ki less in use, or a limit of at least 1152921504606846977"}
+  - about: logs that are half of the usage get the bound of their rotation
+    question: localStorageReport
+    given:
+      first: {spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1Mi}}}]}}
+      statistics: {ephemeral-storage: {usedBytes: 2097153}, containers: [{name: app, logs: {usedBytes: 1048576}, rootfs: {usedBytes: 1048576}}]}
+    concludes:
+      localStorageReport:
+      - pod: web
+        isProtected: false
+        budget: 1Mi
+        budgetTerms: [{part: container app, amount: 1Mi, isCounted: true, because: its limit}]
+        used: '2097153'
+        usageTerms:
+        - {part: writable layer of app, amount: 1Mi, isCounted: true, because: a writable layer}
+        - {part: logs of app, amount: 1Mi, isCounted: true, because: logs}
+        checks:
+        - {check: pod, part: the Pod, most: 1Mi, used: '2097153', left: '-1048577', isOver: true, toChange: '2Mi less in use, or a limit of at least 3Mi'}
+        - check: container
+          part: container app
+          most: 1Mi
+          used: 2Mi
+          left: -1Mi
+          isOver: true
+          toChange: a limit of at least 51Mi, because logs grow to 50Mi until they rotate, or a smaller containerLogMaxSize in the kubelet
+  - about: the kubelet's own settings count, and logs beyond them do not shrink the limit
+    question: localStorageReport
+    given:
+      settings: {containerLogMaxSize: 1Mi, containerLogMaxFiles: 2}
+      first: {spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1Mi}}}, {name: log, resources: {limits: {ephemeral-storage: 1Mi}}}]}}
+      statistics: {ephemeral-storage: {usedBytes: 4194304}, containers: [{name: app, logs: {usedBytes: 3145728}}, {name: log, logs: {usedBytes: 1048576}}]}
+    concludes:
+      localStorageReport:
+      - pod: web
+        isProtected: false
+        budget: 2Mi
+        budgetTerms:
+        - {part: container app, amount: 1Mi, isCounted: true, because: its limit}
+        - {part: container log, amount: 1Mi, isCounted: true, because: its limit}
+        used: 4Mi
+        usageTerms:
+        - {part: logs of app, amount: 3Mi, isCounted: true, because: logs}
+        - {part: logs of log, amount: 1Mi, isCounted: true, because: logs}
+        checks:
+        - check: pod
+          part: the Pod
+          most: 2Mi
+          used: 4Mi
+          left: -2Mi
+          isOver: true
+          toChange: a limit of at least 5Mi, because logs grow to 2Mi until they rotate, or a smaller containerLogMaxSize in the kubelet
+        - check: container
+          part: container app
+          most: 1Mi
+          used: 3Mi
+          left: -2Mi
+          isOver: true
+          toChange: a limit of at least 3Mi, because logs grow to 2Mi until they rotate, or a smaller containerLogMaxSize in the kubelet
+        - {check: container, part: container log, most: 1Mi, used: 1Mi, left: '0', isOver: false, toChange: ''}
 
 internal: true
 define:
@@ -249,8 +307,8 @@ define:
       for volume in pod.volumes where (volume.emptyDir.sizeLimit otherwise 0) > 0
       and (any entry in measured(pod.statistics) where entry.name = volume.name))
       + (if pod.storageBudget is present
-      then [storageLimit("pod", "the Pod", pod.storageBudget, binaryQuantity(storageOf(pod.statistics)))] else [])
-      + (list of storageLimit("container", message "container {entry.name}", ownLimit(pod, entry.name), ownUsage(entry))
+      then [forLogs(storageLimit("pod", "the Pod", pod.storageBudget, binaryQuantity(storageOf(pod.statistics))), containersOf(pod.statistics))] else [])
+      + (list of forLogs(storageLimit("container", message "container {entry.name}", ownLimit(pod, entry.name), ownUsage(entry)), [entry])
       for entry in containersOf(pod.statistics) where value(ownLimit(pod, entry.name)) != 0)
   ownLimit:
     about: The limit of a container. 0 means none.
@@ -268,6 +326,26 @@ define:
     is: >-
       StorageLimit(check: check, part: name, most: most, used: used, left: most - used, isOver: used > most,
       toChange: if used > most then message "{roundedUp(used - most)} less in use, or a limit of at least {roundedUp(used)}" else "")
+  forLogs:
+    about: A limit that is exceeded mostly by logs needs room for all files that their rotation keeps.
+    given: {limit: StorageLimit, entries: list of ContainerStats}
+    is: >-
+      if limit.isOver and logsOf(entries) * 2 >= limit.used
+      then StorageLimit(check: limit.check, part: limit.part, most: limit.most, used: limit.used, left: limit.left, isOver: limit.isOver,
+      toChange: message "a limit of at least {roundedUp(limit.used + growthOf(entries))}, because logs grow to {mostLogs} until they rotate, or a
+      smaller containerLogMaxSize in the kubelet")
+      else limit
+  logsOf:
+    about: The size of the logs of containers.
+    given: {entries: list of ContainerStats}
+    is: sum of binaryQuantity(entry.logsBytes) for entry in entries
+  growthOf:
+    about: How much they can still grow.
+    given: {entries: list of ContainerStats}
+    is: sum of mostLogs - smaller(mostLogs, binaryQuantity(entry.logsBytes)) for entry in entries
+  mostLogs:
+    about: The bound of the logs of one container.
+    is: (quantity(kubeletConfig.logSize otherwise "") otherwise 10Mi) * (kubeletConfig.logFiles otherwise 5)
   roundedUp:
     about: Bytes, rounded up to whole Mi, or to whole Ki below 1Mi.
     given: {size: quantity}

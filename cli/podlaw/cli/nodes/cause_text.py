@@ -76,9 +76,11 @@ class Causes:
         """Yield what to do."""
         steps = [advice for pressure in self._short[:1] for advice in pressure.advice]
         if self._short and not steps:
-            steps.append("To see who uses it, pass all Pods of the node and its complete summary.")
+            steps.append("To see who uses it, the summary needs the statistics of all Pods of the node.")
         for pod, check in self._over_limit[:_EVICTIONS]:
             steps.append(f"In {pod_name(pod)}, {check.part} needs {check.to_change}.")
+        if self._asked and not steps:  # `podlaw why` sends people here with a signal, so do not send them back
+            return
         for name, _ in self._earlier[-1:] if not steps else ():
             namespace, _, called = name.rpartition("/")
             option = f" -n {namespace}" if namespace else ""
@@ -95,7 +97,9 @@ class Causes:
             yield f"{f'{self._node} is' if number == 0 else 'It is also'} short of {pressure.title}."
             yield from self._style.paragraph(pressure.summary, 2)
         if not self._short:
-            yield f"{self._node} crosses no eviction threshold{' now' if self._earlier else ''}."
+            has_doubts = any(doubt.part == "nodePressure" for pod in self._report.pods for doubt in pod.unknown)
+            extent = " that podlaw could check" if has_doubts else ""
+            yield f"{self._node} crosses no eviction threshold{extent}{' now' if self._earlier else ''}."
         if self._pressure is not None and self._is_plenty and (self._asked or not self._over_limit):
             yield f"  {'' if self._asked else 'Closest: '}{self._pressure.summary}"
 

@@ -19,7 +19,7 @@ _WHEN_NEEDED: Final = {
 }
 """What happens to a Pod that has to go, by the state of the pressure; the most urgent state is first."""
 
-_STATES: Final = (*_WHEN_NEEDED, "reported", NO_PRESSURE)
+_STATES: Final = (*_WHEN_NEEDED, "reported", "unguarded", NO_PRESSURE)
 _NO_CRITERION: Final = "none"
 
 
@@ -80,6 +80,9 @@ def outcome(pod: pb.PodOnNode, report: pb.NodeReport) -> str:
                 place.is_tied and place.pod.about == pod.about for place in order_of(report.pods, pressure.signal)
             )
             return "may be evicted" if is_tied and pressure.state == EVICTING else _WHEN_NEEDED[pressure.state]
-    if pod.eviction.evicted != pb.DECISION_NO:
+    is_short = any(pressure.state != NO_PRESSURE for pressure in report.pressures)
+    if pod.eviction.evicted != pb.DECISION_NO and (
+        not is_short or any(doubt.part == "eviction" for doubt in pod.unknown)
+    ):
         return "unknown"
-    return "at risk" if crossed or report.conditions else "stays"
+    return "at risk" if is_short or report.conditions else "stays"

@@ -12,6 +12,7 @@ OF_PODS: Final = ("totals", "oomScore", "cgroup")
 _OF_NODE: Final = (
     "nodeConditions",
     "conditionsOfNode",
+    "notReady",
     "configError",
     "filledIn",
     "thresholds",

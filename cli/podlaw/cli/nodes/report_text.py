@@ -45,11 +45,13 @@ def report_text(  # noqa: PLR0913 - the first four were released
         order = [] if is_about_new_pods else [causes.order()]
         steps = [] if is_about_new_pods else [causes.next_steps()]
         paragraphs = [*causes.causes(), *order, *details, *arrivals, *steps]
-    return "\n".join(filter(None, (wrapped(lines, style) for lines in paragraphs)))
+    not_ready = filter(None, [overview.get("notReady")])
+    return "\n".join(filter(None, (wrapped(lines, style) for lines in (not_ready, *paragraphs))))
 
 
 def remarks(overview: Mapping[str, Any], report: pb.NodeReport) -> Iterator[str]:
     """Yield what there is to say about the node as a whole, and about the input."""
+    yield from filter(None, [overview.get("notReady")])
     if overview.get("configError"):
         yield f"the kubelet does not start with these settings: {overview['configError']}"
     for eviction in overview.get("evictions", ()):
