@@ -15,7 +15,7 @@ These differences are intended; no other is allowed:
 7. ``audit`` is about what runs: its Pod needs no room in a quota again. Of a rejected Pod, it lists only the
    rejections that Kubernetes reports.
 8. The webhook always knows the Namespace, so it is asked only with one. It gets the Pod as a Deployment, because the
-   API server itself rejects a Pod, and has its findings in one text. Of rejections, it too may list only those.
+   API server itself rejects a Pod, and has its findings in one text. A denial leaves out a full quota.
 """
 
 import json
