@@ -443,8 +443,8 @@ type EvaluateRequest struct {
 	// "decision" is the decision alone, the fastest request: the outcome and the rejections that Kubernetes reports. It has
 	// no digest and no warnings of rules, and goes only with "jsonPatch" and "object". DescribePolicy lists the others.
 	Facets []string `protobuf:"bytes,10,rep,name=facets,proto3" json:"facets,omitempty"`
-	// The Kubernetes version, such as "1.35", "v1.35" or "1.35.4"; only the minor version counts. Default: the
-	// default of the policy. The verdict names it. An unknown version is an error that lists the known ones.
+	// The Kubernetes version, such as "1.35", "v1.35" or "1.35.4"; only the minor version counts. Default: that of
+	// the Node's kubelet, or else of the policy. The verdict names it. An unknown version is an error that lists the known ones.
 	Kubernetes string `protobuf:"bytes,3,opt,name=kubernetes,proto3" json:"kubernetes,omitempty"`
 	// Whether the nearest version that the policy covers may answer for an unknown one. The verdict then names the
 	// version that answered, and has the warning "kubernetes/nearest-version".
@@ -2592,8 +2592,9 @@ type Pressure struct {
 	Signals []string `protobuf:"bytes,2,rep,name=signals,proto3" json:"signals,omitempty"`
 	// The resource: "memory", "ephemeral-storage", "inodes" or "pids".
 	Resource string `protobuf:"bytes,3,opt,name=resource,proto3" json:"resource,omitempty"`
-	// "evicting"; "reclaiming" if the kubelet first deletes containers and images; "waiting" during a grace period;
-	// "reported" if only the conditions of the Node show the pressure; or "none".
+	// "evicting"; "reclaiming" if the kubelet first deletes containers and images, or frees the minimum reclaim of a
+	// condition that the Node reports; "waiting" during a grace period; "reported" if only the conditions of the Node
+	// show the pressure; "unguarded" if less than a twentieth is left, and there is no threshold; or "none".
 	State string `protobuf:"bytes,4,opt,name=state,proto3" json:"state,omitempty"`
 	// The available amount.
 	Available int64 `protobuf:"varint,5,opt,name=available,proto3" json:"available,omitempty"`
@@ -4498,7 +4499,7 @@ type Verdict struct {
 	// SHA-256 in hexadecimal, to compare answers. Empty for the facet "decision"; else it does not depend on
 	// facets, trace and advice. It covers a JSON object,
 	// in UTF-8, with sorted keys and without blanks, with these keys: allowed, stage, code, findings (for each of them the
-	// list [name, "refused" or "warning", field, message]; without order/random and kubernetes/nearest-version), values (the
+	// list [name, "refused" or "warning", field, message]; without order/random, kubernetes/nearest-version and misspelt limits), values (the
 	// values by path), conclusions (by name; numbers and booleans as text), kubernetes, policyDigest.
 	Digest string `protobuf:"bytes,11,opt,name=digest,proto3" json:"digest,omitempty"`
 	// The names of the LimitRanges in the order of the request, which the verdict uses.
