@@ -112,7 +112,7 @@ def test_install_upgrade_and_uninstall(cluster, tmp_path):
     lead_to_this_machine(cluster, port)
     for secret in (first, second):  # a Pod serves the first until the kubelet updates its volume
         with webhook_of(cluster, tmp_path, port, secret) as running:
-            assert running.wait_for("rules read")[0]["houseRules"] == 5
+            assert running.wait_for("serving")[0]["houseRules"] == 5
             running.wait_for("prepared")
             wait_until(lambda: "more than 8Gi" in tried(cluster, BAD)[1])
             wait_until(lambda: tried(cluster, GOOD)[0] == 201)

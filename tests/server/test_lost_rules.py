@@ -76,7 +76,22 @@ def test_a_reload_may_remove_a_file_and_ignores_other_files(house):
     for name in ("notes.yaml", "tests.yaml"):
         (house / name).write_text("owner: [")
     contents = contents_of(house, load(house, served))
-    assert (contents.house_rules, contents.skipped) == (1, ("notes.yaml", "tests.yaml"))
+    assert contents.house_rules == 1
+    assert contents.skipped == (str(house / "notes.yaml"), str(house / "tests.yaml"))
+
+
+def test_the_same_holds_for_an_extended_folder(house, tmp_path):
+    team = lock(mount(tmp_path / "team", {"policy.yaml": "policy: team\nversion: 1.0.0\nextends: ../house\n"}))
+    served = rule_files(team)
+    (house / "rules.yaml").write_text("rules: [")
+    with pytest.raises(PolicyError, match="had rules"):
+        load(team, served)
+    with pytest.raises(PolicyError, match="differs from the lock file"):
+        load(team, locked=True)
+    changed = watch_folders([team])
+    (house / "rules.yaml").unlink()
+    assert [changed(), changed()] == [False, True]
+    assert contents_of(team, load(team, served)).house_rules == 1
 
 
 def test_with_a_lock_no_cut_or_lost_line_loses_a_rule(tmp_path):
@@ -129,20 +144,23 @@ def test_a_server_with_a_lock_does_not_start_with_other_rules(tmp_path):
 
 
 @pytest.mark.long
-def test_a_server_keeps_damaged_rules_and_logs_removed_ones(house):
+def test_a_server_keeps_damaged_rules_and_logs_removed_ones(tmp_path):
     def reload_is_successful():
         return metrics(server)["podlaw_last_reload_successful",]
 
+    policy = SMALL["policy.yaml"].replace("[priority]", "[priority, more]")
+    both = SMALL | {"policy.yaml": policy, "more.yaml": RULES.replace("ruleset: priority", "ruleset: more")}
+    house = mount(tmp_path / "house", both)
     with started("--http", "127.0.0.1:0", rules=house) as server:
-        (first,) = server.wait_for("rules read")
-        assert (first["houseRules"], first["skippedFiles"], reload_is_successful()) == (5, "", 1)
-        (house / "rules.yaml").write_text("rules: [")
+        (first,) = server.wait_for("serving")
+        assert (first["houseRules"], first["skippedFiles"], reload_is_successful()) == (4, "", 1)
+        mount(house, both | {"more.yaml": "ruleset: more\nversion: 1.0.0\nrules: []\n"})
         assert "had rules" in server.wait_for("rules not loaded")[0]["message"]
         assert not reload_is_successful()
-        (house / "rules.yaml").rename(house / "old.yaml")
-        assert server.wait_for("rule sets removed")[0]["ruleSets"] == "house-rules"
-        second = server.log("rules read")[1]
-        assert (second["houseRules"], second["skippedFiles"]) == (1, "old.yaml")
+        mount(house, SMALL | {"old.yaml": "rules: ["})
+        assert server.wait_for("rule sets removed")[0]["ruleSets"] == "more"
+        second = server.wait_for("serving", 2)[1]
+        assert (second["houseRules"], second["skippedFiles"]) == (2, str(house / "old.yaml"))
         assert "old.yaml:" in server.log("file not parsed")[0]["message"]
         wait_until(reload_is_successful)
 

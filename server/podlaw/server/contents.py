@@ -12,24 +12,16 @@ class Contents:
     """What a folder gave. ``skipped`` are the paths that gave nothing, ``unparsed`` the errors in such files."""
 
     folder: str
-    version: str
     house_rules: int
     rule_sets: frozenset[str]
     skipped: tuple[str, ...]
     unparsed: tuple[str, ...]
 
 
-def log_contents(now: Sequence[Contents], before: Sequence[Contents]) -> None:
-    """Log what each folder contains, and warn of what may be missing."""
+def log_losses(now: Sequence[Contents], before: Sequence[Contents]) -> None:
+    """Warn of what may be missing in each folder."""
     earlier = {contents.folder: contents.rule_sets for contents in before}
     for contents in now:
-        log_event(
-            "rules read",
-            folder=contents.folder,
-            policyVersion=contents.version,
-            houseRules=contents.house_rules,
-            skippedFiles=", ".join(contents.skipped),  # unlike a list, a long text is shortened
-        )
         for message in contents.unparsed:
             log_event("file not parsed", logging.WARNING, message=message)
         if removed := earlier.get(contents.folder, frozenset()) - contents.rule_sets:

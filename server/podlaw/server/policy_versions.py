@@ -78,12 +78,17 @@ def contents_of(folder: Path, version: Version) -> Contents:
     files, policy = version
     return Contents(
         folder=str(folder),
-        version=policy.version,
         house_rules=house_rule_count(policy),
         rule_sets=frozenset(summary.name for summary in policy.describe()),
-        skipped=(*files.skipped, *files.unfollowed),
+        skipped=_skipped(folder, files),
         unparsed=tuple(map(str, unparsed_files(folder, files))),
     )
+
+
+def _skipped(folder: Path, files: RuleFiles) -> tuple[str, ...]:
+    """Return the paths that gave nothing, in a folder and in those that it extends."""
+    chain = [*((one.path or folder, one) for one in files.extended_folders()), (folder, files)]
+    return tuple(str(place / path) for place, one in chain for path in (*one.skipped, *one.unfollowed))
 
 
 def _version(files: RuleFiles) -> Version:
@@ -122,7 +127,7 @@ def _state(folder: Path, locked: bool) -> list[object]:
     state: list[object] = []
     with suppress(PolicyError, OSError):
         files = rule_files(folder)
-        state += files.digest(), files.skipped
+        state += files.digest(), _skipped(folder, files)
         if locked:
             state.append((folder / LOCK_FILE).read_bytes())
     return state
