@@ -109,3 +109,11 @@ def test_audit_has_the_findings_of_the_report(podlaw, saved):
     report = json.loads(podlaw("node", "--node", on, "--pods", pods, "--summary", statistics, "-o", "json").out)
     (finding,) = report["nodeReport"]["pods"][0]["findings"]
     assert finding["summary"] in podlaw("audit", "-f", on, pods, "--nodes", statistics, "-o", "jsonl").out
+
+
+@pytest.mark.parametrize(("policy_name", "is_unknown"), [("static", True), ("none", False)])
+def test_the_report_says_what_it_does_not_model(podlaw, saved, policy_name, is_unknown):
+    pods = saved("pods.yaml", pod(container(limits={"cpu": "2", "memory": "1Gi"})))
+    text = podlaw("node", "--pods", pods, "--kubelet-config", saved("k.yaml", {"cpuManagerPolicy": policy_name})).out
+    assert ("the cgroup is unknown for 1 Pod" in text) == is_unknown
+    assert ("200000 100000" in text) != is_unknown

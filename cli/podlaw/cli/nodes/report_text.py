@@ -12,7 +12,13 @@ from podlaw.cli.output.style import Style
 from podlaw.manifests.names import counted
 from podlaw.v1 import policy_pb2 as pb
 
-_EVICTION_PARTS: Final = {"eviction": "eviction", "nodePressure": "node pressure", "ranks": "a rank"}
+_PARTS: Final = {
+    "eviction": "eviction",
+    "nodePressure": "node pressure",
+    "ranks": "a rank",
+    "cgroup": "the cgroup",
+    "swap": "swap",
+}
 _NOTES: Final = 3
 _OPTIONAL_FILES: Final = {
     "memory.high": "memory_high_bytes",
@@ -59,7 +65,7 @@ def remarks(overview: Mapping[str, Any], report: pb.NodeReport) -> Iterator[str]
     for finding in report.findings:
         yield f"warning: {finding.summary}"
     yield from _house_warnings_about_pods(report)
-    yield from _doubts(report, _EVICTION_PARTS)
+    yield from _doubts(report, _PARTS)
     yield from _unanswered(overview)
 
 
@@ -101,7 +107,7 @@ def _doubts(report: pb.NodeReport, parts: Collection[str]) -> Iterator[str]:
         if doubt.part in parts and not (is_reclaiming and doubt.input == "node.summaryAfterReclaim")
     )
     for (part, cause), count in Counter(doubts).items():
-        yield f"{_EVICTION_PARTS[part]} is unknown for {counted(count, 'Pod')}: {cause}"
+        yield f"{_PARTS[part]} is unknown for {counted(count, 'Pod')}: {cause}"
 
 
 def _unanswered(overview: Mapping[str, Any]) -> Iterator[str]:
@@ -120,6 +126,7 @@ def _notes(overview: Mapping[str, Any], report: pb.NodeReport, causes: Causes) -
         yield f"Without statistics, and so first in the order: {counted(len(unmeasured), 'Pod')}."
     parts = [
         "nodePressure",
+        "swap",
         *(["eviction"] if causes.is_calm and not unmeasured else []),
         *([] if causes.has_order else ["ranks"]),
     ]
