@@ -112,3 +112,9 @@ def test_clusters_share_no_limits(repository, deployer, second, status, is_rende
     text = words(repository(files))
     assert ("but not in its unit" in text) == (is_rendered and not status)
     assert ("requires amounts that are missing" in text) == (is_rendered or bool(status))
+
+
+@pytest.mark.parametrize(("marker", "status"), [("modules.txt", 0), ("README", 1)])
+def test_the_dependencies_of_a_go_module_are_not_read(repository, marker, status):
+    files = {"app.yaml": yaml.dump(deployment(name="own")), "limits.yaml": BOUNDS, "vendor/a/app.yaml": LARGE}
+    assert repository(files | {f"vendor/{marker}": ""}).status == status

@@ -13,10 +13,12 @@ from typing import NamedTuple
 from podlaw.analysis.fixes.preferences import FixRules
 from podlaw.answers.advice import size_of
 from podlaw.answers.answer import AFTER_ERROR, Answer
+from podlaw.answers.places import quota_of
 from podlaw.fixing.conditions import Conditions, Objection, moved_amounts
 from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.origins import copy_around
-from podlaw.fixing.proposals import FieldChange, NoProposal, Proposal, changes_of, proposal_for, with_proposals
+from podlaw.fixing.probes import has_effect
+from podlaw.fixing.proposals import NoProposal, Proposal, changes_of, proposal_for, with_proposals
 from podlaw.fixing.review import Key, Run, harms
 from podlaw.fixing.users import Difference, changed_user, differences, follows_from, side_effects, unchecked_users
 from podlaw.manifests.json_path import at, steps_of
@@ -83,7 +85,7 @@ class Planner:
         self._failures: dict[Proposal, Objection] = {}
         self._edited: dict[Key, frozenset[Path]] = {}
         self._untouched, self._random = cache(self._without_changes), cache(self._random_fields)
-        self._conditions, self._probe = cache(self._new_conditions), cache(self._has_effect)
+        self._conditions = cache(self._new_conditions)
 
     def plan(self) -> Plan:
         """Try fixes until no further one is safe, so that a plan for its result would be empty."""
@@ -153,7 +155,9 @@ class Planner:
     def _proposal(self, key: Key, answer: Answer) -> Proposal | Objection:
         """Return the changes for an object, unless they have failed or their files must stay as they are."""
         try:
-            proposal = proposal_for(answer, self._draft, self._files, partial(self._probed, key))
+            proposal = proposal_for(
+                answer, self._draft, self._files, partial(has_effect, answer, self._draft, self._files)
+            )
         except NoProposal as reason:
             return Objection(str(reason))
         edited = self._edited[key] = _files_of([proposal])
@@ -161,17 +165,6 @@ class Planner:
         obstacles = map(Objection, filter(None, map(self._files.obstacle, sorted(edited))))
         objection = self._conditions().judge_place(edited, users) or next(obstacles, None)
         return objection or self._failures.get(proposal) or proposal
-
-    def _probed(self, key: Key, guess: FieldChange, change: pb.Change) -> bool:
-        return self._probe(key, guess, change.path)
-
-    def _has_effect(self, key: Key, guess: FieldChange, path: str) -> bool:
-        try:
-            files = with_proposals(self._draft.files, [frozenset([guess])], self._files)
-        except RewriteError:
-            return False
-        answer = self._selected(replace(self._draft, files=files, watched=frozenset())).answers.get(key)
-        return answer is not None and str(at(answer.subject.value, steps_of(path), "")) == guess.after
 
     def _home(self, answer: Answer, objection: Objection, key: Key) -> str:
         """Name the file in which a change belongs; "" for the line of the amount."""
@@ -233,34 +226,60 @@ class Planner:
             return
         try:
             draft = replace(self._draft, files=with_proposals(self._draft.files, group, self._files))
-            after = self._whole(draft)
-            if shared := self._shared(group, {one: state.answers[objects[one][0]] for one in group}, after):
-                self._failures.update(shared)
-                self._try([proposal for proposal in group if proposal not in shared], objects, state)
-                return
-            failure = self._harm(after, is_single=len(group) == 1)
-            if not all(any(_is_fixed(key, state, after) for key in objects[proposal]) for proposal in group):
-                failure = failure or Objection("the change of the file does not have the effect that the object needs")
         except RewriteError as error:
-            failure = Objection(str(error))
-        if failure is None:
+            self._halve(group, objects, state, Objection(str(error)))
+            return
+        after = self._whole(draft)
+        blamed = self._shared(group, {one: state.answers[objects[one][0]] for one in group}, after)
+        harmed = {} if blamed else self._harms(after)
+        short = {key for key, answer in after.answers.items() if key in harmed and _lacks_room(answer)}
+        for proposal in () if blamed else group:
+            near = [*objects[proposal]]
+            if short:  # which of several raises gets the room is a decision
+                near += (other for key in objects[proposal] for other in after.sharing_quota(key) if other in short)
+            if own := next((harmed[key] for key in near if key in harmed), None):
+                blamed[proposal] = own
+            elif not harmed and not any(_is_fixed(key, state, after) for key in objects[proposal]):
+                blamed[proposal] = Objection("the change of the file does not have the effect that the object needs")
+        if blamed:
+            self._failures.update(blamed)
+            self._try([proposal for proposal in group if proposal not in blamed], objects, state)
+        elif harmed:
+            self._halve(group, objects, state, next(iter(harmed.values())))
+        else:
             self._draft = draft
-        elif len(group) == 1:
+
+    def _halve(
+        self, group: Sequence[Proposal], objects: Mapping[Proposal, list[Key]], state: Run, failure: Objection
+    ) -> None:
+        """Search for the proposals behind a failure that names none."""
+        if len(group) == 1:
             self._failures[group[0]] = failure
         else:
             self._try(group[: len(group) // 2], objects, state)
             self._try(group[len(group) // 2 :], objects, state)
 
-    def _harm(self, after: Run, *, is_single: bool) -> Objection | None:
-        """Compare a draft with the files as they are, so that several small changes cannot add up to a large one."""
+    def _harms(self, after: Run) -> dict[Key | None, Objection]:
+        """Return what a draft makes worse, by object.
+
+        It is compared with the files as they are, so that several small changes cannot add up to a large one.
+        """
         before = self._untouched(self._draft.watched)
-        if not is_single and side_effects(before, after, partial(self._random, self._draft.watched)):
-            return Objection("one of the changes reaches another object")
+        found: dict[Key | None, Objection] = {}
+        for effect in side_effects(before, after, partial(self._random, self._draft.watched))[:1]:
+            if objection := self._conditions().judge_place((), [changed_user(effect, before, after)]):
+                return {None: objection}
         for key, old in before.answers.items():
             new = after.answers.get(key, old)
-            if _is_rewritten(old, new) and (objection := self._conditions().judge(old, new.verdict).objection):
-                return Objection(f"for {old.label}, {objection}", "unit")
-        return next((Objection(f"after the change, {harm}") for harm in harms(before, after)), None)
+            if _is_rewritten(old, new) and (reason := self._conditions().judge(old, new.verdict).objection):
+                found[key] = Objection(f"for {old.label}, {reason}", "unit")
+        for harmed, text in harms(before, after):
+            found.setdefault(harmed, Objection(f"after the change, {text}"))
+        return found
+
+
+def _lacks_room(answer: Answer) -> bool:
+    return any(quota_of(answer, finding) for finding in answer.findings)
 
 
 def _is_rewritten(old: Answer, new: Answer) -> bool:

@@ -48,6 +48,20 @@ class Run:
                 seen[name] += 1
         return objects
 
+    def sharing_quota(self, key: Key) -> list[Key]:
+        """Return the keys of the objects that are under the same ResourceQuotas as one."""
+        answer = self.answers.get(key)
+        if answer is None or not answer.quotas:
+            return []
+        namespace = answer.subject.namespace
+        groups = (
+            {unit.unit for unit in units} for name, units in self.documents.shared_namespaces if name == namespace
+        )
+        units = {answer.unit}.union(*(group for group in groups if answer.unit in group))
+        return [
+            own for own, other in self.answers.items() if other.unit in units and other.subject.namespace == namespace
+        ]
+
     def created_by(self, key: Key) -> list[Key]:
         """Return the keys of the answers about the Pods and claims of an object."""
         owner = self.objects[key]
@@ -74,21 +88,21 @@ def _keyed(answers: Iterable[Answer]) -> dict[Key, Answer]:
     return keyed
 
 
-def harms(before: Run, after: Run) -> Iterator[str]:
-    """Yield what a change has made worse."""
+def harms(before: Run, after: Run) -> Iterator[tuple[Key | None, str]]:
+    """Yield what a change has made worse, each with the key of its object if it has one."""
     if after.documents.errors:
-        yield f"the input could not be read: {after.documents.errors[0]}"
+        yield None, f"the input could not be read: {after.documents.errors[0]}"
     known = Counter((notice.unit, notice.file) for notice in before.documents.unchecked)
     for notice in after.documents.unchecked:
         known[notice.unit, notice.file] -= 1
         if known[notice.unit, notice.file] < 0:
-            yield f"{notice.label} would not be checked"
+            yield None, f"{notice.label} would not be checked"
     for key, old in before.answers.items():
         if key not in after.answers and old.verdict is not None and old.verdict.values:
-            yield f"{old.label} would be gone"
+            yield key, f"{old.label} would be gone"
     for key, new in after.answers.items():
         old = before.answers.get(key) or Answer(new.subject, [], pb.Verdict(allowed=True))
-        yield from (f"{new.label} {harm}" for harm in _object_harms(old, new, before, key))
+        yield from ((key, f"{new.label} {harm}") for harm in _object_harms(old, new, before, key))
 
 
 def _object_harms(old: Answer, new: Answer, before: Run, key: Key) -> Iterator[str]:

@@ -109,6 +109,8 @@ class Discovery:
             path = real(source.label)
             if not keys or not source.is_discovered or path.suffix == ".json" or _MANIFEST.search(source.data):
                 return False
+            if path.name.startswith("."):  # the settings of a tool
+                return False
             has_name = "values" in path.name or (path.parent.name == "values" and path.parent not in named)
             own = self.files.mapping(path) if has_name or len(source.data) <= _MAX_GUESSED else {}
             return bool(own) and not is_object(own) and (has_name or any(own.keys() <= known for known in keys))

@@ -26,7 +26,7 @@ class DraftRenderer(Renderer):
     def __init__(self, discovery: Discovery, names: Sequence[str], draft: Draft) -> None:
         """Take the arguments of :class:`Renderer`, and the draft."""
         super().__init__(discovery, names)
-        self._draft = draft
+        self._discovery, self._names, self._draft = discovery, names, draft
 
     def render(self, jobs: Sequence[Job]) -> Generator[Result, None, None]:
         """Yield the objects of each job, or why there are none."""
@@ -40,8 +40,14 @@ class DraftRenderer(Renderer):
         for key, job in unchanged.items():
             name, inputs = job.unit.name, frozenset(with_link_targets(self.inputs(job)))
             is_rendered = not isinstance(draft.renderings[key], RenderError)
-            draft.jobs[name, job.file] = DraftJob(name, job.file, job.unit.values, inputs, is_rendered)
+            draft.jobs[name, job.file] = DraftJob(
+                name, job.file, job.unit.values, inputs, is_rendered, partial(self._alone, job)
+            )
         yield from map(draft.renderings.__getitem__, keys)
+
+    def _alone(self, job: Job, draft: Draft) -> Result:
+        (result,) = DraftRenderer(self._discovery, self._names, draft).render([job])
+        return result
 
     def _key(self, job: Job) -> tuple[tuple[Path, Hashable], Edited]:
         read = with_link_targets(self.inputs(job)) if self._draft.files else set()

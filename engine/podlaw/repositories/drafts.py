@@ -1,6 +1,6 @@
 """Changes of a repository that are not saved yet."""
 
-from collections.abc import Hashable, Mapping
+from collections.abc import Callable, Hashable, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -19,6 +19,8 @@ class DraftJob:
     values: tuple[str, ...]
     inputs: frozenset[Path]
     is_rendered: bool
+    render: Callable[["Draft"], list[Source] | RenderError]
+    """Renders this job alone, with the changes of a draft."""
 
     def reads(self, file: Path) -> bool:
         """Whether it reads a file, given by its real path."""

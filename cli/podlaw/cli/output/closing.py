@@ -37,7 +37,8 @@ class Tally:
         """Count answers, and the notices about objects and files that have none."""
         groups: dict[tuple[str, ...], list[Answer]] = {}
         for answer in answers:
-            groups.setdefault((answer.unit, answer.subject.place, *answer.subject.object_key), []).append(answer)
+            unit = "" if answer.subject.kind in LIMITING else answer.unit  # one file can limit many units
+            groups.setdefault((unit, answer.subject.place, *answer.subject.object_key), []).append(answer)
         noticed = {(notice.unit, notice.place, notice.title.partition(",")[0]) for notice in unchecked}
         tally = cls()
         for (unit, place, kind, namespace, name), group in groups.items():

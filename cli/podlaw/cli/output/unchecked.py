@@ -9,6 +9,7 @@ from podlaw.cli.output.blocks import Block, and_more, fitted
 from podlaw.cli.output.style import Style
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.notices import UNUSED_LIMITS, Notice
+from podlaw.manifests.subjects import LIMITING
 
 _MAX_GROUPS: Final = 10
 """How many different notices are listed without `-v`."""
@@ -18,11 +19,14 @@ def unchecked_lines(
     answers: Iterable[Answer], documents: Documents, style: Style, detail: int, room: int | None = None
 ) -> Iterator[str]:
     """Yield what was not checked although it has no error; limits first, because other gaps follow from them."""
-    gaps = [
-        Notice(answer.title, answer.reason, answer.subject.place, unit=answer.unit)
-        for answer in answers
-        if answer.reason and not answer.errors
-    ]
+    open_answers = [answer for answer in answers if answer.reason and not answer.errors]
+    seen: set[tuple[str, str]] = set()
+    gaps = []
+    for answer in open_answers:
+        key = answer.title, answer.subject.place
+        if detail or answer.subject.kind not in LIMITING or key not in seen:  # a quota can be open in many units
+            gaps.append(Notice(answer.title, answer.reason, answer.subject.place, unit=answer.unit))
+        seen.add(key)
     unread = sorted(documents.unchecked, key=lambda notice: notice.name != UNUSED_LIMITS)
     notices = (replace(notice, text=f"not checked: {notice.text}") for notice in (*unread, *gaps))
     return notice_lines("error", notices, style, detail, room)
