@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: apply
-version: 0.3.0
+version: 0.3.1
 about: What the API server rejects when the objects are applied in order.
 
 rules:

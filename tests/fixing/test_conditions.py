@@ -73,3 +73,9 @@ def test_a_generated_file_without_a_mark_stays(repository, files):
     ran, is_written = fix(repository, *NEAR, **files)
     assert not is_written
     assert "in the source of app.yaml" in words(ran)
+
+
+def test_a_guess_at_a_slip_is_risky(repository):
+    app = deployment(container(requests={"cpu": 250}, limits={"cpu": "500m"}))
+    text = words(repository({"app.yaml": yaml.dump(app)}))
+    assert "Risky change: requests.cpu: 250m Risk: the cpu amount 250 is taken for a slip" in text

@@ -178,9 +178,14 @@ def _widenings(trials: Trials, advice: Mapping[str, Any]) -> tuple[Step, ...]:
 
 def _changing(trials: Trials, changes: Amounts, advice: Mapping[str, Any]) -> Fix:
     edits = trials.edits(changes).items()
+    guesses = (
+        f"the {amount[1]} amount {text_at(trials.object, amount)} is taken for a slip: check that {text} is enough"
+        for amount, text in edits
+        if amount in trials.guessed
+    )
     return Fix(
         tuple(Change(path_of(amount), text_at(trials.object, amount), text) for amount, text in edits),
-        risks=_texts(advice, "risks"),
+        risks=(*_texts(advice, "risks"), *dict.fromkeys(guesses)),
         quota_needs=_texts(advice, "quotaNeeds"),
         after_changes=trials.verdict(changes) if edits else None,
     )

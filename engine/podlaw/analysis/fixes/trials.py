@@ -31,6 +31,7 @@ class Trials:
     """Evaluates changes of an object, each only once.
 
     Changes apply on top of ``mended``, the corrections of misspelt amounts. ``start`` is the verdict with only those.
+    ``guessed`` are those among them that were valid as they were written.
     ``known`` are the amounts of other objects that are worth trying, by resource.
     """
 
@@ -50,6 +51,7 @@ class Trials:
         self.known = self._known_amounts(schema)
         self._verdicts: dict[frozenset[tuple[Amount, str]], Verdict] = {frozenset(): verdict}
         self.mended: Amounts = {}
+        self.guessed: set[Amount] = set()
         self._mend(verdict)
         self._mend(self.verdict({}))  # an invalid quantity hides all other rejections
         self.start = self.verdict({})
@@ -107,6 +109,8 @@ class Trials:
             for resource, text in _entries(self.object, steps):
                 if resource in rejected or quantity_of(text) is None:
                     meant = slips.get(path_of((steps, resource)))
+                    if meant:
+                        self.guessed.add((steps, resource))
                     self.mended[steps, resource] = meant or self.rules.meant(resource, text)
 
     def _known_amounts(self, schema: FactSchema) -> dict[str, list[str]]:
