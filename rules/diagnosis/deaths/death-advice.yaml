@@ -326,4 +326,4 @@ define:
   roundedUp:
     about: The next multiple of a step.
     given: {number: int64, step: quantity}
-    is: roundUp(exact(number) / amount(step) otherwise 0) * value(step)
+    is: ((number + value(step) - 1) div value(step) otherwise number) * value(step)

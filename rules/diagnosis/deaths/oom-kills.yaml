@@ -306,6 +306,11 @@ rules:
       proposals:
       - {purpose: trial, holder: container app, field: limits.memory, at: '', old: 100Mi, new: 150Mi}
       - {purpose: trial, holder: container app, field: requests.memory, at: '', old: 50Mi, new: 100Mi}
+  - about: the main process has ended by itself
+    given: {death: {reason: OOMKilled, container: app}, resources: {limits: {memory: 100Mi}}, appStatus: {state: {terminated: {exitCode: 0}}}}
+    concludes:
+      explanation:
+      - Container app reached its memory limit of 100Mi (set in its spec), and the kernel killed one of its processes.
   - about: the limit of the Pod bounds it
     given: {death: {reason: OOMKilled, container: app}, resources: {limits: {memory: 100Mi}}, spec: {resources: {limits: {memory: 110Mi}}}, item: {max: {cpu: '1'}}}
     concludes:

@@ -82,9 +82,9 @@ rules:
         Container app used 16Ki for its logs and writable layer, and has no request. The message leaves out emptyDir data (sizeLimit 1Gi),
         which counts too.
   - about: the spec of the Pod is gone
-    given: {message: 'The node was low on resource: memory. Container app was using 1, request is 0. '}
+    given: {message: 'The node was low on resource: memory. Container app was using 1025, request is 0. '}
     concludes:
-      explanation: [Node n1 ran low on memory., Its containers used 1 byte.]
+      explanation: [Node n1 ran low on memory., Its containers used 1.1Ki.]
   - about: within its request
     given: {message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. ', app: {}}
     concludes:
@@ -108,7 +108,7 @@ rules:
   source: eviction.rankMemoryPressure, eviction.rankDiskPressureFunc, v1.SetDefaults_Pod
   let:
     largest: first container in over where (no other in over where other.usage > container.usage)
-    spared: value((podUsage otherwise (max of container.usage for container in over) otherwise 0) - shortfall)
+    spared: value((podUsage otherwise orZero(max of container.usage for container in over)) - shortfall)
     cap: 16Mi * ((spared - spared div 10) div 16777216)
     caps: >-
       if podUsage is present then (if cap > orZero(death.pod.requests["memory"]) then [proposeForPod("cap", "limits", cap)] else [])
@@ -127,7 +127,7 @@ rules:
   examples:
   - about: the largest container gets the cap
     given:
-      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container second was using 2Mi, request is 0, has larger consumption of memory. Container app was using 650Mi, request is 64Mi. '
+      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container second was using 65Mi, request is 0, has larger consumption of memory. Container app was using 650Mi, request is 64Mi. '
       resources: {requests: {memory: 64Mi}}
       second: {}
       template: {containers: [{name: app, resources: {requests: {memory: 64Mi}}}]}
@@ -140,12 +140,26 @@ rules:
         larger node. A higher request would only have its neighbours evicted first.
       proposals:
       - {purpose: cap, holder: container app, field: limits.memory, at: 'template.spec.containers[0].resources.limits[memory]', new: 576Mi}
+  - about: the largest need not be the first
+    given:
+      message: 'The node was low on resource: memory. Container app was using 1Mi, request is 0. Container second was using 640Mi, request is 0. '
+      app: {}
+      second: {}
+      capacity: {memory: 1000Mi}
+    concludes:
+      proposals: [{purpose: cap, holder: container second, field: limits.memory, at: '', new: 576Mi}]
   - about: a missing request is written out
     given: {message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. Container app was using 9Gi, request is 0. ', app: {}, template: {containers: [{name: app}]}, capacity: {ephemeral-storage: 10Gi}}
     concludes:
       proposals:
       - {purpose: cap, holder: container app, field: limits.ephemeral-storage, at: 'template.spec.containers[0].resources.limits[ephemeral-storage]', new: 8272Mi}
       - {purpose: cap, holder: container app, field: requests.ephemeral-storage, at: 'template.spec.containers[0].resources.requests[ephemeral-storage]', new: '0'}
+  - about: a cap is rounded down to a multiple of 16Mi, and none is left of this one
+    given:
+      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 29127110, request is 0. '
+      app: {}
+      capacity: {memory: 140Mi}
+    concludes: {proposals: []}
   - about: no cap can be above its request
     given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 650Mi, request is 576Mi. ', resources: {requests: {memory: 576Mi}}, capacity: {memory: 1100Mi}}
     concludes:
@@ -205,8 +219,12 @@ rules:
   examples:
   - about: the request is the usage plus a quarter, at most the limit
     given:
-      death: {time: '2027-01-01T00:00:00Z', victims: [{pod: a/leak, time: '2027-01-01T00:00:00Z', message: 'The node was low on resource: memory. Container x was using 600Mi, request is 0. '}, {pod: a/less, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 500Mi, request is 0. '}]}
-      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 114504Ki, request is 16Mi, has larger consumption of memory. Container second was using 60Mi, request is 0. '
+      death:
+        time: '2027-01-01T00:00:00Z'
+        victims:
+        - {pod: a/less, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 500Mi, request is 0. '}
+        - {pod: a/leak, time: '2027-01-01T00:00:00Z', message: 'The node was low on resource: memory. Container x was using 600Mi, request is 0. '}
+      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 114504Ki, request is 16Mi, has larger consumption of memory. Container second was using 70Mi, request is 0. '
       resources: {requests: {memory: 16Mi}}
       second: {resources: {limits: {memory: 70Mi}}}
       spec: {initContainers: [{name: side, restartPolicy: Always}]}
@@ -223,7 +241,10 @@ rules:
       nodeSignal: ''
   - about: large requests are rounder, and a volume adds its size for its first writer
     given:
-      death: {time: '2027-01-01T00:00:00Z', victims: [{pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: ephemeral-storage. Container x was using 900Gi, request is 0. '}]}
+      death:
+        time: '2027-01-01T00:00:00Z'
+        victims:
+        - {pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: ephemeral-storage. Container x was using 900Gi, request is 0. '}
       message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. Container app was using 1025Mi, request is 0. '
       app: {}
       second: {volumeMounts: [{name: data, mountPath: /data}]}
@@ -235,7 +256,10 @@ rules:
       - {purpose: need, holder: container second, field: requests.ephemeral-storage, at: '', new: 1Gi}
   - about: only the volume can have been above the request
     given:
-      death: {time: '2027-01-01T00:00:00Z', victims: [{pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: ephemeral-storage. Container x was using 900Gi, request is 0. '}]}
+      death:
+        time: '2027-01-01T00:00:00Z'
+        victims:
+        - {pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: ephemeral-storage. Container x was using 900Gi, request is 0. '}
       message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. '
       app: {volumeMounts: [{name: data, mountPath: /data}]}
       volumes: [{name: data, emptyDir: {sizeLimit: 1Gi}}]
@@ -244,7 +268,10 @@ rules:
       proposals: [{purpose: need, holder: container app, field: requests.ephemeral-storage, at: '', new: 1Gi}]
   - about: no request is known to cover an unbounded volume
     given:
-      death: {time: '2027-01-01T00:00:00Z', victims: [{pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: ephemeral-storage. Container x was using 900Gi, request is 0. '}]}
+      death:
+        time: '2027-01-01T00:00:00Z'
+        victims:
+        - {pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: ephemeral-storage. Container x was using 900Gi, request is 0. '}
       message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. Container app was using 1Mi, request is 0. '
       app: {volumeMounts: [{name: data, mountPath: /data}]}
       volumes: [{name: data, emptyDir: {}}]
@@ -254,7 +281,10 @@ rules:
       proposals: []
   - about: a pod-level request
     given:
-      death: {time: '2027-01-01T00:00:00Z', victims: [{pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 600Mi, request is 0. '}]}
+      death:
+        time: '2027-01-01T00:00:00Z'
+        victims:
+        - {pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 600Mi, request is 0. '}
       message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Pod web was using 100Mi, request is 50Mi. '
       metadata: {name: web}
       spec: {resources: {requests: {memory: 50Mi}, limits: {memory: 120Mi}}}
@@ -264,7 +294,10 @@ rules:
       - {purpose: need, holder: the Pod, field: requests.memory, at: 'template.spec.resources.requests[memory]', old: 50Mi, new: 120Mi}
   - about: the Pod as a whole may have been within its request
     given:
-      death: {time: '2027-01-01T00:00:00Z', victims: [{pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 600Mi, request is 0. '}]}
+      death:
+        time: '2027-01-01T00:00:00Z'
+        victims:
+        - {pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 600Mi, request is 0. '}
       message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 44Mi, request is 40Mi. '
       resources: {requests: {memory: 40Mi}}
       second: {resources: {requests: {memory: 4Mi}}}
@@ -272,14 +305,20 @@ rules:
     concludes: {proposals: []}
   - about: the culprit had gone already, so the request would not have helped
     given:
-      death: {time: '2027-01-01T00:00:02Z', victims: [{pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 600Mi, request is 0. '}]}
+      death:
+        time: '2027-01-01T00:00:02Z'
+        victims:
+        - {pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 600Mi, request is 0. '}
       message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 60Mi, request is 0. '
       app: {}
       capacity: {memory: 1100Mi}
     concludes: {proposals: []}
   - about: the culprit frees just enough
     given:
-      death: {time: '2027-01-01T00:00:00Z', victims: [{pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 10Mi, request is 0. '}]}
+      death:
+        time: '2027-01-01T00:00:00Z'
+        victims:
+        - {pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 10Mi, request is 0. '}
       message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 1Mi, request is 0. '
       app: {}
       capacity: {memory: 120Mi}
@@ -287,7 +326,10 @@ rules:
       proposals: [{purpose: need, holder: container app, field: requests.memory, at: '', new: 16Mi}]
   - about: the culprit frees too little
     given:
-      death: {time: '2027-01-01T00:00:00Z', victims: [{pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 9Mi, request is 0. '}]}
+      death:
+        time: '2027-01-01T00:00:00Z'
+        victims:
+        - {pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 9Mi, request is 0. '}
       message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 1Mi, request is 0. '
       app: {}
       capacity: {memory: 110Mi}

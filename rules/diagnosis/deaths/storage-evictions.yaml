@@ -97,7 +97,7 @@ rules:
     silent: true
   - about: the size is rounded up to the next Mi
     given:
-      message: 'Usage of EmptyDir volume "data" exceeds the limit "1025Ki". '
+      message: 'Usage of EmptyDir volume "data" exceeds the limit "1048577". '
       volumes: [{name: data, emptyDir: {sizeLimit: 1025Ki, medium: Memory}}]
     concludes:
       proposals: [{purpose: need, holder: volume data, field: sizeLimit, at: '', old: 1025Ki, new: 2Mi}]
