@@ -10,6 +10,7 @@ from podlaw.cli.nodes.outcomes import RECLAIMING, TIE_NOTE, order_of, outcome
 from podlaw.cli.nodes.text import IN_BYTES, eviction_text, pod_name, size, table, wrapped
 from podlaw.cli.output.style import Style
 from podlaw.manifests.names import counted
+from podlaw.messages.findings import labelled
 from podlaw.v1 import policy_pb2 as pb
 
 _PARTS: Final = {
@@ -94,7 +95,7 @@ def _tables(overview: Mapping[str, Any], report: pb.NodeReport, signal: str, sty
 
 def _house_warnings_about_pods(report: pb.NodeReport) -> Iterator[str]:
     for pod in report.pods:
-        yield from (f"warning: {pod_name(pod)}: {finding.summary}" for finding in pod.findings if finding.rule.house)
+        yield from (f"warning: {pod_name(pod)}: {labelled(finding)}" for finding in pod.findings if finding.rule.house)
 
 
 def _doubts(report: pb.NodeReport, parts: Collection[str]) -> Iterator[str]:
@@ -130,7 +131,7 @@ def _notes(overview: Mapping[str, Any], report: pb.NodeReport, causes: Causes) -
         *(["eviction"] if causes.is_calm and not unmeasured else []),
         *([] if causes.has_order else ["ranks"]),
     ]
-    yield from (f"warning: {finding.summary}" for finding in report.findings if finding.rule.house)
+    yield from (f"warning: {labelled(finding)}" for finding in report.findings if finding.rule.house)
     yield from _house_warnings_about_pods(report)
     shipped = (finding for finding in report.findings if not finding.rule.house)
     warnings = (f"warning: {finding.summary}" for finding in shipped if finding.name != "statistics/missing")
