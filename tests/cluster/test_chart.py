@@ -78,8 +78,9 @@ def webhook_of(cluster, folder, port, secret):
     config["users"][0]["user"] = {"token": token}
     (folder / "account").write_text(json.dumps(config))
     command, *words = (
-        word.replace("=/", f"={folder}/").replace("0.0.0.0:8443", f"127.0.0.1:{port}")
+        part
         for word in spec["containers"][0]["args"]
+        for part in word.replace("=/", f"={folder}/").replace("0.0.0.0:8443", f"127.0.0.1:{port}").split("=", 1)
     )
     return started(*words, "--kubeconfig", folder / "account", command=command)
 
