@@ -52,5 +52,5 @@ def secrets_warning(policy: Policy) -> str:
     return (
         f"warning: the rules can read fields that often hold secrets:\n{fields}\n"
         "Decision logs and cases from audit logs contain these values unmasked.\n"
-        "Remove the fields from facts.yaml, or protect those files like a Secret."
+        "Remove the fields from rules and facts, or protect those files like a Secret."
     )

@@ -8,6 +8,7 @@ from typing import Final
 
 from podlaw.cli.output.text import printable
 from podlaw.engine import PolicyError, Problem
+from podlaw.engine.syntax.encodings import file_text
 from podlaw.engine.syntax.rule_files import MANIFEST, rule_files
 
 _WIDTH: Final = 100
@@ -79,10 +80,10 @@ class _Files:
         for path in (path for place in self.places for path in _candidates(place, file)):
             try:
                 with path.open("rb") as opened:
-                    text = opened.read(_MAX_BYTES).decode("utf-8", "replace")
+                    text = file_text(opened.read(_MAX_BYTES), "replace")
             except (OSError, ValueError):
                 continue
-            return text.removeprefix("\ufeff").replace("\r\n", "\n").replace("\r", "\n").split("\n")
+            return text.replace("\r\n", "\n").split("\n")
         return []
 
 

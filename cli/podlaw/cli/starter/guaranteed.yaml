@@ -8,13 +8,14 @@ rules:
   source: https://github.com/kyverno/policies/tree/main/other/require-qos-guaranteed
   let:
     allowed: parameters[teamOf(pod.namespace)].qosClasses
+    whom: if pod.resources is present then "the Pod" else "every container"     # pod-level resources decide alone
   when: allowed is not empty and pod.computedClass not in allowed
   deny: 'the Pod is {pod.computedClass}, but must be {join(allowed, " or ")}'
   explain:
     summary: >-
       message "the Pod is {pod.computedClass}, but must be {join(allowed, ' or ')}"
-      + (if "Burstable" in allowed then ": give a container a cpu or memory request"
-      else if "Guaranteed" in allowed then ": give every container cpu and memory limits that equal its requests" else "")
+      + (if "Burstable" in allowed and pod.computedClass = "BestEffort" then message ": give {whom} a cpu or memory request"
+      else if "Guaranteed" in allowed then message ": give {whom} cpu and memory limits that equal its requests" else "")
   example tables: {parameters: {otherwise: {qosClasses: [Guaranteed]}}}
   examples:
   - about: Without a cpu limit, a Pod is not Guaranteed.

@@ -25,6 +25,10 @@ rules:
   - about: Just above the maximum.
     given: {container: {requests: {memory: 1Gi}, limits: {memory: 2049Mi}}}
     denies: ["the memory limit of container app is 2049Mi, more than 2Gi"]
+  - about: A resize cannot get around it.
+    "on": UPDATE/resize
+    given: {container: {requests: {memory: 1Gi}, limits: {memory: 3Gi}}, oldContainer: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}
+    denies: ["the memory limit of container app is 3Gi, more than 2Gi"]
   - about: The maximum itself is allowed, and no container needs a device.
     given: {container: {limits: {memory: 2Gi}}}
     silent: true
@@ -34,3 +38,6 @@ rules:
   - about: A pod-level limit bounds the container, too.
     given: {container: {}, podLevel: {limits: {memory: 2Gi}}}
     silent: true
+  - about: A pod-level request bounds nothing.
+    given: {container: {}, podLevel: {requests: {memory: 1Gi}}}
+    denies: [container app needs a memory limit of at most 2Gi]

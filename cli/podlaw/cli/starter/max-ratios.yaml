@@ -1,6 +1,6 @@
 ruleset: house-max-ratios
 version: 1.0.0
-about: A limit is at most `maxRatios` times its request.
+about: A container's limit is at most `maxRatios` times its request.
 stage: houseRules
 "on": [CREATE, UPDATE/resize]
 when: not isExempt(pod.namespace, container.image)

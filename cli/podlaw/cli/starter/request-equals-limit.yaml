@@ -1,6 +1,6 @@
 ruleset: house-request-equals-limit
 version: 1.0.0
-about: Request and limit are equal for the resources in `requestEqualsLimit`.
+about: A container's request equals its limit for the resources in `requestEqualsLimit`.
 stage: houseRules
 "on": [CREATE, UPDATE/resize]
 when: not isExempt(pod.namespace, container.image)

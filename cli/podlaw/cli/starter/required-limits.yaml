@@ -23,3 +23,6 @@ rules:
   - about: A pod-level limit is for all containers.
     given: {container: {}, podLevel: {limits: {cpu: 1}}}
     silent: true
+  - about: A pod-level request is not a limit either.
+    given: {container: {}, podLevel: {requests: {cpu: 1}}}
+    denies: [container app has no cpu limit]
