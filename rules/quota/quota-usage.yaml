@@ -110,6 +110,15 @@ rules:
   - on: UPDATE/resize
     given: {container: {requests: {cpu: 3}}, oldContainer: {requests: {cpu: 1}}, quota: {hard: {cpu: 4}, used: {cpu: 1}}}
     concludes: {quotaRoom: {compute: 1}}
+  - about: an update does not reset the status, so a Pod that has ended only counts as an object
+    given:
+      container: {requests: {cpu: 1}}
+      oldContainer: {requests: {cpu: 1}}
+      pod.spec: {activeDeadlineSeconds: 60}
+      oldPod.status: {phase: Succeeded}
+      quotaSpec: {scopes: [Terminating]}
+      quota: {hard: {cpu: 4, count/pods: 9}, used: {cpu: 0, count/pods: 0}}
+    concludes: {quotaRoom: {compute: 9}}
   - about: an update without a deadline
     given: {container: {requests: {cpu: 1}}, oldContainer: {requests: {cpu: 1}}, quota: {hard: {cpu: 4}, used: {cpu: 1}}}
     silent: true

@@ -478,6 +478,9 @@ rules:
       for name in shortResources, "; ")
   examples:
   - {given: {container: {requests: {cpu: 2}}, allocatable: {pods: 9, cpu: 1}}, warns: [Insufficient cpu]}
+  - about: a stored Pod that waits
+    given: {container: {requests: {cpu: 2}}, pod.metadata: {uid: u}, allocatable: {pods: 9, cpu: 1}}
+    warns: [Insufficient cpu]
   - about: the API server resets the status of a new Pod
     given: {container: {requests: {cpu: 2}}, pod.status: {phase: Succeeded}, allocatable: {pods: 9, cpu: 1}}
     warns: [Insufficient cpu]

@@ -106,6 +106,8 @@ def _reply(outcome: str, verdict: dict[str, Any]) -> Reply:
     }
     if on_node.get("fit", {}).get("isNodeEmpty") and says["fits"] == "yes":
         says["fits"] = ""  # it says that it has taken the node as empty
+    if "configuration was not given" in on_node.get("eviction", {}).get("message", ""):
+        says["stays"] = ""  # it says that it has assumed the default thresholds
     return Reply(says, (outcome, _comparable(verdict)))
 
 

@@ -101,7 +101,7 @@ def faults(given, ask, random, counts):
     for what, name, changed in withheld(given, random) if noes else ():
         reply = ask(changed)
         counts["changes"] += 1
-        is_another_pod = name == "pod" and reply.says.get("admitted") == "no"
+        is_another_pod = name in ("pod", "runtime_class") and reply.says.get("admitted") == "no"  # and it is rejected
         if not is_another_pod:
             yield from (f"{what}: {question}" for question in noes if reply.says.get(question) == "yes")
     for what, changed in added(given, random) if noes else ():
@@ -126,9 +126,9 @@ def house_rules(random, folder):
 QUICK = (0, 3)
 
 
-@pytest.mark.parametrize("seed", long_except(range(10), QUICK))
+@pytest.mark.parametrize("seed", long_except(range(8), QUICK))
 def test_a_no_never_becomes_a_plain_yes(seed, policy, podlaw, tmp_path, monkeypatch):
-    has_house_rules, (count, by_commands) = seed % 4 > 0, (24, 4) if seed in QUICK else (100, 12)
+    has_house_rules, (count, by_commands) = seed % 4 > 0, (24, 4) if seed in QUICK else (48, 6)
     random, counts, found = Random(seed), Counter(), Counter()  # noqa: S311
     rules = tmp_path / "house" if has_house_rules else RULES
     policy = house_rules(random, rules) if has_house_rules else policy

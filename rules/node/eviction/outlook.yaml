@@ -309,8 +309,20 @@ rules:
         eviction: {check: nodePressure, signal: pid.available, isProtected: false, message: "The node was low on resource: pids. Threshold quantity: 5, available: 1. "}
         storage: {usageTerms: []}
         unknown: [{part: eviction, input: summary, reason: "crosses several thresholds, and the kubelet picks one at random"}]
-  - question: outlook
+  - about: without the configuration, the thresholds are only assumed
+    question: outlook
     given: {at: 0s, measured: {memory: {availableBytes: 1, workingSetBytes: 1}}, first: {spec: {priorityClassName: high}}, statistics: {}}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction:
+          evicted: false
+          isProtected: false
+          message: it exceeds no limit on local storage; no measurement of the node crosses a default threshold, but the kubelet's configuration was not given
+        storage: {usageTerms: [], checks: []}
+        unknown: [{part: ranks, input: priorityClass, reason: "is missing: Pod web names high and has no spec.priority"}]
+  - question: outlook
+    given: {at: 0s, settings: {}, measured: {memory: {availableBytes: 1, workingSetBytes: 1}}, first: {spec: {priorityClassName: high}}, statistics: {}}
     concludes:
       outlooks:
       - index: 0
@@ -486,6 +498,8 @@ define:
       + (if pod.unmeasuredVolumes is empty or pod.hasAssumedUsage then "; " else " (the kubelet skips volumes without statistics: " + join(pod.unmeasuredVolumes, ", ") + "); ")
       else "the kubelet does not limit local storage; ")
       + (if pressureDoubts is not empty then "node pressure is not checked"
+      else if observed is empty and kubeletConfig is absent
+      then "no measurement of the node crosses a default threshold, but the kubelet's configuration was not given"
       else if observed is empty then "no measurement of the node crosses a threshold"
       else "the node is under pressure, so a later cycle may evict it")
   requested:
