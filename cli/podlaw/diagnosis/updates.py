@@ -107,7 +107,7 @@ def as_update(answer: Answer, unit: Documents, ask: Ask) -> tuple[Answer, list[s
     except RefusedQuestion as error:
         return replace(answer, verdict=None, errors=[("", str(error))]), []
     if resized.refused:  # no update changes amounts, so what keeps them from a resize is the cause
-        return resized, ["The Pod exists: an update cannot change its amounts, and a resize would be rejected, too."]
+        return resized, ["The Pod exists, and a resize would be rejected, too."]
     return updated, ["The Pod exists. Its new amounts are admitted as a resize: `kubectl patch --subresource resize`."]
 
 

@@ -855,6 +855,54 @@ rules:
         - {name: web, pod: web, usage: 40, parts: [], isNeeded: false}
         outsidePods: {name: outside Pods, usage: 10, parts: []}
         advice: [api fills the node. Find why it has so many processes or threads; the kubelet's podPidsLimit caps them.]
+  - about: without a threshold, a quarter of the capacity makes a culprit
+    question: outlook
+    given:
+      at: 0s
+      node.status: {conditions: [{type: PIDPressure, status: "True"}]}
+      measured: {rlimit: {maxpid: 100, curproc: 25}}
+      first: {}
+      statistics: {process_stats: {process_count: 25}}
+    concludes:
+      shortages:
+      - signal: pid.available
+        signals: [pid.available]
+        resource: pids
+        title: process IDs
+        state: reported
+        available: 75
+        capacity: 100
+        isAssumed: false
+        summary: >-
+          pid.available is 75 of 100, and has no threshold. The Node still reports PIDPressure: the pressure has just ended, or the kubelet
+          has other thresholds.
+        pods: [{name: web, pod: web, usage: 25, parts: [], isNeeded: false}]
+        outsidePods: {name: outside Pods, usage: 0, parts: []}
+        advice: [web fills the node. Find why it has so many processes or threads; the kubelet's podPidsLimit caps them.]
+  - about: slightly less does not
+    question: outlook
+    given:
+      at: 0s
+      node.status: {conditions: [{type: PIDPressure, status: "True"}]}
+      measured: {rlimit: {maxpid: 101, curproc: 25}}
+      first: {}
+      statistics: {process_stats: {process_count: 25}}
+    concludes:
+      shortages:
+      - signal: pid.available
+        signals: [pid.available]
+        resource: pids
+        title: process IDs
+        state: reported
+        available: 76
+        capacity: 101
+        isAssumed: false
+        summary: >-
+          pid.available is 76 of 101, and has no threshold. The Node still reports PIDPressure: the pressure has just ended, or the kubelet
+          has other thresholds.
+        pods: [{name: web, pod: web, usage: 25, parts: [], isNeeded: false}]
+        outsidePods: {name: outside Pods, usage: 0, parts: []}
+        advice: ['Ask again later: by default, a condition outlasts its pressure by five minutes.']
   - about: the kubelet still frees the minimum reclaim
     question: outlook
     given:
