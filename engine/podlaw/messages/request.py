@@ -9,7 +9,7 @@ from podlaw.engine import FieldViolation, Policy, Request, RequestError
 from podlaw.engine.inspection import inputs_needed, inputs_of, memories
 from podlaw.engine.values.go_durations import time_of
 from podlaw.engine.verdict import new_request
-from podlaw.manifests.json_path import at
+from podlaw.manifests.json_path import at, changed
 from podlaw.manifests.names import owner_of
 from podlaw.manifests.reasons import INVALID, REQUIRED, TOO_LONG, TOO_MANY
 from podlaw.messages.decision_alone import asks_decision_alone
@@ -233,6 +233,8 @@ def _subject_inputs(fields: Mapping[str, Any], name: str, errors: list[FieldViol
             text = f"comes in another form than {path}: the two could not be compared"
             errors.append(FieldViolation(_OLD_OBJECT, text, INVALID))
         inputs[_OLD[name]] = read(fields["old_object"], _OLD_OBJECT, kind, errors)
+    elif type(metadata := inputs[path].get("metadata")) is dict and metadata.get("uid", True) in ("", None):
+        inputs[path] = changed(inputs[path], ("metadata", "uid"), None)  # to the rules, the key alone means "stored"
     return inputs
 
 
