@@ -140,6 +140,31 @@ def test_the_settings_name_namespaces(podlaw, rules, tmp_path, command):
     assert podlaw(*arguments).status == 0
 
 
+def test_node_takes_a_user_and_the_namespaces_of_the_settings(podlaw, rules, tmp_path, monkeypatch):
+    on, gpu, large, _ = written(
+        tmp_path, on=node(allocatable={"nvidia.com/gpu": "1"}), gpu=GPU, large=LARGE, cluster=namespace(env="prod")
+    )
+    arguments = "node", "--rules", rules, "--node", on, "--pod"
+    assert "not you" in podlaw(*arguments, gpu, "--user", "ann", "--group", "web").out
+    assert podlaw(*arguments, gpu, "--user", "ann", "--group", "ml").status == 0
+    (tmp_path / "podlaw.yaml").write_text("namespaces: [cluster.json]\n")
+    monkeypatch.chdir(tmp_path)
+    assert "too large" in podlaw(*arguments, large).out
+
+
+@pytest.mark.parametrize("memory", [None, Memory(2**20)])
+@pytest.mark.parametrize("uid", ["", None, "u"])
+def test_an_empty_uid_does_not_make_a_pod_stored(policy, memory, uid):
+    metadata = {"metadata": {"name": "web", "namespace": "shop", "uid": uid}}
+    finished = pod() | metadata | {"status": {"phase": "Succeeded"}}
+    outcomes = [
+        asked(policy, ["values"], memory, pod=pod(priority=2000000000) | metadata).outcome,
+        asked(policy, ["values"], memory, pod=pod(overhead={"cpu": "1"}) | metadata).outcome,
+        asked(policy, ["values"], memory, pod=finished, resourceQuotas=[quota({"pods": "0"})]).outcome,
+    ]
+    assert outcomes == ([ADMITTED] * 3 if uid else [REJECTED, NOT_CHECKED, REJECTED])
+
+
 def test_the_description_lists_what_house_rules_read(house, policy):
     assert policy_message(house).house_inputs == ["namespace", "pod", "priorityClass", "time", "user"]
     assert policy_message(policy).house_inputs == []

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.builders import GI, MI, container, deployment, manifest, node, pod, quota, summary, usage
+from tests.builders import GI, MI, container, deployment, limit_range, manifest, node, pod, quota, summary, usage
 
 HALF = container(requests={"cpu": "500m"})
 SUMMARY = summary(usage(memory=GI), memory={"availableBytes": 300 * MI, "workingSetBytes": GI})
@@ -42,6 +42,30 @@ def test_node_rejects_what_evaluate_rejects(podlaw, saved, objects, status):
     on, new = saved("node.yaml", node()), saved("new.yaml", *objects)
     assert podlaw("evaluate", "-f", on, new).status == status
     assert podlaw("node", "--node", on, "--pod", new).status == status
+
+
+@pytest.mark.parametrize(
+    ("limits", "status"),
+    [
+        (limit_range(max={"cpu": "100m"}), 1),
+        (limit_range(max={"cpu": "100m"}) | {"metadata": {"name": "everywhere"}}, 1),
+        (limit_range(max={"cpu": "100m"}) | {"metadata": {"name": "bounds", "namespace": "other"}}, 0),
+        (quota({"cpu": "100m"}), 1),
+        (manifest("ConfigMap", "a"), 2),
+    ],
+)
+def test_node_applies_the_limits_of_the_settings(podlaw, saved, monkeypatch, limits, status):
+    on, new = saved("node.yaml", node()), saved("new.yaml", pod(HALF))
+    saved("limits.yaml", limits)
+    monkeypatch.chdir(saved("podlaw.yaml", {"limitRanges": ["limits.yaml"]}).parent)
+    assert podlaw("evaluate", "-f", on, new).status == status
+    assert podlaw("node", "--node", on, "--pod", new).status == status
+
+
+def test_the_settings_name_the_version_for_a_new_pod(podlaw, saved, monkeypatch):
+    on, new = saved("node.yaml", node(nodeInfo={"kubeletVersion": "v1.37.0"})), saved("new.yaml", pod())
+    monkeypatch.chdir(saved("podlaw.yaml", {"kubernetes": "1.34"}).parent)
+    assert json.loads(podlaw("node", "--node", on, "--pod", new, "-o", "json").out)["kubernetes"] == "1.34"
 
 
 @pytest.mark.parametrize(("named", "version"), [((), "1.37"), (("--kubernetes", "1.34"), "1.34")])
