@@ -6,6 +6,7 @@ import pytest
 
 from podlaw import api
 from podlaw.authoring.lost_findings import finding_hints, unreported_rules
+from podlaw.authoring.places import effects_of
 from podlaw.engine import Policy, Request
 from tests.engine.test_folder_layout import write
 from tests.language.test_verbs import load, thing
@@ -66,8 +67,7 @@ def test_rejections_about_a_namespace(podlaw, tmp_path):
     for name, ran in outputs(podlaw, rules, FORMATS):
         assert (name, ran.status, said(ran.out)) == (name, 1, messages)
     assert said(str(api.evaluate_manifests(OBJECTS, rules=rules))) == messages
-    (hint,) = finding_hints(Policy.load(rules).rules.tree)
-    assert "the webhook" in hint.message
+    assert {effect.places for _, effect in effects_of(Policy.load(rules))} == {("files", "service", "audit")}
 
 
 @pytest.mark.long

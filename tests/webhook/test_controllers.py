@@ -232,7 +232,7 @@ def test_from_init_to_the_stored_pod(cluster, tmp_path):
         for name, limits in RANGES.items():
             cluster.namespace(name, *limits)
         before = list(pods_as_in_their_verdicts(cluster, webhook, Policy.load(house), chance))
-        edit(house / "memory-request.yaml", "128Mi", "192Mi")
+        edit(house / "parameters.yaml", "128Mi", "192Mi")
         (house / "equal.yml").write_text(OVERWRITE)
         ship(cluster, house, volume)
         webhook.running.wait_for("serving", 2)
