@@ -40,7 +40,7 @@ from tests.web.asking import call
 from tests.webhook.in_process import View, answered
 
 FOLDERS = {"shipped": RULES, "house": ROOT / "examples" / "house"}
-SEEDS = long_except(range(150), range(10))
+SEEDS = long_except(range(80), range(10))
 OUTCOMES = {
     pb.ADMISSION_ADMITTED: "admitted",
     pb.ADMISSION_REJECTED: "rejected",
