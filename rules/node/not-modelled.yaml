@@ -9,7 +9,7 @@ rules:
     isGuaranteed: pod.class = "Guaranteed"
     hasOwnCpus: >-
       (kubeletConfig.cpuPolicy otherwise "") = "static" and isGuaranteed
-      and (any container in pod.allContainers where milliValue(container.requests["cpu"] otherwise 1m) mod 1000 = 0)
+      and (any container in pod.allContainers where container.requests["cpu"] is present and milliValue(container.requests["cpu"]) mod 1000 = 0)
     hasDevices: any name in keys of pod.effectiveRequests where matches(name, ".*/.*")
     gaps: >-
       (if isWindows then unknownParts(["oomScoreAdj", "cgroup", "memoryVolumes"] + (if pod.isProtected then [] else ["nodePressure"]),

@@ -28,6 +28,9 @@ rules:
   - given: {first: {metadata: {name: web}}, statistics: {podRef: {name: web, namespace: shop}}}
     warns: [the summary has no statistics of Pod web; the kubelet ranks such a Pod first]
   - {given: {first: {podlaw: {presence: new}}, second: {podlaw: {presence: duplicate}}, summary: {}}, silent: true}
+  - about: a Pod of another node needs no statistics, and makes no name ambiguous
+    given: {first: {}, second: {metadata: {name: web, namespace: shop}, podlaw: {presence: elsewhere}}, summary: {}}
+    warns: [the summary has no statistics of Pod web; the kubelet ranks such a Pod first]
 
 internal: true
 define:

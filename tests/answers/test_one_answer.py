@@ -12,8 +12,8 @@ These differences are intended; no other is allowed:
 4. ``evaluate()`` of the library takes no quota and no Namespace, so it is asked only without them.
 5. ``node`` has no values, and prints a notice about the version instead of a finding.
 6. ``audit`` and the webhook ask without a node, and have no values.
-7. ``audit`` is about what runs: its Pod needs no room in a quota again. Of a rejected Pod, it lists only the
-   rejections that Kubernetes reports.
+7. ``audit`` is about what runs: its Pod needs no room in a quota again. Of rejections, it lists only those
+   that Kubernetes reports.
 8. The webhook always knows the Namespace, so it is asked only with one. It gets the Pod as a Deployment, because the
    API server itself rejects a Pod, and has its findings in one text. A denial leaves out a full quota.
 """
@@ -163,7 +163,7 @@ class Ways:
             "kubernetes": report["kubernetes"],
             "is rejected": "rejected" in new["outcome"],
             "is a yes": new["status"] == 0,
-            "texts": set(filter(is_about_pod, new["remarks"])),
+            "texts": about_pod(new["remarks"]),
             "on_node": on_node(ParseDict(new["onNode"], pb.PodOnNode())),
         }
 
@@ -173,7 +173,8 @@ class Ways:
         facts = [fact for fact in map(json.loads, printed.splitlines()) if "/new" in json.dumps(fact)]
         kinds = {fact["fact"] for fact in facts}
         outcome = "rejected" if "refused" in kinds else "not checked" if "unchecked" in kinds else "admitted"
-        texts = {fact["reason"] for fact in facts if fact["fact"] != "unchecked" and is_about_pod(fact["reason"])}
+        listed = ("refused", "also refused") if outcome == "rejected" else ("warning", "warned")
+        texts = about_pod(fact["reason"] for fact in facts if fact["fact"] in listed)
         return {"outcome": outcome, "reported" if outcome == "rejected" else "texts": texts}
 
     def webhook(self):
@@ -192,8 +193,10 @@ class Ways:
         return {"outcome": "not checked" if "not checked" in said else outcome, "text": said}
 
 
-def is_about_pod(text):
-    return not text.startswith(("the namespace needs", "the node was taken as empty"))
+def about_pod(texts):
+    """Return the summaries among printed texts, without the mark of house rules."""
+    others = "the namespace needs", "the node was taken as empty"
+    return {text.removesuffix(" (house rule)") for text in texts if not text.startswith(others)}
 
 
 def stream(*objects):

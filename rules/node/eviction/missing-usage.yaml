@@ -30,6 +30,16 @@ rules:
       reason: "has no measurements of " + join(unobservedResources, ", "))])
   keep: each
   examples:
+  - about: on Windows, the memory is not missing, but not modelled
+    question: outlook
+    given:
+      fillIn: true
+      first: {}
+      node.status: {capacity: {memory: 1Gi}, nodeInfo: {operatingSystem: windows}}
+      measured: {fs: {availableBytes: 9, capacityBytes: 9}}
+      statistics: {memory: {workingSetBytes: 0}, ephemeral-storage: {usedBytes: 0}}
+      signal: memory.available
+    concludes: {missingUsage: [{index: 0, unknown: [{part: nodePressure, input: summary.node, reason: has no measurements of inodes}]}]}
   - question: outlook
     given:
       fillIn: true
