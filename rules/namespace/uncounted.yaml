@@ -132,6 +132,13 @@ rules:
               resourcePolicy: {containerPolicies: [{containerName: app, controlledValues: RequestsOnly}]}
     warns:
     - VerticalPodAutoscaler second can raise requests.cpu beyond this quota, which then rejects the new Pods. Give it a maxAllowed that fits
+  - about: the maximum of a LimitRange bounds the autoscaler
+    given:
+      hard: {cpu: 4}
+      podSpec: {containers: [{name: app, resources: {requests: {cpu: 1}, limits: {cpu: 1}}}]}
+      limitRanges.0.spec: {limits: [{type: Container, max: {cpu: 2}}]}
+      second: {kind: VerticalPodAutoscaler, byKind: {VerticalPodAutoscaler: {spec: {targetRef: {kind: Deployment, name: web}}}}}
+    silent: true
   - about: an irregular plural
     given: {hard: {count/redis.example.com: 1}, object: {apiVersion: example.com/v1, kind: Redis}}
     warns: ["its limit on count/redis.example.com was not checked: podlaw cannot count what Redis web adds to it"]

@@ -77,6 +77,13 @@ rules:
         targetRef: {kind: Deployment, name: web}
         resourcePolicy: {containerPolicies: [{containerName: app, minAllowed: {memory: 3Gi}, maxAllowed: {memory: 0}}]}
     silent: true
+  - about: without a limit, a maximum bounds no request
+    given:
+      podSpec: {containers: [{name: app}]}
+      limitRanges.0.spec: {limits: [{type: Container, max: {cpu: 2}}]}
+      objects.1.byKind.VerticalPodAutoscaler.spec:
+        targetRef: {kind: Deployment, name: web}
+    silent: true
   - about: it only recommends
     given:
       podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
@@ -108,6 +115,7 @@ rules:
   examples:
   - about: the least recommendations
     given:
+      limitRanges.0.spec: {limits: [{type: Container, min: {memory: 1Mi}}]}
       podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
       objects.1.byKind.VerticalPodAutoscaler.spec:
         targetRef: {kind: Deployment, name: web}
@@ -135,6 +143,14 @@ rules:
     concludes:
       smallestPods:
       - {object: 0, template: 0, scaler: second, amounts: [{container: app, resource: memory, request: 512Mi, limit: 1Gi}]}
+  - about: no LimitRange
+    given:
+      podSpec: {containers: [{name: app}]}
+      objects.1.byKind.VerticalPodAutoscaler.spec:
+        targetRef: {kind: Deployment, name: web}
+    concludes:
+      smallestPods:
+      - {object: 0, template: 0, scaler: second, amounts: [{container: app, resource: cpu, request: 25m}, {container: app, resource: memory, request: 250Mi}]}
   - about: no container is resized
     given:
       podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}

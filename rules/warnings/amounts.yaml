@@ -170,8 +170,8 @@ rules:
     at: entry(container.path + ".resources.limits", "memory")
   examples:
   - about: Mi for Gi
-    given: {container: {limits: {memory: 2Mi}}}
-    warns: ["memory limit 2Mi of container app is too small to start it: gibibytes are written Gi"]
+    given: {container: {limits: {memory: 5Mi}}}
+    warns: ["memory limit 5Mi of container app is too small to start it: gibibytes are written Gi"]
   - about: the least amount that has a unit
     given: {container: {limits: {memory: 100k}}}
     warns: ["memory limit 100k of container app is too small to start it: gibibytes are written Gi"]
@@ -179,5 +179,5 @@ rules:
     given: {container: {requests: {memory: 2Mi}, limits: {memory: 6Mi}}}
     silent: true
   - about: a number without a unit has its own warning
-    given: {container: {limits: {memory: 512}}}
+    given: {container: {limits: {memory: 99999}}}
     silent: true
