@@ -75,7 +75,7 @@ def test_the_vocabulary_is_searched_with_the_best_match_first(podlaw):
     main, _, node = ran.out.partition("Only in the rules of node/")
     assert (ran.status, main.splitlines()[0]) == (0, "Container.image: text")
     assert "isLatest(image: text): boolean" in main
-    assert "hasImageFs" in node
+    assert "DiskInfo.imageFs" in node
     assert "Container.limits" not in ran.out
 
 

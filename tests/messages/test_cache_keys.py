@@ -92,7 +92,7 @@ def test_what_a_rule_reads_counts_only_with_the_inputs_that_it_needs(tmp_path, t
     messages = [request(["v", "m", name, "b", "c", ADMIN]) for name in ("web-1", "admin")]
     assert evaluated(policy, *messages) == 1
     for message in messages:
-        message.namespace.text = "name: admin"
+        message.namespace.text = "{name: admin, metadata: {name: admin}}"  # without metadata, it counts as not sent
     assert evaluated(policy, *messages) == 2
 
 

@@ -7,7 +7,7 @@ from typing import Final
 
 from podlaw.cli.output.text import write_errors
 from podlaw.cli.rules_folder import NoRulesError, rules_folder
-from podlaw.engine import Policy, PolicyError, Problem
+from podlaw.engine import PolicyError, Problem
 from podlaw.engine.inventory import unparsed_files
 from podlaw.engine.syntax.rule_files import rule_files, shipped_folder
 from podlaw.engine.values.own_names import unqualified
@@ -35,7 +35,8 @@ def warn_of_unsupplied_inputs(options: argparse.Namespace) -> None:
             files = rule_files(folder) if folder != shipped_folder() else None
             added = (*files.extended[1:], files) if files and files.extends else ()
             if any(file.path == "facts.yaml" for each in added for file in each.files):
-                from podlaw.messages.request import SUPPLIED  # most commands have no need to load the messages here
+                from podlaw.engine import Policy  # the process that accepts calls starts without these
+                from podlaw.messages.request import SUPPLIED
 
                 schema = Policy.load(folder).outline.fact_schema
                 inputs = (one for name, one in schema.inputs.items() if name not in SUPPLIED.union(schema.memories))
