@@ -79,7 +79,8 @@ class WorkloadReview:
         evaluated = [pair for pair in zip(created, verdicts, strict=True) if is_growing or pair[0] in self._changed]
         texts = list(_texts(evaluated, limits))
         for subject, verdict in evaluated:
-            gap = outcome_of(verdict, state.gap_for(subject)).reason if verdict else "there was an error or no time"
+            gap = outcome_of(verdict).reason if verdict else "there was an error or no time"
+            gap = gap or state.gap_for(subject)  # it can also make a rejection wrong
             if gap and subject.owner:
                 texts.append(gap_text(subject, gap))
         rejected = (subject for subject, verdict in evaluated if findings_of(verdict) and subject in self._changed)
