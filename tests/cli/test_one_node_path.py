@@ -127,6 +127,22 @@ def test_a_file_of_another_kind_gets_one_line(podlaw, saved, option, documents, 
     assert text in ran.err
 
 
+@pytest.mark.parametrize("value", [{}, SUMMARY, {"replicas": 1}, {"kubeletconfig": SETTINGS}])
+def test_no_other_document_passes_for_a_new_pod(podlaw, saved, value):
+    ran = podlaw("node", "--node", saved("node.yaml", node()), "--pod", saved("wrong.yaml", value))
+    assert (ran.status, ran.out, len(ran.err.splitlines())) == (2, "", 1)
+    assert "wrong.yaml" in ran.err
+
+
+@pytest.mark.parametrize(("option", "is_simulated"), [("--limit-ranges", False), ("--steps", False), ("--pod", True)])
+def test_a_file_that_would_play_no_part_is_an_error(podlaw, saved, option, is_simulated):
+    values = {"--limit-ranges": limit_range(), "--steps": {"at": "0s"}, "--pod": pod()}
+    mode = ("simulate", "--steps", saved("steps.yaml", {"at": "0s", "summary": SUMMARY})) if is_simulated else ()
+    ran = podlaw("node", *mode, "--node", saved("node.yaml", node()), option, saved("more.yaml", values[option]))
+    assert (ran.status, ran.out, len(ran.err.splitlines())) == (2, "", 1)
+    assert option in ran.err
+
+
 def test_audit_has_the_findings_of_the_report(podlaw, saved):
     short = summary(usage(memory=GI), memory={"availableBytes": MI, "workingSetBytes": GI})
     on, pods, statistics = saved("node.yaml", node()), saved("pods.yaml", RUNNING), saved("summary.yaml", short)
