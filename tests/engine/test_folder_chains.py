@@ -7,6 +7,7 @@ import pytest
 
 from podlaw.authoring.checks import check
 from podlaw.authoring.editing.open_folder import OpenFolder
+from podlaw.authoring.values.columns import column_hints
 from podlaw.engine import Policy, PolicyError, Request
 from podlaw.engine.inventory import emptied_files, unparsed_files
 from podlaw.engine.syntax import rule_files as reading
@@ -280,3 +281,37 @@ def test_examples_have_their_own_tables(company):
     assert check(Policy.load(company)) == []
     edit(company / "limits.yaml", "most: {cpu: 1}", "most: {cpu: 3}")
     assert "should deny `cpu above 1`" in check(Policy.load(company))[0].message
+
+
+WORDS = """\
+ruleset: words
+version: 1.0.0
+define:
+  isLong: {SAYS given: {name: text}, is: 'bytes(name) > longest'}
+  longest: {is: '5'}
+tables:
+  budgets: {SAYS by: [team], gives: {euros: quantity}, rows: {}, otherwise: {euros: 1}}
+"""
+
+
+@pytest.mark.parametrize(
+    "text", [WORDS.replace("SAYS", "internal: false,"), WORDS.replace("SAYS", "") + "internal: false"]
+)
+def test_words_that_are_offered_to_teams_need_no_use(company, text):
+    policy = Policy.load(write(company, {"words.yaml": text}))
+    assert check(policy) == []
+    assert list(column_hints(policy.rules.tree)) == []
+
+
+@pytest.mark.parametrize(
+    "text", [WORDS.replace("SAYS", ""), WORDS.replace("SAYS", "internal: true,") + "internal: false"]
+)
+def test_other_words_do(company, text):
+    found = {problem.message for problem in check(Policy.load(write(company, {"words.yaml": text})))}
+    assert found >= {"no rule uses `isLong`", "nothing reads the table `budgets`"}
+
+
+def test_a_value_for_an_offered_table_that_the_team_does_not_read(company, tmp_path):
+    write(company, {"words.yaml": WORDS.replace("SAYS", "internal: false,")})
+    folder = team(tmp_path / "search", more="tables: {budgets: {otherwise: {euros: 2}}}")
+    assert [hint.file for hint in column_hints(Policy.load(folder).rules.tree)] == ["search/policy.yaml"]

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
+from typing import Final
 
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.errors import Place, Problem
@@ -12,11 +13,13 @@ from podlaw.engine.syntax.rule_tree import Definition, RuleSet
 from podlaw.engine.syntax.types import Type
 from podlaw.engine.values.own_names import unqualified
 
+_OFFER: Final = "or offer it to other folders with `internal: false`"
+
 
 def problems(fact_schema: FactSchema, rule_sets: Iterable[RuleSet], supplied: Collection[str] = ()) -> list[Problem]:
     """Return everything unused, and the inputs that are not ``supplied``; if that is empty, all inputs are allowed.
 
-    Only fields may be declared without being used.
+    Only fields, and the definitions and tables that say ``internal: false``, may be declared without being used.
     """
     sets = list(rule_sets)
     read = words_in(*sets)
@@ -59,17 +62,18 @@ def _definitions(sets: list[RuleSet]) -> Iterator[Problem]:
     for definition in (one for rule_set in sets for one in rule_set.definitions):
         by_name.setdefault(definition.name, []).append(definition)
     words = words_in(*((rule_set.rules, rule_set.explain) for rule_set in sets))
-    words |= {one.name for rule_set in sets if rule_set.is_retired for one in rule_set.definitions}
+    words |= {one.name for rule_set in sets for one in rule_set.definitions if rule_set.is_retired or one.is_offered}
     used = reached(words, lambda name: words_in(*by_name.get(name, ())))
     for name, definitions in by_name.items():
         if name not in used:
-            yield definitions[0].place.problem(f"no rule uses `{name}`", "use it, or leave it out of `define`")
+            hint = f"use it, leave it out of `define`, {_OFFER}"
+            yield definitions[0].place.problem(f"no rule uses `{name}`", hint)
 
 
 def _tables(sets: list[RuleSet], read: set[str]) -> Iterator[Problem]:
     for table in (one for rule_set in sets if not rule_set.is_retired for one in rule_set.tables):
-        if table.name not in read:
-            name, hint = unqualified(table.name), "read it, or leave it out"
+        if table.name not in read and not table.is_offered:
+            name, hint = unqualified(table.name), f"read it, leave it out, {_OFFER}"
             if name != table.name:
                 hint = "to change the values of an extended folder's table, write them under `tables` in policy.yaml"
             yield table.place.problem(f"nothing reads the table `{name}`", hint)

@@ -10,7 +10,9 @@ from podlaw.engine.loading.loader import PolicyTree
 def column_hints(tree: PolicyTree) -> Iterator[Problem]:
     """Yield a hint for each such value that is written in the folder itself."""
     for part in (tree, *tree.parts.values()):
-        columns = [column for table in part.tables().values() for column in table.columns]
+        # Other folders may read a table that this one offers.
+        tables = (one for one in part.tables().values() if not (one.is_offered and part.is_own(one.place.file)))
+        columns = [column for table in tables for column in table.columns]
         written_here = (one for one in part.rule_sets.values() if not part.extends or part.has_added_parts(one))
         words = words_in(*written_here) if columns else set()
         for column in (column for column in columns if column.column_name not in words):

@@ -16,7 +16,7 @@ from podlaw.engine.values.own_names import unqualified
 
 RELEASED: Final = Path(__file__).parent / "schema" / "released_words.json"
 """The words that releases of a policy offered; ``python -m scripts.released_rules`` writes them."""
-VISIBILITY: Final = frozenset({"internal_to", "Table.written"})
+VISIBILITY: Final = frozenset({"internal_to", "is_offered", "Table.written"})
 """What a copy of a declaration may differ in."""
 
 
@@ -34,6 +34,12 @@ def owner_of(declaration: Mapping, around: str = "") -> str:
     if node is None:
         return around
     return folder_of(node.place.file) if Reader().text(node) == "true" else ""
+
+
+def is_offered(declaration: Mapping, around: bool = False) -> bool:
+    """Return whether a declaration, or else its file, says ``internal: false``: then it needs no use in its folder."""
+    node = declaration.get("internal")
+    return around if node is None else Reader().text(node) == "false"
 
 
 def folder_of(file: str) -> str:

@@ -8,7 +8,7 @@ from podlaw.engine.syntax.effect_parser import EFFECTS, LEAVING, EffectReader
 from podlaw.engine.syntax.exceptions import check_exceptions, read_exceptions, softened
 from podlaw.engine.syntax.expression_parser import MAX_LOOPS, parse
 from podlaw.engine.syntax.expression_tree import ExpressionError, Loop, Tree, broken
-from podlaw.engine.syntax.internal_words import owner_of
+from podlaw.engine.syntax.internal_words import is_offered, owner_of
 from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.rule_tree import Binding, Case, Definition, Example, Rule, RuleSet
 from podlaw.engine.syntax.tables import read_tables
@@ -53,14 +53,14 @@ class _SetReader:
             name=self.reader.text(top.get("ruleset")),
             version=self.reader.text(top.get("version")),
             about=self.reader.text(top.get("about")),
-            definitions=tuple(self.definitions(top.get("define"), owner_of(top))),
+            definitions=tuple(self.definitions(top.get("define"), owner_of(top), is_offered(top))),
             rules=tuple(rules),
             explain=explain,
             stop_after=stop if stop != THIS_RULE_SET else "",
             place=top.place,
             ends_stage=stop == THIS_RULE_SET,
             only_if_clean=bool(self.reader.text(top.get("begin"))),
-            tables=read_tables(self.reader, top.get("tables"), owner_of(top)),
+            tables=read_tables(self.reader, top.get("tables"), owner_of(top), is_offered(top)),
             mode=mode,
             is_retired=self.reader.text(top.get("retired")) == "true",
         )
@@ -81,7 +81,7 @@ class _SetReader:
             self.reader.problem(value.place, f"{what} never holds: `until` must come after `since`, which is {since}")
         return since, until
 
-    def definitions(self, node: Node | None, around: str) -> list[Definition]:
+    def definitions(self, node: Node | None, around: str, all_offered: bool = False) -> list[Definition]:
         found = []
         for name, value in self.reader.mapping(node).entries:
             top = self.reader.mapping(value)
@@ -89,6 +89,7 @@ class _SetReader:
             parameters = tuple((key.value, self.reader.text(kind)) for key, kind in given)
             at = {key.value: kind.place for key, kind in given}
             about, owner = self.reader.text(top.get("about")), owner_of(top, around)
+            offered = is_offered(top, all_offered)
             versions = [self.reader.mapping(item) for item in self.reader.items(top.get("versions"))]
             if (top.get("is") is None) == (not versions):
                 self.reader.problem(name.place, f"`{name.value}` needs `is` or `versions`", "give one of them")
@@ -97,7 +98,9 @@ class _SetReader:
                 since, until = self.range(version, f"`{name.value}`")
                 since, until = since or self.reader.text(top.get("since")), until or self.reader.text(top.get("until"))
                 if body is not None:
-                    found.append(Definition(name.value, about, parameters, body, since, until, name.place, at, owner))
+                    found.append(
+                        Definition(name.value, about, parameters, body, since, until, name.place, at, owner, offered)
+                    )
         return found
 
     def bindings(self, node: Node | None) -> tuple[Binding, ...]:

@@ -6,7 +6,7 @@ from typing import Any
 
 from podlaw.engine.errors import Place
 from podlaw.engine.syntax import types
-from podlaw.engine.syntax.internal_words import owner_of
+from podlaw.engine.syntax.internal_words import is_offered, owner_of
 from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.types import BOOL, INT64, NOTHING, QUANTITIES, QUANTITY, TEXT, Type, list_of
 from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
@@ -43,6 +43,7 @@ class Table:
     internal_to: str = ""
     columns: tuple["Table", ...] = ()
     written: Keys | None = None
+    is_offered: bool = False
 
     @property
     def column_name(self) -> str:
@@ -72,9 +73,9 @@ class Table:
                 yield keys, cell
 
 
-def read_tables(reader: Reader, node: Node | None, internal_to: str = "") -> tuple[Table, ...]:
+def read_tables(reader: Reader, node: Node | None, internal_to: str = "", offered: bool = False) -> tuple[Table, ...]:
     """Read the tables of a rule file; problems go to the reader."""
-    found = (_table(reader, name, value, internal_to) for name, value in reader.mapping(node).entries)
+    found = (_table(reader, name, value, internal_to, offered) for name, value in reader.mapping(node).entries)
     return tuple(table for table in found if table is not None)
 
 
@@ -107,10 +108,11 @@ def _merged(old: Keys, new: Keys) -> Keys:
     return replace(new, entries=tuple(entries.values()))
 
 
-def _table(reader: Reader, name: Text, node: Node, around: str) -> Table | None:
+def _table(reader: Reader, name: Text, node: Node, around: str, offered: bool) -> Table | None:
     top = reader.mapping(node)
     keys, given, owner = reader.texts(top.get("by")), top.get("gives"), owner_of(top, around)
     table = Table(name.value, reader.text(top.get("about")), keys, NOTHING, {}, None, name.place, owner)
+    table = replace(table, is_offered=is_offered(top, offered))
     if isinstance(given, Keys) and given.entries:
         columns = (
             Table(f".{key.value}", "", keys, _type(reader, value), {}, None, key.place, owner)
