@@ -315,3 +315,12 @@ def test_a_value_for_an_offered_table_that_the_team_does_not_read(company, tmp_p
     write(company, {"words.yaml": WORDS.replace("SAYS", "internal: false,")})
     folder = team(tmp_path / "search", more="tables: {budgets: {otherwise: {euros: 2}}}")
     assert [hint.file for hint in column_hints(Policy.load(folder).rules.tree)] == ["search/policy.yaml"]
+
+
+@pytest.mark.parametrize("gives", ["gives: {most: amounts, exempt: list of text}", "gives: amounts", "gives: {}", ""])
+def test_a_wrong_type_of_a_table_is_not_blamed_on_those_who_use_it(company, tmp_path, gives):
+    edit(company / "limits.yaml", "gives: {most: quantities, exempt: list of text}", gives)
+    folder = team(tmp_path / "search", more="tables: {amounts: {otherwise: {most: {cpu: 1}}}}", names=OWN_RULE)
+    found = problems(folder)
+    assert found
+    assert all(problem.startswith("company/limits.yaml:2") and "give" in problem for problem in found), found

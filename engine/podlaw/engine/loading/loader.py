@@ -39,8 +39,9 @@ class PolicyTree:
     """Everything in a rules folder, read but not yet checked for any minor version.
 
     ``digest`` covers its meaning, not its layout. If ``facts_are_sound`` is false, rules cannot be checked against the
-    facts. ``parts`` are the subpolicies, by folder. ``extends`` names the policy at the end of its chain ("" for none);
-    ``switched_off`` are the rules of that policy which do not apply. ``kinds`` are the tables of kinds, as JSON.
+    facts and tables. ``parts`` are the subpolicies, by folder. ``extends`` names the policy at the end of its chain
+    ("" for none); ``switched_off`` are the rules of that policy which do not apply. ``kinds`` are the tables of kinds,
+    as JSON.
     """
 
     policy: PolicyFile
@@ -331,6 +332,7 @@ def _tree(files: dict[str, ParsedFile], digest: str, inherited: tuple[str, ...] 
     reader.problems += range_problems(rule_sets, policy.minors)
     facts = top["facts.yaml"].place.file
     sound = not any(problem.file == facts for problem in reader.problems)
+    sound &= all(table.is_typed for rule_set in rule_sets.values() for table in rule_set.tables)
     return PolicyTree(policy, fact_schema, rule_sets, digest, reader.problems, sound)
 
 

@@ -57,6 +57,11 @@ class Table:
             return _empty(self.gives) is None
         return self.otherwise is None
 
+    @property
+    def is_typed(self) -> bool:
+        """Whether its ``gives`` could be read. If not, it has no values, and that is among the reader's problems."""
+        return all(each.gives != NOTHING for each in self.columns or (self,))
+
     def named_columns(self) -> list["Table"]:
         """Return the columns with their whole names, such as ``parameters.maxLimits``."""
         return [replace(column, name=self.name + column.name) for column in self.columns]
@@ -75,12 +80,13 @@ class Table:
 
 def read_tables(reader: Reader, node: Node | None, internal_to: str = "", offered: bool = False) -> tuple[Table, ...]:
     """Read the tables of a rule file; problems go to the reader."""
-    found = (_table(reader, name, value, internal_to, offered) for name, value in reader.mapping(node).entries)
-    return tuple(table for table in found if table is not None)
+    return tuple(_table(reader, name, value, internal_to, offered) for name, value in reader.mapping(node).entries)
 
 
 def with_content(reader: Reader, table: Table, content: Keys) -> Table:
     """Return a table with other ``rows`` and another ``otherwise``; problems go to the reader."""
+    if not table.is_typed:
+        return table
     written = replace(content, entries=tuple(entry for entry in content.entries if entry[0].value in _CONTENT))
     table = replace(table, written=written)
     rows = list(_cells(reader, written.get("rows"), table.keys))
@@ -108,7 +114,7 @@ def _merged(old: Keys, new: Keys) -> Keys:
     return replace(new, entries=tuple(entries.values()))
 
 
-def _table(reader: Reader, name: Text, node: Node, around: str, offered: bool) -> Table | None:
+def _table(reader: Reader, name: Text, node: Node, around: str, offered: bool) -> Table:
     top = reader.mapping(node)
     keys, given, owner = reader.texts(top.get("by")), top.get("gives"), owner_of(top, around)
     table = Table(name.value, reader.text(top.get("about")), keys, NOTHING, {}, None, name.place, owner)
@@ -121,8 +127,6 @@ def _table(reader: Reader, name: Text, node: Node, around: str, offered: bool) -
         table = replace(table, columns=tuple(columns))
     else:
         table = replace(table, gives=_type(reader, given))
-    if any(each.gives == NOTHING for each in table.columns or (table,)):
-        return None
     return with_content(reader, table, top)
 
 
