@@ -32,6 +32,9 @@ rules:
 - name: by name
   when: (namespace.name otherwise "") = "vault" and c.image = "app:1"
   deny: not here
+- name: by the label of the name
+  when: (namespace.labels["kubernetes.io/metadata.name"] otherwise "") = "bank" and c.image = "bank:1"
+  deny: not in the bank
 - name: by team
   when: (c.limits["cpu"] otherwise 0) > most[namespace.labels["team"] otherwise ""]
   deny: too many
@@ -119,6 +122,12 @@ def test_the_library_takes_a_namespace_and_a_user(house):
     assert outcome(LARGE, namespace=namespace(env="dev")) == ADMITTED
     assert outcome(GPU, user=api.User(username="ann")) == REJECTED
     assert api.evaluate_manifests(json.dumps(GPU), rules=house, user=api.User(groups=["ml"])).outcome == ADMITTED
+
+
+@pytest.mark.parametrize(("name", "outcome"), [("bank", REJECTED), ("shop", ADMITTED)])
+def test_a_namespace_from_a_file_has_the_label_that_the_api_server_adds(house, name, outcome):
+    given = pod(container() | {"image": "bank:1"}) | {"metadata": {"name": "web", "namespace": name}}
+    assert api.outcome_of(api.evaluate(given, rules=house, namespace=namespace(name))).outcome == outcome
 
 
 @pytest.mark.parametrize("command", ["evaluate", "audit"])

@@ -9,7 +9,7 @@ from podlaw.engine import FieldViolation, Policy, Request, RequestError
 from podlaw.engine.inspection import inputs_needed, inputs_of, memories
 from podlaw.engine.values.go_durations import time_of
 from podlaw.engine.verdict import new_request
-from podlaw.manifests.json_path import at, changed
+from podlaw.manifests.json_path import at, changed, text_at
 from podlaw.manifests.names import owner_of
 from podlaw.manifests.reasons import INVALID, REQUIRED, TOO_LONG, TOO_MANY
 from podlaw.messages.decision_alone import asks_decision_alone
@@ -203,6 +203,14 @@ def _inputs(fields: Mapping[str, Any], errors: list[FieldViolation]) -> dict[str
     return inputs | {"limitRanges": _objects(fields.get("limit_ranges", ()), "limitRanges", "LimitRange", errors)}
 
 
+def _with_name_label(namespace: Any) -> Any:
+    """Return a Namespace with the label that the API server gives to each; one from a file lacks it."""
+    name, labels = text_at(namespace, "metadata", "name"), at(namespace, ("metadata", "labels")) or {}
+    if not name or type(labels) is not dict:  # the rules report labels of another type
+        return namespace
+    return changed(namespace, ("metadata", "labels", "kubernetes.io/metadata.name"), name)
+
+
 def _surroundings(fields: Mapping[str, Any], errors: list[FieldViolation]) -> dict[str, Any]:
     """Return the surroundings of the object."""
     inputs: dict[str, Any] = {}
@@ -212,6 +220,8 @@ def _surroundings(fields: Mapping[str, Any], errors: list[FieldViolation]) -> di
             inputs[name] = read(fields[field], name, kind, errors)
     if "namespace" in fields and not at(inputs, ("namespace", "metadata")):  # it says nothing about the labels
         del inputs["namespace"]
+    elif "namespace" in inputs:
+        inputs["namespace"] = _with_name_label(inputs["namespace"])
     if "time" in fields:
         inputs["time"] = fields["time"]
         if time_of(fields["time"]) is None:
