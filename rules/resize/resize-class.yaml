@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: resize-class
-version: 0.1.0
+version: 0.1.1
 about: A resize cannot change the QoS class of a Pod, and the node must support it.
 on: [UPDATE/resize]
 

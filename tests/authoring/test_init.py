@@ -70,7 +70,6 @@ def test_what_the_rules_say_about_workloads(podlaw, house, tmp_path):
     ]
     assert [sorted(one) for one in names] == [
         [
-            "house-cpu-limit/not-wanted",
             "house-empty-dir-size/missing",
             "house-image-tag/latest",
             "house-large-memory/needs-a-priority-class",

@@ -5,7 +5,6 @@ tables:
   parameters:
     by: [team]
     # For every team. A rule does nothing while its value is left out: remove the # to switch it on.
-    # If you require a cpu limit or Guaranteed Pods, delete cpu-limit.yaml, which warns of every cpu limit.
     otherwise:
       #exemptNamespaces: [kube-system]            # no rule of this folder applies there
       #exemptImages: ["registry.k8s.io/*"]        # nor to these containers; * at the end stands for any rest
