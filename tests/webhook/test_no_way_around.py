@@ -111,9 +111,15 @@ def test_a_failure_is_an_error_only_under_deny(house, ask, error):
 
 
 def test_a_large_object_cannot_cause_a_failure_that_lets_it_pass(house):
-    large = pod(*(container(f"c{number}") for number in range(1000)))
+    large = pod(*(container(f"c{number}") for number in range(4000)))
     answer = answered(house, review_of(large), View(SHOP), calls=failing(WorkerLostError()))
-    assert "it is larger than 32 KiB" in answer.denied
+    assert "it is larger than 128 KiB" in answer.denied
+
+
+def test_the_failure_policy_decides_about_an_object_with_a_long_script(house):
+    usual = pod(container() | {"args": ["a" * 100_000]})
+    answer = answered(house, review_of(usual), View(SHOP), calls=failing(WorkerLostError()))
+    assert (answer.denied, bool(answer.error)) == ("", True)
 
 
 def test_scaling_never_fails(house):
@@ -195,3 +201,28 @@ def test_claims(house, size, before, denial):
 def test_a_claim_gets_house_values(house):
     patch = mutated(house, review_of(claim("60Gi")), View(SHOP)).patch
     assert jsonpatch.apply_patch(claim("60Gi"), patch) == claim("10Gi")
+
+
+def with_memory(kind, *amounts):
+    return kind(*(container(f"c{number}", limits={"memory": one}) for number, one in enumerate(amounts)))
+
+
+@pytest.mark.parametrize("kind", [pod, deployment])
+@pytest.mark.parametrize(
+    ("before", "after", "is_denied"),
+    [
+        (["2Gi"], ["64Gi"], True),
+        (["9Gi", "2Gi"], ["9Gi", "3Gi"], True),
+        (["9Gi"], ["2Gi"], False),
+        (["9Gi", "2Gi", "5Gi"], ["1Gi", "2Gi", "5Gi"], False),
+        (["2Gi", "100Mi"], ["2048Mi", "1Gi"], False),
+    ],
+)
+def test_an_object_that_breaks_a_rule_cannot_get_worse(house, kind, before, after, is_denied):
+    review = review_of(with_memory(kind, *after), old=with_memory(kind, *before))
+    assert ("too large" in answered(house, review, View(namespace(env="prod"))).denied) is is_denied
+
+
+def test_a_claim_that_is_too_large_cannot_grow(house):
+    assert "a large claim" in answered(house, review_of(claim("20Gi"), old=claim("11Gi")), View(SHOP)).denied
+    assert not answered(house, review_of(marked(claim("11Gi"), a="b"), old=claim("11Gi")), View(SHOP)).denied

@@ -8,6 +8,7 @@ from typing import Final
 from podlaw.engine.values.quantity import QuantityError, parse
 from podlaw.manifests.subjects import Subject
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.webhook.aggravation import new_or_worse
 from podlaw.webhook.evaluation import findings_of
 from podlaw.webhook.mutators import POLICIES, WEBHOOKS, mutator_of
 from podlaw.webhook.view import MUTATORS, NAMESPACE, Limits
@@ -35,6 +36,9 @@ def is_step_towards_fix(before: pb.Verdict | None, after: pb.Verdict) -> bool:
     """Whether an update of a rejected Pod ends or eases a rejection, or changes amounts and makes nothing worse."""
     if before is None or before.allowed:
         return False
+    broken = {finding.name for finding in findings_of(before) if finding.rule.house}
+    if any(finding.name in broken for finding in new_or_worse(findings_of(before), findings_of(after))):
+        return False  # the explanation of a house rule seldom has the bound that _excesses needs
     old, new = dict(_excesses(before)), dict(_excesses(after))
     if any(key not in new or new[key] < excess for key, excess in old.items()):
         return True

@@ -8,7 +8,7 @@ from podlaw.webhook.evaluation import NoAnswerError
 from podlaw.webhook.messages import AdmissionResponse, Review, unchecked
 from podlaw.webhook.modes import DENY
 
-LARGE_BYTES: Final = 32 * 1024
+LARGE_BYTES: Final = 128 * 1024
 """A larger object can take all the time or memory by itself; most have a few thousand bytes."""
 
 _OF_SIZE: Final = ("TOO_SLOW", "WORKER_LOST")

@@ -2,7 +2,6 @@
 
 import json
 import re
-from collections import Counter
 from dataclasses import replace
 from functools import partial
 from http import HTTPStatus
@@ -17,6 +16,7 @@ from podlaw.messages.outcome import is_own
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook import as_written
+from podlaw.webhook.aggravation import new_or_worse
 from podlaw.webhook.evaluation import Evaluation, NoAnswerError
 from podlaw.webhook.messages import AdmissionResponse
 from podlaw.webhook.owners import Ownership, ownership_of
@@ -57,7 +57,7 @@ class HouseReview:
     async def answer(self, *, can_deny: bool) -> AdmissionResponse:
         """Deny an object that breaks house rules, or warn.
 
-        A changed object is judged as a new one, which must break a rule more often than before, and then as an update.
+        A changed object is judged as a new one, where only what is new or worse counts, and then as an update.
 
         :raises NoAnswerError: if it is not certain that the object breaks none.
         """
@@ -66,10 +66,8 @@ class HouseReview:
         self._record(verdict)
         broken = self._findings(verdict, pb.SEVERITY_REFUSED)
         if broken and review.old is not None:
-            counts = Counter(finding.name for finding in broken)
             before = self._findings(await self._as_stored(review.old), pb.SEVERITY_REFUSED)
-            counts.subtract(finding.name for finding in before)
-            broken = [finding for finding in broken if counts[finding.name] > 0]
+            broken = new_or_worse(before, broken)
         if not broken and review.old is not None:
             broken = await self._broken_by_update()
         if not broken:
