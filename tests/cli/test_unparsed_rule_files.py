@@ -73,3 +73,11 @@ def test_an_input_that_nothing_supplies_gets_a_warning(podlaw, tmp_path):
     write(tmp_path, {"a.yaml": "kind: Pod\nmetadata: {name: a}\nspec: {containers: [{name: a, image: b}]}"})
     ran = podlaw("evaluate", "--rules", folder, "-f", tmp_path / "a.yaml")
     assert "house/facts.yaml:2:10: no request can supply the input `classes`" in ran.err
+
+
+@pytest.mark.parametrize(("rule", "is_simulation"), [("limit-range/maximum", True), ("storage/lone-limit", False)])
+def test_an_answer_without_a_rule_of_kubernetes_is_called_a_simulation(podlaw, house, rule, is_simulation):
+    (house / "policy.yaml").write_text((house / "policy.yaml").read_text() + f"switch off: {{{rule}: a trial}}\n")
+    for _ in ("computed", "from the cache"):
+        ran = podlaw("evaluate", "--rules", "house", "-f", "pod.json")
+        assert ("this is a simulation" in ran.err and rule in ran.err) is is_simulation

@@ -1,13 +1,15 @@
-"""Warns of the files in the rules folders of a command that may be damaged, or that expect an input in vain."""
+"""Warns of what in the rules folders of a command may be damaged, expects an input in vain, or is a simulation."""
 
 import argparse
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from typing import Final
 
 from podlaw.cli.output.text import write_errors
 from podlaw.cli.rules_folder import NoRulesError, rules_folder
 from podlaw.engine import PolicyError, Problem
+from podlaw.engine.cache import Cache
 from podlaw.engine.inventory import unparsed_files
 from podlaw.engine.syntax.rule_files import rule_files, shipped_folder
 from podlaw.engine.values.own_names import unqualified
@@ -43,6 +45,24 @@ def warn_of_unsupplied_inputs(options: argparse.Namespace) -> None:
                 write_errors(
                     f"warning: {one.place.problem(_UNSUPPLIED.format(unqualified(one.name)))}" for one in inputs
                 )
+
+
+def warn_of_simulations(options: argparse.Namespace) -> None:
+    """Write a warning if a command answers about manifests with other rules for what Kubernetes does."""
+    for option in _named_folders(options) if "filename" in options and "old" not in options else ():
+        with suppress(NoRulesError, PolicyError):  # the command reports these
+            folder = rules_folder(option)
+            if folder == shipped_folder() or not (files := rule_files(folder)).extends:
+                continue
+            if names := Cache.of_user().kept(f"{files.digest().hex()}/simulations", partial(_simulated, folder), str):
+                write_errors([f"warning: this is a simulation: no cluster follows your change of {names}"])
+
+
+def _simulated(folder: Path) -> str:
+    from podlaw.authoring.places import simulations  # only a folder that has changed needs these
+    from podlaw.engine import Policy
+
+    return ", ".join(sorted(simulations(Policy.load(folder))))
 
 
 def _named_folders(options: argparse.Namespace) -> list[Path | None]:
