@@ -100,7 +100,7 @@ def test_the_manifests_are_accepted(cluster):
     files = [f"--filename={ROOT / 'deploy' / name}" for name in names]
     ran = cluster.server.kubectl("apply", "--dry-run=server", "--validate=strict", *files)
     assert (ran.returncode, ran.stderr) == (0, "")
-    assert ran.stdout.count("(server dry run)") == 11
+    assert ran.stdout.count("(server dry run)") == 12
 
 
 class TestFaults:
