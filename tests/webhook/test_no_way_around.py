@@ -226,3 +226,16 @@ def test_an_object_that_breaks_a_rule_cannot_get_worse(house, kind, before, afte
 def test_a_claim_that_is_too_large_cannot_grow(house):
     assert "a large claim" in answered(house, review_of(claim("20Gi"), old=claim("11Gi")), View(SHOP)).denied
     assert not answered(house, review_of(marked(claim("11Gi"), a="b"), old=claim("11Gi")), View(SHOP)).denied
+
+
+@pytest.mark.parametrize("was_owned", [False, True])
+def test_an_update_cannot_name_an_owner_for_its_own_sake(house, was_owned):
+    class WithAgent(View):
+        async def stored(self, *_):
+            return deployment() | {"kind": "DaemonSet", "metadata": {"name": "agent", "uid": "1"}}
+
+    old, new = pod(), marked(pod(), agent="yes")
+    reference = {"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "agent", "uid": "1", "controller": True}
+    for value in (new, old) if was_owned else (new,):
+        value["metadata"]["ownerReferences"] = [reference]
+    assert ("no agent" in answered(house, review_of(new, old=old), WithAgent(SHOP)).denied) is not was_owned

@@ -50,7 +50,7 @@ async def ownership_of(review: Review, view: View) -> Ownership:
     if review.kind != POD:
         return Ownership()
     is_trusted = review.user == _CONTROLLER_MANAGER or not {SYSTEM_ACCOUNTS, _ADMINISTRATORS}.isdisjoint(review.groups)
-    if not is_trusted and review.old is None:
+    if not is_trusted and (review.old is None or controller_of(review.old) != controller_of(review.value)):
         return Ownership(is_unproven=True)
     owner, controller, value, failure = None, None, review.value, ""
     try:
