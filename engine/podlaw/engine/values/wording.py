@@ -5,6 +5,7 @@ from collections.abc import Callable
 from fractions import Fraction
 from typing import Final
 
+_STEP: Final = 1024
 _UNITS: Final = ("Ki", "Mi", "Gi", "Ti", "Pi", "Ei")
 BYTE_FORMATS: Final[dict[str, Callable[[Fraction], int]]] = {
     "bytes": lambda number: math.floor(number + Fraction(1, 2)),
@@ -21,12 +22,12 @@ def plural(count: int, noun: str) -> str:
 
 def in_bytes(size: int | Fraction, form: str = "bytes") -> str:
     """Return a size in the largest binary unit that it reaches, with at most one decimal: `1.5Gi`."""
-    rounded = BYTE_FORMATS[form]
-    if abs(size) < 1024:  # noqa: PLR2004
-        return plural(rounded(Fraction(size)), "byte")
+    rounded, size = BYTE_FORMATS[form], Fraction(size)
+    if abs(size) < _STEP:
+        return plural(rounded(size), "byte")
     for power, unit in enumerate(_UNITS, 1):
-        tenths = rounded(Fraction(size) * 10 / 1024**power)
-        if abs(tenths) < 10 * 1024 or unit == _UNITS[-1]:
+        tenths = rounded(size * 10 / _STEP**power)
+        if abs(tenths) < 10 * _STEP or unit == _UNITS[-1]:
             break
     whole, tenth = divmod(abs(tenths), 10)
     return f"{'-' if tenths < 0 else ''}{whole}{f'.{tenth}' if tenth else ''}{unit}"
