@@ -118,3 +118,17 @@ def test_clusters_share_no_limits(repository, deployer, second, status, is_rende
 def test_the_dependencies_of_a_go_module_are_not_read(repository, marker, status):
     files = {"app.yaml": yaml.dump(deployment(name="own")), "limits.yaml": BOUNDS, "vendor/a/app.yaml": LARGE}
     assert repository(files | {f"vendor/{marker}": ""}).status == status
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("more", "is_summed"), [("", False), ("namePrefix: other-", True)])
+def test_a_variant_of_another_kind_does_not_add_up(repository, more, is_summed):
+    patch = "patches: [{target: {name: web}, patch: '- {op: replace, path: /kind, value: StatefulSet}'}]"
+    files = {
+        "base/kustomization.yaml": "resources: [web.yaml]",
+        "base/web.yaml": yaml.dump(deployment(container())),
+        "one/kustomization.yaml": "resources: [../base]",
+        "two/kustomization.yaml": f"resources: [../base]\n{patch}\n{more}",
+        "quota.yaml": yaml.dump(quota({"pods": "10"})),
+    }
+    assert ("against the sum" in words(repository(files))) == is_summed

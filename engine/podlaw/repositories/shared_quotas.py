@@ -18,11 +18,15 @@ _AMBIGUOUS: Final = (
 
 @dataclass(frozen=True, slots=True, eq=False)
 class _Tenant:
-    """A unit in one namespace: the keys and files of its workloads, the words of its name, and its quotas."""
+    """A unit in one namespace: the keys and files of its workloads, the words of its name, and its quotas.
+
+    ``origins`` has the file and name of each workload, which stay the same if an overlay changes its kind.
+    """
 
     unit: Documents
     workloads: frozenset[tuple[str, str, str]]
     files: frozenset[str]
+    origins: frozenset[tuple[str, str]]
     words: frozenset[str]
     quotas: dict[str, Any]
     is_declared: bool
@@ -30,7 +34,8 @@ class _Tenant:
 
     def rivals(self, other: "_Tenant") -> bool:
         """Whether both deploy the same workload; a chart may give those of its dependency other names."""
-        return not self.workloads.isdisjoint(other.workloads) or self.includes(other) or other.includes(self)
+        is_same = not (self.workloads.isdisjoint(other.workloads) and self.origins.isdisjoint(other.origins))
+        return is_same or self.includes(other) or other.includes(self)
 
     def includes(self, other: "_Tenant") -> bool:
         """Whether this unit renders the templates of a chart that nothing installs by itself."""
@@ -79,6 +84,7 @@ def _tenant(unit: Documents, namespace: str, is_declared: bool) -> _Tenant:
         unit,
         frozenset(subject.object_key for subject in subjects),
         frozenset(subject.source.label for subject in subjects if subject.source),
+        frozenset((subject.source.label, subject.object_key[2]) for subject in subjects if subject.source),
         frozenset(word for part in PurePosixPath(unit.unit).parts for word in (part, *part.split("-"))),
         {quota.name: quota.value.get("spec") for quota in unit.state.limits_in(namespace, QUOTA)},
         is_declared,
