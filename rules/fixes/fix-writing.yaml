@@ -123,6 +123,26 @@ rules:
     given: {edit: {changes: [{side: limits, resource: cpu, direction: raise, old: 1, new: 2}], nodes: [{}]}}
     silent: true
 
+- name: immutable template
+  about: The Job is stored although its Pods are rejected. One with a misspelt amount is not.
+  source: validation.validatePodTemplateUpdate
+  when: edit.kind in ["Job", "JobSet"] and any step in edit.changes where step.direction is not empty
+  conclude: {objections: 'message "a stored {edit.kind} must be deleted and created again to change its Pods"'}
+  keep: each
+  examples:
+  - about: a Job
+    given: {edit: {kind: Job, changes: [{resource: cpu, direction: raise}, {resource: memory}]}}
+    concludes: {objections: [a stored Job must be deleted and created again to change its Pods]}
+  - about: a JobSet
+    given: {edit: {kind: JobSet, changes: [{resource: cpu, direction: raise}]}}
+    concludes: {objections: [a stored JobSet must be deleted and created again to change its Pods]}
+  - about: only the spelling changes
+    given: {edit: {kind: Job, changes: [{resource: memory}]}}
+    silent: true
+  - about: a CronJob makes new Jobs
+    given: {edit: {kind: CronJob, changes: [{resource: cpu, direction: raise}]}}
+    silent: true
+
 - name: copy of a chart
   for each: {file: edit.files}
   first:

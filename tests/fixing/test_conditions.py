@@ -79,3 +79,11 @@ def test_a_guess_at_a_slip_is_risky(repository):
     app = deployment(container(requests={"cpu": 250}, limits={"cpu": "500m"}))
     text = words(repository({"app.yaml": yaml.dump(app)}))
     assert "Risky change: requests.cpu: 250m Risk: the cpu amount 250 is taken for a slip" in text
+
+
+def test_a_job_cannot_be_changed_but_a_cron_job_can(repository):
+    spec = {"template": {"spec": NEAR[0]["spec"]["template"]["spec"] | {"restartPolicy": "Never"}}}
+    ran, is_written = fix(repository, manifest("Job", "once", "batch/v1", spec=spec), NEAR[1])
+    assert ("a stored Job must be deleted and created again" in words(ran), is_written) == (True, False)
+    cron_job = manifest("CronJob", "often", "batch/v1", spec={"schedule": "@daily", "jobTemplate": {"spec": spec}})
+    assert fix(repository, cron_job, NEAR[1])[1]

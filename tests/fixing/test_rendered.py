@@ -228,3 +228,20 @@ def test_a_copy_of_a_chart_stays(repository, origin, written):
     ran, files = changed(repository, given)
     assert list(files) == written
     assert ("in shop/values.yaml, under `web`" in words(ran)) == bool(origin)
+
+
+@pytest.mark.parametrize(
+    ("file", "text", "reason"),
+    [
+        ("web/ci/small.yaml", "resources: {limits: {memory: 32Mi}}", "(web with web/ci/small.yaml) would be rejected"),
+        ("deploy/helmfile.yaml", "releases:\n- chart: ../web # dev\n", "deploy/helmfile.yaml may use the same line"),
+        ("helmfile.yaml.gotmpl", 'releases: [{chart: "./web/", name: a}]', "helmfile.yaml.gotmpl may use the same"),
+        ("skaffold.yaml", "apiVersion: skaffold/v4\nkind: Config\ndeploy: {chartPath: web}", "skaffold.yaml may use"),
+        ("web/ci/large.yaml", "resources: {limits: {memory: 1Gi}}", ""),
+        ("helmfile.yaml", "releases:\n- chart: public/web\n", ""),
+    ],
+)
+def test_other_installations_of_a_chart_count(repository, file, text, reason):
+    ran = repository(WEB | {file: text}, "--fix")
+    assert reason in words(ran)
+    assert (Path("web/values.yaml").read_text() == VALUES) == bool(reason)

@@ -21,7 +21,7 @@ from podlaw.repositories.clusters import split_by_cluster
 from podlaw.repositories.discovery import MARKERS, Discovery, Layout
 from podlaw.repositories.environments import environments
 from podlaw.repositories.files import Files, real
-from podlaw.repositories.further_values import further_values
+from podlaw.repositories.further_values import further_values, installers
 from podlaw.repositories.gitops import Content, is_deployer
 from podlaw.repositories.named_limits import configured_sources, named_files, used_limits
 from podlaw.repositories.patches import full_path, patch_files
@@ -237,7 +237,10 @@ class Assembly:
     def _with_further_values(
         self, parts: Sequence[Documents], units: Sequence[_Unit], layout: Layout, common: Shared
     ) -> list[Documents]:
-        """Return a unit for each unnamed values file of the charts that a draft watches, under their limits."""
+        """Return a unit for each unnamed values file of the charts that a draft watches, under their limits.
+
+        What other tools install from these charts becomes a job of the draft that is not rendered.
+        """
         draft = self._settings.draft
         if draft is None or not draft.watched:
             return []
@@ -246,8 +249,14 @@ class Assembly:
         charts = {
             job.folder: job for unit in units for job in unit.jobs if (job.unit.name, job.folder / CHART) in watching
         }
+        followed = {subject.file for part in parts for subject in part.state.objects if is_deployer(subject)}
+        loose = (*layout.unlisted, *(source for _, source in layout.plain), *map(file_source, layout.templates))
+        others = [source for source in loose if source.label not in followed]
         added = []
         for folder, job in charts.items():
+            own = draft.jobs[job.unit.name, folder / CHART]
+            for label in installers(folder, others):
+                draft.jobs[label, own.file] = replace(own, unit=label, is_rendered=False)
             original = next(part for part in parts if part.unit == job.unit.name)
             for file in sorted(set(further_values(folder, layout.values, self._discovery)) - named):
                 label = self._files.label(file)

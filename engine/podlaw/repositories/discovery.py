@@ -35,6 +35,7 @@ class Layout:
     with the name that it was found under. ``unlisted`` lie among the files of a kustomization that does not use them,
     and ``values`` are further values files of charts. ``links`` lead to folders. ``components`` are the files of
     Components that nothing includes, and ``assertions`` counts the files that only say what a test waits for.
+    ``templates`` have the suffix of a template language.
     """
 
     rendered: list[Path] = field(default_factory=list)
@@ -44,6 +45,7 @@ class Layout:
     links: list[Path] = field(default_factory=list)
     components: list[Path] = field(default_factory=list)
     assertions: int = 0
+    templates: list[Path] = field(default_factory=list)
 
 
 class Discovery:
@@ -124,6 +126,7 @@ class Discovery:
         """Add what listing has left out, unless Helm, Kustomize or another unit reads it."""
         for name, listing in walked.items():
             layout.links += listing.links if listing else ()
+            layout.templates += listing.templates if listing else ()
             for source in listing.unread(walked) if listing else ():
                 target, folder = real(source.label), real(Path(source.label).parent)
                 is_rendered = target in used or (self.settings.render and self.chart_around(folder))

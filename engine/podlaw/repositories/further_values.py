@@ -1,13 +1,20 @@
-"""Finds the values files that a chart may be installed with, although no unit names them."""
+"""Finds the values files and tools that a chart may be installed with, although no unit names them."""
 
+import re
 from collections.abc import Iterable, Iterator
 from pathlib import Path
+from typing import Final
 
 from podlaw.manifests.file_types import is_object
+from podlaw.manifests.subjects import Source
 from podlaw.repositories.charts import CHART, dependencies
 from podlaw.repositories.discovery import CHART_FOLDERS, Discovery
 from podlaw.repositories.files import real
 from podlaw.repositories.sources import inside
+
+_NO_VALUES: Final = {*CHART_FOLDERS, CHART, "values.yaml", "values.schema.json"} - {"ci"}
+"""The entries of a chart that are no further values. The tests of a chart install it with each file in ``ci``."""
+_CHART_PATH: Final = re.compile(rb"""\bchart(?:Path)?["']?:[ \t]*["']?([\w./-]+)""")
 
 
 def further_values(chart: Path, elsewhere: Iterable[Path], discovery: Discovery) -> Iterator[Path]:
@@ -18,7 +25,7 @@ def further_values(chart: Path, elsewhere: Iterable[Path], discovery: Discovery)
     own = [
         file
         for file in inside(chart, {".yaml", ".yml", ".json"}, discovery.settings.excludes)
-        if file.relative_to(chart).parts[0] not in (*CHART_FOLDERS, CHART, "values.yaml", "values.schema.json")
+        if file.relative_to(chart).parts[0] not in _NO_VALUES
     ]
     outside = [file for file in elsewhere if discovery.chart_around(file.parent) is None]
     for file in dict.fromkeys(map(real, (*own, *outside))):
@@ -26,3 +33,11 @@ def further_values(chart: Path, elsewhere: Iterable[Path], discovery: Discovery)
         is_named_so = file.is_relative_to(chart) and "values" in str(file.relative_to(chart))
         if not is_object(values) and (is_named_so or not keys.isdisjoint(values)):
             yield file
+
+
+def installers(chart: Path, sources: Iterable[Source]) -> Iterator[str]:
+    """Yield the files that name a chart by its path, as those of Helmfile and Skaffold do. They have own values."""
+    for source in sources:
+        paths = (Path(source.label).parent / name.decode() for name in _CHART_PATH.findall(source.data))
+        if real(chart) in map(real, paths):
+            yield source.label
