@@ -217,7 +217,7 @@ def test_other_values_that_need_the_same_or_set_their_own_block_nothing(reposito
 def test_a_decision_names_the_file_of_its_unit(repository):
     ran, files = changed(repository, BASE | overlay("dev", minimum("1Mi")) | overlay("prod", minimum("1Gi")))
     assert files == {}
-    assert "Either set requests.memory: 1Gi in a patch in prod/kustomization.yaml" in words(ran)
+    assert "Either set requests.memory: 1024Mi in a patch in prod/kustomization.yaml" in words(ran)
     assert "or lower min.memory in LimitRange bounds to 20Mi (prod/limits.yaml:5)" in words(ran)
 
 

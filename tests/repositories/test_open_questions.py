@@ -110,7 +110,7 @@ def test_clusters_share_no_limits(repository, deployer, second, status, is_rende
     if is_rendered:
         files["a/kustomization.yaml"] = "resources: [all.yaml]"
     text = words(repository(files))
-    assert ("but not in its unit" in text) == (is_rendered and not status)
+    assert ("in a/all.yaml:1, were not applied" in text) == (is_rendered and not status)
     assert ("requires amounts that are missing" in text) == (is_rendered or bool(status))
 
 
