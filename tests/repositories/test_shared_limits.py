@@ -60,7 +60,8 @@ def test_named_limits_that_a_kustomization_uses(repository):
 )  # fmt: skip
 def test_units_with_distinct_objects_share_a_quota(repository, folders, status):
     ran = repository(kustomizations(folders) | {"q.yaml": quota(namespace="shop")}, "--strict", "-f", ".", "q.yaml")
-    assert (ran.status, "ResourceQuota budget" in words(ran)) == (status, bool(status)), ran
+    findings, _ = words(ran).split("Checked against ResourceQuota budget")
+    assert (ran.status, "ResourceQuota budget" in findings) == (status, bool(status)), ran
 
 
 @pytest.mark.renderers
