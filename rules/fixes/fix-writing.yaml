@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: fix-writing
-version: 0.1.0
+version: 0.2.0
 about: >-
   `evaluate --fix` writes only what a maintainer can merge unread. An objection leaves the decision to people; the first
   one is shown.
