@@ -238,4 +238,6 @@ def test_an_update_cannot_name_an_owner_for_its_own_sake(house, was_owned):
     reference = {"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "agent", "uid": "1", "controller": True}
     for value in (new, old) if was_owned else (new,):
         value["metadata"]["ownerReferences"] = [reference]
-    assert ("no agent" in answered(house, review_of(new, old=old), WithAgent(SHOP)).denied) is not was_owned
+    assert "no agent" in answered(house, review_of(new, old=old), WithAgent(SHOP)).denied
+    assert not answered(house, review_of(new, old=old, user=CONTROLLER), WithAgent(SHOP)).denied
+    assert not answered(house, review_of(marked(new, agent="yes", team="a"), old=new), WithAgent(SHOP)).denied

@@ -64,10 +64,9 @@ class HouseReview:
         review = self._review
         verdict = await self._as_stored(review.value)
         self._record(verdict)
-        broken = self._findings(verdict, pb.SEVERITY_REFUSED)
-        if broken and review.old is not None:
-            before = self._findings(await self._as_stored(review.old), pb.SEVERITY_REFUSED)
-            broken = new_or_worse(before, broken)
+        broken = await self._newly_broken(verdict)
+        if not broken and self._ownership.may_be_forged:
+            broken = await self._broken_without_owner()
         if not broken and review.old is not None:
             broken = await self._broken_by_update()
         if not broken:
@@ -92,6 +91,19 @@ class HouseReview:
         if not patch and self._ownership.failure:
             raise NoAnswerError(self._ownership.failure, "CLUSTER_NOT_READ")
         return AdmissionResponse(patch=json.dumps(patch) if patch else "")
+
+    async def _newly_broken(self, verdict: pb.Verdict) -> list[pb.Finding]:
+        """Return the denials of a verdict; for an update, those that are new or worse."""
+        broken = self._findings(verdict, pb.SEVERITY_REFUSED)
+        if broken and self._review.old is not None:
+            before = self._findings(await self._as_stored(self._review.old), pb.SEVERITY_REFUSED)
+            broken = new_or_worse(before, broken)
+        return broken
+
+    async def _broken_without_owner(self) -> list[pb.Finding]:
+        """Return the denials that an update avoids only by its owner reference."""
+        unowned = HouseReview(self._evaluation, self._state, Ownership(is_unproven=True))
+        return await unowned._newly_broken(await unowned._as_stored(self._review.value))
 
     async def _broken_by_update(self) -> list[pb.Finding]:
         """Return the denials of the rules that run `on` updates."""

@@ -36,6 +36,8 @@ class Ownership:
     """Whether the references of the Pod to workloads are only the claim of its author."""
     failure: str = ""
     """Why a workload was not read although the role allows it."""
+    may_be_forged: bool = False
+    """Whether the workload exists, but the author of this update may have written the reference to it earlier."""
 
     def subject(self, review: Review, value: dict[str, Any]) -> Subject:
         """Return a version of the reviewed object as rules see it."""
@@ -66,4 +68,4 @@ async def ownership_of(review: Review, view: View) -> Ownership:
     except (TimeoutError, ClusterError) as error:
         if not isinstance(error, ForbiddenError):
             failure = f"its workload could not be read: {str(error) or 'it took too long'}"
-    return Ownership(owner, controller, not is_trusted and owner is None, failure)
+    return Ownership(owner, controller, not is_trusted and owner is None, failure, not is_trusted and owner is not None)
