@@ -5,20 +5,29 @@ about: What the author of a new Pod writes into its status never reaches the nod
 
 rules:
 - name: reset
-  about: The QoS class is the exception. The placement writes it again.
-  source: pod.podStrategy.PrepareForCreate, rest.WipeObjectMetaSystemFields
-  when: pod.uid is empty and twin is absent
-  conclude: {resetFields: '["status", "metadata.deletionTimestamp"]'}
+  about: >-
+    The QoS class is the exception. The placement writes it again. No annotation makes a new Pod static: the kubelet
+    overwrites the source, and never runs a mirror Pod that lacks its static Pod.
+  source: pod.podStrategy.PrepareForCreate, rest.WipeObjectMetaSystemFields, config.podStorage.merge, kubelet.HandlePodAdditions
+  when: pod.uid is empty and not twinRuns
+  conclude:
+    resetFields: >-
+      ["status", "metadata.deletionTimestamp", "metadata.annotations.kubernetes.io/config.source",
+      "metadata.annotations.kubernetes.io/config.mirror"]
   examples:
   - about: a new Pod
     question: placement
     given: {container: {}, pod.status: {phase: Succeeded}}
-    concludes: {resetFields: [status, metadata.deletionTimestamp]}
+    concludes: {resetFields: [status, metadata.deletionTimestamp, metadata.annotations.kubernetes.io/config.source, metadata.annotations.kubernetes.io/config.mirror]}
   - about: a stored Pod keeps its status
     question: placement
     given: {container: {}, pod.metadata: {uid: u}}
     silent: true
   - about: so does one that is on the node
     question: placement
-    given: {container: {}, nodePods: [{metadata: {name: web}}]}
+    given: {container: {}, nodePods: [{metadata: {name: web, uid: u}}]}
     silent: true
+  - about: a manifest among the Pods of the node is still new
+    question: placement
+    given: {container: {}, nodePods: [{metadata: {name: web}}]}
+    concludes: {resetFields: [status, metadata.deletionTimestamp, metadata.annotations.kubernetes.io/config.source, metadata.annotations.kubernetes.io/config.mirror]}

@@ -38,9 +38,9 @@ rules:
   source: pod.podStrategy.PrepareForCreate, priority.admitPod
   conclude:
     arrival: >-
-      Placement(index: twin.position, presence: if twin is present and twin.presence is empty and (twin.uid is not empty or twin.phase = "Running") then "running" else "new",
+      Placement(index: twin.position, presence: if twinRuns and (twin.presence otherwise "") is empty then "running" else "new",
       uid: if pod.uid is empty then twin.uid else absent,
-      mirror: if (twin.mirrorAnnotation otherwise "") is empty then absent else twin.mirrorAnnotation,
+      mirror: if not twinRuns or (twin.mirrorAnnotation otherwise "") is empty then absent else twin.mirrorAnnotation,
       priority: pod.priority otherwise (if pod.priorityClassName is empty then twin.priority else pod.priorityOfClass),
       qosClass: qosClass, isDaemon: if (owner.kind otherwise "") = "DaemonSet" then true else absent)
   examples:
@@ -61,7 +61,7 @@ rules:
     concludes: {arrival: {patch: {podlaw: {presence: new, isDaemon: true}, status: {qosClass: BestEffort}}}}
   - about: a manifest with spec.nodeName
     question: placement
-    given: {container: {}, nodePods: [{metadata: {name: web}}]}
+    given: {container: {}, nodePods: [{metadata: {name: web, annotations: {kubernetes.io/config.mirror: m}}}]}
     concludes: {arrival: {index: 0, patch: {podlaw: {presence: new}, metadata: {uid: ""}, status: {qosClass: BestEffort}}}}
   - about: the same with a status
     question: placement
@@ -132,6 +132,9 @@ define:
     is: >-
       (if pod.uid is empty then absent else (first other in nodePods where other.uid = pod.uid and other.position not in elsewhere))
       otherwise (first other in nodePods where other.name = pod.name and areNamesakes(other, pod) and other.position not in elsewhere)
+  twinRuns:
+    about: Whether the node has the Pod of the request as more than a manifest.
+    is: twin is present and (twin.uid is not empty or twin.phase = "Running")
   original:
     about: The earlier Pod on the node of which a Pod is a duplicate.
     given: {listed: Pod}

@@ -7,10 +7,12 @@ from typing import TypeGuard
 from podlaw.analysis.comparison import Statement, by_stage, differing, differing_rules, statements
 from podlaw.engine.errors import EvaluationFault, RequestError, UnsupportedRequest
 from podlaw.engine.policy import Policy
+from podlaw.engine.values.finding_names import NOT_CHECKED
 from podlaw.engine.verdict import Finding, Request, Verdict
 
 ADMITTED = "admitted"
 REJECTED = "rejected"
+UNCHECKED = "not checked"
 NOT_ANSWERED = "not answered"
 
 
@@ -18,7 +20,8 @@ NOT_ANSWERED = "not answered"
 class PolicyResult:
     """What one policy says about a request: the outcome, and texts with the reasons and results.
 
-    Each text comes with the name of the rule that it is from, "" if that is not known. ``findings`` names all findings.
+    Each text comes with the name of the rule that it is from, "" if that is not known. ``findings`` names all findings,
+    and the rule that could not be decided.
     """
 
     outcome: str
@@ -59,7 +62,10 @@ def answer(policy: Policy, request: Request) -> PolicyResult:
     findings = frozenset(one.name for one in (*verdict.refusals, *verdict.warnings))
     shown = _shown(verdict)
     lists = {name: list(value) for name, value in verdict.conclusions.items() if _is_list_of_names(value)}
-    outcome, by = (ADMITTED, "") if verdict.allowed else (REJECTED, by_stage(verdict.stage, verdict.code))
+    gaps = [one for one in verdict.warnings if one.name == NOT_CHECKED]
+    findings |= {rule for one in gaps if (rule := one.explanation.get("undecidedRule"))}
+    by = "" if verdict.allowed else by_stage(verdict.stage, verdict.code)
+    outcome = REJECTED if by else UNCHECKED if gaps else ADMITTED
     return PolicyResult(outcome, tuple(_texts(shown)), findings, shown, lists, by)
 
 

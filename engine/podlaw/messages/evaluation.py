@@ -1,14 +1,16 @@
 """Evaluates an ``EvaluateRequest``, for the server and the command line."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from functools import partial
+from typing import Any
 
 from podlaw.analysis.handover import Arrival, for_question, hand_over
 from podlaw.analysis.orders import order_finding, try_orders
 from podlaw.analysis.own_notes import without_notes
-from podlaw.engine import Policy, Request, RequestError
+from podlaw.engine import FieldViolation, Policy, Request, RequestError
 from podlaw.engine.verdict import Verdict
+from podlaw.manifests.json_path import text_at
 from podlaw.manifests.state import NOT_CHECKED
 from podlaw.messages.facets import ON_NODE
 from podlaw.messages.findings import add_changes, finding_message, name_objects
@@ -52,6 +54,7 @@ def evaluate(
             response = _evaluated(message, policy, is_cancelled, request)
         else:
             response = memory.response(message, request, policy, partial(_evaluated, message, policy, is_cancelled))
+    _check_namespace(request.inputs)  # outside the cache, whose keys lack the names
     name_objects(response, request.inputs)
     if not request.question and response.HasField("verdict"):
         if response.verdict.allowed and (text := misspelt_limits(request.inputs)):  # cache keys lack unknown fields
@@ -64,6 +67,15 @@ def evaluate(
     if is_short:
         shorten(response.verdict, keeps_details=bool(message.trace))
     return response
+
+
+def _check_namespace(inputs: Mapping[str, Any]) -> None:
+    """Raise an error if the Namespace is that of other objects: its labels say nothing about this one."""
+    if name := text_at(inputs.get("namespace"), "metadata", "name"):
+        for subject in ("pod", "persistentVolumeClaim"):
+            if (own := text_at(inputs.get(subject), "metadata", "namespace")) not in ("", name):
+                text = f"is {name}, but the object is in {own}: send that Namespace"
+                raise RequestError([FieldViolation("namespace.metadata.name", text)])
 
 
 def _evaluated(
