@@ -10,8 +10,8 @@ rules:
   source: podlaw
   let:
     gap: >-
-      if pod.priority is absent and pod.runtimeClassName is absent and pod.overheadList is absent then absent
-      else if pod.hasUid then absent else pod.gapInPriority otherwise pod.gapInOverhead
+      if pod.writtenPriority is absent and pod.runtimeClassName is absent and pod.overheadList is absent then absent
+      else pod.gapInPriority otherwise (if isNewPod then pod.gapInOverhead else absent)
   when: gap is present
   warn: "{gap}"
   examples:
@@ -57,11 +57,17 @@ rules:
 
 internal: true
 define:
+  isNewPod:
+    about: Whether the plugins have yet to set the fields of the Pod.
+    is: not pod.hasUid
+  awaitsPriority:
+    about: Whether a class that the request lacks has yet to set the priority.
+    is: isNewPod and pod.priorityByPlugin is absent
   gapInPriority:
     about: Why the request does not tell whether the Priority plugin admits a new Pod. Absent if it does.
     given: {pod: Pod}
     is: >-
-      if pod.priority is absent or pod.priorityByPlugin is present then absent
+      if pod.writtenPriority is absent or not awaitsPriority then absent
       else if pod.priorityClassName is empty
       then "the API server rejects spec.priority unless the default PriorityClass has this value: remove it, or add that class"
       else message "the API server rejects spec.priority unless PriorityClass {pod.priorityClassName} has this value: remove it, or add that class"

@@ -34,13 +34,13 @@ rules:
 
 - name: priority differs
   source: priority.admitPod
-  when: pod.priority is present and pod.priorityByPlugin is present and pod.priority != pod.priorityByPlugin and not pod.hasUid
+  when: pod.writtenPriority is present and pod.priorityByPlugin is present and pod.writtenPriority != pod.priorityByPlugin and not pod.hasUid
   deny: >-
-    the integer value of priority ({pod.priority}) must not be provided in pod spec; priority admission controller computed
+    the integer value of priority ({pod.writtenPriority}) must not be provided in pod spec; priority admission controller computed
     {pod.priorityByPlugin} from the given PriorityClass name
   explain:
     at: '"spec.priority"'
-    summary: message "spec.priority is {pod.priority}, but only a PriorityClass can set it. Remove it"
+    summary: message "spec.priority is {pod.writtenPriority}, but only a PriorityClass can set it. Remove it"
   examples:
   - about: the class has another value
     given: {container: {}, pod.spec: {priorityClassName: high, priority: 8}, priorityClass: {metadata: {name: high}, value: 7}}
@@ -85,5 +85,5 @@ define:
       else if priorityClass is present
       and (if pod.priorityClassName is empty then priorityClass.isDefault else priorityClass.name = pod.priorityClassName)
       then priorityClass.value
-      else if pod.priorityClassName is empty and pod.priority is present and (pod.priority = 0 or pod.priority > 1000000000) then 0
+      else if pod.priorityClassName is empty and pod.writtenPriority is present and (pod.writtenPriority = 0 or pod.writtenPriority > 1000000000) then 0
       else absent

@@ -41,7 +41,7 @@ rules:
       Placement(index: twin.position, presence: if twinRuns and (twin.presence otherwise "") is empty then "running" else "new",
       uid: if pod.uid is empty then twin.uid else absent,
       mirror: if not twinRuns or (twin.mirrorAnnotation otherwise "") is empty then absent else twin.mirrorAnnotation,
-      priority: pod.priority otherwise (if pod.priorityClassName is empty then twin.priority else pod.priorityOfClass),
+      priority: pod.writtenPriority otherwise (if pod.priorityClassName is empty then twin.writtenPriority else pod.priorityOfClass),
       qosClass: qosClass, isDaemon: if (owner.kind otherwise "") = "DaemonSet" then true else absent)
   examples:
   - question: placement
@@ -91,7 +91,7 @@ rules:
 - name: a Pod on the node
   source: priority.admitPod
   for each: {other: nodePods}
-  when: other.position in elsewhere or other.original is present or (other.priority is absent and other.priorityOfClass is present)
+  when: other.position in elsewhere or other.original is present or (other.writtenPriority is absent and other.priorityOfClass is present)
   conclude:
     placements: >-
       Placement(index: other.position, presence: if other.position in elsewhere then "elsewhere" else if other.original is present then "duplicate" else absent,
@@ -167,4 +167,4 @@ define:
       else if priorityClass is present and priorityClass.name = listed.priorityClassName then priorityClass.value
       else if listed.priorityClassName = "system-node-critical" then 2000001000
       else if listed.priorityClassName = "system-cluster-critical" then 2000000000
-      else (first other in nodePods where other.priorityClassName = listed.priorityClassName and other.priority is present).priority
+      else (first other in nodePods where other.priorityClassName = listed.priorityClassName and other.writtenPriority is present).writtenPriority

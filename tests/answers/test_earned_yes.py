@@ -22,7 +22,7 @@ rules:
   when: pod.name = "web" and (pod.overhead["cpu"] otherwise 0) > 0
   deny: no overhead
 - name: priority
-  when: pod.name = "web" and (pod.priority otherwise 0) > 100
+  when: pod.name = "web" and pod.priority is present and pod.priority > 100
   deny: too important
 """
 
@@ -32,7 +32,9 @@ def rules(tmp_path_factory):
     folder = tmp_path_factory.mktemp("house")
     (folder / "house.yaml").write_text(HOUSE)
     stages = "stages:\n- {stage: houseRules, after: runtimeClassCheck, code: 403}\n"
-    (folder / "policy.yaml").write_text(f"policy: house\nversion: 0.1.0\nextends: kubernetes-resources >=0.1.0\n{stages}")
+    (folder / "policy.yaml").write_text(
+        f"policy: house\nversion: 0.1.0\nextends: kubernetes-resources >=0.1.0\n{stages}"
+    )
     return Policy.load(folder)
 
 
@@ -73,7 +75,7 @@ def test_a_comparison_of_rules_has_the_outcome(rules):
 def test_the_namespace_of_another_object_is_an_error():
     web = with_metadata(pod(container()), namespace="prod")
     assert api.evaluate(web, namespace=namespace("prod")).allowed
-    assert api.evaluate(pod(container()), namespace=namespace("dev")).allowed
+    assert api.evaluate(with_metadata(web, namespace=""), namespace=namespace("dev")).allowed
     with pytest.raises(RequestError, match=r"namespace\.metadata\.name"):
         api.evaluate(web, namespace=namespace("dev"))
 

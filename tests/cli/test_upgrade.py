@@ -4,6 +4,10 @@ import json
 
 import pytest
 
+from podlaw.answers.answer import Answer
+from podlaw.cli.commands.upgrade import difference
+from podlaw.manifests.subjects import POD, Subject
+from podlaw.v1 import policy_pb2 as pb
 from tests.places import ROOT
 
 EXAMPLE = ROOT / "examples" / "upgrade"
@@ -103,3 +107,10 @@ def test_a_minor_that_is_not_known(podlaw, minor):
     ran = podlaw("upgrade", "--to", minor, "-f", EXAMPLE)
     assert ran.status == 2
     assert "known versions: 1.35, 1.34, 1.36, 1.37" in ran.err
+
+
+def test_an_unchecked_object_is_not_called_admitted():
+    subject = Subject(POD, {"metadata": {"name": "web"}}, place="", namespace="")
+    old = Answer(subject, [], pb.Verdict(allowed=True, kubernetes="1.34"), gap="no Namespace")
+    new = Answer(subject, [], pb.Verdict(kubernetes="1.35", stage="validation", code=422))
+    assert difference(old, new).outcomes == ("not checked", "rejected by validation (422)")
