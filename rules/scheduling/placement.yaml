@@ -41,7 +41,7 @@ rules:
       Placement(index: twin.position, presence: if twinRuns and (twin.presence otherwise "") is empty then "running" else "new",
       uid: if pod.uid is empty then twin.uid else absent,
       mirror: if not twinRuns or (twin.mirrorAnnotation otherwise "") is empty then absent else twin.mirrorAnnotation,
-      priority: pod.writtenPriority otherwise (if pod.priorityClassName is empty then twin.writtenPriority else pod.priorityOfClass),
+      priority: pod.priority otherwise (if pod.priorityClassName is empty then twin.writtenPriority else pod.priorityOfClass),
       qosClass: qosClass, isDaemon: if (owner.kind otherwise "") = "DaemonSet" then true else absent)
   examples:
   - question: placement
@@ -59,6 +59,10 @@ rules:
   - question: placement
     given: {container: {}, owner: {kind: DaemonSet}}
     concludes: {arrival: {patch: {podlaw: {presence: new, isDaemon: true}, status: {qosClass: BestEffort}}}}
+  - about: a Pod without a class gets the default one
+    question: placement
+    given: {container: {}, priorityClass: {metadata: {name: usual}, value: 7, globalDefault: true}}
+    concludes: {arrival: {patch: {podlaw: {presence: new}, spec: {priority: 7}, status: {qosClass: BestEffort}}}}
   - about: a manifest with spec.nodeName
     question: placement
     given: {container: {}, nodePods: [{metadata: {name: web, annotations: {kubernetes.io/config.mirror: m}}}]}
@@ -112,6 +116,10 @@ rules:
       - {index: 1, patch: {podlaw: {presence: duplicate}}}
       - {index: 2, patch: {spec: {priority: 2000000000}}}
       - {index: 3, patch: {spec: {priority: 7}}}
+  - about: the class of the request tells it, too
+    question: placement
+    given: {priorityClass: {metadata: {name: high}, value: 7}, nodePods: [{spec: {priorityClassName: high}}]}
+    concludes: {placements: [{index: 0, patch: {spec: {priority: 7}}}]}
 
 - name: duplicate Pod
   source: podlaw
