@@ -30,7 +30,7 @@ spec:
 FILES = {
     "limits.yaml": LIMITS,
     "plain/small.yaml": app(name="small"),
-    "plain/ratio.yaml": app("{requests: {cpu: 100m}, limits: {cpu: '2'}}", "ratio"),
+    "plain/ratio.yaml": app("{requests: {cpu: 200m}, limits: {cpu: '2'}}", "ratio"),
     "plain/unit.json": json.dumps(yaml.safe_load(app("limits: {memory: 1GB}", "unit"))),
     "base/kustomization.yaml": "resources: [app.yaml]",
     "base/app.yaml": app("requests: {memory: 128Mi}", "patched"),

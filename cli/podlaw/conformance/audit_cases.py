@@ -109,6 +109,8 @@ class AuditCases:
 
     def _inputs(self, event: Event, stage: str, old: Any) -> list[dict[str, Any]]:
         """Return the input with each state of the limits that the request may have met."""
+        if stage == "priorityClass":
+            raise NotComparableError("the answer depends on a PriorityClass, which the log does not show")
         key, namespace = _INPUTS[event.target.resource], event.target.namespace
         manifest = changed(requested_object(event, old), ("metadata", "namespace"), namespace)
         manifest = changed(manifest, _MANAGED_FIELDS, None)
