@@ -49,7 +49,7 @@ test-long: install
 	timeout 6m $(MAKE) second-opinion COUNT=$(if $(IS_SHORT),2500,5000) SECONDS=120
 	timeout 20m $(MAKE) differential COUNT=4000 SECONDS=300 MINORS=1.35,1.37
 	timeout 5m $(MAKE) triples COUNT=800 MINORS=1.35,1.37
-	timeout 30m $(PYTEST) -m "long and not kubelet and not cluster and not browser and not clients and not ray and not wheel"
+	timeout 30m $(PYTEST) -m "long and not renderers and not kubelet and not cluster and not browser and not clients and not ray and not wheel"
 
 # Builds the Go programs that `test-long` compares podlaw with.
 recorders:
@@ -68,11 +68,11 @@ test-kubelet: install
 	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && PODLAW_API_SERVER="$$programs" \
 		timeout 60m $(BIN)/python -m pytest -m "kubelet$(if $(IS_SHORT), and not long)" tests/kubelet
 
-# Tests with the real Helm and Kustomize, and of the chart's alerts with promtool.
+# Tests with the real Helm and Kustomize, and of the chart's alerts with promtool. PART=short leaves out the long ones.
 test-repositories: install
 	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && promtool="$$(scripts/promtool.sh)" && \
 		PODLAW_API_SERVER="$$programs" PODLAW_PROMTOOL="$$promtool" \
-		timeout 10m $(BIN)/python -m pytest -m renderers tests/repositories tests/fixing tests/chart
+		timeout 30m $(BIN)/python -m pytest -m "renderers$(if $(IS_SHORT), and not long)" tests/repositories tests/fixing tests/chart
 
 # Generated namespaces on a real control plane: see docs/proof.md.
 namespaces: install

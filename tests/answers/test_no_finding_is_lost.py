@@ -74,7 +74,8 @@ def test_rejections_about_a_namespace(podlaw, tmp_path):
 @pytest.mark.parametrize(("part", "effect"), [("", "warn"), ("namespace", "warn"), ("namespace", "deny")])
 def test_all_stages(podlaw, policy, tmp_path, part, effect):
     stages = (policy.parts[part] if part else policy).outline.policy.stages
-    names = [stage.name for stage in stages if not stage.for_questions and (stage.code or effect == "warn")]
+    stages = [stage for stage in stages if not stage.for_questions and not stage.internal_to]
+    names = [stage.name for stage in stages if stage.code or effect == "warn"]
     rules, messages = generated(tmp_path, part, names, effect)
     for name, ran in outputs(podlaw, rules, FORMATS):
         assert (name, ran.status, said(ran.out)) == (name, 1, messages)

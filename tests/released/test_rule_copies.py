@@ -42,7 +42,7 @@ def test_commands_answer(podlaw, copies, release):
     ran = podlaw("evaluate", *rules, "-f", "examples/limit-range.yaml", "-f", "examples/memory-limit-above-max.yaml")
     assert (ran.status, "limits.memory: 768Mi" in ran.out) == (1, True), ran
     files = (f"--{name}=examples/node/{name}.json" for name in ("node", "pods", "summary"))
-    ran = podlaw("node", *rules, *files)
+    ran = podlaw("node", "-v", *rules, *files)
     assert (ran.status, ran.err, "memory.available" in ran.out) == (1, "", True), ran  # a Pod is evicted
 
 
@@ -74,7 +74,7 @@ def test_none_is_a_house_rule(copies, release):
 
 
 @pytest.mark.long
-@each_release
+@pytest.mark.parametrize("release", ["44580e0", "13b3c2b", "28000ff"])  # later ones know it
 def test_an_assumed_usage_is_never_ignored_in_silence(copies, release):
     policy = Policy.load(copies[release])
     node = pb.NodeState(assumed_usage={"memory": "1Gi"}, signal="memory.available")
