@@ -105,7 +105,7 @@ def test_named_limits_apply_to_a_chart(repository, name):
 
 def test_what_is_not_applied_to_a_chart_is_said(repository):
     text = words(repository(WEB | {"web/values-prod.yaml": "memory: 8Gi"}))
-    assert "limits.yaml:1, were not applied to 1 object" in text
+    assert "Checked against LimitRange bounds" in text  # the only limits of the namespace
     assert "web/values-prod.yaml not checked" in text
     assert "were not applied" not in words(repository({"limits.yaml": limit_range(namespace="other")}))
 
@@ -161,12 +161,13 @@ def test_remote_files_only_on_request(repository, server, tmp_path, field):
 
 def test_a_remote_schema_is_not_fetched(repository, server):
     url, requests = server
-    assert repository(WEB | {"web/values.schema.json": json.dumps({"$ref": f"{url}/schema.json"})}).status == 0
+    schema = json.dumps({"$ref": f"{url}/schema.json"})
+    assert repository(WEB | {"web/values.yaml": "memory: 512Mi", "web/values.schema.json": schema}).status == 0
     assert not requests
 
 
 def test_a_chart_cannot_read_outside_of_the_repository(repository, tmp_path):
-    assert repository(WEB).status == 0
+    assert repository(WEB | {"web/values.yaml": "memory: 512Mi"}).status == 0
     (tmp_path / "outside.txt").write_text("text")
     Path("web/link").symlink_to(tmp_path / "outside.txt")
     assert "not checked: reads files outside of the repository" in words(repository({}))
@@ -230,7 +231,9 @@ def test_the_schema_of_an_overlay_decides_how_lists_merge(repository):
 @pytest.mark.parametrize("platform", [{}, {"platform/kustomization.yaml": "resources: [limits.yaml]"}])
 def test_no_tick_beside_limits_that_are_probably_meant_for_a_unit(repository, platform):
     files = {"app/kustomization.yaml": "resources: [web.yaml]", "app/web.yaml": deployment()}
-    assert "? app 1 not checked" in words(repository(files | platform | {"platform/limits.yaml": limit_range()}))
+    assert "✗ app 1 rejected" in words(repository(files | platform | {"platform/limits.yaml": limit_range()}))
+    other = {"other/kustomization.yaml": "resources: [limits.yaml]", "other/limits.yaml": limit_range(name="other")}
+    assert "? app 1 not checked" in words(repository(other))  # which of two sets applies is unknown
     assert "1 rejected" in words(repository({"podlaw.yaml": "units: [{paths: [app, platform]}]"}))
     assert "✓ app" in words(repository({"podlaw.yaml": "units: [{paths: [app]}]"}))
 
@@ -343,5 +346,5 @@ def test_an_overlay_of_a_folder_without_git(repository, tmp_path, monkeypatch):
 
 
 def test_limits_that_no_kustomization_lists_leave_no_tick(repository):
-    assert "? dev 1 admitted, 1 not checked" in words(repository(OVERLAYS | {"dev/a.yaml": limit_range(name="more")}))
+    assert "? dev 1 not checked" in words(repository(OVERLAYS | {"dev/a.yaml": limit_range(name="more")}))
     assert "✓ dev" in words(repository({"dev/a.yaml": limit_range()}))
