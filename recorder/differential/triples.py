@@ -83,6 +83,8 @@ def _podlaw(draw: Draw, minor: str, triple: Object) -> pb.Verdict:
     pods = [*triple["nodePods"], triple["pod"]] if draw.chance(0.3) else triple["nodePods"]
     if draw.chance(0.5):
         del written["metadata"]["uid"]
+        if written["spec"]["priority"] == _CRITICAL:  # the recorder lacks the plugin that demands this of a new Pod
+            written["spec"]["priorityClassName"] = "system-cluster-critical"
     state = node_state(triple["node"], pods, triple["summary"], triple["kubeletConfig"])
     state.disk_info.has_dedicated_image_fs = disks["hasDedicatedImageFs"]
     state.disk_info.has_dedicated_container_fs = disks["hasDedicatedContainerFs"]
