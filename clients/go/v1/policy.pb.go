@@ -102,6 +102,9 @@ const (
 	Operation_OPERATION_CREATE Operation = 1
 	// The object is updated.
 	Operation_OPERATION_UPDATE Operation = 2
+	// The pod is stored, and is being placed on the node of the request. It gets no defaults and no admission, so the
+	// outcome is ADMITTED: read Verdict.on_node.
+	Operation_OPERATION_BIND Operation = 3
 )
 
 // Enum value maps for Operation.
@@ -110,11 +113,13 @@ var (
 		0: "OPERATION_UNSPECIFIED",
 		1: "OPERATION_CREATE",
 		2: "OPERATION_UPDATE",
+		3: "OPERATION_BIND",
 	}
 	Operation_value = map[string]int32{
 		"OPERATION_UNSPECIFIED": 0,
 		"OPERATION_CREATE":      1,
 		"OPERATION_UPDATE":      2,
+		"OPERATION_BIND":        3,
 	}
 )
 
@@ -1129,10 +1134,13 @@ type NodeState struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The Node.
 	Node *KubernetesObject `protobuf:"bytes,1,opt,name=node,proto3" json:"node,omitempty"`
-	// The pods on the node, in the kubelet's order.
+	// The pods on the node, in the kubelet's order. An entry can be a PodList or a List.
 	Pods []*KubernetesObject `protobuf:"bytes,2,rep,name=pods,proto3" json:"pods,omitempty"`
 	// The output of the kubelet's /stats/summary: JSON.
 	Summary string `protobuf:"bytes,3,opt,name=summary,proto3" json:"summary,omitempty"`
+	// Instead of a summary: texts of the metrics API, each a PodMetrics, a NodeMetrics or a list of them. They give the
+	// order and the pressure for memory; the rest is unknown. Entries about other nodes and their pods are ignored.
+	Metrics []string `protobuf:"bytes,15,rep,name=metrics,proto3" json:"metrics,omitempty"`
 	// What the pod of the request will use, such as {"memory": "450Mi"}: "memory", "ephemeral-storage", "inodes" and
 	// "pids". "cpu" is accepted, but never causes an eviction. It replaces the pod's statistics in the summary, and the
 	// node has that much less available. Answers that depend on it have is_assumed. Without it, see
@@ -1214,6 +1222,13 @@ func (x *NodeState) GetSummary() string {
 		return x.Summary
 	}
 	return ""
+}
+
+func (x *NodeState) GetMetrics() []string {
+	if x != nil {
+		return x.Metrics
+	}
+	return nil
 }
 
 func (x *NodeState) GetAssumedUsage() map[string]string {
@@ -4026,7 +4041,7 @@ func (x *StorageCheck) GetToChange() string {
 	return ""
 }
 
-// What the next cycle of the kubelet's eviction manager does with a pod.
+// What the kubelet does with a pod by the time any pressure ends, if usage stays as it is.
 type Eviction struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Whether it evicts the pod. NO means that all checks ran; otherwise see PodOnNode.unknown.
@@ -4035,7 +4050,7 @@ type Eviction struct {
 	Check string `protobuf:"bytes,2,opt,name=check,proto3" json:"check,omitempty"`
 	// The signal, for node pressure.
 	Signal string `protobuf:"bytes,3,opt,name=signal,proto3" json:"signal,omitempty"`
-	// The kubelet's message if it evicts the pod; otherwise the reason in plain English.
+	// The kubelet's message if its first cycle evicts the pod; otherwise the reason in plain English.
 	Message string `protobuf:"bytes,4,opt,name=message,proto3" json:"message,omitempty"`
 	// Whether the kubelet never evicts this pod, because it is static or critical.
 	IsProtected bool `protobuf:"varint,5,opt,name=is_protected,json=isProtected,proto3" json:"is_protected,omitempty"`
@@ -4043,7 +4058,11 @@ type Eviction struct {
 	IsAssumed bool `protobuf:"varint,6,opt,name=is_assumed,json=isAssumed,proto3" json:"is_assumed,omitempty"`
 	// Advanced. Whether one cycle of the kubelet evicts the pod if it has exactly these statistics: it skips a check
 	// without figures.
-	FirstCycle    Decision `protobuf:"varint,7,opt,name=first_cycle,json=firstCycle,proto3,enum=podlaw.v1.Decision" json:"first_cycle,omitempty"`
+	FirstCycle Decision `protobuf:"varint,7,opt,name=first_cycle,json=firstCycle,proto3,enum=podlaw.v1.Decision" json:"first_cycle,omitempty"`
+	// Whether the thresholds are the kubelet's defaults, because NodeState.kubelet_config sets none.
+	HasAssumedThresholds bool `protobuf:"varint,8,opt,name=has_assumed_thresholds,json=hasAssumedThresholds,proto3" json:"has_assumed_thresholds,omitempty"`
+	// The other pods that go because of the assumed usage of this one, in the order of eviction.
+	Victims       []*Victim `protobuf:"bytes,9,rep,name=victims,proto3" json:"victims,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4127,6 +4146,75 @@ func (x *Eviction) GetFirstCycle() Decision {
 	return Decision_DECISION_UNSPECIFIED
 }
 
+func (x *Eviction) GetHasAssumedThresholds() bool {
+	if x != nil {
+		return x.HasAssumedThresholds
+	}
+	return false
+}
+
+func (x *Eviction) GetVictims() []*Victim {
+	if x != nil {
+		return x.Victims
+	}
+	return nil
+}
+
+// A pod that is evicted because of another one.
+type Victim struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Its name with the namespace, as "namespace/name".
+	Pod string `protobuf:"bytes,1,opt,name=pod,proto3" json:"pod,omitempty"`
+	// YES, or UNKNOWN if something else may end the pressure first.
+	Evicted       Decision `protobuf:"varint,2,opt,name=evicted,proto3,enum=podlaw.v1.Decision" json:"evicted,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Victim) Reset() {
+	*x = Victim{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Victim) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Victim) ProtoMessage() {}
+
+func (x *Victim) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Victim.ProtoReflect.Descriptor instead.
+func (*Victim) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{37}
+}
+
+func (x *Victim) GetPod() string {
+	if x != nil {
+		return x.Pod
+	}
+	return ""
+}
+
+func (x *Victim) GetEvicted() Decision {
+	if x != nil {
+		return x.Evicted
+	}
+	return Decision_DECISION_UNSPECIFIED
+}
+
 // The place of a pod in the order in which the kubelet evicts pods when a resource runs short.
 type EvictionRank struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -4159,7 +4247,7 @@ type EvictionRank struct {
 
 func (x *EvictionRank) Reset() {
 	*x = EvictionRank{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4171,7 +4259,7 @@ func (x *EvictionRank) String() string {
 func (*EvictionRank) ProtoMessage() {}
 
 func (x *EvictionRank) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4184,7 +4272,7 @@ func (x *EvictionRank) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EvictionRank.ProtoReflect.Descriptor instead.
 func (*EvictionRank) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{37}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *EvictionRank) GetSignal() string {
@@ -4281,7 +4369,7 @@ type Orders struct {
 
 func (x *Orders) Reset() {
 	*x = Orders{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4293,7 +4381,7 @@ func (x *Orders) String() string {
 func (*Orders) ProtoMessage() {}
 
 func (x *Orders) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4306,7 +4394,7 @@ func (x *Orders) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Orders.ProtoReflect.Descriptor instead.
 func (*Orders) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{38}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Orders) GetTried() int32 {
@@ -4364,7 +4452,7 @@ type Outcome struct {
 
 func (x *Outcome) Reset() {
 	*x = Outcome{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4376,7 +4464,7 @@ func (x *Outcome) String() string {
 func (*Outcome) ProtoMessage() {}
 
 func (x *Outcome) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4389,7 +4477,7 @@ func (x *Outcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
 func (*Outcome) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{39}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Outcome) GetOrder() []string {
@@ -4520,7 +4608,7 @@ type Verdict struct {
 
 func (x *Verdict) Reset() {
 	*x = Verdict{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4532,7 +4620,7 @@ func (x *Verdict) String() string {
 func (*Verdict) ProtoMessage() {}
 
 func (x *Verdict) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4545,7 +4633,7 @@ func (x *Verdict) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verdict.ProtoReflect.Descriptor instead.
 func (*Verdict) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{40}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Verdict) GetAllowed() bool {
@@ -4723,7 +4811,7 @@ type RuleReference struct {
 
 func (x *RuleReference) Reset() {
 	*x = RuleReference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4735,7 +4823,7 @@ func (x *RuleReference) String() string {
 func (*RuleReference) ProtoMessage() {}
 
 func (x *RuleReference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4748,7 +4836,7 @@ func (x *RuleReference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleReference.ProtoReflect.Descriptor instead.
 func (*RuleReference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{41}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *RuleReference) GetRuleset() string {
@@ -4833,7 +4921,7 @@ type Comparison struct {
 
 func (x *Comparison) Reset() {
 	*x = Comparison{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4845,7 +4933,7 @@ func (x *Comparison) String() string {
 func (*Comparison) ProtoMessage() {}
 
 func (x *Comparison) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4858,7 +4946,7 @@ func (x *Comparison) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Comparison.ProtoReflect.Descriptor instead.
 func (*Comparison) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{42}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *Comparison) GetLeft() string {
@@ -4928,7 +5016,7 @@ type Explanation struct {
 
 func (x *Explanation) Reset() {
 	*x = Explanation{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4940,7 +5028,7 @@ func (x *Explanation) String() string {
 func (*Explanation) ProtoMessage() {}
 
 func (x *Explanation) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4953,7 +5041,7 @@ func (x *Explanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Explanation.ProtoReflect.Descriptor instead.
 func (*Explanation) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{43}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Explanation) GetLimitRange() string {
@@ -5078,7 +5166,7 @@ type Finding struct {
 
 func (x *Finding) Reset() {
 	*x = Finding{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5090,7 +5178,7 @@ func (x *Finding) String() string {
 func (*Finding) ProtoMessage() {}
 
 func (x *Finding) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5103,7 +5191,7 @@ func (x *Finding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Finding.ProtoReflect.Descriptor instead.
 func (*Finding) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{44}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Finding) GetName() string {
@@ -5244,7 +5332,7 @@ type AlternativeStep struct {
 
 func (x *AlternativeStep) Reset() {
 	*x = AlternativeStep{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5256,7 +5344,7 @@ func (x *AlternativeStep) String() string {
 func (*AlternativeStep) ProtoMessage() {}
 
 func (x *AlternativeStep) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5269,7 +5357,7 @@ func (x *AlternativeStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlternativeStep.ProtoReflect.Descriptor instead.
 func (*AlternativeStep) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{45}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *AlternativeStep) GetText() string {
@@ -5322,7 +5410,7 @@ type ObjectReference struct {
 
 func (x *ObjectReference) Reset() {
 	*x = ObjectReference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5334,7 +5422,7 @@ func (x *ObjectReference) String() string {
 func (*ObjectReference) ProtoMessage() {}
 
 func (x *ObjectReference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5347,7 +5435,7 @@ func (x *ObjectReference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReference.ProtoReflect.Descriptor instead.
 func (*ObjectReference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{46}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *ObjectReference) GetKind() string {
@@ -5386,7 +5474,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5398,7 +5486,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5411,7 +5499,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{47}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *Change) GetPath() string {
@@ -5450,7 +5538,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5462,7 +5550,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5475,7 +5563,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{48}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Place) GetFile() string {
@@ -5521,7 +5609,7 @@ type Origin struct {
 
 func (x *Origin) Reset() {
 	*x = Origin{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5533,7 +5621,7 @@ func (x *Origin) String() string {
 func (*Origin) ProtoMessage() {}
 
 func (x *Origin) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5546,7 +5634,7 @@ func (x *Origin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Origin.ProtoReflect.Descriptor instead.
 func (*Origin) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{49}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Origin) GetKind() OriginKind {
@@ -5612,7 +5700,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5624,7 +5712,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5637,7 +5725,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{50}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Value) GetPath() string {
@@ -5705,7 +5793,7 @@ type Conclusions struct {
 
 func (x *Conclusions) Reset() {
 	*x = Conclusions{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5717,7 +5805,7 @@ func (x *Conclusions) String() string {
 func (*Conclusions) ProtoMessage() {}
 
 func (x *Conclusions) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5730,7 +5818,7 @@ func (x *Conclusions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Conclusions.ProtoReflect.Descriptor instead.
 func (*Conclusions) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{51}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Conclusions) GetQosClass() string {
@@ -5799,7 +5887,7 @@ type OtherConclusion struct {
 
 func (x *OtherConclusion) Reset() {
 	*x = OtherConclusion{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5811,7 +5899,7 @@ func (x *OtherConclusion) String() string {
 func (*OtherConclusion) ProtoMessage() {}
 
 func (x *OtherConclusion) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5824,7 +5912,7 @@ func (x *OtherConclusion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OtherConclusion.ProtoReflect.Descriptor instead.
 func (*OtherConclusion) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{52}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *OtherConclusion) GetText() string {
@@ -5878,7 +5966,7 @@ type Firing struct {
 
 func (x *Firing) Reset() {
 	*x = Firing{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5890,7 +5978,7 @@ func (x *Firing) String() string {
 func (*Firing) ProtoMessage() {}
 
 func (x *Firing) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5903,7 +5991,7 @@ func (x *Firing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Firing.ProtoReflect.Descriptor instead.
 func (*Firing) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{53}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *Firing) GetStage() string {
@@ -5972,7 +6060,7 @@ type Check struct {
 
 func (x *Check) Reset() {
 	*x = Check{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5984,7 +6072,7 @@ func (x *Check) String() string {
 func (*Check) ProtoMessage() {}
 
 func (x *Check) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5997,7 +6085,7 @@ func (x *Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check.ProtoReflect.Descriptor instead.
 func (*Check) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{54}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Check) GetStage() string {
@@ -6039,7 +6127,7 @@ type DescribePolicyRequest struct {
 
 func (x *DescribePolicyRequest) Reset() {
 	*x = DescribePolicyRequest{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6051,7 +6139,7 @@ func (x *DescribePolicyRequest) String() string {
 func (*DescribePolicyRequest) ProtoMessage() {}
 
 func (x *DescribePolicyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6064,7 +6152,7 @@ func (x *DescribePolicyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribePolicyRequest.ProtoReflect.Descriptor instead.
 func (*DescribePolicyRequest) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{55}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *DescribePolicyRequest) GetPolicy() string {
@@ -6087,7 +6175,7 @@ type DescribePolicyResponse struct {
 
 func (x *DescribePolicyResponse) Reset() {
 	*x = DescribePolicyResponse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[56]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6099,7 +6187,7 @@ func (x *DescribePolicyResponse) String() string {
 func (*DescribePolicyResponse) ProtoMessage() {}
 
 func (x *DescribePolicyResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[56]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6112,7 +6200,7 @@ func (x *DescribePolicyResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribePolicyResponse.ProtoReflect.Descriptor instead.
 func (*DescribePolicyResponse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{56}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *DescribePolicyResponse) GetPolicy() *PolicyDescription {
@@ -6158,7 +6246,7 @@ type PolicyDescription struct {
 
 func (x *PolicyDescription) Reset() {
 	*x = PolicyDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[57]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6170,7 +6258,7 @@ func (x *PolicyDescription) String() string {
 func (*PolicyDescription) ProtoMessage() {}
 
 func (x *PolicyDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[57]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6183,7 +6271,7 @@ func (x *PolicyDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PolicyDescription.ProtoReflect.Descriptor instead.
 func (*PolicyDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{57}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *PolicyDescription) GetVersion() string {
@@ -6270,7 +6358,7 @@ type MinorDescription struct {
 
 func (x *MinorDescription) Reset() {
 	*x = MinorDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[58]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6282,7 +6370,7 @@ func (x *MinorDescription) String() string {
 func (*MinorDescription) ProtoMessage() {}
 
 func (x *MinorDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[58]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6295,7 +6383,7 @@ func (x *MinorDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinorDescription.ProtoReflect.Descriptor instead.
 func (*MinorDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{58}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *MinorDescription) GetKubernetes() string {
@@ -6329,7 +6417,7 @@ type QuestionDescription struct {
 
 func (x *QuestionDescription) Reset() {
 	*x = QuestionDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[59]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6341,7 +6429,7 @@ func (x *QuestionDescription) String() string {
 func (*QuestionDescription) ProtoMessage() {}
 
 func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[59]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6354,7 +6442,7 @@ func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QuestionDescription.ProtoReflect.Descriptor instead.
 func (*QuestionDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{59}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *QuestionDescription) GetName() string {
@@ -6402,7 +6490,7 @@ type RuleSetDescription struct {
 
 func (x *RuleSetDescription) Reset() {
 	*x = RuleSetDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[60]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6414,7 +6502,7 @@ func (x *RuleSetDescription) String() string {
 func (*RuleSetDescription) ProtoMessage() {}
 
 func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[60]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6427,7 +6515,7 @@ func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleSetDescription.ProtoReflect.Descriptor instead.
 func (*RuleSetDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{60}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *RuleSetDescription) GetName() string {
@@ -6532,11 +6620,12 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\vlimit_range\x18\x04 \x01(\v2\x1a.podlaw.core.v1.LimitRangeH\x00R\n" +
 	"limitRange\x12*\n" +
 	"\x04node\x18\x05 \x01(\v2\x14.podlaw.core.v1.NodeH\x00R\x04nodeB\x06\n" +
-	"\x04form\"\xb6\x05\n" +
+	"\x04form\"\xd0\x05\n" +
 	"\tNodeState\x12/\n" +
 	"\x04node\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x04node\x12/\n" +
 	"\x04pods\x18\x02 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\x04pods\x12\x18\n" +
-	"\asummary\x18\x03 \x01(\tR\asummary\x12K\n" +
+	"\asummary\x18\x03 \x01(\tR\asummary\x12\x18\n" +
+	"\ametrics\x18\x0f \x03(\tR\ametrics\x12K\n" +
 	"\rassumed_usage\x18\r \x03(\v2&.podlaw.v1.NodeState.AssumedUsageEntryR\fassumedUsage\x12\x16\n" +
 	"\x06signal\x18\x06 \x01(\tR\x06signal\x12%\n" +
 	"\x0ekubelet_config\x18\x04 \x01(\tR\rkubeletConfig\x120\n" +
@@ -6822,7 +6911,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x04used\x18\x04 \x01(\tR\x04used\x12\x12\n" +
 	"\x04left\x18\x05 \x01(\tR\x04left\x12\x17\n" +
 	"\ais_over\x18\x06 \x01(\bR\x06isOver\x12\x1b\n" +
-	"\tto_change\x18\a \x01(\tR\btoChange\"\xf9\x01\n" +
+	"\tto_change\x18\a \x01(\tR\btoChange\"\xdc\x02\n" +
 	"\bEviction\x12-\n" +
 	"\aevicted\x18\x01 \x01(\x0e2\x13.podlaw.v1.DecisionR\aevicted\x12\x14\n" +
 	"\x05check\x18\x02 \x01(\tR\x05check\x12\x16\n" +
@@ -6832,7 +6921,12 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\n" +
 	"is_assumed\x18\x06 \x01(\bR\tisAssumed\x124\n" +
 	"\vfirst_cycle\x18\a \x01(\x0e2\x13.podlaw.v1.DecisionR\n" +
-	"firstCycle\"\xc8\x02\n" +
+	"firstCycle\x124\n" +
+	"\x16has_assumed_thresholds\x18\b \x01(\bR\x14hasAssumedThresholds\x12+\n" +
+	"\avictims\x18\t \x03(\v2\x11.podlaw.v1.VictimR\avictims\"I\n" +
+	"\x06Victim\x12\x10\n" +
+	"\x03pod\x18\x01 \x01(\tR\x03pod\x12-\n" +
+	"\aevicted\x18\x02 \x01(\x0e2\x13.podlaw.v1.DecisionR\aevicted\"\xc8\x02\n" +
 	"\fEvictionRank\x12\x16\n" +
 	"\x06signal\x18\x01 \x01(\tR\x06signal\x12\x12\n" +
 	"\x04rank\x18\x02 \x01(\x05R\x04rank\x12\x1b\n" +
@@ -7062,11 +7156,12 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\tR\aversion\x12\x14\n" +
 	"\x05about\x18\x03 \x01(\tR\x05about\x12\x14\n" +
-	"\x05rules\x18\x04 \x01(\x05R\x05rules*R\n" +
+	"\x05rules\x18\x04 \x01(\x05R\x05rules*f\n" +
 	"\tOperation\x12\x19\n" +
 	"\x15OPERATION_UNSPECIFIED\x10\x00\x12\x14\n" +
 	"\x10OPERATION_CREATE\x10\x01\x12\x14\n" +
-	"\x10OPERATION_UPDATE\x10\x02*Z\n" +
+	"\x10OPERATION_UPDATE\x10\x02\x12\x12\n" +
+	"\x0eOPERATION_BIND\x10\x03*Z\n" +
 	"\n" +
 	"TraceLevel\x12\x1b\n" +
 	"\x17TRACE_LEVEL_UNSPECIFIED\x10\x00\x12\x16\n" +
@@ -7113,7 +7208,7 @@ func file_podlaw_v1_policy_proto_rawDescGZIP() []byte {
 }
 
 var file_podlaw_v1_policy_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 80)
+var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 81)
 var file_podlaw_v1_policy_proto_goTypes = []any{
 	(Operation)(0),                    // 0: podlaw.v1.Operation
 	(TraceLevel)(0),                   // 1: podlaw.v1.TraceLevel
@@ -7158,54 +7253,55 @@ var file_podlaw_v1_policy_proto_goTypes = []any{
 	(*StorageUse)(nil),                // 40: podlaw.v1.StorageUse
 	(*StorageCheck)(nil),              // 41: podlaw.v1.StorageCheck
 	(*Eviction)(nil),                  // 42: podlaw.v1.Eviction
-	(*EvictionRank)(nil),              // 43: podlaw.v1.EvictionRank
-	(*Orders)(nil),                    // 44: podlaw.v1.Orders
-	(*Outcome)(nil),                   // 45: podlaw.v1.Outcome
-	(*Verdict)(nil),                   // 46: podlaw.v1.Verdict
-	(*RuleReference)(nil),             // 47: podlaw.v1.RuleReference
-	(*Comparison)(nil),                // 48: podlaw.v1.Comparison
-	(*Explanation)(nil),               // 49: podlaw.v1.Explanation
-	(*Finding)(nil),                   // 50: podlaw.v1.Finding
-	(*AlternativeStep)(nil),           // 51: podlaw.v1.AlternativeStep
-	(*ObjectReference)(nil),           // 52: podlaw.v1.ObjectReference
-	(*Change)(nil),                    // 53: podlaw.v1.Change
-	(*Place)(nil),                     // 54: podlaw.v1.Place
-	(*Origin)(nil),                    // 55: podlaw.v1.Origin
-	(*Value)(nil),                     // 56: podlaw.v1.Value
-	(*Conclusions)(nil),               // 57: podlaw.v1.Conclusions
-	(*OtherConclusion)(nil),           // 58: podlaw.v1.OtherConclusion
-	(*Firing)(nil),                    // 59: podlaw.v1.Firing
-	(*Check)(nil),                     // 60: podlaw.v1.Check
-	(*DescribePolicyRequest)(nil),     // 61: podlaw.v1.DescribePolicyRequest
-	(*DescribePolicyResponse)(nil),    // 62: podlaw.v1.DescribePolicyResponse
-	(*PolicyDescription)(nil),         // 63: podlaw.v1.PolicyDescription
-	(*MinorDescription)(nil),          // 64: podlaw.v1.MinorDescription
-	(*QuestionDescription)(nil),       // 65: podlaw.v1.QuestionDescription
-	(*RuleSetDescription)(nil),        // 66: podlaw.v1.RuleSetDescription
-	nil,                               // 67: podlaw.v1.EvaluatedTemplate.PodRequestsEntry
-	nil,                               // 68: podlaw.v1.EvaluatedTemplate.PodLimitsEntry
-	nil,                               // 69: podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
-	nil,                               // 70: podlaw.v1.NodeState.AssumedUsageEntry
-	nil,                               // 71: podlaw.v1.NodeState.MemoriesEntry
-	nil,                               // 72: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
-	nil,                               // 73: podlaw.v1.PodOnNode.RequestsEntry
-	nil,                               // 74: podlaw.v1.PodOnNode.LimitsEntry
-	nil,                               // 75: podlaw.v1.PodOnNode.MemoryVolumesEntry
-	nil,                               // 76: podlaw.v1.ContainerOnNode.RequestsEntry
-	nil,                               // 77: podlaw.v1.ContainerOnNode.LimitsEntry
-	nil,                               // 78: podlaw.v1.Explanation.MoreEntry
-	nil,                               // 79: podlaw.v1.Conclusions.PodRequestsEntry
-	nil,                               // 80: podlaw.v1.Conclusions.PodLimitsEntry
-	nil,                               // 81: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	nil,                               // 82: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	nil,                               // 83: podlaw.v1.Conclusions.MoreEntry
-	nil,                               // 84: podlaw.v1.OtherConclusion.EntriesEntry
-	nil,                               // 85: podlaw.v1.Firing.BindingsEntry
-	(*v1.Pod)(nil),                    // 86: podlaw.core.v1.Pod
-	(*v1.PersistentVolumeClaim)(nil),  // 87: podlaw.core.v1.PersistentVolumeClaim
-	(*v1.LimitRange)(nil),             // 88: podlaw.core.v1.LimitRange
-	(*v1.Node)(nil),                   // 89: podlaw.core.v1.Node
-	(*status.Status)(nil),             // 90: google.rpc.Status
+	(*Victim)(nil),                    // 43: podlaw.v1.Victim
+	(*EvictionRank)(nil),              // 44: podlaw.v1.EvictionRank
+	(*Orders)(nil),                    // 45: podlaw.v1.Orders
+	(*Outcome)(nil),                   // 46: podlaw.v1.Outcome
+	(*Verdict)(nil),                   // 47: podlaw.v1.Verdict
+	(*RuleReference)(nil),             // 48: podlaw.v1.RuleReference
+	(*Comparison)(nil),                // 49: podlaw.v1.Comparison
+	(*Explanation)(nil),               // 50: podlaw.v1.Explanation
+	(*Finding)(nil),                   // 51: podlaw.v1.Finding
+	(*AlternativeStep)(nil),           // 52: podlaw.v1.AlternativeStep
+	(*ObjectReference)(nil),           // 53: podlaw.v1.ObjectReference
+	(*Change)(nil),                    // 54: podlaw.v1.Change
+	(*Place)(nil),                     // 55: podlaw.v1.Place
+	(*Origin)(nil),                    // 56: podlaw.v1.Origin
+	(*Value)(nil),                     // 57: podlaw.v1.Value
+	(*Conclusions)(nil),               // 58: podlaw.v1.Conclusions
+	(*OtherConclusion)(nil),           // 59: podlaw.v1.OtherConclusion
+	(*Firing)(nil),                    // 60: podlaw.v1.Firing
+	(*Check)(nil),                     // 61: podlaw.v1.Check
+	(*DescribePolicyRequest)(nil),     // 62: podlaw.v1.DescribePolicyRequest
+	(*DescribePolicyResponse)(nil),    // 63: podlaw.v1.DescribePolicyResponse
+	(*PolicyDescription)(nil),         // 64: podlaw.v1.PolicyDescription
+	(*MinorDescription)(nil),          // 65: podlaw.v1.MinorDescription
+	(*QuestionDescription)(nil),       // 66: podlaw.v1.QuestionDescription
+	(*RuleSetDescription)(nil),        // 67: podlaw.v1.RuleSetDescription
+	nil,                               // 68: podlaw.v1.EvaluatedTemplate.PodRequestsEntry
+	nil,                               // 69: podlaw.v1.EvaluatedTemplate.PodLimitsEntry
+	nil,                               // 70: podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
+	nil,                               // 71: podlaw.v1.NodeState.AssumedUsageEntry
+	nil,                               // 72: podlaw.v1.NodeState.MemoriesEntry
+	nil,                               // 73: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	nil,                               // 74: podlaw.v1.PodOnNode.RequestsEntry
+	nil,                               // 75: podlaw.v1.PodOnNode.LimitsEntry
+	nil,                               // 76: podlaw.v1.PodOnNode.MemoryVolumesEntry
+	nil,                               // 77: podlaw.v1.ContainerOnNode.RequestsEntry
+	nil,                               // 78: podlaw.v1.ContainerOnNode.LimitsEntry
+	nil,                               // 79: podlaw.v1.Explanation.MoreEntry
+	nil,                               // 80: podlaw.v1.Conclusions.PodRequestsEntry
+	nil,                               // 81: podlaw.v1.Conclusions.PodLimitsEntry
+	nil,                               // 82: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	nil,                               // 83: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	nil,                               // 84: podlaw.v1.Conclusions.MoreEntry
+	nil,                               // 85: podlaw.v1.OtherConclusion.EntriesEntry
+	nil,                               // 86: podlaw.v1.Firing.BindingsEntry
+	(*v1.Pod)(nil),                    // 87: podlaw.core.v1.Pod
+	(*v1.PersistentVolumeClaim)(nil),  // 88: podlaw.core.v1.PersistentVolumeClaim
+	(*v1.LimitRange)(nil),             // 89: podlaw.core.v1.LimitRange
+	(*v1.Node)(nil),                   // 90: podlaw.core.v1.Node
+	(*status.Status)(nil),             // 91: google.rpc.Status
 }
 var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	10,  // 0: podlaw.v1.EvaluateRequest.pod:type_name -> podlaw.v1.KubernetesObject
@@ -7226,72 +7322,72 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	8,   // 15: podlaw.v1.NamespaceObject.templates:type_name -> podlaw.v1.EvaluatedTemplate
 	7,   // 16: podlaw.v1.NamespaceObject.stored:type_name -> podlaw.v1.NamespaceObject
 	10,  // 17: podlaw.v1.EvaluatedTemplate.object:type_name -> podlaw.v1.KubernetesObject
-	67,  // 18: podlaw.v1.EvaluatedTemplate.pod_requests:type_name -> podlaw.v1.EvaluatedTemplate.PodRequestsEntry
-	68,  // 19: podlaw.v1.EvaluatedTemplate.pod_limits:type_name -> podlaw.v1.EvaluatedTemplate.PodLimitsEntry
-	69,  // 20: podlaw.v1.EvaluatedTemplate.quota_usage:type_name -> podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
-	50,  // 21: podlaw.v1.EvaluatedTemplate.errors:type_name -> podlaw.v1.Finding
-	56,  // 22: podlaw.v1.EvaluatedTemplate.defaults:type_name -> podlaw.v1.Value
-	86,  // 23: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
-	87,  // 24: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
-	88,  // 25: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
-	89,  // 26: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
+	68,  // 18: podlaw.v1.EvaluatedTemplate.pod_requests:type_name -> podlaw.v1.EvaluatedTemplate.PodRequestsEntry
+	69,  // 19: podlaw.v1.EvaluatedTemplate.pod_limits:type_name -> podlaw.v1.EvaluatedTemplate.PodLimitsEntry
+	70,  // 20: podlaw.v1.EvaluatedTemplate.quota_usage:type_name -> podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
+	51,  // 21: podlaw.v1.EvaluatedTemplate.errors:type_name -> podlaw.v1.Finding
+	57,  // 22: podlaw.v1.EvaluatedTemplate.defaults:type_name -> podlaw.v1.Value
+	87,  // 23: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
+	88,  // 24: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
+	89,  // 25: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
+	90,  // 26: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
 	10,  // 27: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
 	10,  // 28: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
-	70,  // 29: podlaw.v1.NodeState.assumed_usage:type_name -> podlaw.v1.NodeState.AssumedUsageEntry
+	71,  // 29: podlaw.v1.NodeState.assumed_usage:type_name -> podlaw.v1.NodeState.AssumedUsageEntry
 	12,  // 30: podlaw.v1.NodeState.disk_info:type_name -> podlaw.v1.DiskInfo
-	71,  // 31: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
+	72,  // 31: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
 	2,   // 32: podlaw.v1.EvaluateResponse.outcome:type_name -> podlaw.v1.Admission
-	46,  // 33: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
-	44,  // 34: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
+	47,  // 33: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
+	45,  // 34: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
 	25,  // 35: podlaw.v1.EvaluateResponse.answers:type_name -> podlaw.v1.Answer
 	26,  // 36: podlaw.v1.EvaluateResponse.node_report:type_name -> podlaw.v1.NodeReport
-	46,  // 37: podlaw.v1.EvaluateResponse.after_changes:type_name -> podlaw.v1.Verdict
-	46,  // 38: podlaw.v1.EvaluateResponse.without_cuts:type_name -> podlaw.v1.Verdict
+	47,  // 37: podlaw.v1.EvaluateResponse.after_changes:type_name -> podlaw.v1.Verdict
+	47,  // 38: podlaw.v1.EvaluateResponse.without_cuts:type_name -> podlaw.v1.Verdict
 	6,   // 39: podlaw.v1.BatchEvaluateRequest.requests:type_name -> podlaw.v1.EvaluateRequest
 	10,  // 40: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
 	16,  // 41: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
 	13,  // 42: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
-	90,  // 43: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
+	91,  // 43: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
 	18,  // 44: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
 	1,   // 45: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
 	11,  // 46: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
 	9,   // 47: podlaw.v1.EvaluateManifestsRequest.user:type_name -> podlaw.v1.User
 	21,  // 48: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
-	72,  // 49: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	73,  // 49: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
 	26,  // 50: podlaw.v1.EvaluateManifestsResponse.node_report:type_name -> podlaw.v1.NodeReport
 	2,   // 51: podlaw.v1.EvaluateManifestsResponse.outcome:type_name -> podlaw.v1.Admission
 	20,  // 52: podlaw.v1.EvaluateManifestsResponse.not_checked:type_name -> podlaw.v1.Notice
 	20,  // 53: podlaw.v1.EvaluateManifestsResponse.warnings:type_name -> podlaw.v1.Notice
-	54,  // 54: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
-	54,  // 55: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
-	46,  // 56: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
-	44,  // 57: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
+	55,  // 54: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
+	55,  // 55: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
+	47,  // 56: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
+	45,  // 57: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
 	24,  // 58: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
 	25,  // 59: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
 	22,  // 60: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
 	2,   // 61: podlaw.v1.ObjectAnswer.outcome:type_name -> podlaw.v1.Admission
 	23,  // 62: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
-	47,  // 63: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
-	54,  // 64: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
-	46,  // 65: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
+	48,  // 63: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
+	55,  // 64: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
+	47,  // 65: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
 	29,  // 66: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
-	50,  // 67: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
+	51,  // 67: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
 	27,  // 68: podlaw.v1.NodeReport.pressures:type_name -> podlaw.v1.Pressure
 	28,  // 69: podlaw.v1.Pressure.pods:type_name -> podlaw.v1.Consumer
 	28,  // 70: podlaw.v1.Pressure.outside_pods:type_name -> podlaw.v1.Consumer
 	28,  // 71: podlaw.v1.Consumer.parts:type_name -> podlaw.v1.Consumer
-	52,  // 72: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
+	53,  // 72: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
 	33,  // 73: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
-	73,  // 74: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
-	74,  // 75: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
+	74,  // 74: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
+	75,  // 75: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
 	34,  // 76: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
 	37,  // 77: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
 	36,  // 78: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
-	75,  // 79: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
+	76,  // 79: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
 	38,  // 80: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
 	42,  // 81: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
-	43,  // 82: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
-	50,  // 83: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
+	44,  // 82: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
+	51,  // 83: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
 	32,  // 84: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
 	29,  // 85: podlaw.v1.PodOnNode.after_fix:type_name -> podlaw.v1.PodOnNode
 	31,  // 86: podlaw.v1.PodOnNode.remarks:type_name -> podlaw.v1.Remark
@@ -7300,73 +7396,75 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	3,   // 89: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
 	35,  // 90: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
 	37,  // 91: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	76,  // 92: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
-	77,  // 93: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
+	77,  // 92: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
+	78,  // 93: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
 	39,  // 94: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
 	40,  // 95: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
 	39,  // 96: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
 	41,  // 97: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
 	3,   // 98: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
 	3,   // 99: podlaw.v1.Eviction.first_cycle:type_name -> podlaw.v1.Decision
-	45,  // 100: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
-	50,  // 101: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
-	56,  // 102: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
-	57,  // 103: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
-	50,  // 104: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
-	56,  // 105: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
-	57,  // 106: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
-	10,  // 107: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
-	59,  // 108: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
-	10,  // 109: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
-	10,  // 110: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	60,  // 111: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
-	29,  // 112: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
-	56,  // 113: podlaw.v1.Verdict.removed:type_name -> podlaw.v1.Value
-	78,  // 114: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
-	4,   // 115: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
-	47,  // 116: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
-	49,  // 117: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
-	48,  // 118: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
-	52,  // 119: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
-	53,  // 120: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
-	54,  // 121: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
-	51,  // 122: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
-	54,  // 123: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
-	5,   // 124: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
-	47,  // 125: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
-	55,  // 126: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
-	54,  // 127: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
-	55,  // 128: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
-	79,  // 129: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
-	80,  // 130: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
-	81,  // 131: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	82,  // 132: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	83,  // 133: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
-	84,  // 134: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
-	47,  // 135: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
-	85,  // 136: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
-	48,  // 137: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
-	47,  // 138: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
-	49,  // 139: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
-	48,  // 140: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
-	63,  // 141: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
-	64,  // 142: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
-	65,  // 143: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
-	66,  // 144: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
-	58,  // 145: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
-	6,   // 146: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
-	14,  // 147: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
-	17,  // 148: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
-	61,  // 149: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
-	13,  // 150: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
-	15,  // 151: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
-	19,  // 152: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
-	62,  // 153: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
-	150, // [150:154] is the sub-list for method output_type
-	146, // [146:150] is the sub-list for method input_type
-	146, // [146:146] is the sub-list for extension type_name
-	146, // [146:146] is the sub-list for extension extendee
-	0,   // [0:146] is the sub-list for field type_name
+	43,  // 100: podlaw.v1.Eviction.victims:type_name -> podlaw.v1.Victim
+	3,   // 101: podlaw.v1.Victim.evicted:type_name -> podlaw.v1.Decision
+	46,  // 102: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
+	51,  // 103: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
+	57,  // 104: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
+	58,  // 105: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
+	51,  // 106: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
+	57,  // 107: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
+	58,  // 108: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
+	10,  // 109: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
+	60,  // 110: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
+	10,  // 111: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
+	10,  // 112: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	61,  // 113: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
+	29,  // 114: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
+	57,  // 115: podlaw.v1.Verdict.removed:type_name -> podlaw.v1.Value
+	79,  // 116: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
+	4,   // 117: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
+	48,  // 118: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
+	50,  // 119: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
+	49,  // 120: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
+	53,  // 121: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
+	54,  // 122: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
+	55,  // 123: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
+	52,  // 124: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
+	55,  // 125: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
+	5,   // 126: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
+	48,  // 127: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
+	56,  // 128: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
+	55,  // 129: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
+	56,  // 130: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
+	80,  // 131: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
+	81,  // 132: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
+	82,  // 133: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	83,  // 134: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	84,  // 135: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
+	85,  // 136: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
+	48,  // 137: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
+	86,  // 138: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
+	49,  // 139: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
+	48,  // 140: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
+	50,  // 141: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
+	49,  // 142: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
+	64,  // 143: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
+	65,  // 144: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
+	66,  // 145: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
+	67,  // 146: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
+	59,  // 147: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
+	6,   // 148: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
+	14,  // 149: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
+	17,  // 150: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
+	62,  // 151: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
+	13,  // 152: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
+	15,  // 153: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
+	19,  // 154: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
+	63,  // 155: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
+	152, // [152:156] is the sub-list for method output_type
+	148, // [148:152] is the sub-list for method input_type
+	148, // [148:148] is the sub-list for extension type_name
+	148, // [148:148] is the sub-list for extension extendee
+	0,   // [0:148] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_v1_policy_proto_init() }
@@ -7391,14 +7489,14 @@ func file_podlaw_v1_policy_proto_init() {
 	file_podlaw_v1_policy_proto_msgTypes[25].OneofWrappers = []any{}
 	file_podlaw_v1_policy_proto_msgTypes[30].OneofWrappers = []any{}
 	file_podlaw_v1_policy_proto_msgTypes[31].OneofWrappers = []any{}
-	file_podlaw_v1_policy_proto_msgTypes[37].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[38].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_podlaw_v1_policy_proto_rawDesc), len(file_podlaw_v1_policy_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   80,
+			NumMessages:   81,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

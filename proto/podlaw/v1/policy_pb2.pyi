@@ -13,6 +13,7 @@ class Operation(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
     OPERATION_UNSPECIFIED: _ClassVar[Operation]
     OPERATION_CREATE: _ClassVar[Operation]
     OPERATION_UPDATE: _ClassVar[Operation]
+    OPERATION_BIND: _ClassVar[Operation]
 
 class TraceLevel(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
     __slots__ = ()
@@ -50,6 +51,7 @@ class OriginKind(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
 OPERATION_UNSPECIFIED: Operation
 OPERATION_CREATE: Operation
 OPERATION_UPDATE: Operation
+OPERATION_BIND: Operation
 TRACE_LEVEL_UNSPECIFIED: TraceLevel
 TRACE_LEVEL_CHECKS: TraceLevel
 TRACE_LEVEL_FIRINGS: TraceLevel
@@ -206,7 +208,7 @@ class KubernetesObject(_message.Message):
     def __init__(self, manifest: _Optional[bytes] = ..., text: _Optional[str] = ..., pod: _Optional[_Union[_core_pb2.Pod, _Mapping]] = ..., persistent_volume_claim: _Optional[_Union[_core_pb2.PersistentVolumeClaim, _Mapping]] = ..., limit_range: _Optional[_Union[_core_pb2.LimitRange, _Mapping]] = ..., node: _Optional[_Union[_core_pb2.Node, _Mapping]] = ...) -> None: ...
 
 class NodeState(_message.Message):
-    __slots__ = ("node", "pods", "summary", "assumed_usage", "signal", "kubelet_config", "disk_info", "at", "summary_after_reclaim", "fill_in", "memories", "only_pod", "stored", "unbound_pods")
+    __slots__ = ("node", "pods", "summary", "metrics", "assumed_usage", "signal", "kubelet_config", "disk_info", "at", "summary_after_reclaim", "fill_in", "memories", "only_pod", "stored", "unbound_pods")
     class AssumedUsageEntry(_message.Message):
         __slots__ = ("key", "value")
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -224,6 +226,7 @@ class NodeState(_message.Message):
     NODE_FIELD_NUMBER: _ClassVar[int]
     PODS_FIELD_NUMBER: _ClassVar[int]
     SUMMARY_FIELD_NUMBER: _ClassVar[int]
+    METRICS_FIELD_NUMBER: _ClassVar[int]
     ASSUMED_USAGE_FIELD_NUMBER: _ClassVar[int]
     SIGNAL_FIELD_NUMBER: _ClassVar[int]
     KUBELET_CONFIG_FIELD_NUMBER: _ClassVar[int]
@@ -238,6 +241,7 @@ class NodeState(_message.Message):
     node: KubernetesObject
     pods: _containers.RepeatedCompositeFieldContainer[KubernetesObject]
     summary: str
+    metrics: _containers.RepeatedScalarFieldContainer[str]
     assumed_usage: _containers.ScalarMap[str, str]
     signal: str
     kubelet_config: str
@@ -249,7 +253,7 @@ class NodeState(_message.Message):
     only_pod: bool
     stored: bool
     unbound_pods: int
-    def __init__(self, node: _Optional[_Union[KubernetesObject, _Mapping]] = ..., pods: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., summary: _Optional[str] = ..., assumed_usage: _Optional[_Mapping[str, str]] = ..., signal: _Optional[str] = ..., kubelet_config: _Optional[str] = ..., disk_info: _Optional[_Union[DiskInfo, _Mapping]] = ..., at: _Optional[str] = ..., summary_after_reclaim: _Optional[str] = ..., fill_in: bool = ..., memories: _Optional[_Mapping[str, str]] = ..., only_pod: bool = ..., stored: bool = ..., unbound_pods: _Optional[int] = ...) -> None: ...
+    def __init__(self, node: _Optional[_Union[KubernetesObject, _Mapping]] = ..., pods: _Optional[_Iterable[_Union[KubernetesObject, _Mapping]]] = ..., summary: _Optional[str] = ..., metrics: _Optional[_Iterable[str]] = ..., assumed_usage: _Optional[_Mapping[str, str]] = ..., signal: _Optional[str] = ..., kubelet_config: _Optional[str] = ..., disk_info: _Optional[_Union[DiskInfo, _Mapping]] = ..., at: _Optional[str] = ..., summary_after_reclaim: _Optional[str] = ..., fill_in: bool = ..., memories: _Optional[_Mapping[str, str]] = ..., only_pod: bool = ..., stored: bool = ..., unbound_pods: _Optional[int] = ...) -> None: ...
 
 class DiskInfo(_message.Message):
     __slots__ = ("has_dedicated_image_fs", "has_dedicated_container_fs")
@@ -764,7 +768,7 @@ class StorageCheck(_message.Message):
     def __init__(self, check: _Optional[str] = ..., part: _Optional[str] = ..., limit: _Optional[str] = ..., used: _Optional[str] = ..., left: _Optional[str] = ..., is_over: bool = ..., to_change: _Optional[str] = ...) -> None: ...
 
 class Eviction(_message.Message):
-    __slots__ = ("evicted", "check", "signal", "message", "is_protected", "is_assumed", "first_cycle")
+    __slots__ = ("evicted", "check", "signal", "message", "is_protected", "is_assumed", "first_cycle", "has_assumed_thresholds", "victims")
     EVICTED_FIELD_NUMBER: _ClassVar[int]
     CHECK_FIELD_NUMBER: _ClassVar[int]
     SIGNAL_FIELD_NUMBER: _ClassVar[int]
@@ -772,6 +776,8 @@ class Eviction(_message.Message):
     IS_PROTECTED_FIELD_NUMBER: _ClassVar[int]
     IS_ASSUMED_FIELD_NUMBER: _ClassVar[int]
     FIRST_CYCLE_FIELD_NUMBER: _ClassVar[int]
+    HAS_ASSUMED_THRESHOLDS_FIELD_NUMBER: _ClassVar[int]
+    VICTIMS_FIELD_NUMBER: _ClassVar[int]
     evicted: Decision
     check: str
     signal: str
@@ -779,7 +785,17 @@ class Eviction(_message.Message):
     is_protected: bool
     is_assumed: bool
     first_cycle: Decision
-    def __init__(self, evicted: _Optional[_Union[Decision, str]] = ..., check: _Optional[str] = ..., signal: _Optional[str] = ..., message: _Optional[str] = ..., is_protected: bool = ..., is_assumed: bool = ..., first_cycle: _Optional[_Union[Decision, str]] = ...) -> None: ...
+    has_assumed_thresholds: bool
+    victims: _containers.RepeatedCompositeFieldContainer[Victim]
+    def __init__(self, evicted: _Optional[_Union[Decision, str]] = ..., check: _Optional[str] = ..., signal: _Optional[str] = ..., message: _Optional[str] = ..., is_protected: bool = ..., is_assumed: bool = ..., first_cycle: _Optional[_Union[Decision, str]] = ..., has_assumed_thresholds: bool = ..., victims: _Optional[_Iterable[_Union[Victim, _Mapping]]] = ...) -> None: ...
+
+class Victim(_message.Message):
+    __slots__ = ("pod", "evicted")
+    POD_FIELD_NUMBER: _ClassVar[int]
+    EVICTED_FIELD_NUMBER: _ClassVar[int]
+    pod: str
+    evicted: Decision
+    def __init__(self, pod: _Optional[str] = ..., evicted: _Optional[_Union[Decision, str]] = ...) -> None: ...
 
 class EvictionRank(_message.Message):
     __slots__ = ("signal", "rank", "pod_count", "reason", "criterion", "resource", "request", "usage", "limit", "priority", "is_assumed")
