@@ -53,6 +53,7 @@ rules:
   - given: {reportedState: {type: Progressing, status: "True", reason: Error}}
     silent: true
 
+internal: true
 tables:
   failures:
     about: The topic of each failure.

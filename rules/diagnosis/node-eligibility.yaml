@@ -102,6 +102,7 @@ rules:
   - given: {waitingPod: {spec: {}}, candidateNode: {spec: {}}}
     silent: true
 
+internal: true
 tables:
   pressures:
     about: What the taints of a node under pressure mean.

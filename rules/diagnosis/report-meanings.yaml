@@ -142,6 +142,7 @@ rules:
   - given: {clusterReport: {message: 'exit code 1'}}
     silent: true
 
+internal: true
 tables:
   topics:
     about: The topic of each reason.

@@ -177,6 +177,7 @@ rules:
   - given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". ', app: {}, template: {containers: [{name: app}]}}
     silent: true
 
+internal: true
 define:
   containers:
     about: All containers of a Pod.

@@ -117,6 +117,7 @@ rules:
   - {about: an eviction, given: {resources: {limits: {memory: 32Mi}}}, silent: true}
   - {about: a preemption, given: {death: {reason: Preempting}, resources: {limits: {memory: 32Mi}}}, silent: true}
 
+internal: true
 define:
   killed:
     about: >-

@@ -366,6 +366,7 @@ rules:
       - Container app reached its memory limit of 200Mi (set by VerticalPodAutoscaler sizing), and the kernel killed it.
   - {about: another cause, given: {death: {reason: OOMKilled, container: app}, app: {}}, silent: true}
 
+internal: true
 define:
   ownLimit:
     about: The memory limit of a container with its origin, for a sentence.

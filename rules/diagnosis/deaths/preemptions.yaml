@@ -85,6 +85,7 @@ rules:
     concludes:
       proposals: []
 
+internal: true
 define:
   shortOfLimit:
     about: The proposals to raise the requests for a resource to the limits.

@@ -468,6 +468,7 @@ rules:
   - {about: process IDs, given: {message: 'The node had condition: [PIDPressure]. '}, concludes: {nodeSignal: pid.available}}
   - {about: an eviction, given: {message: 'The node was low on resource: memory. '}, silent: true}
 
+internal: true
 tables:
   pressureNames:
     about: The cause of death for each resource.

@@ -88,6 +88,7 @@ rules:
     concludes: {role: unknown}
   - {about: a rejection on arrival, given: {message: 'The node was low on resource: [DiskPressure]. '}, silent: true}
 
+internal: true
 define:
   lowResource:
     about: What the node was low on. Empty for other messages.

@@ -261,6 +261,7 @@ rules:
         rotation deletes any (the kubelet's containerLogMaxSize and containerLogMaxFiles).
       proposals: [{purpose: trial, holder: container app, field: limits.ephemeral-storage, at: '', old: 5Mi, new: 10Mi}]
 
+internal: true
 define:
   logBound:
     about: How large the logs of one container can grow before the kubelet deletes the oldest file.
