@@ -37,3 +37,7 @@ define:
       + " Pods within their requests go last."
       else message "{place.name} is within its request, so the node promises more than it has."
       + " Move Pods away, and reserve more with the kubelet's systemReserved."
+  ownLimit:
+    about: The limit of a container. 0 means none.
+    given: {pod: Pod, name: text}
+    is: containerLimit(pod, name) otherwise 0

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: local-storage-budget
-version: 0.1.0
+version: 0.1.1
 about: >-
   Which limits make up the limit on local storage of a Pod, and which containers and volumes can use it - what is known
   before the Pod runs.
@@ -54,14 +54,12 @@ define:
     given: {pod: Pod}
     is: >-
       list of StorageUse(part: message "container {container.name}", isCounted: true, because: "its writable layer and logs",
-      request: container.requests["ephemeral-storage"],
-      most: if value(ownLimit(pod, container.name)) != 0 then ownLimit(pod, container.name) else absent)
+      request: container.requests["ephemeral-storage"], most: containerLimit(pod, container.name))
       for container in pod.allContainers
   volumeUses:
     about: The volumes, each with its own size if it has one.
     given: {pod: Pod}
     is: >-
       list of StorageUse(part: message "volume {volume.name}", isCounted: isDisk(pod, volume.name),
-      because: whatIs(pod, volume.name), request: absent,
-      most: if volume.emptyDir.sizeLimit is present and volume.emptyDir.sizeLimit > 0 then volume.emptyDir.sizeLimit else absent)
+      because: whatIs(pod, volume.name), request: absent, most: volume.volumeLimit)
       for volume in pod.volumes

@@ -302,30 +302,24 @@ define:
     about: All limits, in the order of the checks.
     given: {pod: Pod}
     is: >-
-      (list of storageLimit("emptyDir", message "volume {volume.name}", volume.emptyDir.sizeLimit otherwise 0,
-      binaryQuantity((last entry in measured(pod.statistics) where entry.name = volume.name).usedBytes otherwise 0))
-      for volume in pod.volumes where (volume.emptyDir.sizeLimit otherwise 0) > 0
-      and (any entry in measured(pod.statistics) where entry.name = volume.name))
+      (list of storageLimit("emptyDir", message "volume {volume.name}", volume.volumeLimit, binaryQuantity(volumeUsage(pod.statistics, volume)))
+      for volume in pod.volumes where volume.volumeLimit is present and volumeUsage(pod.statistics, volume) is present)
       + (if pod.storageBudget is present
       then [forLogs(storageLimit("pod", "the Pod", pod.storageBudget, binaryQuantity(storageOf(pod.statistics))), containersOf(pod.statistics))] else [])
-      + (list of forLogs(storageLimit("container", message "container {entry.name}", ownLimit(pod, entry.name), ownUsage(entry)), [entry])
-      for entry in containersOf(pod.statistics) where value(ownLimit(pod, entry.name)) != 0)
-  ownLimit:
-    about: The limit of a container. 0 means none.
-    given: {pod: Pod, name: text}
-    is: (first container in pod.watched where container.name = name).limits["ephemeral-storage"] otherwise 0
+      + (list of forLogs(storageLimit("container", message "container {entry.name}", containerLimit(pod, entry.name), ownUsage(entry)), [entry])
+      for entry in containersOf(pod.statistics) where containerLimit(pod, entry.name) is present)
   ownUsage:
     about: The usage that counts against the container's own limit.
     given: {entry: ContainerStats}
-    is: >-
-      binaryQuantity(entry.logsBytes)
-      + binaryQuantity(if hasImageFs then 0 else entry.rootfsBytes)
+    is: binaryQuantity(entry.logsBytes) + binaryQuantity(entry.countedLayer)
   storageLimit:
     about: A limit with the space that is left.
     given: {check: text, name: text, most: quantity, used: quantity}
     is: >-
-      StorageLimit(check: check, part: name, most: most, used: used, left: most - used, isOver: used > most,
-      toChange: if used > most then message "{roundedUp(used - most)} less in use, or a limit of at least {roundedUp(used)}" else "")
+      if exceeds(amount(used), most)
+      then StorageLimit(check: check, part: name, most: most, used: used, left: most - used, isOver: true,
+      toChange: message "{roundedUp(used - most)} less in use, or a limit of at least {roundedUp(used)}")
+      else StorageLimit(check: check, part: name, most: most, used: used, left: most - used, isOver: false, toChange: "")
   forLogs:
     about: A limit that is exceeded mostly by logs needs room for all files that their rotation keeps.
     given: {limit: StorageLimit, entries: list of ContainerStats}

@@ -1,5 +1,5 @@
 ruleset: local-storage
-version: 0.4.0
+version: 0.4.1
 about: >-
   The kubelet evicts a Pod that exceeds its limits on local storage. It checks the size of each emptyDir, then the
   limit of the whole Pod, then the limit of each container. The first violation gives the message.
@@ -34,8 +34,7 @@ rules:
     limit: volume.emptyDir.sizeLimit
     budget: pod.storageBudget
     stats: first entry in containersOf(pod.statistics) where isOverOwn(pod, entry)
-    container: first candidate in pod.watched where candidate.name = (stats.name otherwise "")
-    containerLimit: container.limits["ephemeral-storage"]
+    own: if stats is present then containerLimit(pod, stats.name) else absent
   when: (kubeletConfig.isolation otherwise true) and not pod.isProtected
   first:
   - when: volume is present and limit is present
@@ -43,16 +42,16 @@ rules:
       localStorageCause[pod.nameOnNode]: emptyDir
       localStorageMessage[pod.nameOnNode]: >-
         message 'Usage of EmptyDir volume {quoted(volume.name)} exceeds the limit {quoted(text(limit))}. '
-  - when: budget is present and exact(storageOf(pod.statistics)) > amount(budget)
+  - when: budget is present and exceeds(exact(storageOf(pod.statistics)), budget)
     conclude:
       localStorageCause[pod.nameOnNode]: pod
       localStorageMessage[pod.nameOnNode]: >-
         message 'Pod ephemeral local storage usage exceeds the total limit of containers {budget}. '
-  - when: stats is present and containerLimit is present
+  - when: stats is present and own is present
     conclude:
       localStorageCause[pod.nameOnNode]: container
       localStorageMessage[pod.nameOnNode]: >-
-        message 'Container {stats.name} exceeded its local ephemeral storage limit {quoted(text(containerLimit))}. '
+        message 'Container {stats.name} exceeded its local ephemeral storage limit {quoted(text(own))}. '
   examples:
   - about: >-
       container foo has no limit and writes 7Gi to its emptyDir, container bar has a limit of 6Gi; the limit of the whole Pod
@@ -163,13 +162,22 @@ define:
     about: The local storage in use, as the kubelet reports it.
     given: {stats: optional PodStats}
     is: stats.storage otherwise 0
-  isOver:
-    about: Whether an emptyDir exceeds its size, whatever its medium. Of two statistics, the last counts.
+  exceeds:
+    about: Whether a usage is above its limit. An equal amount is not.
+    given: {used: optional exact, most: optional quantity}
+    is: used is present and most is present and used > amount(most)
+  volumeLimit:
+    about: The size of an emptyDir, whatever its medium. Absent if it has none, or 0.
+    given: {volume: Volume}
+    is: if volume.emptyDir.sizeLimit is present and volume.emptyDir.sizeLimit > 0 then volume.emptyDir.sizeLimit else absent
+  volumeUsage:
+    about: The usage of a volume. Of two statistics, the last counts.
     given: {stats: optional PodStats, volume: Volume}
-    is: >-
-      (volume.emptyDir.sizeLimit otherwise 0) > 0 and (any entry in measured(stats) where entry.name = volume.name)
-      and exact((last entry in measured(stats) where entry.name = volume.name).usedBytes otherwise 0)
-      > amount(volume.emptyDir.sizeLimit otherwise 0)
+    is: (last entry in measured(stats) where entry.name = volume.name).usedBytes
+  isOver:
+    about: Whether an emptyDir exceeds its size.
+    given: {stats: optional PodStats, volume: Volume}
+    is: volume.volumeLimit is present and exceeds(exact(volumeUsage(stats, volume)), volume.volumeLimit)
   storageBudget:
     internal: false
     about: The sum of the containers' limits, with overhead if there is any.
@@ -177,14 +185,20 @@ define:
     is: >-
       if (pod.effectiveLimits["ephemeral-storage"] otherwise 0) != 0
       then (pod.effectiveLimits + pod.overhead)["ephemeral-storage"] else pod.effectiveLimits["ephemeral-storage"]
-  isOverOwn:
-    about: Whether a container exceeds its own limit. Its writable layer counts unless it is on a separate file system.
-    given: {pod: Pod, entry: ContainerStats}
+  containerLimit:
+    about: The limit of a container. Absent if the kubelet checks none, or it is 0.
+    given: {pod: Pod, name: text}
     is: >-
-      any container in pod.watched where container.name = entry.name
-      and value(container.limits["ephemeral-storage"] otherwise 0) != 0
-      and exact(entry.logsBytes) + (if hasImageFs then 0 else exact(entry.rootfsBytes))
-      > amount(container.limits["ephemeral-storage"] otherwise 0)
+      (first container in pod.watched where container.name = name
+      and value(container.limits["ephemeral-storage"] otherwise 0) != 0).limits["ephemeral-storage"]
+  countedLayer:
+    about: The writable layer of a container counts beside its logs, unless it is on a separate file system.
+    given: {entry: ContainerStats}
+    is: if hasImageFs then 0 else entry.rootfsBytes
+  isOverOwn:
+    about: Whether a container exceeds its own limit.
+    given: {pod: Pod, entry: ContainerStats}
+    is: exceeds(exact(entry.logsBytes) + exact(entry.countedLayer), containerLimit(pod, entry.name))
   watched:
     about: The containers whose own limits are checked.
     given: {pod: Pod}
