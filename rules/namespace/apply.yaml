@@ -481,10 +481,9 @@ define:
     about: What the containers of a template request together (resource.AggregateContainerRequests).
     given: {pod: Template, original: WrittenPod}
     is: >-
-      larger((sum of writtenRequests(container, original.containers) for container in pod.containers)
-      + (sum of writtenRequests(init, original.initContainers) for init in pod.initContainers where init.restartPolicy = "Always"),
-      max of (sum of writtenRequests(other, original.initContainers) for other in pod.initContainers
-      where other.position <= init.position and (other = init or other.restartPolicy = "Always")) for init in pod.initContainers)
+      withSidecars(sum of writtenRequests(container, original.containers) for container in pod.containers,
+      list of InitStep(amounts: writtenRequests(init, original.initContainers), isSidecar: init.restartPolicy = "Always")
+      for init in pod.initContainers)
   cannotProgress:
     about: Whether a Deployment may neither add nor remove a Pod.
     given: {object: Object}

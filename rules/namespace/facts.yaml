@@ -220,6 +220,11 @@ kinds:
     fields:
       name: {type: text, path: name, about: The other group.}
       state: {type: text, path: status, about: Ready or Complete.}
+  InitStep:
+    about: What an init container adds to a total.
+    fields:
+      amounts: {type: quantities, internal: true, about: Its requests or limits.}
+      isSidecar: {type: boolean, internal: true, about: Whether it keeps running.}
   Container:
     about: A container.
     fields:

@@ -300,6 +300,11 @@ kinds:
       key: {type: text, about: "The name of the key that decided - in the shipped rules unmeasured, aboveRequest, priority, excess or usage. `none` for equal Pods."}
       firstValue: {type: text, about: The value of the first Pod.}
       secondValue: {type: text, about: The value of the second Pod.}
+  InitStep:
+    about: What an init container adds to a total.
+    fields:
+      amounts: {type: quantities, internal: true, about: Its requests or limits.}
+      isSidecar: {type: boolean, internal: true, about: Whether it keeps running.}
   Container:
     about: A regular or init container of a Pod.
     fields:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: effective-totals
-version: 0.3.0
+version: 0.3.1
 about: >-
   The effective requests and limits of a Pod. Regular containers and sidecars run together; a plain init container
   runs with the sidecars before it. Per resource, the larger total counts. Pod-level values replace the totals.
@@ -33,22 +33,30 @@ rules:
 
 internal: true
 define:
+  withSidecars:
+    about: >-
+      Per resource, the larger of the regular containers with all sidecars, and the largest init step with the sidecars
+      before it (resource.AggregateContainerRequests).
+    given: {regular: quantities, steps: list of InitStep}
+    is: >-
+      if steps is empty then regular
+      else larger(sum of part for part in [regular] + (list of step.amounts for step in steps where step.isSidecar),
+      max of (if step.isSidecar then standing else step.amounts + standing) for step in steps
+      with standing as running sum of step.amounts where step.isSidecar)
   effectiveRequests:
     internal: false
     about: Per resource, the larger of all regular containers and sidecars together, and the largest init step.
     given: {pod: Pod}
     is: >-
-      larger(sum of container.requests for container in pod.containers + pod.sidecars,
-      max of (if container.sidecar then standing else container.requests + standing) for container in pod.initContainers
-      with standing as running sum of container.requests where container.sidecar)
+      withSidecars(sum of container.requests for container in pod.containers,
+      list of InitStep(amounts: container.requests, isSidecar: container.sidecar) for container in pod.initContainers)
   effectiveLimits:
     internal: false
     about: The same for limits.
     given: {pod: Pod}
     is: >-
-      larger(sum of container.limits for container in pod.containers + pod.sidecars,
-      max of (if container.sidecar then standing else container.limits + standing) for container in pod.initContainers
-      with standing as running sum of container.limits where container.sidecar)
+      withSidecars(sum of container.limits for container in pod.containers,
+      list of InitStep(amounts: container.limits, isSidecar: container.sidecar) for container in pod.initContainers)
   totalRequests:
     internal: false
     about: The requests of the Pod. Pod-level requests replace the totals of the containers, and overhead is added.

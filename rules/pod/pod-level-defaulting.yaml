@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: pod-level-defaulting
-version: 0.3.0
+version: 0.3.1
 about: >-
   Up to 1.36, the API server sets missing pod-level requests and limits when it decodes the Pod, before LimitRanger.
   From 1.37, this happens later (rule set pod-level-preparation).
@@ -89,16 +89,14 @@ define:
     given: {pod: Pod}
     is: >-
       if pod.hasOwnResources then
-      larger(sum of container.writtenRequestsWithLimits for container in pod.containers + pod.sidecars,
-      max of (if container.sidecar then standing else container.writtenRequestsWithLimits + standing)
-      for container in pod.initContainers
-      with standing as running sum of container.writtenRequestsWithLimits where container.sidecar) else {}
+      withSidecars(sum of container.writtenRequestsWithLimits for container in pod.containers,
+      list of InitStep(amounts: container.writtenRequestsWithLimits, isSidecar: container.sidecar) for container in pod.initContainers)
+      else {}
   writtenEffectiveLimits:
     about: The effective limits before rounding. Empty if the Pod has no pod-level resources.
     given: {pod: Pod}
     is: >-
       if pod.hasOwnResources then
-      larger(sum of container.writtenLimits for container in pod.containers + pod.sidecars,
-      max of (if container.sidecar then standing else container.writtenLimits + standing)
-      for container in pod.initContainers
-      with standing as running sum of container.writtenLimits where container.sidecar) else {}
+      withSidecars(sum of container.writtenLimits for container in pod.containers,
+      list of InitStep(amounts: container.writtenLimits, isSidecar: container.sidecar) for container in pod.initContainers)
+      else {}

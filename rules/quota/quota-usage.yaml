@@ -500,15 +500,14 @@ define:
     versions:
     - until: "1.37"
       is: >-
-        larger(sum of limitsOnNode(pod, container) for container in pod.containers + pod.sidecars,
-        max of (if container.sidecar then standing else container.limits + standing) for container in pod.initContainers
-        with standing as running sum of limitsOnNode(pod, container) where container.sidecar)
+        withSidecars(sum of limitsOnNode(pod, container) for container in pod.containers,
+        list of InitStep(amounts: if container.sidecar then limitsOnNode(pod, container) else container.limits, isSidecar: container.sidecar)
+        for container in pod.initContainers)
     - since: "1.37"
       is: >-
         larger(if pod.isInfeasible then {} else pod.effectiveLimits,
-        larger(sum of limitsOnNode(pod, container) for container in pod.containers + pod.sidecars,
-        max of (if container.sidecar then standing else limitsOnNode(pod, container) + standing) for container in pod.initContainers
-        with standing as running sum of limitsOnNode(pod, container) where container.sidecar))
+        withSidecars(sum of limitsOnNode(pod, container) for container in pod.containers,
+        list of InitStep(amounts: limitsOnNode(pod, container), isSidecar: container.sidecar) for container in pod.initContainers))
   limitsOnNode:
     about: The limits of a running container.
     given: {pod: Pod, container: Container}

@@ -600,9 +600,9 @@ define:
     versions:
     - until: "1.37"
       is: >-
-        larger(sum of onNode(pod, container) for container in pod.containers + pod.sidecars,
-        max of (if container.sidecar then standing else container.requests + standing) for container in pod.initContainers
-        with standing as running sum of onNode(pod, container) where container.sidecar)
+        withSidecars(sum of onNode(pod, container) for container in pod.containers,
+        list of InitStep(amounts: if container.sidecar then onNode(pod, container) else container.requests, isSidecar: container.sidecar)
+        for container in pod.initContainers)
     - since: "1.37"
       is: >-
         larger(larger(if pod.isInfeasible then {} else pod.effectiveRequests,
@@ -648,16 +648,14 @@ define:
     about: The effective total of the allocated resources.
     given: {pod: Pod}
     is: >-
-      larger(sum of allocatedTo(pod, container) for container in pod.containers + pod.sidecars,
-      max of (if container.sidecar then standing else allocatedTo(pod, container) + standing) for container in pod.initContainers
-      with standing as running sum of allocatedTo(pod, container) where container.sidecar)
+      withSidecars(sum of allocatedTo(pod, container) for container in pod.containers,
+      list of InitStep(amounts: allocatedTo(pod, container), isSidecar: container.sidecar) for container in pod.initContainers)
   sumInForce:
     about: The effective total of the actual resources.
     given: {pod: Pod}
     is: >-
-      larger(sum of inForceFor(pod, container) for container in pod.containers + pod.sidecars,
-      max of (if container.sidecar then standing else inForceFor(pod, container) + standing) for container in pod.initContainers
-      with standing as running sum of inForceFor(pod, container) where container.sidecar)
+      withSidecars(sum of inForceFor(pod, container) for container in pod.containers,
+      list of InitStep(amounts: inForceFor(pod, container), isSidecar: container.sidecar) for container in pod.initContainers)
   podLevelOnNode:
     about: The pod-level values that replace the totals. From 1.36, those in the status count too.
     given: {pod: Pod}
