@@ -1,4 +1,7 @@
-"""Prints docs/api.md, generated from the comments in the .proto files with `buf build`."""
+"""Prints docs/api.md, generated from the comments in the .proto files with `buf build`.
+
+It leaves out the messages and fields whose comment starts with "Internal.".
+"""
 
 import subprocess
 import sys
@@ -19,6 +22,7 @@ HEAD = """# API reference
 
 Generated from the comments in `proto/` by `make proto`. Do not edit.
 """
+_INTERNAL = " Internal."
 _MESSAGE, _FIELD, _ENUM, _VALUE, _SERVICE, _METHOD = 4, 2, 5, 2, 6, 2  # numbers of fields in descriptor.proto
 
 
@@ -45,7 +49,8 @@ def _file(file: FileDescriptorProto) -> Iterator[str]:
             yield f"| `{method.name}` | {_link(method.input_type)} | {_link(method.output_type)} | {about} |"
         yield ""
     for number, message in enumerate(file.message_type):
-        yield from _message(message, texts, (_MESSAGE, number))
+        if not texts[_MESSAGE, number].startswith(_INTERNAL):
+            yield from _message(message, texts, (_MESSAGE, number))
     for number, enum in enumerate(file.enum_type):
         yield from _enum(enum, texts, (_ENUM, number))
 
@@ -55,7 +60,8 @@ def _message(message: DescriptorProto, texts: dict[tuple[int, ...], str], path: 
     if message.field:
         yield "| field | number | type | |\n|---|---|---|---|"
     for number, field in enumerate(message.field):
-        yield f"| `{field.name}` | {field.number} | {_type(field, message)} | {_cell(texts[(*path, _FIELD, number)])} |"
+        if not (about := texts[(*path, _FIELD, number)]).startswith(_INTERNAL):
+            yield f"| `{field.name}` | {field.number} | {_type(field, message)} | {_cell(about)} |"
     yield ""
 
 

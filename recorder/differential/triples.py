@@ -14,6 +14,7 @@ from typing import Any, Final
 
 from podlaw.api import load_rules, node_state
 from podlaw.messages.evaluation import evaluate
+from podlaw.messages.facets import WHOLE_VERDICT
 from podlaw.v1 import policy_pb2 as pb
 from recorder.chain import OF_KUBELET, Kubernetes, admitted, ask, runtime_class
 from recorder.differential import kubelets, texts, usage
@@ -88,9 +89,9 @@ def _podlaw(draw: Draw, minor: str, triple: Object) -> pb.Verdict:
     state = node_state(triple["node"], pods, triple["summary"], triple["kubeletConfig"])
     state.disk_info.has_dedicated_image_fs = disks["hasDedicatedImageFs"]
     state.disk_info.has_dedicated_container_fs = disks["hasDedicatedContainerFs"]
-    state.only_pod = draw.chance(0.9)
+    facets = [WHOLE_VERDICT] if draw.chance(0.9) else []
     subject, *ranges = (pb.KubernetesObject(text=json.dumps(value)) for value in (written, *triple["limitRanges"]))
-    request = pb.EvaluateRequest(pod=subject, limit_ranges=ranges, node=state, kubernetes=minor)
+    request = pb.EvaluateRequest(pod=subject, limit_ranges=ranges, node=state, kubernetes=minor, facets=facets)
     if given := runtime_class(written):
         request.runtime_class.text = json.dumps(given["runtimeClass"])
     return evaluate(request, load_rules()).verdict

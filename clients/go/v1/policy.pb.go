@@ -32,8 +32,8 @@
 //
 // For a Deployment or another workload, or for whole files, call EvaluateManifests.
 //
-// A comment that starts with "Advanced" marks what few callers need. "Internal" marks what podlaw's own commands use:
-// it keeps working, but you should not need it.
+// A comment that starts with "Advanced" marks what few callers need. Deprecated fields keep working. So do the internal
+// ones for podlaw's own commands, which only the .proto file shows.
 //
 // Conventions: an absent text is "", an absent number 0, an absent list empty. Quantities are texts in Kubernetes'
 // notation ("100m", "512Mi"). Field paths are those of the Kubernetes API, such as
@@ -440,13 +440,14 @@ type EvaluateRequest struct {
 	// namespaces. Without a pod and a claim, each LimitRange is validated. With one of them, an invalid LimitRange
 	// causes a warning and still applies.
 	LimitRanges []*KubernetesObject `protobuf:"bytes,2,rep,name=limit_ranges,json=limitRanges,proto3" json:"limit_ranges,omitempty"`
-	// The node that the Pod is to run on: see Verdict.on_node. A `question` such as "fit" or "ranking" uses it, too.
+	// The node that the Pod is to run on: see Verdict.on_node.
 	Node *NodeState `protobuf:"bytes,15,opt,name=node,proto3" json:"node,omitempty"`
 	// The parts of the answer to return besides the decision. Default: all. They do not change the digest.
 	// "onNode" is the short answer about a pod: the outcome, the findings and Verdict.on_node, which has the resources with
-	// all defaults. It works without a node, too. Add "values" for the origin of each value, or "object" for the whole pod.
+	// all defaults. It works without a node, too. Add "values" for the origin of each value, "object" for the whole pod,
+	// or "jsonPatch" for its changes. "nodeReport" is EvaluateResponse.node_report, about every pod on the node.
 	// "decision" is the decision alone, the fastest request: the outcome and the rejections that Kubernetes reports. It has
-	// no digest and no warnings of rules, and goes only with "jsonPatch" and "object". DescribePolicy lists the others.
+	// no digest and no warnings of rules, and goes only with "jsonPatch" and "object".
 	Facets []string `protobuf:"bytes,10,rep,name=facets,proto3" json:"facets,omitempty"`
 	// The Kubernetes version, such as "1.35", "v1.35" or "1.35.4"; only the minor version counts. Default: that of
 	// the Node's kubelet, or else of the policy. The verdict names it. An unknown version is an error that lists the known ones.
@@ -1162,8 +1163,9 @@ type NodeState struct {
 	// Advanced. The state of the previous cycle: the JSON of its conclusions "history", "conditionsSeen" and
 	// "observationsSeen", by name. The server stores nothing between cycles.
 	Memories map[string]string `protobuf:"bytes,10,rep,name=memories,proto3" json:"memories,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	// Advanced. Whether to answer about the pod of the request only, which is much faster on a full node. The facet
-	// "onNode" implies it.
+	// Deprecated: use the facet "onNode". Whether to answer about the pod of the request only.
+	//
+	// Deprecated: Marked as deprecated in podlaw/v1/policy.proto.
 	OnlyPod bool `protobuf:"varint,11,opt,name=only_pod,json=onlyPod,proto3" json:"only_pod,omitempty"`
 	// Internal. Whether the rules about nodes take all pods exactly as they are sent, without admission and defaults.
 	Stored bool `protobuf:"varint,12,opt,name=stored,proto3" json:"stored,omitempty"`
@@ -1287,6 +1289,7 @@ func (x *NodeState) GetMemories() map[string]string {
 	return nil
 }
 
+// Deprecated: Marked as deprecated in podlaw/v1/policy.proto.
 func (x *NodeState) GetOnlyPod() bool {
 	if x != nil {
 		return x.OnlyPod
@@ -1377,10 +1380,14 @@ type EvaluateResponse struct {
 	// Advanced. The answers for other orders of the LimitRanges. Only if the request asks for them.
 	Orders *Orders `protobuf:"bytes,2,opt,name=orders,proto3" json:"orders,omitempty"`
 	// Advanced. The answers to all questions about the node that the request allows. Only if it has a node, and neither
-	// a question nor the facet "onNode". The verdict is then about the admission of the pod, and absent without a pod.
+	// a question nor a facet about the node. The verdict is then about the admission of the pod, and absent without a pod.
 	Answers []*Answer `protobuf:"bytes,3,rep,name=answers,proto3" json:"answers,omitempty"`
-	// The node and its pods. Only if the request has a node, and neither a question nor the facet "onNode".
+	// The node and its pods. Only with the facet "nodeReport", or beside `answers`.
 	NodeReport *NodeReport `protobuf:"bytes,4,opt,name=node_report,json=nodeReport,proto3" json:"node_report,omitempty"`
+	// The Kubernetes version of node_report, if there is neither a verdict nor an answer to name it.
+	Kubernetes *string `protobuf:"bytes,20,opt,name=kubernetes,proto3,oneof" json:"kubernetes,omitempty"`
+	// The digest of the policy, in the same case.
+	PolicyDigest *string `protobuf:"bytes,21,opt,name=policy_digest,json=policyDigest,proto3,oneof" json:"policy_digest,omitempty"`
 	// Internal. The verdict after the changes of the findings. Only with advice_verdicts.
 	AfterChanges *Verdict `protobuf:"bytes,7,opt,name=after_changes,json=afterChanges,proto3" json:"after_changes,omitempty"`
 	// Internal. The verdict on the object that the note "alternative" leads to, under the present limits. Only with
@@ -1467,6 +1474,20 @@ func (x *EvaluateResponse) GetNodeReport() *NodeReport {
 		return x.NodeReport
 	}
 	return nil
+}
+
+func (x *EvaluateResponse) GetKubernetes() string {
+	if x != nil && x.Kubernetes != nil {
+		return *x.Kubernetes
+	}
+	return ""
+}
+
+func (x *EvaluateResponse) GetPolicyDigest() string {
+	if x != nil && x.PolicyDigest != nil {
+		return *x.PolicyDigest
+	}
+	return ""
 }
 
 func (x *EvaluateResponse) GetAfterChanges() *Verdict {
@@ -2519,15 +2540,13 @@ type NodeReport struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The name of the Node; "" if unknown.
 	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	// The pods, each once, in the order of the request. An admitted pod of the request is among them. Empty with
-	// NodeState.only_pod.
+	// The pods, each once, in the order of the request. An admitted pod of the request is among them.
 	Pods []*PodOnNode `protobuf:"bytes,2,rep,name=pods,proto3" json:"pods,omitempty"`
 	// What is wrong with the state of the node, such as statistics that match no pod. Each names its field.
 	Findings []*Finding `protobuf:"bytes,3,rep,name=findings,proto3" json:"findings,omitempty"`
 	// The conditions that the node reports, such as "MemoryPressure".
 	Conditions []string `protobuf:"bytes,4,rep,name=conditions,proto3" json:"conditions,omitempty"`
-	// How close the node is to its thresholds: one entry for signals that share an eviction order. Empty with
-	// NodeState.only_pod.
+	// How close the node is to its thresholds: one entry for signals that share an eviction order.
 	Pressures     []*Pressure `protobuf:"bytes,5,rep,name=pressures,proto3" json:"pressures,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4546,8 +4565,10 @@ func (x *Outcome) GetOrders() int32 {
 // The complete answer about one object.
 type Verdict struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Whether no rule rejects the object. It is also true if podlaw could not check the object, so read
-	// EvaluateResponse.outcome instead.
+	// Deprecated: read EvaluateResponse.outcome. Whether no rule rejects the object; it is also true if podlaw could not
+	// check the object.
+	//
+	// Deprecated: Marked as deprecated in podlaw/v1/policy.proto.
 	Allowed bool `protobuf:"varint,1,opt,name=allowed,proto3" json:"allowed,omitempty"`
 	// The stage that rejects the object, such as "validation" or "limitRanger"; "" if it is admitted.
 	Stage string `protobuf:"bytes,2,opt,name=stage,proto3" json:"stage,omitempty"`
@@ -4636,6 +4657,7 @@ func (*Verdict) Descriptor() ([]byte, []int) {
 	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{41}
 }
 
+// Deprecated: Marked as deprecated in podlaw/v1/policy.proto.
 func (x *Verdict) GetAllowed() bool {
 	if x != nil {
 		return x.Allowed
@@ -6620,7 +6642,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\vlimit_range\x18\x04 \x01(\v2\x1a.podlaw.core.v1.LimitRangeH\x00R\n" +
 	"limitRange\x12*\n" +
 	"\x04node\x18\x05 \x01(\v2\x14.podlaw.core.v1.NodeH\x00R\x04nodeB\x06\n" +
-	"\x04form\"\xd0\x05\n" +
+	"\x04form\"\xd4\x05\n" +
 	"\tNodeState\x12/\n" +
 	"\x04node\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x04node\x12/\n" +
 	"\x04pods\x18\x02 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\x04pods\x12\x18\n" +
@@ -6634,8 +6656,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x15summary_after_reclaim\x18\b \x01(\tR\x13summaryAfterReclaim\x12\x17\n" +
 	"\afill_in\x18\t \x01(\bR\x06fillIn\x12>\n" +
 	"\bmemories\x18\n" +
-	" \x03(\v2\".podlaw.v1.NodeState.MemoriesEntryR\bmemories\x12\x19\n" +
-	"\bonly_pod\x18\v \x01(\bR\aonlyPod\x12\x16\n" +
+	" \x03(\v2\".podlaw.v1.NodeState.MemoriesEntryR\bmemories\x12\x1d\n" +
+	"\bonly_pod\x18\v \x01(\bB\x02\x18\x01R\aonlyPod\x12\x16\n" +
 	"\x06stored\x18\f \x01(\bR\x06stored\x12!\n" +
 	"\funbound_pods\x18\x0e \x01(\rR\vunboundPods\x1a?\n" +
 	"\x11AssumedUsageEntry\x12\x10\n" +
@@ -6646,7 +6668,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"|\n" +
 	"\bDiskInfo\x123\n" +
 	"\x16has_dedicated_image_fs\x18\x01 \x01(\bR\x13hasDedicatedImageFs\x12;\n" +
-	"\x1ahas_dedicated_container_fs\x18\x02 \x01(\bR\x17hasDedicatedContainerFs\"\x9c\x03\n" +
+	"\x1ahas_dedicated_container_fs\x18\x02 \x01(\bR\x17hasDedicatedContainerFs\"\x8c\x04\n" +
 	"\x10EvaluateResponse\x12.\n" +
 	"\aoutcome\x18\x05 \x01(\x0e2\x14.podlaw.v1.AdmissionR\aoutcome\x12\x16\n" +
 	"\x06reason\x18\x06 \x01(\tR\x06reason\x12\x12\n" +
@@ -6655,9 +6677,15 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x06orders\x18\x02 \x01(\v2\x11.podlaw.v1.OrdersR\x06orders\x12+\n" +
 	"\aanswers\x18\x03 \x03(\v2\x11.podlaw.v1.AnswerR\aanswers\x126\n" +
 	"\vnode_report\x18\x04 \x01(\v2\x15.podlaw.v1.NodeReportR\n" +
-	"nodeReport\x127\n" +
+	"nodeReport\x12#\n" +
+	"\n" +
+	"kubernetes\x18\x14 \x01(\tH\x00R\n" +
+	"kubernetes\x88\x01\x01\x12(\n" +
+	"\rpolicy_digest\x18\x15 \x01(\tH\x01R\fpolicyDigest\x88\x01\x01\x127\n" +
 	"\rafter_changes\x18\a \x01(\v2\x12.podlaw.v1.VerdictR\fafterChanges\x125\n" +
-	"\fwithout_cuts\x18\b \x01(\v2\x12.podlaw.v1.VerdictR\vwithoutCuts\"\xb8\x01\n" +
+	"\fwithout_cuts\x18\b \x01(\v2\x12.podlaw.v1.VerdictR\vwithoutCutsB\r\n" +
+	"\v_kubernetesB\x10\n" +
+	"\x0e_policy_digest\"\xb8\x01\n" +
 	"\x14BatchEvaluateRequest\x126\n" +
 	"\brequests\x18\x01 \x03(\v2\x1a.podlaw.v1.EvaluateRequestR\brequests\x12>\n" +
 	"\flimit_ranges\x18\x02 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\vlimitRanges\x12(\n" +
@@ -6958,9 +6986,9 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\vconclusions\x18\a \x01(\v2\x16.podlaw.v1.ConclusionsR\vconclusions\x12\x1f\n" +
 	"\vother_first\x18\b \x01(\bR\n" +
 	"otherFirst\x12\x16\n" +
-	"\x06orders\x18\t \x01(\x05R\x06orders\"\xe8\x06\n" +
-	"\aVerdict\x12\x18\n" +
-	"\aallowed\x18\x01 \x01(\bR\aallowed\x12\x14\n" +
+	"\x06orders\x18\t \x01(\x05R\x06orders\"\xec\x06\n" +
+	"\aVerdict\x12\x1c\n" +
+	"\aallowed\x18\x01 \x01(\bB\x02\x18\x01R\aallowed\x12\x14\n" +
 	"\x05stage\x18\x02 \x01(\tR\x05stage\x12\x12\n" +
 	"\x04code\x18\x03 \x01(\x05R\x04code\x12.\n" +
 	"\bfindings\x18\x04 \x03(\v2\x12.podlaw.v1.FindingR\bfindings\x12*\n" +
@@ -7480,6 +7508,7 @@ func file_podlaw_v1_policy_proto_init() {
 		(*KubernetesObject_LimitRange)(nil),
 		(*KubernetesObject_Node)(nil),
 	}
+	file_podlaw_v1_policy_proto_msgTypes[7].OneofWrappers = []any{}
 	file_podlaw_v1_policy_proto_msgTypes[10].OneofWrappers = []any{
 		(*BatchResult_Response)(nil),
 		(*BatchResult_Error)(nil),

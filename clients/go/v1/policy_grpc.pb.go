@@ -32,8 +32,8 @@
 //
 // For a Deployment or another workload, or for whole files, call EvaluateManifests.
 //
-// A comment that starts with "Advanced" marks what few callers need. "Internal" marks what podlaw's own commands use:
-// it keeps working, but you should not need it.
+// A comment that starts with "Advanced" marks what few callers need. Deprecated fields keep working. So do the internal
+// ones for podlaw's own commands, which only the .proto file shows.
 //
 // Conventions: an absent text is "", an absent number 0, an absent list empty. Quantities are texts in Kubernetes'
 // notation ("100m", "512Mi"). Field paths are those of the Kubernetes API, such as

@@ -11,6 +11,7 @@ from podlaw.engine.policy import shipped_policy
 from podlaw.manifests.state import NAMESPACE, ClusterState
 from podlaw.manifests.subjects import LIMIT_RANGE, POD, Subject
 from podlaw.messages import evaluation
+from podlaw.messages.facets import WHOLE_VERDICT
 from podlaw.messages.outcome import Outcome, outcome_of
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
@@ -57,7 +58,7 @@ def evaluate(  # noqa: PLR0913 - three arguments and their options
     request.allow_nearest_kubernetes = allow_nearest_kubernetes
     if node is not None:
         request.node.CopyFrom(node if isinstance(node, pb.NodeState) else node_state(node))
-        request.node.only_pod = True
+        request.facets.append(WHOLE_VERDICT)
     return evaluation.evaluate(request, rules if isinstance(rules, Policy) else load_rules(rules)).verdict
 
 

@@ -12,7 +12,7 @@ from podlaw.engine import FieldViolation, Policy, Request, RequestError
 from podlaw.engine.verdict import Verdict
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.state import NOT_CHECKED
-from podlaw.messages.facets import ON_NODE
+from podlaw.messages.facets import NODE_REPORT, ON_NODE, is_about_pod_only
 from podlaw.messages.findings import add_changes, finding_message, name_objects
 from podlaw.messages.misspelt_limits import misspelt_limits
 from podlaw.messages.namespace_inputs import answering, has_namespace_rules
@@ -162,16 +162,18 @@ def _with_node(
         arrival = Arrival(without_notes(request.inputs, policy), verdict)
     else:
         arrival = hand_over(policy, request, is_cancelled, verdict)
-    answers = survey(policy, request.inputs, request.kubernetes, is_cancelled, arrival)
+    has_answers = NODE_REPORT not in message.facets and not is_about_pod_only(message.facets)
+    answers = survey(policy, request.inputs, request.kubernetes, is_cancelled, arrival, skips_covered=not has_answers)
     check_assumed_usage(answers)
-    is_short = ON_NODE in message.facets
-    if not is_short:
+    if has_answers:
         add_answers(response, answers, message)
+    elif verdict is None:
+        response.kubernetes, response.policy_digest = request.kubernetes or policy.default_minor, policy.digest
     pod, report = node_messages(answers)
     if pod is not None and pod.usage_thresholds:
         copies = (other for other in report.pods if other.about == pod.about)
         check_thresholds((pod, *copies), policy, arrival, request.kubernetes, is_cancelled)
-    if not is_short:
+    if not is_about_pod_only(message.facets):
         response.node_report.CopyFrom(report)
     if pod is not None:
         pod.findings.extend(report.findings)

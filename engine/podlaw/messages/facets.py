@@ -14,7 +14,16 @@ ON_NODE: Final = "onNode"
 DECISION: Final = "decision"
 """Whether an object is admitted, and nothing else."""
 
-PARTS: Final = (ON_NODE, DECISION, "values", "object", "jsonPatch")
+NODE_REPORT: Final = "nodeReport"
+"""The typed report on a node, without the untyped answers."""
+
+WHOLE_VERDICT: Final = "wholeVerdict"
+"""All parts of the verdict, and nothing about the other Pods on a node."""
+
+OFFERED: Final = (ON_NODE, NODE_REPORT, DECISION, "values", "object", "jsonPatch")
+"""The facets that the manual and errors name."""
+
+PARTS: Final = (*OFFERED, WHOLE_VERDICT)
 """The parts that every policy has; the others are the names of its conclusions."""
 
 MAX_FACETS: Final = 100
@@ -28,14 +37,14 @@ def known_facets(policy: Policy) -> tuple[str, ...]:
 
 
 def internal_facets(policy: Policy) -> tuple[str, ...]:
-    """Return the conclusions that only internal questions answer with."""
+    """Return the facet for podlaw's own commands, and the conclusions that only internal questions answer with."""
     asked = [question for question, _ in questions(policy)]
     internal = {name for question in asked if question.is_internal for name in question.answers}
     for part in policy.parts.values():
         if all(question.is_internal for question, _ in questions(part)):
             internal.update(part.conclusions - policy.outline.fact_schema.conclusions.keys())
     internal.difference_update(*(question.answers for question in asked if not question.is_internal))
-    return tuple(name for name in policy.conclusions if name in internal)
+    return (WHOLE_VERDICT, *(name for name in policy.conclusions if name in internal))
 
 
 def check_facets(message: pb.EvaluateRequest, policy: Policy, errors: list[FieldViolation]) -> None:
@@ -47,14 +56,20 @@ def check_facets(message: pb.EvaluateRequest, policy: Policy, errors: list[Field
         return
     for number, facet in enumerate(facets):
         if facet not in PARTS and facet not in policy.conclusions:
-            internal = internal_facets(policy)
-            known = ", ".join(name for name in known_facets(policy) if name not in internal)
-            text = f"{facet[:60]!r} is not known; known facets: {known}"
+            text = f"{facet[:60]!r} is not known; known facets: {', '.join(OFFERED)}"
             errors.append(FieldViolation(f"facets[{number}]", text, INVALID))
         elif facet == ON_NODE and (message.question or not message.HasField("pod")):
             errors.append(FieldViolation(f"facets[{number}]", f"{ON_NODE!r} needs a pod, and no question", INVALID))
+        elif facet == NODE_REPORT and (message.question or not message.HasField("node")):
+            text = f"{NODE_REPORT!r} needs a node, and no question"
+            errors.append(FieldViolation(f"facets[{number}]", text, INVALID))
+
+
+def is_about_pod_only(facets: Collection[str]) -> bool:
+    """Whether facets leave out the other Pods on a node."""
+    return (ON_NODE in facets or WHOLE_VERDICT in facets) and NODE_REPORT not in facets
 
 
 def wanted(facets: Collection[str]) -> Wanted:
     """Return a function that says whether a facet is requested; without facets, all are."""
-    return set(facets).__contains__ if facets else lambda _: True
+    return set(facets).__contains__ if facets and WHOLE_VERDICT not in facets else lambda _: True

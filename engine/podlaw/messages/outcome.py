@@ -14,9 +14,18 @@ class Outcome(NamedTuple):
     reason: str = ""
 
 
+def is_rejected(verdict: pb.Verdict | Verdict) -> bool:
+    """Whether a rule rejects the object. An empty message counts as a rejection, so that it never passes."""
+    if isinstance(verdict, Verdict):
+        return not verdict.allowed
+    if verdict.stage or pb.SEVERITY_REFUSED in [finding.severity for finding in verdict.findings[:]]:
+        return True
+    return not (verdict.kubernetes or verdict.ListFields())
+
+
 def outcome_of(verdict: pb.Verdict | Verdict, gap: str = "") -> Outcome:
     """Return the outcome of a verdict; ``gap`` says what the caller knows to be missing from its request."""
-    if not verdict.allowed:
+    if is_rejected(verdict):
         return Outcome(pb.ADMISSION_REJECTED)
     reason = "; ".join([finding.summary for finding in verdict.findings if finding.name == NOT_CHECKED]) or gap
     return Outcome(pb.ADMISSION_NOT_CHECKED if reason else pb.ADMISSION_ADMITTED, reason)

@@ -13,7 +13,7 @@ from podlaw.manifests.json_path import at, changed, text_at
 from podlaw.manifests.names import owner_of
 from podlaw.manifests.reasons import INVALID, REQUIRED, TOO_LONG, TOO_MANY
 from podlaw.messages.decision_alone import asks_decision_alone
-from podlaw.messages.facets import ON_NODE, check_facets
+from podlaw.messages.facets import ON_NODE, check_facets, is_about_pod_only
 from podlaw.messages.namespace_inputs import namespace_inputs
 from podlaw.messages.nearest_version import version_for
 from podlaw.messages.node_objects import NodeObjects
@@ -103,9 +103,11 @@ def engine_request(message: pb.EvaluateRequest, policy: Policy, kept: NodeObject
     inputs = _inputs(fields, errors)
     if "objects" in fields:
         inputs |= namespace_inputs(message, errors)
-    is_short = "facets" in fields and ON_NODE in fields["facets"]
-    if is_short or "node" in fields:
-        given = node_inputs(message.node, memories(policy), errors, kept) | ({"onlyPod": True} if is_short else {})
+    facets = fields["facets"][:] if "facets" in fields else ()
+    if "node" in fields or ON_NODE in facets:
+        given = node_inputs(message.node, memories(policy), errors, kept) if "node" in fields else {"nodePods": []}
+        if is_about_pod_only(facets):
+            given["onlyPod"] = True
         if "assumedUsage" in given and (text := _why_not_assumed(message, policy)):
             errors.append(FieldViolation("node.assumedUsage", text, INVALID))
         known = inputs_of(policy, message.question) if message.question else given
@@ -120,7 +122,7 @@ def engine_request(message: pb.EvaluateRequest, policy: Policy, kept: NodeObject
         question=fields.get("question", ""),
         trace="trace" in fields,
         decision_only=decision_only,
-        with_objects=not decision_only or len(fields["facets"]) > 1,
+        with_objects=not decision_only or len(facets) > 1,
         without_house_values="without_house_values" in fields,
     )
     return _with_owner(request, policy)

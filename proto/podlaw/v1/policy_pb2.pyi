@@ -264,7 +264,7 @@ class DiskInfo(_message.Message):
     def __init__(self, has_dedicated_image_fs: bool = ..., has_dedicated_container_fs: bool = ...) -> None: ...
 
 class EvaluateResponse(_message.Message):
-    __slots__ = ("outcome", "reason", "time", "verdict", "orders", "answers", "node_report", "after_changes", "without_cuts")
+    __slots__ = ("outcome", "reason", "time", "verdict", "orders", "answers", "node_report", "kubernetes", "policy_digest", "after_changes", "without_cuts")
     OUTCOME_FIELD_NUMBER: _ClassVar[int]
     REASON_FIELD_NUMBER: _ClassVar[int]
     TIME_FIELD_NUMBER: _ClassVar[int]
@@ -272,6 +272,8 @@ class EvaluateResponse(_message.Message):
     ORDERS_FIELD_NUMBER: _ClassVar[int]
     ANSWERS_FIELD_NUMBER: _ClassVar[int]
     NODE_REPORT_FIELD_NUMBER: _ClassVar[int]
+    KUBERNETES_FIELD_NUMBER: _ClassVar[int]
+    POLICY_DIGEST_FIELD_NUMBER: _ClassVar[int]
     AFTER_CHANGES_FIELD_NUMBER: _ClassVar[int]
     WITHOUT_CUTS_FIELD_NUMBER: _ClassVar[int]
     outcome: Admission
@@ -281,9 +283,11 @@ class EvaluateResponse(_message.Message):
     orders: Orders
     answers: _containers.RepeatedCompositeFieldContainer[Answer]
     node_report: NodeReport
+    kubernetes: str
+    policy_digest: str
     after_changes: Verdict
     without_cuts: Verdict
-    def __init__(self, outcome: _Optional[_Union[Admission, str]] = ..., reason: _Optional[str] = ..., time: _Optional[str] = ..., verdict: _Optional[_Union[Verdict, _Mapping]] = ..., orders: _Optional[_Union[Orders, _Mapping]] = ..., answers: _Optional[_Iterable[_Union[Answer, _Mapping]]] = ..., node_report: _Optional[_Union[NodeReport, _Mapping]] = ..., after_changes: _Optional[_Union[Verdict, _Mapping]] = ..., without_cuts: _Optional[_Union[Verdict, _Mapping]] = ...) -> None: ...
+    def __init__(self, outcome: _Optional[_Union[Admission, str]] = ..., reason: _Optional[str] = ..., time: _Optional[str] = ..., verdict: _Optional[_Union[Verdict, _Mapping]] = ..., orders: _Optional[_Union[Orders, _Mapping]] = ..., answers: _Optional[_Iterable[_Union[Answer, _Mapping]]] = ..., node_report: _Optional[_Union[NodeReport, _Mapping]] = ..., kubernetes: _Optional[str] = ..., policy_digest: _Optional[str] = ..., after_changes: _Optional[_Union[Verdict, _Mapping]] = ..., without_cuts: _Optional[_Union[Verdict, _Mapping]] = ...) -> None: ...
 
 class BatchEvaluateRequest(_message.Message):
     __slots__ = ("requests", "limit_ranges", "max_answer_bytes")

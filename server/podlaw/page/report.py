@@ -18,7 +18,7 @@ MEMORY: Final = "16Gi"
 
 _ROOM: Final = {"memory": MEMORY}
 ASSUMED_NODE: Final = pb.NodeState(
-    node=pb.KubernetesObject(text=json.dumps({"status": {"capacity": _ROOM, "allocatable": _ROOM}})), only_pod=True
+    node=pb.KubernetesObject(text=json.dumps({"status": {"capacity": _ROOM, "allocatable": _ROOM}}))
 )
 """The node of a report about manifests that contain none; reports recognize it by its missing name."""
 
