@@ -1,13 +1,7 @@
 // Asks a podlaw server about a Pod: node example.js ADDRESS POD LIMIT-RANGE [NODE SUMMARY OTHER-POD...]
 const { readFileSync } = require('node:fs')
 const grpc = require('@grpc/grpc-js')
-const { loadSync } = require('@grpc/proto-loader')
-
-const proto = `${__dirname}/../../proto` // your copy of this folder
-// Without `defaults`, empty lists and zeros would be undefined.
-const definition = loadSync('podlaw/v1/policy.proto', { defaults: true, enums: String, includeDirs: [proto, `${proto}/include`] })
-const { PolicyService } = grpc.loadPackageDefinition(definition).podlaw.v1
-const serviceConfig = readFileSync(`${proto}/podlaw/v1/service_config.json`, 'utf8')
+const { PolicyService, serviceConfig } = require('podlaw-client')
 
 const [address, pod, limitRange, node, summary, ...otherPods] = process.argv.slice(2)
 const read = (file) => ({ text: readFileSync(file, 'utf8') })

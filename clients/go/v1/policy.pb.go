@@ -7220,8 +7220,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\bEvaluate\x12\x1a.podlaw.v1.EvaluateRequest\x1a\x1b.podlaw.v1.EvaluateResponse\x12R\n" +
 	"\rBatchEvaluate\x12\x1f.podlaw.v1.BatchEvaluateRequest\x1a .podlaw.v1.BatchEvaluateResponse\x12^\n" +
 	"\x11EvaluateManifests\x12#.podlaw.v1.EvaluateManifestsRequest\x1a$.podlaw.v1.EvaluateManifestsResponse\x12U\n" +
-	"\x0eDescribePolicy\x12 .podlaw.v1.DescribePolicyRequest\x1a!.podlaw.v1.DescribePolicyResponseB!\n" +
-	"\tpodlaw.v1P\x01Z\x12podlaw/v1;podlawv1b\x06proto3"
+	"\x0eDescribePolicy\x12 .podlaw.v1.DescribePolicyRequest\x1a!.podlaw.v1.DescribePolicyResponseB,\n" +
+	"\tpodlaw.v1P\x01Z\x1dpodlaw.dev/client/v1;podlawv1b\x06proto3"
 
 var (
 	file_podlaw_v1_policy_proto_rawDescOnce sync.Once

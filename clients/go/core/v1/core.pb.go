@@ -4217,8 +4217,8 @@ const file_podlaw_core_v1_core_proto_rawDesc = "" +
 	"\x06status\x18\x02 \x01(\tR\x06status\"d\n" +
 	"\x0eNodeSystemInfo\x12'\n" +
 	"\x0fkubelet_version\x18\a \x01(\tR\x0ekubeletVersion\x12)\n" +
-	"\x10operating_system\x18\t \x01(\tR\x0foperatingSystemB)\n" +
-	"\x0epodlaw.core.v1P\x01Z\x15podlaw/core/v1;corev1b\x06proto3"
+	"\x10operating_system\x18\t \x01(\tR\x0foperatingSystemB4\n" +
+	"\x0epodlaw.core.v1P\x01Z podlaw.dev/client/core/v1;corev1b\x06proto3"
 
 var (
 	file_podlaw_core_v1_core_proto_rawDescOnce sync.Once
