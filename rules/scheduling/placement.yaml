@@ -8,7 +8,7 @@ rules:
 - name: Pod of another node
   source: podlaw
   for each: {other: nodePods}
-  when: node.nodeName is not empty and other.boundNode is not empty and other.boundNode != node.nodeName
+  when: other.isElsewhere
   choose: other.position
   into: elsewhere
   examples:
@@ -24,7 +24,7 @@ rules:
 - name: bound elsewhere
   source: podlaw
   for each: {other: nodePods}
-  when: other.position in elsewhere and (no earlier in before(nodePods, other) where earlier.position in elsewhere)
+  when: other.isElsewhere and (no earlier in before(nodePods, other) where earlier.position in elsewhere)
   warn: 'Pods of other nodes do not count: {size(elsewhere)}, such as {other.name} on {other.boundNode}'
   explain: {at: 'message "nodePods[{other.position}].spec.nodeName"'}
   examples:
@@ -156,6 +156,10 @@ define:
   nodeRepeatsNames:
     about: Whether two Pods on the node have the same name. On most nodes, this saves a search for each Pod.
     is: size(distinct(list of other.name for other in nodePods)) != size(nodePods)
+  isElsewhere:
+    about: Whether a Pod is bound to another node. Its rules need the Node, so replicas on different nodes can share an answer without one.
+    given: {listed: Pod}
+    is: node.nodeName is not empty and listed.boundNode is not empty and listed.boundNode != node.nodeName
   areNamesakes:
     about: Whether two unfinished Pods have the same namespace and name.
     given: {left: Pod, right: Pod}

@@ -18,7 +18,7 @@ from podlaw.messages.misspelt_limits import misspelt_limits
 from podlaw.messages.namespace_inputs import answering, has_namespace_rules
 from podlaw.messages.nearest_version import add_notice, version_for
 from podlaw.messages.node_objects import NodeObjects
-from podlaw.messages.outcome import outcome_of
+from podlaw.messages.outcome import is_rejected, outcome_of
 from podlaw.messages.request import admission_inputs, engine_request, to_proto_fields
 from podlaw.messages.response_cache import Memory
 from podlaw.messages.short_answer import shorten
@@ -40,8 +40,7 @@ def evaluate(
     """
     policy = answering(policy, message.question)
     is_short = ON_NODE in message.facets
-    has_node = is_short or message.HasField("node")
-    if has_node:
+    if message.HasField("node"):
         kept = NodeObjects(memory)
         try:
             request = engine_request(message, policy, kept)
@@ -57,10 +56,10 @@ def evaluate(
     _check_namespace(request.inputs)  # outside the cache, whose keys lack the names
     name_objects(response, request.inputs)
     if not request.question and response.HasField("verdict"):
-        if response.verdict.allowed and (text := misspelt_limits(request.inputs)):  # cache keys lack unknown fields
+        if (text := misspelt_limits(request.inputs)) and not is_rejected(response.verdict):  # keys lack unknown fields
             response.verdict.findings.add(name=NOT_CHECKED, severity=pb.SEVERITY_WARNING, summary=text, message=text)
         response.outcome, response.reason = outcome_of(response.verdict)
-    if has_node and response.verdict.HasField("on_node"):
+    if response.verdict.HasField("on_node"):
         response.verdict.findings.extend(response.verdict.on_node.findings)
     if notice := version_for(message, policy.minors, request.inputs.get("node"))[1]:
         add_notice(response, notice)

@@ -7,10 +7,6 @@ from podlaw.messages.request_builder import now
 from podlaw.messages.response_cache import Memory
 from podlaw.v1 import policy_pb2 as pb
 
-_MAX_KNOWN = 256
-_reads_time: dict[tuple[str, str, int, str, str], bool] = {}
-"""By the digest of a policy and the settings that select its rules."""
-
 
 def evaluate_now(
     message: pb.EvaluateRequest, policy: Policy, is_cancelled: IsCancelled | None, memory: Memory | None
@@ -25,15 +21,9 @@ def evaluate_now(
 
 
 def _needs_time(message: pb.EvaluateRequest, policy: Policy) -> bool:
-    key = policy.digest, message.kubernetes, message.operation, message.subresource, message.question
-    if (known := _reads_time.get(key)) is not None:
-        return known
     operation = "UPDATE" if message.operation == pb.OPERATION_UPDATE else "CREATE"
+    request = Request({}, message.kubernetes, operation, message.subresource, message.question)
     try:
-        reads = "time" in inputs_needed(policy, Request({}, message.kubernetes, operation, *key[3:]))
+        return "time" in inputs_needed(policy, request)
     except (RequestError, UnsupportedRequest):
         return True  # the evaluation reports the error, or finds the nearest version
-    if len(_reads_time) >= _MAX_KNOWN:
-        _reads_time.clear()
-    _reads_time[key] = reads
-    return reads

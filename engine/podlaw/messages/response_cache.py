@@ -12,11 +12,14 @@ from operator import itemgetter
 from typing import Any, Final
 
 from podlaw.engine import Policy, Request
+from podlaw.engine.lone_pod import relevant_alone
 from podlaw.engine.runtime.kept import Kept
 from podlaw.engine.runtime.relevance import Relevant, encoded
 from podlaw.manifests.json_path import Steps, at, changed
+from podlaw.manifests.plain_json import decode, encode
 from podlaw.manifests.subjects import TOKEN
-from podlaw.messages.facets import wanted
+from podlaw.messages.facets import ON_NODE, wanted
+from podlaw.messages.objects import encode_like
 from podlaw.messages.request import INPUT_FIELDS, OBJECTS
 from podlaw.v1 import policy_pb2 as pb
 
@@ -84,7 +87,12 @@ class Memory:
             known = token.join([piece.replace(stand_in, name) for piece in known.split(_ANY_VOLUME.encode())])
         else:
             known = known.replace(stand_in, name)
-        return pb.EvaluateResponse.FromString(known)
+        response = pb.EvaluateResponse.FromString(known)
+        if relevant.inputs is not request.inputs and response.verdict.HasField("pod"):
+            pod = response.verdict.pod
+            after = decode(pod.manifest or pod.text.encode())
+            pod.CopyFrom(encode_like(pod, relevant.restored("pod", request.inputs["pod"], after)))
+        return response
 
     def _find(self, key: bytes) -> bytes | None:
         with self._lock:
@@ -118,8 +126,11 @@ class Memory:
 def _relevant(message: pb.EvaluateRequest, request: Request, policy: Policy) -> tuple[Relevant, bytes, bytes]:
     """Return what a response depends on, the token volume that gets a stand-in, and the key with all settings."""
     settings = _settings(message, policy)
-    if not wanted(settings.get("facets", ()))("object"):
-        relevant = policy.relevant(request)
+    facets = settings.get("facets", ())
+    can_restore_pod = settings.get("pod") in ("manifest", "text") and "advice_verdicts" not in settings
+    wants_object = wanted(facets)("object")
+    if can_restore_pod or not wants_object:
+        relevant = relevant_alone(policy, request) if ON_NODE in facets else policy.relevant(request)
         if "advice" in settings:
             from podlaw.analysis.fixes.preferences import SURROUNDINGS
 
@@ -129,7 +140,9 @@ def _relevant(message: pb.EvaluateRequest, request: Request, policy: Policy) -> 
         if token := _token(relevant, covered):
             covered = covered.replace(token, _ANY_VOLUME.encode())
         stand_in = relevant.stand_in.encode()
-        if not stand_in or covered.count(stand_in[:4]) == stand_in.count(stand_in[:4]):  # nothing else looks like it
+        is_distinct = not stand_in or covered.count(stand_in[:4]) == stand_in.count(stand_in[:4])
+        needs_escapes = wants_object and len(encode(relevant.name)) != len(encode(relevant.stand_in))
+        if is_distinct and not needs_escapes:
             return relevant, token, covered
     forms = [limit_range.WhichOneof("form") for limit_range in message.limit_ranges[:]]  # they may be returned
     return Relevant(request.inputs, request.inputs), b"", encoded((settings, forms, request.inputs))

@@ -50,6 +50,23 @@ def projection(part: Part) -> Projection:
     return _compiled("\n ".join(("def project(v0):", *_lines(part, 0), "return v0")))
 
 
+def with_changes(whole: Any, part: Any, changed: Any) -> Any:
+    """Return a JSON value with the changes that rules have made to its projection, ``part``."""
+    if part is whole:
+        return changed
+    if type(part) is list:
+        return [*map(with_changes, whole, part, changed)]
+    if type(part) is not dict:
+        return whole
+    result = {name: value for name, value in whole.items() if name in changed or name not in part}
+    for name, value in changed.items():
+        if name not in part:
+            result[name] = value
+        elif name in whole:
+            result[name] = with_changes(whole[name], part[name], value)
+    return result
+
+
 @lru_cache(64)
 def _compiled(source: str) -> Projection:
     names: dict[str, Projection] = {"is_text": is_text, "is_text_map": is_text_map}
