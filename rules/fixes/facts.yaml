@@ -19,6 +19,7 @@ conclusions:
   targets: {type: list of Target, about: "Amounts to try, besides the bounds of the rejection."}
   amountSources: {type: list of text, about: The fields of other objects whose amounts are worth trying.}
   risks: {type: list of text, about: What can happen to the containers after the fix.}
+  largeRaises: {type: list of text, about: The risks of the amounts that grow much.}
   isDrastic: {type: boolean, about: Whether the fix cuts too deep to be offered in place of a larger quota.}
   isUnavoidable: {type: boolean, about: Whether a rejection remains after the alternatives.}
   alternatives: {type: list of text, about: The changes that together make the cuts unnecessary.}
@@ -49,8 +50,6 @@ kinds:
       field: {type: text, path: field, about: Its path in the Pod or claim.}
       container: {type: text, path: container, about: The name of its container.}
       keepsRunning: {type: boolean, path: keepsRunning, about: Whether that is a regular container or a sidecar.}
-      written: {type: text, path: written, about: The amount as the author wrote it. Empty for a default.}
-      writtenRequest: {type: optional quantity, path: writtenRequest, about: The request that the author wrote for the resource.}
   Rejection:
     about: A finding that rejects the object, with its explanation.
     fields:

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: fix-advice
-version: 0.3.0
+version: 0.4.0
 about: A cut comes with its risk and with a way to avoid it. A fix holds for all replicas, or names the quota that they need.
 
+internal: true
 tables:
   consequences:
     about: What can happen after a cut.
@@ -50,6 +51,32 @@ rules:
       - the cpu request is gone
       - "the ephemeral-storage limit is new: a Pod that writes more is evicted"
   - given: {fix: {changes: [{side: requests, resource: memory, direction: raise, old: 1Gi, new: 2Gi}]}}
+    silent: true
+
+- name: risk of a large raise
+  about: An amount of 0 is like none, so it says nothing about what the container needs.
+  source: podlaw's judgement
+  for each: {edit: fix.changes}
+  when: edit.old is present and edit.old > 0 and edit.new is present and isLarge(edit.old, edit.new)
+  first:
+  - when: edit.side = "requests"
+    conclude: {largeRaises: 'message "the {edit.resource} request grows from {edit.old} to {edit.new}: that much is reserved, used or not"'}
+    keep: each
+  - conclude: {largeRaises: 'message "the {edit.resource} limit grows from {edit.old} to {edit.new}: the Pod can take that much of its node"'}
+    keep: each
+  examples:
+  - about: more than fourfold
+    given:
+      fix:
+        changes:
+        - {side: requests, resource: cpu, direction: raise, old: 100m, new: 401m}
+        - {side: limits, resource: memory, direction: raise, old: 1Gi, new: 8Gi}
+    concludes:
+      largeRaises:
+      - "the cpu request grows from 100m to 401m: that much is reserved, used or not"
+      - "the memory limit grows from 1Gi to 8Gi: the Pod can take that much of its node"
+  - about: fourfold, and amounts that were missing or 0
+    given: {fix: {changes: [{direction: raise, old: 100m, new: 400m}, {direction: add, new: 1}, {direction: raise, old: 0, new: 1}]}}
     silent: true
 
 - name: drastic cut

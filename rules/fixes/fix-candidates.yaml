@@ -54,6 +54,7 @@ rules:
   - given: {rejection: {name: limit-range/maximum, amount: 900m, bound: "4"}}
     silent: true
 
+internal: true
 define:
   isRatio:
     about: Whether a limit is too many times its request.

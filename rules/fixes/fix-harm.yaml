@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: fix-harm
-version: 0.1.0
+version: 0.2.0
 about: >-
   A higher request or limit cannot kill or starve a container. A lower request hurts when the node is busy, and a lower
   or new limit at any time.
@@ -28,7 +28,12 @@ rules:
   - given: {change: {side: limits, resource: example.com/gpu, direction: add}}
     concludes: {harm: 0}
 
+internal: true
 define:
+  isLarge:
+    about: Whether an amount grows so much that people must decide.
+    given: {old: quantity, new: quantity}
+    is: amount(new) > amount(old) * 4
   isCut:
     about: Whether a container may get less after a change. Without a limit, it can use all the cpu, memory and disk.
     given: {edit: Change}

@@ -3,6 +3,7 @@ ruleset: fix-spelling
 version: 0.1.0
 about: A misspelt amount is mended to what was meant. If that is not clear, there is no fix.
 
+internal: true
 tables:
   byteSuffixes:
     about: The suffixes that people write for bytes, in lower case.

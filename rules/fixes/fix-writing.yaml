@@ -66,14 +66,13 @@ rules:
     silent: true
 
 - name: large raise
-  about: A limit in place of a default that is below the container's own request gives it nothing that it did not ask for.
   for each: {step: edit.changes}
-  when: step.new is present and not step.replacesLowDefault
+  when: step.new is present
   first:
   - when: step.old is absent and step.side = "requests"
     conclude: {objections: 'message "nothing says how much {step.resource} it needs"'}
     keep: each
-  - when: step.old is present and amount(step.new) > amount(step.old) * 4
+  - when: step.old is present and isLarge(step.old, step.new)
     conclude: {objections: 'message "{step.side}.{step.resource} would grow more than fourfold, from {step.old} to {step.new}"'}
     keep: each
   examples:
@@ -89,15 +88,6 @@ rules:
   - about: the limit that a device needs
     given: {edit: {changes: [{side: limits, resource: example.com/gpu, direction: add, new: 1}]}}
     silent: true
-  - about: a missing limit becomes the request
-    given: {edit: {changes: [{side: limits, resource: cpu, direction: raise, old: 100m, new: 1, writtenRequest: 1}]}}
-    silent: true
-  - about: a missing limit goes beyond the request
-    given: {edit: {changes: [{side: limits, resource: cpu, direction: raise, old: 100m, new: 2, writtenRequest: 1}]}}
-    concludes: {objections: ["limits.cpu would grow more than fourfold, from 100m to 2"]}
-  - about: the author chose the low limit
-    given: {edit: {changes: [{side: limits, resource: cpu, direction: raise, old: 100m, new: 1, writtenRequest: 1, written: 100m}]}}
-    concludes: {objections: ["limits.cpu would grow more than fourfold, from 100m to 1"]}
 
 - name: beyond the nodes
   for each: {step: edit.changes}
@@ -342,10 +332,6 @@ define:
     about: The changes after which a container may get less. A new spelling has no direction.
     given: {proposed: Edit}
     is: list of step for step in proposed.changes where step.direction is not empty and step.isCut
-  replacesLowDefault:
-    about: Whether a limit that was not written becomes no more than the written request.
-    given: {step: Change}
-    is: step.written is empty and step.writtenRequest is present and step.new is present and step.new <= step.writtenRequest
   title:
     about: The kind and name of an autoscaler.
     given: {scaler: Autoscaler}

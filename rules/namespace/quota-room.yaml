@@ -97,6 +97,9 @@ rules:
   examples:
   - given: {hard: {cpu: 5}, template: {copies: 6}}
     warns: ["ResourceQuota q has room for 5 of 6 replicas. Raise cpu of quota q to 6 (8 covers all updates and scaling), or run 4 replicas"]
+  - about: a long number of bytes is rounded up
+    given: {hard: {memory: 2Gi}, template: {copies: 3, quotaUsage: {q/memory: 1000000001}}, spec: {strategy: {type: Recreate}}}
+    warns: ["ResourceQuota q has room for 2 of 3 replicas. Raise memory of quota q to 2.8Gi, or run 2 replicas"]
   - given: {hard: {cpu: 1}, template: {copies: 2}}
     warns: ["ResourceQuota q has room for 1 of 2 replicas. Raise cpu of quota q to 2 (3 covers all updates and scaling)"]
   - given: {hard: {cpu: 2, pods: 1}, object: {kind: StatefulSet}, template: {copies: 3, quotaUsage: {q/cpu: 1, q/pods: 1}}}
@@ -303,16 +306,22 @@ define:
     about: The keys and the amounts of that advice.
     given: {short: list of text, need: quantities}
     is: >-
-      join(list of message "{resourceOf(key)} of quota {quotaOf(key)} to {amountOf(need, key)}"
-      + (if amountOf(peakNeed, key) > amountOf(need, key) then message " ({amountOf(peakNeed, key)} covers all updates and scaling)" else "")
+      join(list of message "{resourceOf(key)} of quota {quotaOf(key)} to {toWrite(need, key)}"
+      + (if amountOf(peakNeed, key) > amountOf(need, key) then message " ({toWrite(peakNeed, key)} covers all updates and scaling)" else "")
       for key in short, " and ")
   quotaTable:
     about: The same as a table, if there are several keys.
     given: {short: list of text, need: quantities}
     is: >-
       if size(short) = 1 then absent else "quota,key,now,needed,with updates and scaling;"
-      + join(list of message "{quotaOf(key)},{resourceOf(key)},{amountOf(hard, key)},{amountOf(need, key)},"
-      + text(larger(amountOf(need, key), amountOf(peakNeed, key))) for key in short, ";")
+      + join(list of message "{quotaOf(key)},{resourceOf(key)},{amountOf(hard, key)},{toWrite(need, key)},"
+      + toWrite(larger(need, peakNeed), key) for key in short, ";")
+  toWrite:
+    about: An amount for a quota. The sum of decimal and binary units is a long number of bytes, so it is rounded up.
+    given: {need: quantities, key: text}
+    is: >-
+      if matches(resourceOf(key) + " " + text(amountOf(need, key)), ".*(memory|storage) [0-9]{7,}")
+      then message "{amountOf(need, key) as bytes rounded up}" else text(amountOf(need, key))
   defaultsIn:
     about: The defaults that count under a key. That of an init container that is no sidecar counts only if it sets the amount of the Pod.
     given: {template: Template, key: text}

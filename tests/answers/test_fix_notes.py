@@ -40,7 +40,7 @@ def test_a_fix_names_its_risk_and_the_quota_for_the_whole_namespace(evaluate, ou
 def test_a_fix_that_just_fits_needs_no_quota(evaluate):
     out = evaluate("5Gi", "3Gi")
     assert "Risky alternative: limits.memory: 2Gi" in out
-    assert "after the cut" not in out
+    assert "after the risky change" not in out
 
 
 def test_the_needed_quota_is_named_once(evaluate):

@@ -30,6 +30,7 @@ def autoscaler(most):
 
 DECISIONS = {
     "more than fourfold": (deployment(container(requests={"cpu": "24m"})), limit_range(min={"cpu": "100m"})),
+    "fourfold, from 200m to 1": (deployment(container(requests={"cpu": 1})), limit_range(default={"cpu": "200m"})),
     "may not bind": (claim("4Gi"), limit_range(type="PersistentVolumeClaim", min={"storage": "5Gi"})),
     "no Node has more than 95m": (*NEAR, node(allocatable={"cpu": "95m"})),
     "slip You can set requests.cpu: 250m": (deployment(container(requests={"cpu": 250}, limits={"cpu": "500m"})),),
@@ -52,6 +53,35 @@ def test_a_warning_that_the_rejection_hid_blocks_nothing(repository):
     ran, is_written = fix(repository, *NEAR, autoscaler(10), quota({"limits.cpu": "4"}))
     assert is_written
     assert "shop/web: requests.cpu 90m -> 100m; HorizontalPodAutoscaler web scales at 70m instead of 63m\n" in ran.out
+
+
+OTHER = container(requests={"cpu": "100m"}, limits={"cpu": "1"})
+FAR = container(requests={"cpu": "10m"}, limits={"cpu": "1"})
+MISSPELT = container(requests={"cpu": "100m", "memory": "1GB"}, limits={"cpu": "1"})
+
+
+@pytest.mark.parametrize(
+    "objects",
+    [
+        (*NEAR, deployment(OTHER, name="other")),
+        (*NEAR, deployment(FAR, name="stays-rejected"), deployment(FAR, name="stays-too"), autoscaler(10)),
+        (deployment(MISSPELT, replicas=2),),
+    ],
+    ids=["of a neighbour", "beside Pods that stay rejected", "after a spelling"],
+)
+def test_a_shortage_of_limits_blocks_no_change_of_a_request(repository, objects):
+    assert fix(repository, *objects, quota({"limits.cpu": "2"}))[1]
+
+
+def test_a_new_shortage_behind_an_old_one_blocks_the_fix(repository):
+    assert not fix(repository, *NEAR, autoscaler(10), quota({"limits.cpu": "4", "requests.cpu": "950m"}))[1]
+
+
+@pytest.mark.parametrize(("asked", "label"), [("24m", "Risky change"), ("25m", "Fix")])
+def test_the_report_calls_no_large_raise_a_fix(repository, asked, label):
+    objects = deployment(container(requests={"cpu": asked})), limit_range(min={"cpu": "100m"})
+    assert f"{label}: requests.cpu: 100m" in repository({"app.yaml": yaml.dump_all(objects)}).out
+    assert ("or lower min.cpu" in words(repository({}, "--diff"))) == (label != "Fix")
 
 
 def test_a_new_class_is_named(repository):
@@ -87,3 +117,14 @@ def test_a_job_cannot_be_changed_but_a_cron_job_can(repository):
     assert ("a stored Job must be deleted and created again" in words(ran), is_written) == (True, False)
     cron_job = manifest("CronJob", "often", "batch/v1", spec={"schedule": "@daily", "jobTemplate": {"spec": spec}})
     assert fix(repository, cron_job, NEAR[1])[1]
+
+
+def test_the_quota_that_several_fixes_need_is_one_table(repository):
+    large = container(requests={"cpu": "90m", "memory": "1G"}, limits={"cpu": "1"})
+    objects = [deployment(large, name=name) for name in "abc"]
+    objects[1]["spec"]["template"]["spec"]["containers"] = [
+        container("other", requests={"cpu": "80m", "memory": "1Gi"}, limits={"cpu": 1})
+    ]
+    limits = NEAR[1], quota({"limits.cpu": "2", "requests.memory": "2Gi"})
+    text = words(repository({"app.yaml": yaml.dump_all([*objects, *limits])}))
+    assert text.count("compute limits.cpu 2 3 6 compute requests.memory 2Gi 2.9Gi 5.8Gi") == 1

@@ -1,9 +1,11 @@
 """`evaluate --fix` behind Kustomize and Helm."""
 
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
+from podlaw.cli import fixing
 from tests.fixing.manifests import app, contents, minimum
 from tests.repositories.manifests import CHART, words
 
@@ -245,3 +247,27 @@ def test_other_installations_of_a_chart_count(repository, file, text, reason):
     ran = repository(WEB | {file: text}, "--fix")
     assert reason in words(ran)
     assert (Path("web/values.yaml").read_text() == VALUES) == bool(reason)
+
+
+@pytest.mark.parametrize("target", ["{name: web}", "{kind: Deployment}"])
+def test_an_amount_is_traced_through_a_change_of_kind(repository, target):
+    patch = f"patches: [{{target: {target}, patch: '- {{op: replace, path: /kind, value: ReplicaSet}}'}}]"
+    ran, files = changed(repository, BASE | overlay("prod", minimum(), patch))
+    assert (ran.status, files) == (0, {"base/app.yaml": app().replace("20Mi", "64Mi")})
+
+
+def test_a_line_that_one_object_blocks_needs_no_search(repository, monkeypatch):
+    job = app(name="once").replace("apps/v1", "batch/v1").replace("Deployment", "Job")
+    files = {f"own/{number}.yaml": app(name=f"own-{number}") for number in range(8)} | {
+        "all/kustomization.yaml": "resources: [app.yaml, job.yaml]\npatches: [{target: {name: .*}, path: p.yaml}]",
+        "all/p.yaml": f"- {{op: replace, path: {AMOUNT}, value: 30Mi}}",
+        "all/app.yaml": app("requests: {memory: 20Mi, cpu: 60m}"),
+        "all/job.yaml": job.replace("  selector: {matchLabels: {app: web}}\n", "") + "      restartPolicy: Never\n",
+        "limits.yaml": minimum().replace("{memory", "{cpu: 100m, memory"),
+    }
+    read = Mock(wraps=fixing.read)
+    monkeypatch.setattr(fixing, "read", read)
+    ran = repository(files, "--diff")
+    assert "--fix would fix 8 objects" in ran.err
+    assert words(ran).count("must be deleted and created again") == 2
+    assert read.call_count <= 6

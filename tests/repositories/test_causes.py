@@ -35,7 +35,7 @@ def test_other_objects_and_lines_are_other_causes(repository):
 
 
 def test_many_causes_are_all_listed_in_a_short_form(repository):
-    files = {f"{number}.yaml": app(f"requests: {{memory: {number + 1}Mi}}", f"web-{number}") for number in range(21)}
+    files = {f"{number}.yaml": app(f"requests: {{memory: {number + 16}Mi}}", f"web-{number}") for number in range(21)}
     ran = repository(files | {"big.yaml": deployment(), "limits.yaml": minimum(more=", max: {memory: 1Gi}")})
     assert (ran.out.count("Fix:"), "Risky" in ran.out) == (22, False)
     assert headings(ran)[0] == "✗ Deployment default/web-0 0.yaml:14"

@@ -63,30 +63,15 @@ def _plan(options: argparse.Namespace, settings: Settings) -> tuple[Plan, Writab
     with client_for(options) as client, tempfile.TemporaryDirectory(prefix="podlaw-") as folder:
         run = partial(_run, options, _remembering(client.ask))
         rules = FixRules(Policy.load(rules_folder(options.rules)))
-        selected, whole = partial(run, settings), partial(run, replace(settings, changed=()))
+        whole = partial(run, replace(settings, changed=()))
+        selected = partial(run, settings) if settings.changed else whole
         return Planner(files, Path(folder), rules, selected, whole).plan(), files
 
 
 def _run(options: argparse.Namespace, ask: Ask, settings: Settings, draft: Draft) -> Run:
     documents = read(options.filename, options.namespace, replace(settings, draft=draft))
     wanted = pb.EvaluateRequest(advice=True, advice_verdicts=True, kubernetes=documents.kubernetes)
-    return Run(documents, answers(documents, wanted, ask), partial(answers, documents, wanted, _admitting(ask)))
-
-
-def _admitting(ask: Ask) -> Ask:
-    """Return a function whose answers lack the rejections that have a fix."""
-
-    def admitted(request: pb.EvaluateRequest) -> pb.EvaluateResponse:
-        response = ask(request)
-        verdict = response.verdict
-        if verdict.values and any(finding.changes for finding in verdict.findings):
-            warnings = [finding for finding in verdict.findings if finding.severity != pb.SEVERITY_REFUSED]
-            verdict.ClearField("findings")
-            verdict.findings.extend(warnings)
-            verdict.allowed = True
-        return response
-
-    return admitted
+    return Run(documents, lambda observe: answers(documents, wanted, ask, observe=observe))
 
 
 def _remembering(ask: Ask) -> Ask:

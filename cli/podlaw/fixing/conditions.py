@@ -28,10 +28,14 @@ class Moved(NamedTuple):
 
 
 class Objection(NamedTuple):
-    """Why a line is not changed, and where the change belongs instead."""
+    """Why a line is not changed, and where the change belongs instead.
+
+    ``about_amounts`` is the reason without the name of its object, if the new amounts of that object are the cause.
+    """
 
     reason: str
     home: str = ""
+    about_amounts: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,10 +104,9 @@ class Conditions:
         )
 
     def _change(self, answer: Answer, amount: Moved) -> dict[str, Any]:
-        *holder, side, resource = steps = steps_of(amount.path)
-        value, container = answer.subject.value, at(answer.subject.value, tuple(holder[:-1]))
+        *holder, side, resource = steps_of(amount.path)
+        container = at(answer.subject.value, tuple(holder[:-1]))
         old = amount.old if quantity_of(amount.old) is not None else self._rules.meant(str(resource), amount.old)
-        request = str(at(value, (*holder, "requests", resource)))
         return {
             "field": amount.path,
             "container": text_at(container, "name"),
@@ -113,8 +116,6 @@ class Conditions:
             "direction": direction(old, amount.new),
             "old": None if quantity_of(old) is None else old,
             "new": amount.new or None,
-            "written": str(at(value, steps, "")),
-            "writtenRequest": None if quantity_of(request) is None else request,
         }
 
 

@@ -8,7 +8,7 @@ from fractions import Fraction
 from functools import cache, partial
 from itertools import islice
 from pathlib import Path
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from podlaw.analysis.fixes.preferences import FixRules
 from podlaw.answers.advice import size_of
@@ -25,10 +25,11 @@ from podlaw.manifests.json_path import at, steps_of
 from podlaw.manifests.rewriting import RewriteError
 from podlaw.manifests.subjects import Written
 from podlaw.repositories.charts import CHART
-from podlaw.repositories.drafts import Draft
+from podlaw.repositories.drafts import Draft, Edited
 from podlaw.v1 import policy_pb2 as pb
 
 Evaluate = Callable[[Draft], Run]
+_MAX_RUNS: Final = 4
 
 
 class Left(NamedTuple):
@@ -72,18 +73,33 @@ def _is_fixed(key: Key, before: Run, after: Run) -> bool:
     return old is not None and new is not None and bool(changes_of(old)) and not changes_of(new)
 
 
+def _with_memory(evaluate: Evaluate) -> Evaluate:
+    """Return a function that does not evaluate one of the last drafts again."""
+    runs: dict[tuple[Edited, frozenset[Path]], Run] = {}
+
+    def remembered(draft: Draft) -> Run:
+        key = frozenset(draft.files.items()), draft.watched
+        runs[key] = runs.pop(key) if key in runs else evaluate(draft)
+        if len(runs) > _MAX_RUNS:
+            del runs[next(iter(runs))]
+        return runs[key]
+
+    return remembered
+
+
 class Planner:
     """Makes a plan; no file is written."""
 
     def __init__(
         self, files: WritableFiles, folder: Path, rules: FixRules, selected: Evaluate, whole: Evaluate
     ) -> None:
-        """Take a temporary folder, what evaluates the objects to fix, and what evaluates all."""
+        """Take a temporary folder, what evaluates the objects to fix, and what evaluates all; they can be the same."""
         self._files, self._rules = files, rules
-        self._selected, self._whole = selected, whole
+        self._render_again, self._whole = whole, _with_memory(whole)
+        self._selected = self._whole if selected is whole else selected
         self._draft = Draft(folder)
         self._failures: dict[Proposal, Objection] = {}
-        self._edited: dict[Key, frozenset[Path]] = {}
+        self._wanted: dict[Key, Proposal] = {}
         self._untouched, self._random = cache(self._without_changes), cache(self._random_fields)
         self._conditions = cache(self._new_conditions)
 
@@ -95,7 +111,9 @@ class Planner:
             plan.left = [Left(answer, AFTER_ERROR) for answer in current.answers.values() if answer.refused]
             return plan
         while untried := self._proposals(plan):
-            draft = self._draft = replace(self._draft, watched=self._draft.watched | _files_of(untried))
+            charts = [job for job in self._draft.jobs.values() if job.file.name == CHART]
+            of_charts = {file for file in _files_of(untried) if any(job.reads(file) for job in charts)}
+            draft = self._draft = replace(self._draft, watched=self._draft.watched | of_charts)
             group = self._writable(_compatible(untried))
             answers = {proposal: plan.after.answers[keys[0]] for proposal, keys in untried.items()}
             decided = [one for one in group if all(self._objection(plan.after.answers[key]) for key in untried[one])]
@@ -117,7 +135,7 @@ class Planner:
         draft = replace(self._draft, files={}, watched=watched)
         units = {job.file for job in draft.jobs.values() if any(map(job.reads, watched))}
         kept = {key: result for key, result in draft.renderings.items() if key[0][0] not in units}
-        return differences(self._untouched(watched), self._whole(replace(draft, renderings=kept)))
+        return differences(self._untouched(watched), self._render_again(replace(draft, renderings=kept)))
 
     def _new_conditions(self) -> Conditions:
         return Conditions(self._rules, self._files, self._untouched(frozenset()).documents)
@@ -143,7 +161,8 @@ class Planner:
             outcome = self._proposal(key, answer)
             if isinstance(outcome, Objection):
                 judgement = self._conditions().judge(answer, answer.after_changes)
-                reason = "; ".join(filter(None, (judgement.objection, outcome.reason)))
+                is_repeated = judgement.objection and judgement.objection == outcome.about_amounts
+                reason = "; ".join(filter(None, (judgement.objection, "" if is_repeated else outcome.reason)))
                 plan.left.append(Left(answer, reason, self._home(answer, outcome, key), judgement.other_ways))
             else:
                 proposals[outcome].append(key)
@@ -160,7 +179,8 @@ class Planner:
             )
         except NoProposal as reason:
             return Objection(str(reason))
-        edited = self._edited[key] = _files_of([proposal])
+        self._wanted[key] = proposal
+        edited = _files_of([proposal])
         users = unchecked_users(answer, edited, self._untouched(frozenset()), self._draft.jobs.values())
         obstacles = map(Objection, filter(None, map(self._files.obstacle, sorted(edited))))
         objection = self._conditions().judge_place(edited, users) or next(obstacles, None)
@@ -168,7 +188,7 @@ class Planner:
 
     def _home(self, answer: Answer, objection: Objection, key: Key) -> str:
         """Name the file in which a change belongs; "" for the line of the amount."""
-        edited = sorted(self._edited.get(key, ()))
+        edited = sorted(_files_of([self._wanted.get(key, frozenset())]))
         if objection.home == "source":
             return f"the source of {self._files.label(edited[0])}"
         if objection.home == "parent":
@@ -204,14 +224,18 @@ class Planner:
         if rendered := [one for one in group if any(job.reads(file) for job in jobs for file in _files_of([one]))]:
             with suppress(RewriteError):
                 draft = replace(self._draft, files=with_proposals(self._draft.files, rendered, self._files))
-                self._failures.update(self._shared(rendered, answers, self._whole(draft)))
+                after = self._whole(draft)
+                self._failures.update(self._shared(rendered, answers, after, self._side_effects(after)))
+
+    def _side_effects(self, after: Run) -> list[Difference]:
+        watched = self._draft.watched
+        return side_effects(self._untouched(watched), after, partial(self._random, watched))
 
     def _shared(
-        self, group: Sequence[Proposal], answers: Mapping[Proposal, Answer], after: Run
+        self, group: Sequence[Proposal], answers: Mapping[Proposal, Answer], after: Run, effects: Sequence[Difference]
     ) -> dict[Proposal, Objection]:
         """Return the proposals that are known to reach others. Any side effect of a single proposal is its own."""
         before, objections = self._untouched(self._draft.watched), {}
-        effects = side_effects(before, after, partial(self._random, self._draft.watched))
         for proposal in group:
             own = (effect for effect in effects if len(group) == 1 or follows_from(effect, proposal, before, after))
             users = [changed_user(effect, before, after) for effect in islice(own, 1)]
@@ -230,11 +254,13 @@ class Planner:
             self._halve(group, objects, state, Objection(str(error)))
             return
         after = self._whole(draft)
-        blamed = self._shared(group, {one: state.answers[objects[one][0]] for one in group}, after)
-        harmed = {} if blamed else self._harms(after)
+        effects = self._side_effects(after)
+        blamed = self._shared(group, {one: state.answers[objects[one][0]] for one in group}, after, effects)
+        harmed = {} if blamed else self._harms(after, effects)
         short = {key for key, answer in after.answers.items() if key in harmed and _lacks_room(answer)}
+        causes = self._causes(group, harmed)
         for proposal in () if blamed else group:
-            near = [*objects[proposal]]
+            near = [*objects[proposal], *(key for key, lines in causes.items() if lines <= _lines_of([proposal]))]
             if short:  # which of several raises gets the room is a decision
                 near += (other for key in objects[proposal] for other in after.sharing_quota(key) if other in short)
             if own := next((harmed[key] for key in near if key in harmed), None):
@@ -249,6 +275,12 @@ class Planner:
         else:
             self._draft = draft
 
+    def _causes(self, group: Sequence[Proposal], harmed: Mapping[Key | None, Objection]) -> dict[Key, set[Written]]:
+        """Return the changed lines of the objects whose own amounts must stay. Who changes them all is to blame."""
+        changed = _lines_of(group)
+        keys = (key for key in self._wanted if key in harmed and harmed[key].about_amounts)
+        return {key: lines for key in keys if (lines := changed & _lines_of([self._wanted[key]]))}
+
     def _halve(
         self, group: Sequence[Proposal], objects: Mapping[Proposal, list[Key]], state: Run, failure: Objection
     ) -> None:
@@ -259,21 +291,21 @@ class Planner:
             self._try(group[: len(group) // 2], objects, state)
             self._try(group[len(group) // 2 :], objects, state)
 
-    def _harms(self, after: Run) -> dict[Key | None, Objection]:
+    def _harms(self, after: Run, effects: Sequence[Difference]) -> dict[Key | None, Objection]:
         """Return what a draft makes worse, by object.
 
         It is compared with the files as they are, so that several small changes cannot add up to a large one.
         """
         before = self._untouched(self._draft.watched)
         found: dict[Key | None, Objection] = {}
-        for effect in side_effects(before, after, partial(self._random, self._draft.watched))[:1]:
+        for effect in effects[:1]:
             if objection := self._conditions().judge_place((), [changed_user(effect, before, after)]):
                 return {None: objection}
         for key, old in before.answers.items():
             new = after.answers.get(key, old)
             if _is_rewritten(old, new) and (reason := self._conditions().judge(old, new.verdict).objection):
-                found[key] = Objection(f"for {old.label}, {reason}", "unit")
-        for harmed, text in harms(before, after):
+                found[key] = Objection(f"for {old.label}, {reason}", "unit", reason)
+        for harmed, text in harms(before, after, self._rules):
             found.setdefault(harmed, Objection(f"after the change, {text}"))
         return found
 
@@ -289,6 +321,10 @@ def _is_rewritten(old: Answer, new: Answer) -> bool:
 
 def _files_of(proposals: Iterable[Proposal]) -> frozenset[Path]:
     return frozenset(change.written.file for proposal in proposals for change in proposal)
+
+
+def _lines_of(proposals: Iterable[Proposal]) -> set[Written]:
+    return {change.written for proposal in proposals for change in proposal}
 
 
 def _compatible(proposals: Mapping[Proposal, list[Key]]) -> list[Proposal]:

@@ -1,14 +1,17 @@
 """Compares the answers before and after a change of files."""
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Iterator
-from functools import cached_property
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from dataclasses import replace
+from functools import cache, cached_property
 
+from podlaw.analysis.fixes.preferences import FixRules
 from podlaw.answers.advice import size_of
 from podlaw.answers.answer import Answer
 from podlaw.answers.places import quota_of
 from podlaw.fixing.proposals import changes_of
 from podlaw.manifests.documents import Documents
+from podlaw.manifests.json_path import steps_of
 from podlaw.manifests.subjects import CLAIM, POD, Subject
 from podlaw.repositories.assembly import PLAIN
 from podlaw.v1 import policy_pb2 as pb
@@ -18,23 +21,26 @@ Key = tuple[str, str, str, int]
 
 A rendered Pod or claim has its kind as its title, because a chart can give it a random name.
 """
+Observe = Callable[[Iterable[Answer]], Iterable[Answer]]
 
 
 class Run:
     """The documents of an input, and the answers by the keys of their objects."""
 
-    def __init__(
-        self, documents: Documents, answers: Iterable[Answer], as_if_admitted: Callable[[], Iterable[Answer]] = tuple
-    ) -> None:
-        """Take the answers in the order of the documents, and what gives those without the rejections to fix."""
+    def __init__(self, documents: Documents, evaluate: Callable[[Observe], Iterable[Answer]]) -> None:
+        """Take what gives the answers in the order of the documents; those for single objects pass its argument."""
         self.documents = documents
-        self.answers = _keyed(answers)
-        self._as_if_admitted = as_if_admitted
+        self.answers = _keyed(evaluate(iter))
+        self._evaluate = evaluate
 
-    @cached_property
-    def as_if_admitted(self) -> dict[Key, Answer]:
-        """The answers with the warnings about quotas and nodes that a rejection hides."""
-        return _keyed(self._as_if_admitted())
+    def admitting(self, verdicts: Mapping[Key, pb.Verdict]) -> dict[Key, Answer]:
+        """Return the answers if some objects were admitted with these verdicts: a rejection hides warnings."""
+
+        def admitted(singles: Iterable[Answer]) -> Iterator[Answer]:
+            for key, answer in _keyed(singles).items():
+                yield replace(answer, verdict=_admitted(verdicts[key])) if key in verdicts else answer
+
+        return _keyed(self._evaluate(admitted))
 
     @cached_property
     def objects(self) -> dict[Key, Subject]:
@@ -76,6 +82,15 @@ class Run:
         return keys
 
 
+def _admitted(verdict: pb.Verdict) -> pb.Verdict:
+    admitted = pb.Verdict()
+    admitted.CopyFrom(verdict)
+    admitted.ClearField("findings")
+    admitted.findings.extend(finding for finding in verdict.findings if finding.severity != pb.SEVERITY_REFUSED)
+    admitted.allowed = True
+    return admitted
+
+
 def _keyed(answers: Iterable[Answer]) -> dict[Key, Answer]:
     keyed = {}
     seen: Counter[tuple[str, str, str]] = Counter()
@@ -88,7 +103,7 @@ def _keyed(answers: Iterable[Answer]) -> dict[Key, Answer]:
     return keyed
 
 
-def harms(before: Run, after: Run) -> Iterator[tuple[Key | None, str]]:
+def harms(before: Run, after: Run, rules: FixRules) -> Iterator[tuple[Key | None, str]]:
     """Yield what a change has made worse, each with the key of its object if it has one."""
     if after.documents.errors:
         yield None, f"the input could not be read: {after.documents.errors[0]}"
@@ -100,26 +115,50 @@ def harms(before: Run, after: Run) -> Iterator[tuple[Key | None, str]]:
     for key, old in before.answers.items():
         if key not in after.answers and old.verdict is not None and old.verdict.values:
             yield key, f"{old.label} would be gone"
+    yield from _object_harms(before, after, rules)
+
+
+def _object_harms(before: Run, after: Run, rules: FixRules) -> Iterator[tuple[Key, str]]:
+    anyway = cache(lambda: before.admitting(dict(_as_meant(before, after, rules))))
     for key, new in after.answers.items():
         old = before.answers.get(key) or Answer(new.subject, [], pb.Verdict(allowed=True))
-        yield from ((key, f"{new.label} {harm}") for harm in _object_harms(old, new, before, key))
+        for finding in new.refusals:
+            if _is_worse(finding, old):
+                yield key, f"{new.label} would be rejected: {finding.summary}"
+        if new.verdict is None and (old.verdict is not None or old.subject.value != new.subject.value):
+            yield key, f"{new.label} would change, and cannot be checked"
+        for finding in new.warnings:
+            if _is_caused(finding, old, old) and _is_caused(finding, old, anyway().get(key, old)):
+                yield key, f"{new.label} would get a warning: {finding.summary}"
 
 
-def _object_harms(old: Answer, new: Answer, before: Run, key: Key) -> Iterator[str]:
-    yield from (f"would be rejected: {finding.summary}" for finding in new.refusals if _is_worse(finding, old))
-    if new.verdict is None and (old.verdict is not None or old.subject.value != new.subject.value):
-        yield "would change, and cannot be checked"
-    yield from (f"would get a warning: {finding.summary}" for finding in _new_warnings(old, new, before, key))
+def _as_meant(before: Run, after: Run, rules: FixRules) -> Iterator[tuple[Key, pb.Verdict]]:
+    """Yield the objects that a change gets admitted, each with a verdict on the amounts that its author meant."""
+    for key, old in before.answers.items():
+        new = after.answers.get(key)
+        if old.verdict is None or not changes_of(old) or new is None or new.verdict is None or new.refused:
+            continue
+        if old.verdict.values:
+            yield key, old.verdict
+        elif all(rules.meant(str(steps_of(one.path)[-1]), one.before) == one.after for one in changes_of(old)):
+            yield key, new.verdict
 
 
-def _new_warnings(old: Answer, new: Answer, before: Run, key: Key) -> list[pb.Finding]:
-    """Return the warnings that a change causes; not those that the object would have anyway, once it is admitted."""
-    if not changes_of(old):
-        return [finding for finding in new.warnings if _is_worse(finding, old)]
-    if old.verdict is not None and not old.verdict.values:  # a misspelt amount hid all but the state of the quotas
-        return [finding for finding in new.warnings if quota_of(new, finding)]
-    added = [finding for finding in new.warnings if not _alike(finding, old)]
-    return [finding for finding in added if not _alike(finding, before.as_if_admitted.get(key, old))]
+def _is_caused(warning: pb.Finding, old: Answer, other: Answer) -> bool:
+    """Whether a warning says more than the findings of another answer about the object of ``old``."""
+    if old.verdict is not None and changes_of(old) and not old.verdict.values and not quota_of(old, warning):
+        return False  # a misspelt amount only hid it
+    known = (finding for finding in other.findings if finding.name == warning.name)
+    if not _concerns(warning) <= set().union(*map(_concerns, known)):
+        return True
+    return not changes_of(old) and _is_worse(warning, other)
+
+
+def _concerns(finding: pb.Finding) -> set[tuple[str, ...]]:
+    """Return the subjects and resources of a finding: the first two columns of its table, if it has one."""
+    about = finding.explanation
+    rows = about.more.get("table", "").split(";")[1:]
+    return {(about.subject, about.resource), *(tuple(row.split(",")[:2]) for row in rows)}
 
 
 def _alike(finding: pb.Finding, answer: Answer) -> list[pb.Explanation]:

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping
 from typing import Final
 
 from podlaw.answers.namespaces import Member
-from podlaw.messages.fix_notes import QUOTA_NEEDED, is_risky
+from podlaw.messages.fix_notes import IN_TABLE, QUOTA_NEEDED, TABLE, is_risky
 from podlaw.v1 import policy_pb2 as pb
 
 _MAX_OTHERS: Final = 5
@@ -22,20 +22,24 @@ def note_quota_needs(
     """
     known = {(member.subject.title, finding.summary) for member in before for finding in member.findings}
     firsts = {namespace: position for position, (namespace, *_) in reversed(list(fixes.items()))}
-    own: dict[int, list[str]] = defaultdict(list)
-    others: dict[int | None, dict[str, str]] = defaultdict(dict)
+    own: dict[int, list[tuple[str, pb.Finding]]] = defaultdict(list)
+    others: dict[int | None, dict[str, tuple[str, pb.Finding]]] = defaultdict(dict)
     for member in after:
         subject = member.subject
         position = next((position for position in member.positions if position in fixes), None)
-        for text in (finding.summary for finding in member.findings if finding.explanation.at_least):
+        for need in (finding for finding in member.findings if finding.explanation.at_least):
             if position is not None:
-                own[position].append(text)
-            elif (subject.title, text) not in known:
-                others[firsts.get(subject.namespace)].setdefault(text, f"for {subject.kind} {subject.name}, {text}")
+                own[position].append((need.summary, need))
+            elif (subject.title, need.summary) not in known:
+                text = f"for {subject.kind} {subject.name}, {need.summary}"
+                others[firsts.get(subject.namespace)].setdefault(need.summary, (text, need))
     for position, (_, finding, key) in fixes.items():
-        if texts := own[position] or list(others[position].values())[:_MAX_OTHERS]:
-            change = "cut" if key == QUOTA_NEEDED and is_risky([finding]) else "fix"
-            finding.explanation.more[key] = f"after the {change}, {'; '.join(texts)}"
+        if needs := own[position] or list(others[position].values())[:_MAX_OTHERS]:
+            change = "risky change" if key == QUOTA_NEEDED and is_risky([finding]) else "fix"
+            notes, first = finding.explanation.more, needs[0][1].explanation.more
+            notes[key] = f"after the {change}, {'; '.join(text for text, _ in needs)}"
+            if "table" in first:
+                notes.update({key + TABLE: first["table"], key + IN_TABLE: first.get("inTable", "")})
 
 
 def drop_repeated_need(findings: Iterable[pb.Finding], member: Member) -> None:

@@ -1,6 +1,6 @@
 """What people must know before they apply a fix: its risks, an alternative, and the quota that it needs."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Final, NamedTuple
 
 from podlaw.v1 import policy_pb2 as pb
@@ -11,17 +11,24 @@ if TYPE_CHECKING:
 QUOTA_NEEDED: Final = "quotaNeeded"
 ALTERNATIVE_QUOTA_NEEDED: Final = "alternativeQuotaNeeded"
 RISK: Final = "risk"
+"""The keys of the notes in ``Explanation.more``."""
+TABLE: Final = "Table"
+IN_TABLE: Final = "InTable"
+"""After the key of a note about a quota: the keys of its table, and of the words that the table can replace."""
+QUOTA: Final = "Quota"
+"""The label of that note."""
 _CAUSE: Final = "houseValues"
 _ALTERNATIVE: Final = "alternative"
-"""The keys of the notes in ``Explanation.more``."""
 
 
 class Advice(NamedTuple):
-    """One line of advice; ``is_fix`` says that it is the harmless change."""
+    """One line of advice; ``is_fix`` says that it is the harmless change. ``table`` can replace ``in_table``."""
 
     label: str
     text: str
     is_fix: bool = False
+    table: str = ""
+    in_table: str = ""
 
     def __str__(self) -> str:
         return f"{self.label}: {self.text}"
@@ -68,12 +75,16 @@ def fix_advice(changes: str, findings: Iterable[pb.Finding]) -> list[Advice]:
     lines = (
         Advice("Cause", notes.get(_CAUSE, "")),
         Advice("Fix", notes.get(_ALTERNATIVE, ""), is_fix=True),
-        Advice("Quota", notes.get(ALTERNATIVE_QUOTA_NEEDED, "")),
+        _quota_advice(notes, ALTERNATIVE_QUOTA_NEEDED),
         Advice(label, changes, is_fix=_ALTERNATIVE not in notes and RISK not in notes),
         Advice("Risk", notes.get(RISK, "")),
-        Advice("Quota", notes.get(QUOTA_NEEDED, "")),
+        _quota_advice(notes, QUOTA_NEEDED),
     )
     return [line for line in lines if line.text]
+
+
+def _quota_advice(notes: Mapping[str, str], key: str) -> Advice:
+    return Advice(QUOTA, notes.get(key, ""), table=notes.get(key + TABLE, ""), in_table=notes.get(key + IN_TABLE, ""))
 
 
 def own_changes(finding: pb.Finding, findings: Sequence[pb.Finding]) -> Sequence[pb.Finding]:

@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cache, cached_property, partial
-from itertools import islice, takewhile
+from itertools import islice, product, takewhile
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
@@ -124,10 +124,10 @@ class _SourceMap:
         self._sections = cache(_sections)
         self._location = cache(partial(_location, files))
 
-    def _section(self, file: Path, text: bytes, name: str | None = None) -> _Section | None:
+    def _section(self, file: Path, text: bytes, name: str | None = None, kind: str = "") -> _Section | None:
         """Return the document of a file that a rendered object comes from; its name may have a prefix or suffix."""
         sections, rendered = self._sections(file), _matched(_NAME, text) if name is None else name
-        by_name = sections.get(kind_of(text)) or sections.get("") or {}
+        by_name = sections.get(kind or kind_of(text)) or sections.get("") or {}
         written = rendered
         if rendered not in by_name:
             written = max((other for other in by_name if other in rendered or len(by_name) == 1), key=len, default="")
@@ -236,8 +236,12 @@ class _Patch(NamedTuple):
     @property
     def new_name(self) -> str:
         """The name that it gives to its objects; "" if it names none."""
-        operations = (step for step in listed(self.value) if text_at(step, "path") == f"/{'/'.join(_OWN_NAME)}")
-        return next((text_at(step, "value") for step in operations), "") or text_at(self.value, *_OWN_NAME)
+        return self.text_for(*_OWN_NAME)
+
+    def text_for(self, *keys: str) -> str:
+        """Return the text that it gives to a field; "" if it has none."""
+        operations = (step for step in listed(self.value) if text_at(step, "path") == f"/{'/'.join(keys)}")
+        return next((text_at(step, "value") for step in operations), "") or text_at(self.value, *keys)
 
     def written(self, rendered: Any, path: FieldPath) -> Written | None:
         """Return where it sets a field to its rendered value, if it does."""
@@ -297,7 +301,17 @@ class KustomizationMap(_SourceMap):
         return names
 
     def _original(self, file: Path, text: bytes) -> _Section | None:
-        return next(filter(None, (self._section(file, text, name) for name in reversed(self._names(file, text)))), None)
+        names, kinds = reversed(self._names(file, text)), self._kinds(file, text)
+        return next(filter(None, (self._section(file, text, name, kind) for name, kind in product(names, kinds))), None)
+
+    def _kinds(self, file: Path, text: bytes) -> list[str]:
+        """Return the kind of a rendered object, and those that it may have had before a patch changed it."""
+        kinds = [kind_of(text)]
+        for patch in self._patches:
+            if patch.text_for("kind") == kinds[0] != patch.kind:
+                sections = self._sections(file).items()
+                kinds += [patch.kind] if patch.kind else [kind for kind, names in sections if patch.name in names]
+        return kinds
 
     def _locate(self, file: Path, text: bytes, path: FieldPath) -> Location:
         if path[1:] and (written := self._patched(file, text, path[1:])):
@@ -317,7 +331,8 @@ class KustomizationMap(_SourceMap):
         documents = self._files.documents(file)
         section = self._original(file, text)
         numbers = (number for number, document in enumerate(documents) if section and document.line >= section.line)
-        if (number := next(numbers, None)) is None or text_at(documents[number].value, "kind") != kind_of(text):
+        number = next(numbers, None)
+        if number is None or text_at(documents[number].value, "kind") not in self._kinds(file, text):
             return None
         steps = _translated(path[1:], _value(text), documents[number].value)
         return Written(file, (number, *steps)) if len(steps) == len(path[1:]) else None
@@ -325,12 +340,12 @@ class KustomizationMap(_SourceMap):
     def _patched(self, file: Path, text: bytes, path: FieldPath) -> Written | None:
         """Return where the last patch sets a field of an object; None if no patch does."""
         rendered, section, names = _value(text), self._original(file, text), self._names(file, text)
-        first_name = text_at(section and _value(section.text), *_OWN_NAME)
+        first_name, kinds = text_at(section and _value(section.text), *_OWN_NAME), self._kinds(file, text)
 
         def selects(patch: _Patch) -> bool:
             has_affixes = first_name in patch.name and patch.name in names[-1]
             is_named = not patch.name or "*" in patch.name or has_affixes or {*names} & {*patch.name.split("|")}
-            return bool(is_named) and patch.kind in ("", kind_of(text))
+            return bool(is_named) and patch.kind in ("", *kinds)
 
         def trace(field: FieldPath) -> Written | None:
             return next(

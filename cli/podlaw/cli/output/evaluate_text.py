@@ -17,7 +17,7 @@ from podlaw.cli.output.budget import budget_lines
 from podlaw.cli.output.causes import Warned, amounts_of, causes_of, lines_of, rejection_groups, warning_groups
 from podlaw.cli.output.closing import closing_lines
 from podlaw.cli.output.conclusions import speaker
-from podlaw.cli.output.finding_table import finding_paragraph
+from podlaw.cli.output.finding_table import finding_paragraph, table_paragraph
 from podlaw.cli.output.on_node import on_node_lines
 from podlaw.cli.output.orders import order_lines
 from podlaw.cli.output.style import Style
@@ -28,7 +28,7 @@ from podlaw.manifests.names import counted, listed
 from podlaw.manifests.notices import NOT_RENDERED
 from podlaw.manifests.subjects import LIMITING, POD, container_names
 from podlaw.messages.findings import labelled
-from podlaw.messages.fix_notes import Advice, fix_advice
+from podlaw.messages.fix_notes import QUOTA, Advice, fix_advice
 from podlaw.v1 import policy_pb2 as pb
 
 MAX_WARNED: Final = 10
@@ -100,9 +100,11 @@ def _rejections(answers: Sequence[Answer], style: Style, detail: int) -> Iterato
                 yield from style.paragraph(text, 2)
     rejected = [answer for answer in answers if answer.refused]
     groups = [[answer] for answer in rejected] if detail else rejection_groups(rejected)
-    lines = [line for first, *others in groups for line in _refused(first, style, detail, others)]
+    told: set[str] | None = None if detail else set()
+    lines = [line for first, *others in groups for line in _refused(first, style, detail, others, told)]
     if height(lines) > _MAX_REJECTION_LINES and not detail and all(answer.orders is None for answer in rejected):
-        lines = [line for group in groups for line in _brief(group, style)]
+        told = set()
+        lines = [line for group in groups for line in _brief(group, style, told)]
         lines += style.paragraph("These entries are shortened: -v has all places, alternatives and quotas.", 0)
     yield from lines
     yield from _accepted_by_apply(rejected, style)
@@ -134,11 +136,13 @@ def finding_lines(answer: Answer, style: Style, detail: int) -> list[str]:
     return list(filter(None, lines))
 
 
-def _refused(answer: Answer, style: Style, detail: int, others: Sequence[Answer] = ()) -> Iterator[str]:
+def _refused(
+    answer: Answer, style: Style, detail: int, others: Sequence[Answer] = (), told: set[str] | None = None
+) -> Iterator[str]:
     yield style.heading("refused", answer.label + and_more(len(others)), answer.subject.place)
     yield from _cause_lines(answer, style, detail)
     yield from _place_lines(answer, answer.findings, style)
-    yield from _fix(answer, style)
+    yield from _fix(answer, style, told)
     if answer.subject.owner is not None and answer.subject.owner.replicas == 0:
         yield from style.paragraph("It needs no Pods at the moment: spec.replicas is 0", 2)
     yield from order_lines(answer, style)
@@ -146,7 +150,7 @@ def _refused(answer: Answer, style: Style, detail: int, others: Sequence[Answer]
     yield ""
 
 
-def _brief(group: Sequence[Answer], style: Style) -> Iterator[str]:
+def _brief(group: Sequence[Answer], style: Style, told: set[str]) -> Iterator[str]:
     """Yield the cause of a group, the line to change, and the fix without its alternative."""
     answer = group[0]
     first, *others = dict.fromkeys(line for member in group for line in lines_of(member)) or [answer.subject.place]
@@ -154,7 +158,7 @@ def _brief(group: Sequence[Answer], style: Style) -> Iterator[str]:
     yield from _cause_lines(answer, style, 0)
     fixes = fix_advice(fix_text(answer, answer.findings), answer.findings)
     has_steps = any(finding.alternative_steps for finding in answer.findings)
-    yield from _advice_lines(fixes[:1] if has_steps else fixes, style)
+    yield from _advice_lines(fixes[:1] if has_steps else fixes, style, told)
     if len({lines_of(member) for member in group}) > 1:
         is_same = len(set(map(amounts_of, group))) == 1
         more = counted(len({*others} - {*lines_of(answer)}), "more line")
@@ -262,17 +266,23 @@ def _details(finding: pb.Finding, style: Style) -> Iterator[str]:
         yield from style.paragraph(f"{speaker(finding)}: {said}", 4, 2)
 
 
-def _fix(answer: Answer, style: Style) -> Iterator[str]:
+def _fix(answer: Answer, style: Style, told: set[str] | None) -> Iterator[str]:
     """Yield the changes that make an object admitted, or why there are none."""
-    yield from _advice_lines(fix_advice(fix_text(answer, answer.findings), answer.findings), style)
+    yield from _advice_lines(fix_advice(fix_text(answer, answer.findings), answer.findings), style, told)
     for finding in answer.findings:
         if finding.no_fix and finding.no_fix != finding.summary:
             yield from style.paragraph(f"No request or limit can satisfy both: {finding.no_fix}", 2)
 
 
-def _advice_lines(advice: Iterable[Advice], style: Style) -> Iterator[str]:
+def _advice_lines(advice: Iterable[Advice], style: Style, told: set[str] | None) -> Iterator[str]:
+    """Yield advice. ``told`` collects what was said about quotas, which is the same for many objects."""
     for line in advice:
-        yield from style.paragraph(str(line), 2, 5 if line.is_fix else 2)
+        if told is not None and line.label == QUOTA:
+            if (line.table or line.text) in told:
+                yield f"  {QUOTA}: as above"
+                continue
+            told.add(line.table or line.text)
+        yield from table_paragraph(str(line), line.table, line.in_table, style, 5 if line.is_fix else 2)
 
 
 def fix_text(answer: Answer, findings: Iterable[pb.Finding]) -> str:

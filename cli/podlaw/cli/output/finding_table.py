@@ -14,10 +14,15 @@ _REPLACED: Final = "inTable"
 def finding_paragraph(text: str, finding: pb.Finding, style: Style) -> Iterator[str]:
     """Yield a text that has the summary of a finding; its table, if it has one, replaces a part of it."""
     more = finding.explanation.more
-    rows = [printable(row).split(",") for row in more.get(_TABLE, "").split(";")]
+    return table_paragraph(text, more.get(_TABLE, ""), more.get(_REPLACED, ""), style)
+
+
+def table_paragraph(text: str, table: str, replaced: str, style: Style, hanging: int = 0) -> Iterator[str]:
+    """Yield a text, and the table that replaces some of its words, if there is one."""
+    rows = [printable(row).split(",") for row in table.split(";")]
     if len(rows) == 1 or len(set(map(len, rows))) > 1:
-        yield from style.paragraph(text, 2)
+        yield from style.paragraph(text, 2, hanging)
         return
-    yield from style.paragraph(text.replace(more[_REPLACED], "the amounts below") if more.get(_REPLACED) else text, 2)
+    yield from style.paragraph(text.replace(replaced, "the amounts below") if replaced else text, 2, hanging)
     widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
     yield from (f"    {'  '.join(map(str.ljust, row, widths))}".rstrip() for row in rows)

@@ -20,7 +20,7 @@ from podlaw.fixing.proposals import changes_of
 from podlaw.manifests.json_path import at, steps_of
 from podlaw.manifests.names import counted
 from podlaw.manifests.rewriting import codec_of
-from podlaw.messages.fix_notes import alternative_of, is_risky
+from podlaw.messages.fix_notes import alternative_of
 from podlaw.v1 import policy_pb2 as pb
 
 _MAX_REASONS: Final = 10
@@ -83,18 +83,19 @@ def _ways(left: Left) -> list[str]:
     changes = fix_text(answer, answer.findings)
     if not changes:
         return []
-    place = pb.Place()
-    fields = [(answer.subject, steps_of(changes_of(answer)[0].path), place)]
+    fields = [(answer.subject, steps_of(change.path), pb.Place()) for change in changes_of(answer)]
+    places = [place for *_, place in fields]
     fields += ((subject_at(answer, one.root), steps_of(one.path), one.place) for one in left.other_ways if one.root)
     fill_places(fields)
-    own = f"set {changes} in {left.home or f'{place.file}:{place.line}'}"
+    by_file = {place.file: f"{place.file}:{place.line}" for place in reversed(places)}
+    own = f"set {changes} in {left.home or ' and '.join(sorted(by_file.values()))}"
     own += "".join(f", which makes it {change}" for change in _class_change(answer.verdict, answer.after_changes))
     steps = (
         f"{step.text} ({step.place.file}:{step.place.line})" if step.root else step.text for step in left.other_ways
     )
     ways = [own, ", and ".join(steps)]
-    if is_risky(answer.findings):  # the harmless way comes first
-        ways = [alternative_of(answer.findings), own]
+    if harmless := alternative_of(answer.findings):
+        ways = [harmless, own]
     first, *others = filter(None, ways)
     return [f"Either {first}", f"or {others[0]}"] if others else [f"You can {first}"]
 

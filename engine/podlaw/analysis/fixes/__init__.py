@@ -39,9 +39,10 @@ class Step:
 class Fix:
     """The changes that solve the rejections of an object; without any, ``conflict`` contains what prevents it.
 
-    ``risks`` say what its cuts can cause; ``alternatives`` together make the cuts unnecessary. ``quota_needs`` are the
-    changes of ResourceQuotas without which not all replicas are admitted; ``alternative_quota_needs`` are those for
-    the alternatives. ``after_changes`` and ``without_cuts`` are the verdicts on the object that each way leads to.
+    ``risks`` say what its cuts and large raises can cause; ``alternatives`` together make the cuts unnecessary.
+    ``quota_needs`` are the changes of ResourceQuotas without which not all replicas are admitted;
+    ``alternative_quota_needs`` are those for the alternatives. ``after_changes`` and ``without_cuts`` are the verdicts
+    on the object that each way leads to.
     """
 
     changes: tuple[Change, ...] = ()
@@ -82,10 +83,14 @@ def _found(trials: Trials, no_fix: Fix) -> Fix:
     changes = search.run()
     if changes is None:
         return Fix(conflict=search.conflict or no_fix.conflict)
-    fix = _fix(trials, changes, _advice(trials, changes))
+    advice = _advice(trials, changes)
+    fix = _fix(trials, changes, advice)
     if not fix.changes:
         return replace(fix, conflict=no_fix.conflict)
-    return (_within_quota(trials, changes, fix) if fix.quota_needs else None) or fix
+    if fix.quota_needs and (smaller := _within_quota(trials, changes, fix)):
+        return smaller
+    # Added last: until here, a risk means that there is a cut or a guess.
+    return replace(fix, risks=(*fix.risks, *_texts(advice, "largeRaises")))
 
 
 def _within_quota(trials: Trials, changes: Amounts, safest: Fix) -> Fix | None:
