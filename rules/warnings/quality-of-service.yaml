@@ -23,18 +23,28 @@ rules:
     bound: container.limits[different]
     at: entry(container.path + ".resources.limits", different)
   examples:
-  - given: {container: {limits: {cpu: 1, memory: 1Gi}}, sidecar: {requests: {cpu: 100m}}}
+  - given: {container: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}, sidecar: {requests: {cpu: 100m}}}
     warns:
     - the pod is Burstable instead of Guaranteed, because container proxy does not have equal requests and limits of cpu and memory
-  - given: {container: {limits: {cpu: 1, memory: 1Gi}}, sidecar: {limits: {cpu: 1, memory: 1Gi}}}
+  - given: {container: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}, sidecar: {limits: {cpu: 1, memory: 1Gi}}}
     silent: true
   - about: the request of the sidecar is lower than its limit
-    given: {container: {limits: {cpu: 1, memory: 1Gi}}, sidecar: {requests: {cpu: 100m}, limits: {cpu: 1, memory: 1Gi}}}
+    given: {container: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}, sidecar: {requests: {cpu: 100m}, limits: {cpu: 1, memory: 1Gi}}}
     warns:
     - the pod is Burstable instead of Guaranteed, because container proxy does not have equal requests and limits of cpu
   - about: no container has equal requests and limits
     given: {container: {requests: {cpu: 100m}, limits: {cpu: 1, memory: 1Gi}}, sidecar: {requests: {cpu: 1, memory: 1Gi}}}
     silent: true
+  - about: limits alone ask for no class
+    given: {container: {limits: {cpu: 1, memory: 1Gi}}, sidecar: {}}
+    silent: true
+  - about: a helper with limits alone does not take back the wish
+    given:
+      pod.spec.containers:
+      - {name: app, image: a, resources: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}}
+      - {name: capped, image: a, resources: {limits: {cpu: 1, memory: 1Gi}}}
+      - {name: logs, image: a}
+    warns: ["the pod is Burstable instead of Guaranteed, because container logs does not have equal requests and limits of cpu and memory"]
   - about: nobody asked for the class
     given: {container: {requests: {cpu: 1}}, sidecar: {}}
     silent: true
@@ -47,17 +57,17 @@ rules:
   - about: another regular container is allowed to burst
     given:
       pod.spec.containers:
-      - {name: app, image: a, resources: {limits: {cpu: 1, memory: 1Gi}}}
+      - {name: app, image: a, resources: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}}
       - {name: worker, image: a, resources: {requests: {cpu: 100m}, limits: {cpu: 1, memory: 1Gi}}}
     silent: true
   - given:
       pod.spec.containers:
-      - {name: app, image: a, resources: {limits: {cpu: 1, memory: 1Gi}}}
+      - {name: app, image: a, resources: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}}
       - {name: worker, image: a, resources: {requests: {cpu: 100m}}}
     silent: true
   - about: another regular container was forgotten, and gets defaults
     given:
-      pod.spec.containers: [{name: app, image: a, resources: {limits: {cpu: 1, memory: 1Gi}}}, {name: logs, image: a}]
+      pod.spec.containers: [{name: app, image: a, resources: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}}, {name: logs, image: a}]
       limitRange: {default: {cpu: 1}, defaultRequest: {cpu: 100m}}
     warns:
     - the pod is Burstable instead of Guaranteed, because container logs does not have equal requests and limits of cpu and memory
@@ -66,13 +76,14 @@ internal: true
 define:
   isMeantToBeGuaranteed:
     about: >-
-      Whether the author gave the first container limits of cpu and memory, and no regular container a request of these
-      that differs from its limit.
+      Whether the author gave the first container equal requests and limits of cpu and memory, and no regular container
+      a request of these that differs from its limit. Who only sets limits asks for a cap, not for a class.
     given: {pod: Pod}
     is: >-
       every container in pod.containers where
       (every name in ["cpu", "memory"] where
       (if container.writtenLimits[name] is present then hasEqualAmounts(container, name)
+      and (container.position != 0 or container.writtenRequests[name] is present)
       else container.position != 0 and container.writtenRequests[name] is absent))
   hasEqualAmounts:
     about: Whether a container has a limit of a resource, and the same request.
