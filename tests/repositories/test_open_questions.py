@@ -110,8 +110,51 @@ def test_clusters_share_no_limits(repository, deployer, second, status, is_rende
     if is_rendered:
         files["a/kustomization.yaml"] = "resources: [all.yaml]"
     text = words(repository(files))
-    assert ("in a/all.yaml:1, were not applied" in text) == (is_rendered and not status)
-    assert ("requires amounts that are missing" in text) == (is_rendered or bool(status))
+    assert "were not applied" not in text
+    assert ("requires amounts that are missing" in text) == bool(status)
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("name", "third", "status"), [("api", "eu", 1), ("api", "us", 1), ("web", "eu", 0)])
+def test_a_limit_range_applies_in_its_cluster_but_not_to_a_variant(repository, name, third, status):
+    for command in ("init -q -b main", f"remote add origin {URL}"):
+        subprocess.run(["git", *command.split()], check=True)  # noqa: S607
+    files = {
+        "apps/all.yaml": yaml.dump_all([argo("a", "eu"), argo("b", "eu"), argo("c", third)]),
+        "a/kustomization.yaml": "resources: [limits.yaml, app.yaml]",
+        "a/limits.yaml": BOUNDS,
+        "a/app.yaml": yaml.dump(deployment(name=name)),
+        "b/app.yaml": LARGE,
+        "c/app.yaml": yaml.dump(deployment(name="third")),
+    }
+    assert repository(files).status == status
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(
+    ("files", "status"),
+    [
+        ({"web/Chart.yaml": CHART, "web/templates/app.yaml": "{{ fail 1 }}"}, 2),
+        ({"web/kustomization.yaml": "resources: [gone.yaml]"}, 2),
+        ({"web/kustomization.yaml": "resources: [gone.yaml]", "podlaw.yaml": "exclude: [web]"}, 0),
+        ({"web/kustomization.yaml": "resources: [gone.yaml]", "more.yaml": f"{LARGE}---\n{BOUNDS}"}, 1),
+    ],
+)
+def test_a_unit_that_does_not_render_fails_the_run(repository, files, status):
+    assert repository({"app.yaml": yaml.dump(deployment(name="own")), **files}).status == status
+
+
+@pytest.mark.parametrize(("folder", "is_listed"), [("cue.mod/gen", False), ("cue.mod/pkg", False), ("gen", True)])
+def test_the_dependencies_of_a_cue_module_are_not_read(repository, folder, is_listed):
+    files = {"app.yaml": yaml.dump(deployment()), f"{folder}/a.cue": 'apiVersion: "apps/v1"\nkind: "Deployment"\n'}
+    assert ("a.cue" in repository(files).out) == is_listed
+
+
+@pytest.mark.parametrize(("target", "is_skipped"), [("web", False), ("elsewhere", True)])
+def test_an_autoscaler_is_skipped_only_without_its_workload(repository, target, is_skipped):
+    spec = {"targetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": target}}
+    scaler = manifest("VerticalPodAutoscaler", "v", "autoscaling.k8s.io/v1", spec=spec)
+    assert ("Skipped" in repository({"all.yaml": yaml.dump_all([deployment(), scaler])}).out) == is_skipped
 
 
 @pytest.mark.parametrize(("marker", "status"), [("modules.txt", 0), ("README", 1)])
@@ -132,3 +175,31 @@ def test_a_variant_of_another_kind_does_not_add_up(repository, more, is_summed):
         "quota.yaml": yaml.dump(quota({"pods": "10"})),
     }
     assert ("against the sum" in words(repository(files))) == is_summed
+
+
+@pytest.mark.parametrize(
+    ("folder", "named", "status"),
+    [
+        ("pkg/testdata", ".", 0),
+        ("tests/unit/fixtures/a", ".", 0),
+        ("tests/unit/fixtures/a", "tests/unit/fixtures", 1),
+        ("fixtures", ".", 1),
+        ("tests/deploy", ".", 1),
+    ],
+)
+def test_the_data_of_tests_is_read_only_if_it_is_named(repository, folder, named, status):
+    files = {"app.yaml": yaml.dump(deployment(name="own")), "limits.yaml": BOUNDS, f"{folder}/app.yaml": LARGE}
+    assert repository(files, "-f", named, "limits.yaml").status == status
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(
+    ("first", "second", "is_summed"),
+    [("a/example", "b/example", False), ("examples/a", "b", False), ("examples/x/a", "examples/x/b", True)],
+)
+def test_separate_examples_do_not_add_up(repository, first, second, is_summed):
+    files = {"quota.yaml": yaml.dump(quota({"pods": "3"}))}
+    for name, folder in (("a", first), ("b", second)):
+        files[f"{folder}/kustomization.yaml"] = "resources: [app.yaml]"
+        files[f"{folder}/app.yaml"] = yaml.dump(deployment(name=name, replicas=2))
+    assert ("together need 4" in words(repository(files, "-f", ".", "quota.yaml"))) == is_summed

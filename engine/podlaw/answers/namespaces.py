@@ -99,6 +99,15 @@ class Namespaces:
         """The names of the namespaces."""
         return [name for name in self.members if name != EVERYWHERE]
 
+    @property
+    def autoscalers(self) -> Iterator[Subject]:
+        """The autoscalers whose workloads are evaluated."""
+        for members in self.members.values():
+            workloads = {(member.subject.kind, member.subject.name) for member in members if member.positions}
+            for member in members:
+                if (target := _target(member)) and (text_at(target, "kind"), text_at(target, "name")) in workloads:
+                    yield member.subject
+
     def checked(self, after_fixes: Collection[str] = ()) -> Iterator[Member]:
         """Check each namespace that has a ResourceQuota, workload or claim; yield the objects with findings or a gap.
 

@@ -90,15 +90,19 @@ def with_namespaces(singles: Iterable[Answer], documents: Documents, ask: Ask, n
     remaining = iter(list(singles))
     by_unit = [list(islice(remaining, len(part.subjects))) for part in documents.parts]
     results = {id(part): list(own) for part, own in zip(documents.parts, by_unit, strict=True)}
+    used: dict[int, str] = {}  # the kinds of the objects that reading has counted as skipped
     for scope in scopes(documents):
         own = [by_unit[unit][position] for unit, position in scope.positions]
-        members = list(namespaces_of(own, scope.documents, ask, node_count).checked())
+        namespaces = namespaces_of(own, scope.documents, ask, node_count)
+        members = list(namespaces.checked())
+        used.update((id(subject), subject.kind) for subject in namespaces.autoscalers)
         _check_fixes(own, members, scope.documents, ask, node_count)
         for member in members:
             places = [scope.positions[position] for position in member.positions]
             unit = documents.parts[places[0][0]] if places else scope.unit_of(member.subject)
             if _add_member(member, [position for _, position in places], results[id(unit)], unit):
-                documents.skipped -= Counter([member.subject.kind])
+                used[id(member.subject)] = member.subject.kind
+    documents.skipped -= Counter(used.values())
     yield from chain.from_iterable(results.values())
 
 

@@ -29,7 +29,13 @@ from podlaw.repositories.programs import RenderError
 from podlaw.repositories.rendering import Job, Renderer
 from podlaw.repositories.settings import Settings, UnitSettings
 from podlaw.repositories.settings_error import SettingsError
-from podlaw.repositories.shared_limits import Shared, give_only_limits, give_outer_limits, mark_outside_limits
+from podlaw.repositories.shared_limits import (
+    Shared,
+    give_only_limits,
+    give_outer_limits,
+    give_within_clusters,
+    mark_outside_limits,
+)
 from podlaw.repositories.shared_quotas import share_quotas
 from podlaw.repositories.sources import file_source
 from podlaw.repositories.totals import emptiness, total
@@ -98,11 +104,12 @@ class Assembly:
         common = self._common(layout, rest, configured)
         unlisted = self._note_unlisted(chain.from_iterable(own.unlisted for own in layouts), rest)
         self._note_unused(layouts, units, rest)
-        # Limits are handed on from the most certain to the least: named ones, the only ones, those of a neighbour.
+        # Limits are handed on from the most certain to the least: named ones, the only ones, those of neighbours.
         for part in parts:
             common.give(part)
         discovered = [rest, *(part for part in parts[1:] if part.unit not in names)]
         give_only_limits(discovered, [*unlisted, self._unrendered, *(part for part in parts if part.unit in names)])
+        give_within_clusters(discovered)
         parts, shared = self._with_neighbours(parts, units, names, common)
         for part in parts:
             _count_unused(part)
@@ -168,13 +175,14 @@ class Assembly:
                 yield documents
 
     def _destinations(self, parts: Sequence[Documents], plain: _Unit, units: Sequence[_Unit]) -> dict[Path, set[str]]:
-        """If there are several clusters, give rendered units theirs, and return those of plain files."""
+        """Give units their clusters. If there are several, return those of each plain file."""
         deployed = self._deployed(parts, plain, units)
         destinations = list(deployed.destinations()) if deployed else []
         by_file: dict[Path, set[str]] = defaultdict(set)
-        for content, cluster in destinations if len({cluster for _, cluster in destinations}) > 1 else ():
+        are_several = len({cluster for _, cluster in destinations}) > 1
+        for content, cluster in destinations:
             content.unit.clusters |= {cluster}
-            if content.path.is_file():
+            if are_several and content.path.is_file():
                 by_file[content.path].add(cluster)
         return by_file
 

@@ -1,4 +1,4 @@
-"""Recognizes the partial objects that tests wait for, and that nobody applies."""
+"""Recognizes what nobody deploys: the partial objects that tests wait for, and the data that they compare with."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -16,6 +16,14 @@ _NAME: Final = re.compile(r"[0-9]+-(assert|errors?)\b.*")
 _TEST: Final = re.compile(rb"chainsaw\.kyverno\.io/|kuttl\.dev/")
 _STATUS: Final = re.compile(rb"^status:", re.MULTILINE)
 _ASSERTING: Final = ("assert", "error")
+_TEST_DATA: Final = re.compile(
+    r"(^|/)(testdata|__snapshots?__|(tests?|e2e)/(.*/)?(fixtures?|golden|expected|snapshots?))/"
+)
+
+
+def is_test_data(file: Path, folder: Path) -> bool:
+    """Whether the path from a named folder to a file leads through a folder for the data of tests."""
+    return bool(_TEST_DATA.search(file.relative_to(folder).as_posix()))
 
 
 def assertions_among(sources: Sequence[Source]) -> set[str]:

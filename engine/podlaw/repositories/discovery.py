@@ -11,7 +11,7 @@ from podlaw.manifests.documents import KUSTOMIZATIONS
 from podlaw.manifests.file_types import is_object
 from podlaw.manifests.named_files import ANY
 from podlaw.manifests.subjects import Source
-from podlaw.repositories.assertions import assertions_among
+from podlaw.repositories.assertions import assertions_among, is_test_data
 from podlaw.repositories.charts import CHART
 from podlaw.repositories.files import Files, real
 from podlaw.repositories.kustomizations import Kustomizations
@@ -60,13 +60,13 @@ class Discovery:
 
     def layout(self, names: Sequence[str], taken: Iterable[Path] = ()) -> Layout:
         """Return the layout; the files and folders in ``taken`` belong to other units."""
-        walked = {name: self._listing(name) for name in names}
+        layout = Layout()
+        walked = {name: _without_test_data(self._listing(name), Path(name), layout) for name in names}
         listings = {name: listing.files if listing else None for name, listing in walked.items()}
         paths = {file: real(file.parent) / file.name for listing in listings.values() for file in listing or ()}
         listed_paths, taken = list(paths.values()), set(taken)
         named = {real(name) for name in names}
         written = set(map(Path, names))
-        layout = Layout()
         folders = list(dict.fromkeys(path.parent for path in paths.values() if path.name in KUSTOMIZATIONS))
         folders = [folder for folder in folders if self.settings.render and not self._is_template(folder / CHART)]
         roots = self.kustomizations.roots([*folders, *taken.difference(folders)]) if self.settings.render else []
@@ -180,9 +180,19 @@ class Discovery:
         return chart
 
 
+def _without_test_data(listing: Listing | None, folder: Path, layout: Layout) -> Listing | None:
+    """Count the data of tests as assertions, and return the rest."""
+    if listing is None:
+        return None
+    files = [file for file in listing.files if not is_test_data(file, folder)]
+    layout.assertions += len(listing.files) - len(files)
+    templates = [file for file in listing.templates if not is_test_data(file, folder)]
+    return listing._replace(files=files, templates=templates)
+
+
 def _drop_assertions(layout: Layout) -> None:
     assertions = assertions_among([*layout.unlisted, *(source for _, source in layout.plain)])
-    layout.assertions = len(assertions)
+    layout.assertions += len(assertions)
     layout.plain = [(name, source) for name, source in layout.plain if source.label not in assertions]
     layout.unlisted = [source for source in layout.unlisted if source.label not in assertions]
 

@@ -1,6 +1,6 @@
 """Lets limits, Namespaces and classes apply outside of the unit that defines them."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from itertools import chain, product
@@ -80,6 +80,25 @@ def give_only_limits(units: Sequence[Documents], others: Sequence[Documents]) ->
             for limit in (limit for kind in LIMITING for limit in sets[0].state.limits_in(namespace, kind)):
                 unit.state.add_stored(limit)
                 sets[0].shared.add(limit.place)
+
+
+def give_within_clusters(units: Sequence[Documents]) -> None:
+    """Give units the LimitRanges that Argo CD or Flux deploys into their namespace of the same cluster.
+
+    Each cluster can call itself `in-cluster`. So a unit with a variant there, or a name that two units define, shows
+    that the name stands for several clusters, and gives nothing.
+    """
+    for cluster in sorted({cluster for unit in units for cluster in unit.clusters}):
+        members = [unit for unit in units if cluster in unit.clusters]
+        owners = Counter(key for unit in members for key in {subject.object_key for subject in unit.subjects})
+        for owner in members:
+            if any(owners[subject.object_key] > 1 for subject in owner.subjects):
+                continue
+            limits = [subject for subject in owner.subjects if subject.kind == LIMIT_RANGE]
+            for limit, unit in product(limits, members):
+                if unit is not owner and unit.clusters <= owner.clusters and limit.namespace in unit.used_namespaces:
+                    unit.state.add_stored(limit)
+                    owner.shared.add(limit.place)
 
 
 def mark_outside_limits(units: Sequence[Documents], unlisted: Sequence[Documents]) -> None:

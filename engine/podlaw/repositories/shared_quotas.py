@@ -1,5 +1,6 @@
 """Finds the units that deploy into one namespace side by side, and so share its ResourceQuotas."""
 
+import re
 from collections import Counter, defaultdict
 from collections.abc import Container, Iterator, Sequence
 from dataclasses import dataclass
@@ -11,6 +12,7 @@ from podlaw.manifests.documents import Documents, SharedNamespace
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Subject
 from podlaw.repositories.clusters import are_apart
 
+_EXAMPLE: Final = re.compile(r"(.*/)?((examples|samples)/[^/]+|(example|sample)s?(?=/|$))")
 _AMBIGUOUS: Final = (
     "several units have other limits for its namespace: say under `units` in podlaw.yaml what is deployed together"
 )
@@ -32,6 +34,12 @@ class _Tenant:
     is_declared: bool
     has_own_quota: bool
 
+    @property
+    def example(self) -> str:
+        """The folder of the example that the unit belongs to; "" if it is none, or if a cluster gets it."""
+        match = None if self.unit.clusters else _EXAMPLE.match(self.unit.unit)
+        return match[0] if match else ""
+
     def rivals(self, other: "_Tenant") -> bool:
         """Whether both deploy the same workload; a chart may give those of its dependency other names."""
         is_same = not (self.workloads.isdisjoint(other.workloads) and self.origins.isdisjoint(other.origins))
@@ -49,6 +57,8 @@ class _Tenant:
         if self.is_declared or other.is_declared:
             is_closed = any(tenant.is_declared and tenant.has_own_quota for tenant in (self, other))
             return self.quotas == other.quotas and not is_closed
+        if self.example != other.example and not (self.has_own_quota or other.has_own_quota):
+            return False
         fewer, more = sorted((self.quotas, other.quotas), key=len)
         is_part = all(more.get(name) == spec for name, spec in fewer.items())
         return fewer == more or (is_part and self.files.isdisjoint(other.files))

@@ -81,7 +81,7 @@ class Listing(NamedTuple):
 def walk(folder: Path, suffixes: Container[str], excludes: Callable[[Path], bool] = lambda _: False) -> Listing:
     """List the files below a folder that end or are called like this, sorted by path.
 
-    Links to folders are not followed. Left out are the folders of Git, npm, Go's modules and virtual environments.
+    Links to folders are not followed. Left out are the folders of Git, npm, Go, CUE and virtual environments.
     """
     listing = Listing([], [], {}, [])
 
@@ -113,7 +113,7 @@ def inside(folder: Path, suffixes: Container[str], excludes: Callable[[Path], bo
 
 def _is_of_tool(folder: Path) -> bool:
     is_of_go = folder.name == "vendor" and os.path.lexists(folder / "modules.txt")
-    return is_of_go or folder.name in (".git", "node_modules") or os.path.lexists(folder / "pyvenv.cfg")
+    return is_of_go or folder.name in (".git", "node_modules", "cue.mod") or os.path.lexists(folder / "pyvenv.cfg")
 
 
 def file_source(file: Path) -> Source:
