@@ -31,6 +31,13 @@ questions:
   needs: [pod]
   answers: [defaultsInForce]
   as given: true
+- question: storedPod
+  internal: true
+  about: Only the totals and the QoS class, on the unchanged Pod. It takes the place of admission for a Pod that is being bound.
+  stages: [conclusions]
+  needs: [pod]
+  as given: true
+  in reports: false
 - question: fit
   about: Whether the Pod fits on a node beside the Pods that are there, and why not.
   stages: [rangeDefaulting, defaulting, injection, runtimeClass, preparation, runningPods, fit]

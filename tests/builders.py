@@ -2,6 +2,7 @@
 
 MI, GI = 2**20, 2**30
 ROOM = {"cpu": "4", "memory": "4Gi", "ephemeral-storage": "100Gi", "pods": "110"}
+HEALTHY = [{"type": f"{name}Pressure", "status": "False"} for name in ("Memory", "Disk", "PID")]
 
 
 def manifest(kind, name, api_version="v1", **fields):
@@ -44,7 +45,7 @@ def namespace(name="shop", **labels):
 
 
 def node(name="node-1", allocatable=None, **status):
-    status = {"capacity": ROOM, "allocatable": ROOM | (allocatable or {}), **status}
+    status = {"capacity": ROOM, "allocatable": ROOM | (allocatable or {}), "conditions": HEALTHY, **status}
     return {"apiVersion": "v1", "kind": "Node", "metadata": {"name": name}, "status": status}
 
 

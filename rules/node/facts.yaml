@@ -24,6 +24,7 @@ inputs:
   node: {type: optional Node, about: The node.}
   nodePods: {type: list of Pod, about: "The Pods on the node, in the kubelet's order."}
   summary: {type: Summary, about: The output of the kubelet's /stats/summary.}
+  metrics: {type: list of Metrics, internal: true, about: "What the metrics API says, if podlaw has made the summary from it."}
   assumedUsage: {type: map of text, about: "What the Pod of the request will use, by resource. It replaces its statistics."}
   kubeletConfig: {type: optional KubeletConfig, about: The configuration of the kubelet.}
   diskInfo: {type: optional DiskInfo, about: Which file systems are separate.}
@@ -55,6 +56,8 @@ notes:
   tiedVictims: {type: list of text, internal: true, about: The Pods that share the first place for a signal under pressure.}
   alreadyAdmitted: {type: list of text, internal: true, about: "The name of the Pod of the request, if it has statistics."}
   excesses: {type: list of Excess, internal: true, about: The resources of which the Pod is assumed to use more than the node has.}
+  fates: {type: list of Fate, internal: true, about: The Pods that later cycles may evict.}
+  conditionsToCome: {type: list of text, internal: true, about: The conditions that only the assumed usage causes.}
   ranked: {type: list of Ranked, about: The Pods of the node in the order of eviction.}
 
 conclusions:
@@ -70,6 +73,10 @@ conclusions:
   missingUsage: {type: list of UnknownOfPod, internal: true, about: What stays unknown because the summary lacks figures.}
   notModelled: {type: list of Unknown, internal: true, about: What is unknown about the Pod because the rules do not describe such a node.}
   certainEviction: {type: Excess, internal: true, about: Why the Pod of the request is evicted whatever else runs on the node.}
+  laterCycles: {type: list of LaterCycle, internal: true, about: The Pods that are or may be evicted before the pressure ends.}
+  victims: {type: list of Victim, internal: true, about: The Pods that go because of the assumed usage.}
+  fitDoubts: {type: list of Unknown, internal: true, about: Why the node may not take the Pod of the request although it has room.}
+  hasAssumedThresholds: {type: boolean, internal: true, about: True if a threshold that was compared is a default.}
   outlooks: {type: list of Outlook, internal: true, about: "For each Pod, whether the kubelet evicts it."}
   shortages: {type: list of Shortage, about: "What is left of each resource, and who uses it."}
   obstacle: {type: Obstacle, about: Why the node does not take the Pod of the request.}
@@ -137,6 +144,7 @@ kinds:
       phase: {type: text, path: status.phase, about: "The phase - Pending, Running, Succeeded or Failed."}
       generation: {type: int64, path: metadata.generation, about: "The number of its spec: 1 at first, and one more for each change."}
       boundNode: {type: text, path: spec.nodeName, about: The node that it is bound to. Empty until it is scheduled.}
+      statuses: {type: list of ContainerStatus, path: status.containerStatuses, internal: true, about: The statuses of its regular containers.}
       isDaemon: {type: boolean, path: podlaw.isDaemon, internal: true, about: Set by podlaw for the Pod of a DaemonSet in the request.}
       statusReason: {type: text, path: status.reason, about: "Why it is in its phase, such as Evicted."}
       statusMessage: {type: text, path: status.message, about: The same in words.}
@@ -174,6 +182,44 @@ kinds:
     fields:
       signal: {type: text, about: The signal that measures it.}
       amount: {type: int64, about: The difference. It can be negative.}
+  Fate:
+    about: A Pod among those that have to go.
+    fields:
+      index: {type: int64, about: The position of the Pod in nodePods.}
+      signal: {type: text, about: The signal.}
+      isDue: {type: boolean, about: Whether no grace period has to pass first.}
+      isCertain: {type: boolean, about: Whether nothing else can end the pressure first.}
+      isCaused: {type: boolean, about: Whether it would stay without the assumed usage.}
+  Victim:
+    about: A Pod that goes because of the assumed usage of another.
+    fields:
+      pod: {type: text, about: Its namespace and name.}
+      signal: {type: text, about: The signal.}
+      isCertain: {type: boolean, about: Whether nothing else can end the pressure first.}
+  Metrics:
+    about: A PodMetrics or NodeMetrics of the metrics API.
+    fields:
+      kind: {type: text, path: kind, about: Its kind.}
+      name: {type: text, path: metadata.name, about: The name of the Pod or Node.}
+      namespace: {type: text, path: metadata.namespace, about: The namespace of the Pod.}
+      memory: {type: text, path: usage.memory, about: The working set of the Node.}
+      containers: {type: list of ContainerMetrics, path: containers, about: The containers of the Pod.}
+  ContainerMetrics:
+    about: A container in a PodMetrics.
+    fields:
+      name: {type: text, path: name, about: Its name.}
+      memory: {type: text, path: usage.memory, about: Its working set.}
+  LaterCycle:
+    about: A Pod that is or may be evicted before the pressure ends.
+    fields:
+      index: {type: int64, about: The position of the Pod in nodePods.}
+      signal: {type: text, about: The signal.}
+      isCertain: {type: boolean, about: Whether nothing else can end the pressure first.}
+      message: {type: text, about: The same in plain English.}
+  ContainerStatus:
+    about: The status of a container.
+    fields:
+      waiting: {type: optional Other, path: state.waiting, about: Present while it waits to start.}
   Excess:
     about: An assumed usage above the capacity of the node.
     fields:
@@ -374,6 +420,7 @@ kinds:
       allocatableList: {type: optional AmountList, path: status.allocatable, internal: true, about: "The allocatable resources, present even if the list is empty."}
       allocatable: {type: quantities, path: status.allocatable, about: "The allocatable resources, by name."}
       conditions: {type: list of NodeCondition, path: status.conditions, about: The conditions that it reports.}
+      isCordoned: {type: boolean, path: spec.unschedulable, internal: true, about: Whether it is cordoned.}
       taints: {type: list of Taint, path: spec.taints, about: Its taints.}
       system: {type: text, path: status.nodeInfo.operatingSystem, internal: true, about: Its operating system.}
       systemLabel: {type: text, path: [metadata, labels, kubernetes.io/os], internal: true, about: The same as a label.}
@@ -393,6 +440,7 @@ kinds:
     about: A taint of a Node.
     fields:
       key: {type: text, path: key, about: Its key.}
+      value: {type: text, path: value, internal: true, about: Its value.}
       effect: {type: text, path: effect, about: "Its effect, such as NoSchedule."}
   Obstacle:
     about: Why a node under pressure does not take a new Pod.

@@ -87,6 +87,27 @@ rules:
     given: {container: {requests: {memory: 1Gi}}, pod.spec: {priority: 2000000000}, settings: {memorySwap: {swapBehavior: LimitedSwap}}}
     silent: true
 
+- name: not checked
+  about: Other gaps leave out values, but change neither the fit nor the eviction.
+  source: podlaw
+  let: {gap: 'first one in notModelled where one.part in ["nodePressure", "eviction"] or (one.part = "fit" and pod.phase != "Running")'}
+  when: gap is present
+  warn: '{if gap.part = "fit" then "whether the Pod fits" else "eviction"} is not checked: {gap.input} {gap.reason}'
+  explain: {subject: pod.name}
+  examples:
+  - about: Windows
+    given: {container: {}, node.status: {capacity: {memory: 1Gi}, nodeInfo: {operatingSystem: windows}}}
+    warns: ["eviction is not checked: node.status.nodeInfo.operatingSystem is windows, which podlaw does not model"]
+  - about: swap with an assumed usage
+    given: {container: {requests: {memory: 1Gi}}, settings: {memorySwap: {swapBehavior: LimitedSwap}}, assumedUsage: {memory: 2Gi}}
+    warns: ["eviction is not checked: kubeletConfig.memorySwap.swapBehavior is LimitedSwap, which podlaw does not model"]
+  - about: a new Pod needs alignment
+    given: {container: {requests: {a.io/gpu: 1}}, settings: {topologyManagerPolicy: restricted}}
+    warns: ["whether the Pod fits is not checked: kubeletConfig.topologyManagerPolicy is restricted, which podlaw does not model"]
+  - about: one that runs has got it, and swap alone decides nothing
+    given: {container: {requests: {a.io/gpu: 1, memory: 1Gi}}, pod.status: {phase: Running}, settings: {topologyManagerPolicy: restricted, memorySwap: {swapBehavior: LimitedSwap}}}
+    silent: true
+
 internal: true
 define:
   isWindows:

@@ -40,6 +40,12 @@ define:
     given: {pod: Pod}
     is: >-
       not pod.isFinished and pod.presence not in ["duplicate", "elsewhere"] and (pod.presence not in ["new", "unbound"] or pod.statistics is present)
+  isStarting:
+    about: Whether a Pod has no statistics because its containers wait to start, at first or after a crash.
+    given: {pod: Pod}
+    is: >-
+      pod.summaryEntry is absent and not pod.isOfRequest
+      and (pod.phase = "Pending" or (pod.statuses is not empty and (every status in pod.statuses where status.waiting is present)))
   statistics:
     internal: false
     about: The statistics of a Pod, or those that stand for its assumed usage.

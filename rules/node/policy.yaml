@@ -115,16 +115,16 @@ questions:
 - question: outlook
   internal: true
   about: For each Pod, whether the kubelet evicts it, and its rank for each signal with the reason.
-  stages: [kubeletSettings, summaryOrigin, assumedUsage, statistics, evictionSettings, localStorage, nodePressure, everySignal, ranking, nodePressureEviction, evicted, outlook, newPod]
+  stages: [kubeletSettings, summaryOrigin, assumedUsage, statistics, evictionSettings, localStorage, nodePressure, everySignal, ranking, nodePressureEviction, evicted, outlook, laterCycles, newPod]
   needs: [nodePods, summary]
-  answers: [outlooks, missingUsage, ranks, usageThresholds, nodeConditions, shortages, obstacle]
+  answers: [outlooks, laterCycles, victims, hasAssumedThresholds, fitDoubts, missingUsage, ranks, usageThresholds, nodeConditions, shortages, obstacle]
   in reports: false
 - question: newPod
   internal: true
   about: Whether the conditions and taints of the Node keep the Pod of the request away. It needs no summary.
   stages: [newPod]
   needs: [node, nodePods]
-  answers: [obstacle, notReady, conditionsOfNode]
+  answers: [obstacle, fitDoubts, notReady, conditionsOfNode]
   in reports: false
 - question: assumedUsage
   internal: true
@@ -205,12 +205,18 @@ stages:
   about: What all this means for each Pod.
   questions only: true
   rulesets: [shortages, outlook, missing-usage, usage-thresholds]
+- stage: laterCycles
+  internal: true
+  about: The eviction manager goes on until the pressure ends.
+  of: nodePods
+  questions only: true
+  rulesets: [later-cycles]
 - stage: newPod
   internal: true
   about: A node under pressure keeps new Pods away.
   of: nodePods
   questions only: true
-  rulesets: [readiness, new-pods]
+  rulesets: [readiness, new-pods, closed-nodes]
 - stage: kubeletAdmission
   about: The kubelet decides which new Pods it admits.
   rulesets: [kubelet-admission]

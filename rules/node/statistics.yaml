@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: statistics
-version: 0.2.0
+version: 0.3.0
 about: Statistics and Pods that do not belong together. The definition `summaryEntry` says how they are matched.
 rules:
 - name: without Pod
@@ -21,7 +21,7 @@ rules:
 
 - name: missing
   source: eviction.cachedStatsFunc
-  for each: {pod: activePods where pod.statistics is absent}
+  for each: {pod: activePods where pod.statistics is absent and not pod.isStarting}
   warn: the summary has no statistics of Pod {pod.nameOnNode}; the kubelet ranks such a Pod first
   explain: {at: 'message "nodePods[{pod.position}].metadata"'}
   examples:
@@ -31,6 +31,22 @@ rules:
   - about: a Pod of another node needs no statistics, and makes no name ambiguous
     given: {first: {}, second: {metadata: {name: web, namespace: shop}, podlaw: {presence: elsewhere}}, summary: {}}
     warns: [the summary has no statistics of Pod web; the kubelet ranks such a Pod first]
+
+- name: starting
+  source: eviction.cachedStatsFunc
+  let: {names: list of pod.nameOnNode for pod in activePods where pod.isStarting}
+  when: names is not empty
+  warn: 'Pods that are starting have no statistics yet, and go first until they have: {join(names, ", ")}'
+  explain: {at: '"nodePods"'}
+  examples:
+  - about: one warning for all
+    given: {first: {status: {phase: Pending}}, second: {status: {phase: Running, containerStatuses: [{state: {waiting: {}}}]}}, summary: {}}
+    warns: ["Pods that are starting have no statistics yet, and go first until they have: web, api"]
+  - about: a container runs
+    given: {first: {status: {containerStatuses: [{state: {waiting: {}}}, {state: {running: {}}}]}}, summary: {}}
+    silent: true
+  - {about: an init container is measured, given: {first: {status: {phase: Pending}}, statistics: {}}, silent: true}
+  - {about: the Pod of the request is no neighbour, given: {first: {status: {phase: Pending}, podlaw: {presence: running}}, summary: {}}, silent: true}
 
 internal: true
 define:

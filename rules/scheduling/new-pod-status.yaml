@@ -9,7 +9,7 @@ rules:
     The QoS class is the exception. The placement writes it again. No annotation makes a new Pod static: the kubelet
     overwrites the source, and never runs a mirror Pod that lacks its static Pod.
   source: pod.podStrategy.PrepareForCreate, rest.WipeObjectMetaSystemFields, config.podStorage.merge, kubelet.HandlePodAdditions
-  when: pod.uid is empty and not twinRuns
+  when: (pod.uid is empty or (node.nodeName is not empty and pod.boundNode is empty)) and not twinRuns
   conclude:
     resetFields: >-
       ["status", "metadata.deletionTimestamp", "metadata.annotations.kubernetes.io/config.source",
@@ -23,7 +23,12 @@ rules:
     question: placement
     given: {container: {}, pod.metadata: {uid: u}}
     silent: true
-  - about: so does one that is on the node
+  - about: on a node, only if it is bound; otherwise it cannot have run
+    question: placement
+    given: {container: {}, pod.metadata: {uid: u}, node.metadata: {name: a}}
+    concludes: {resetFields: [status, metadata.deletionTimestamp, metadata.annotations.kubernetes.io/config.source, metadata.annotations.kubernetes.io/config.mirror]}
+  - {about: it is bound, question: placement, given: {container: {}, pod.metadata: {uid: u}, pod.spec: {nodeName: a}, node.metadata: {name: a}}, silent: true}
+  - about: one that is on the node keeps it, too
     question: placement
     given: {container: {}, nodePods: [{metadata: {name: web, uid: u}}]}
     silent: true

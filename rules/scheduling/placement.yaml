@@ -67,7 +67,15 @@ rules:
     question: placement
     given: {container: {}, nodePods: [{metadata: {name: web, annotations: {kubernetes.io/config.mirror: m}}}]}
     concludes: {arrival: {index: 0, patch: {podlaw: {presence: new}, metadata: {uid: ""}, status: {qosClass: BestEffort}}}}
-  - about: the same with a status
+  - about: a stored Pod that waits for a node
+    question: placement
+    given: {container: {}, nodePods: [{metadata: {name: web, uid: u}, status: {phase: Pending}}]}
+    concludes: {arrival: {index: 0, patch: {podlaw: {presence: new}, metadata: {uid: u}, status: {qosClass: BestEffort}}}}
+  - about: one that starts on this node
+    question: placement
+    given: {container: {}, nodePods: [{metadata: {name: web, uid: u}, spec: {nodeName: a}, status: {phase: Pending}}]}
+    concludes: {arrival: {index: 0, patch: {podlaw: {presence: running}, metadata: {uid: u}, status: {qosClass: BestEffort}}}}
+  - about: a manifest with a status
     question: placement
     given: {container: {}, nodePods: [{metadata: {name: web}, status: {phase: Running}}]}
     concludes: {arrival: {index: 0, patch: {podlaw: {presence: running}, metadata: {uid: ""}, status: {qosClass: BestEffort}}}}
@@ -141,8 +149,8 @@ define:
       (if pod.uid is empty then absent else (first other in nodePods where other.uid = pod.uid and other.position not in elsewhere))
       otherwise (first other in nodePods where other.name = pod.name and areNamesakes(other, pod) and other.position not in elsewhere)
   twinRuns:
-    about: Whether the node has the Pod of the request as more than a manifest.
-    is: twin is present and (twin.uid is not empty or twin.phase = "Running")
+    about: Whether the node has the Pod of the request as more than a manifest, and more than a Pod that waits for a node.
+    is: twin is present and (twin.phase = "Running" or (twin.uid is not empty and (twin.phase != "Pending" or twin.boundNode is not empty)))
   original:
     about: The earlier Pod on the node of which a Pod is a duplicate.
     given: {listed: Pod}

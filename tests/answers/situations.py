@@ -68,14 +68,23 @@ def _node(random):
         others.append(other | {"spec": other["spec"] | {"nodeName": "node-1"}, "status": {"phase": "Running"}})
         statistics.append(b.usage(name, 400 * MI))
         statistics[-1]["podRef"]["uid"] = name
-    free = random.choice((600 * MI, 3 * GI))
+    free = random.choice((300 * MI, 600 * MI, 3 * GI))
     memory = {"time": AT, "availableBytes": free, "workingSetBytes": 4 * GI - free}
     disk = {"time": AT, "availableBytes": 90 * GI, "capacityBytes": 100 * GI, "inodesFree": 900, "inodes": 1000}
     measured = {"memory": memory, "fs": disk, "runtime": {"imageFs": disk, "containerFs": disk}}
-    pressure = {"type": "MemoryPressure", "status": random.choice(("True", "False", "False"))}
-    thresholds = {"memory.available": random.choice(("100Mi", "500Mi"))}
+    threshold = random.choice((100, 500))
+    thresholds = {"memory.available": f"{threshold}Mi", "nodefs.available": random.choice(("10%", "10%", "95%"))}
+    crossed = {"Memory": free < threshold * MI, "Disk": thresholds["nodefs.available"] == "95%", "PID": False}
+    conditions = [
+        {
+            "type": f"{name}Pressure",
+            "status": str(is_crossed or random.random() < 0.1),
+        }  # a condition outlasts its cause
+        for name, is_crossed in crossed.items()
+        if random.random() < 0.8  # a Node that somebody wrote may lack it
+    ]
     return {
-        "node": b.node(conditions=[pressure]),
+        "node": b.node(conditions=conditions),
         "pods": {"apiVersion": "v1", "kind": "List", "items": others},
         "summary": b.summary(*statistics, **measured),
         "kubelet_config": {"kubeletconfig": {"evictionHard": thresholds}},
@@ -106,8 +115,8 @@ def _reply(outcome: str, verdict: dict[str, Any]) -> Reply:
     }
     if on_node.get("fit", {}).get("isNodeEmpty") and says["fits"] == "yes":
         says["fits"] = ""  # it says that it has taken the node as empty
-    if "configuration was not given" in on_node.get("eviction", {}).get("message", ""):
-        says["stays"] = ""  # it says that it has assumed the default thresholds
+    if on_node.get("eviction", {}).get("hasAssumedThresholds"):  # it says that they are the defaults
+        says |= {question: "" for question in ("fits", "stays") if says[question] == "yes"}
     return Reply(says, (outcome, _comparable(verdict)))
 
 
@@ -172,7 +181,14 @@ def by_node(given: dict[str, Any], podlaw, rules: Path, folder: Path) -> Reply:
     options = [f"--{name.replace('_', '-')}={file}" for name, file in files.items()]
     others = _written({name: value for name, value in given.items() if name not in OF_NODE}, folder).values()
     ran = podlaw("node", "--rules", rules, *options, *_user(given), *(f"--pod={file}" for file in others))
-    says = "no" if ran.status == 1 else "yes" if ran.status == 0 and "empty" not in ran.out else ""
+    says = (
+        "no"
+        if ran.status == 1
+        else "yes"
+        if ran.status == 0
+        and not any(word in ran.out for word in ("taken as empty", "unless the node is under pressure", "assumed"))
+        else ""
+    )
     is_about_the_pod = "does not fit" in ran.out or "rejected" in ran.out
     return Reply({"fits": says} if says == "yes" or is_about_the_pod else {}, ran.status)
 

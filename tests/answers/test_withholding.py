@@ -93,13 +93,6 @@ def added(given, random):
     yield "a status", given | {"pod": given["pod"] | {"status": random.choice(STATUSES)}}
 
 
-def is_known_gap(question, name, whole):
-    """Without the kubelet's files, `fits` trusts the conditions of the Node, and does not say so."""
-    if question != "fits" or name not in ("summary", "kubelet_config") or not isinstance(whole.details, tuple):
-        return False
-    return all("had condition" in reason for reason in whole.details[1]["onNode"]["fit"]["reasons"])
-
-
 def faults(given, ask, random, counts):
     """Yield each change of a situation with a no that gives a wrong answer."""
     whole = ask(given)
@@ -110,7 +103,7 @@ def faults(given, ask, random, counts):
         counts["changes"] += 1
         is_another_pod = name in ("pod", "runtime_class") and reply.says.get("admitted") == "no"  # and it is rejected
         for question in () if is_another_pod else noes:
-            if reply.says.get(question) == "yes" and not is_known_gap(question, name, whole):
+            if reply.says.get(question) == "yes":
                 yield f"{what}: {question}"
     for what, changed in added(given, random) if noes else ():
         counts["changes"] += 1

@@ -12,6 +12,7 @@ from podlaw.conformance.whole_call import message_for
 from podlaw.messages.evaluation import evaluate
 from podlaw.server.decision_log import Entry
 from tests.conftest import EVERY
+from tests.messages.test_binding import METRICS, binding, stored
 from tests.places import CASES, RULES
 from tests.recorded import recorded
 
@@ -212,3 +213,11 @@ def test_a_changed_order_of_eviction_shows_in_a_log_and_in_the_corpus(podlaw, po
     assert "2 answered differently on the node" in ran.out
     ran = podlaw("cases", "replay", "shipped/statements.jsonl", "--id", RANKED["id"], "--rules", rules)
     assert 'recorded "from place 1: shop/b, shop/a, shop/c", answered "from place 1: shop/a, shop/b, shop/c"' in ran.out
+
+
+@pytest.mark.parametrize("source", [{}, {"metrics": METRICS}], ids=["summary", "metrics"])
+def test_a_logged_binding_replays(policy, podlaw, file, source):
+    (case,) = log(policy, binding(stored(priority=9), assumed_usage={"memory": "2Gi"}, **source))
+    assert (case["input"]["operation"], case["expect"].keys()) == ("BIND", {"onNode", "evictionOrder"})
+    assert case["expect"]["onNode"]["evicted"] is False  # the first cycle evicts a neighbour
+    assert podlaw("cases", "replay", file(case)).out.endswith("1 passed, 0 failed\n")

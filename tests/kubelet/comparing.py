@@ -84,7 +84,7 @@ def assert_evictions(policy, before, signal, evictions):
         victims = {
             other: answer.eviction.message
             for other, answer in on_node(policy, state).items()
-            if answer.eviction.evicted == pb.DECISION_YES
+            if answer.eviction.first_cycle == pb.DECISION_YES
         }
         assert list(victims) == [name]
         assert _USAGE.sub("", victims[name]) == _USAGE.sub("", message)

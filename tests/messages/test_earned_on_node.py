@@ -1,8 +1,11 @@
 """On a node, "fits" and "not evicted" need all their checks; other kinds of nodes get no confident answer."""
 
+import json
+
 import pytest
 
 from podlaw import api
+from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import GI, MI, container, node, pod, summary, usage
 
@@ -90,3 +93,58 @@ def test_alignment_can_only_take_a_yes_away(ask, room, fits):
 def test_assumed_memory_may_be_swapped_out(ask, behavior, evicted):
     settings = {"memorySwap": {"swapBehavior": behavior}}
     assert ask(summary=CALM, kubelet_config=settings, assumed_usage={"memory": "3Gi"}).eviction.evicted == evicted
+
+
+@pytest.mark.parametrize(
+    ("changes", "field"),
+    [
+        ({"spec": {"unschedulable": True}}, "node.node.spec.unschedulable"),
+        ({"spec": {"taints": [{"key": "gpu", "effect": "NoSchedule"}]}}, "node.node.spec.taints"),
+        (node(conditions=[{"type": "Ready", "status": "False"}]), "node.node.status.conditions[Ready]"),
+        ({"spec": {"taints": [{"key": "gpu", "effect": "PreferNoSchedule"}]}}, None),
+    ],
+)
+def test_room_on_a_closed_node_is_no_yes(ask, changes, field):
+    on_node = ask(on=node() | changes, summary=summary(**MEMORY))
+    assert (on_node.fit.fits, unknown(on_node).get("fit")) == (UNKNOWN if field else YES, field)
+    assert [finding.name for finding in on_node.findings] == (["closed-nodes/not-checked"] if field else [])
+
+
+def test_pressure_is_ruled_out_by_the_node_or_by_measurements(ask):
+    silent = node(conditions=[])
+    assert ask(on=silent).fit.fits == UNKNOWN
+    assert ask(on=silent, summary=summary(**MEMORY, **DISK)).fit.fits == YES
+    assert ask().fit.fits == YES
+
+
+@pytest.mark.parametrize(("system", "status"), [("windows", 1), ("linux", 0)])
+def test_strict_fails_where_a_node_is_not_modelled(podlaw, tmp_path, system, status):
+    files = []
+    for number, value in enumerate((node(nodeInfo={"operatingSystem": system}), WHOLE_CPU, CALM)):
+        files.append(tmp_path / f"{number}.json")
+        files[-1].write_text(json.dumps(value))
+    ran = podlaw("evaluate", "--strict", "-f", *files)
+    assert (ran.status, "not checked" in ran.out) == (status, bool(status))
+
+
+def test_a_uid_does_not_let_a_pod_without_a_node_finish(ask):
+    finished = BURSTABLE | {"metadata": {"name": "web", "uid": "u"}, "status": {"phase": "Succeeded"}}
+    assert ask(finished, node(conditions=[{"type": "DiskPressure", "status": "True"}])).fit.fits == NO
+
+
+@pytest.mark.parametrize(("identity", "fits"), [({}, NO), ({"uid": "u"}, YES)])
+def test_only_a_stored_pod_has_finished(policy, identity, fits):
+    large = container(requests={"cpu": "3"})
+    bound = pod(large, name="job", nodeName="node-1") | {"status": {"phase": "Succeeded"}}
+    bound["metadata"] |= identity
+    text = json.dumps({"kind": "List", "apiVersion": "v1", "items": [node(), bound, pod(large)]})
+    assert api.evaluate_manifests(text, rules=policy).objects[-1].verdict.on_node.fit.fits == fits
+
+
+def test_notes_do_not_pass_with_stored_pods_and_a_question(policy):
+    def ranking(**fields):
+        state = api.node_state(pods=[pod() | fields], summary=CALM, signal="memory.available")
+        state.stored = True
+        return evaluate(pb.EvaluateRequest(question="ranking", node=state), policy).verdict.conclusions
+
+    assert ranking(podlaw={"presence": "elsewhere"}) == ranking()

@@ -9,6 +9,7 @@ from podlaw.conformance.facets import expectation
 from podlaw.conformance.logged import CaseMaker
 from podlaw.server.decision_log import Entry
 from podlaw.v1 import policy_pb2 as pb
+from tests.builders import HEALTHY
 from tests.server.conftest import DEADLINE
 
 GI = 2**30
@@ -16,7 +17,10 @@ NODE = {
     "apiVersion": "v1",
     "kind": "Node",
     "metadata": {"name": "worker"},
-    "status": {"capacity": {"memory": "16Gi", "cpu": "4", "pods": "110", "ephemeral-storage": "100Gi"}},
+    "status": {
+        "conditions": HEALTHY,
+        "capacity": {"memory": "16Gi", "cpu": "4", "pods": "110", "ephemeral-storage": "100Gi"},
+    },
 }
 LIMITS = {"cpu": "3", "memory": "1Gi"}
 DEFAULTS = {
@@ -260,7 +264,7 @@ LOW_MEMORY = {"memory": {"availableBytes": 1, "workingSetBytes": GI}}
 
 
 def test_what_no_pod_has_a_figure_for_is_unknown(ask):
-    stats = summary(LOW_MEMORY, a=2, c=1)
+    stats = summary(LOW_MEMORY, a=GI, c=1)  # evicting `a` ends the pressure
     for entry in stats["pods"]:
         del entry["ephemeral-storage"]
     on_node = ask(pod("c", limits={"ephemeral-storage": "1Gi"}), [pod("a")], stats).verdict.on_node

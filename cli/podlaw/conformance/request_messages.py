@@ -5,8 +5,10 @@ from typing import Any, Final
 
 from google.protobuf import json_format
 
+from podlaw.analysis.handover import PRESENCE
 from podlaw.engine import Request
 from podlaw.manifests.decoder import encode
+from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.v1 import policy_pb2 as pb
 
 _FIELDS: Final = {
@@ -25,7 +27,7 @@ _DOCUMENTS: Final = {
     "summaryAfterReclaim": "summary_after_reclaim",
 }
 _OTHERS: Final = frozenset({"limitRanges", "resourceQuotas", "time", "user"})
-_OPERATIONS: Final = {"CREATE": pb.OPERATION_CREATE, "UPDATE": pb.OPERATION_UPDATE}
+_OPERATIONS: Final = {"CREATE": pb.OPERATION_CREATE, "UPDATE": pb.OPERATION_UPDATE, "BIND": pb.OPERATION_BIND}
 
 
 def request_message(request: Request) -> pb.EvaluateRequest:
@@ -45,6 +47,8 @@ def request_message(request: Request) -> pb.EvaluateRequest:
         if name in request.inputs:
             getattr(message, field).manifest = encode(request.inputs[name])
     state = {name: value for name, value in request.inputs.items() if name not in (*_FIELDS, *_OTHERS)}
+    if state.get("metrics") is not None:
+        state.pop("summary", None)  # podlaw makes it from them
     if state:
         _write_state(message.node, state)
     if request.question:
@@ -56,6 +60,20 @@ def _objects(request: Request, name: str) -> list[pb.KubernetesObject]:
     return [pb.KubernetesObject(manifest=encode(value)) for value in request.inputs.get(name, ())]
 
 
+def _counts(pod: Any, inputs: Mapping[str, Any]) -> bool:
+    """Whether a logged Pod is on the node. The service ignores the note that says so, so the others are left out."""
+    presence = at(pod, PRESENCE)
+    if presence in ("new", "unbound"):  # such a Pod is there only if it is measured
+        measured = (at(entry, ("podRef",)) for entry in items_at(inputs, "summary", "pods"))
+        return any(_is_same(reference, at(pod, ("metadata",))) for reference in measured)
+    return presence not in ("duplicate", "elsewhere")
+
+
+def _is_same(one: Any, other: Any) -> bool:
+    key = "uid" if text_at(one, "uid") and text_at(other, "uid") else "name"
+    return text_at(one, key) == text_at(other, key)
+
+
 def _write_state(state: pb.NodeState, inputs: Mapping[str, Any]) -> None:
     """Write the state of a node into a message; inputs without a field of their own go into ``memories``."""
     state.SetInParent()
@@ -64,18 +82,16 @@ def _write_state(state: pb.NodeState, inputs: Mapping[str, Any]) -> None:
             case "node":
                 state.node.manifest = encode(value)
             case "nodePods":
-                state.pods.extend(pb.KubernetesObject(manifest=encode(pod)) for pod in value)
+                state.pods.extend(pb.KubernetesObject(manifest=encode(pod)) for pod in value if _counts(pod, inputs))
             case "diskInfo":
                 state.disk_info.SetInParent()
                 json_format.ParseDict(value, state.disk_info)
-            case "signal" | "at":
-                setattr(state, name, value)
+            case "signal" | "at" | "unboundPods" | "fillIn":
+                setattr(state, state.DESCRIPTOR.fields_by_camelcase_name[name].name, value)
             case "assumedUsage":
                 state.assumed_usage.update(value)
-            case "unboundPods":
-                state.unbound_pods = value
-            case "fillIn":
-                state.fill_in = value
+            case "metrics":
+                state.metrics.append(encode({"kind": "List", "items": value}).decode())
             case "summary" | "kubeletConfig" | "summaryAfterReclaim":
                 setattr(state, _DOCUMENTS[name], encode(value).decode())
             case _:

@@ -7,6 +7,7 @@ from typing import Any, Final
 
 from google.protobuf.json_format import ParseError
 
+from podlaw.answers.node_room import has_room
 from podlaw.conformance.request_messages import request_message
 from podlaw.engine import FieldViolation, Policy, Request, RequestError
 from podlaw.messages.evaluation import evaluate
@@ -18,7 +19,7 @@ Call = Callable[[pb.EvaluateRequest], pb.EvaluateResponse]
 
 EVICTION_ORDER: Final = "evictionOrder"
 
-NODE_OBJECTS: Final = ("node", "nodePods", "summary", "summaryAfterReclaim", "kubeletConfig")
+NODE_OBJECTS: Final = ("node", "nodePods", "summary", "metrics", "summaryAfterReclaim", "kubeletConfig")
 """The inputs that a cluster prints about a node."""
 
 _SETTINGS: Final = frozenset(
@@ -26,7 +27,6 @@ _SETTINGS: Final = frozenset(
 )
 """The keys of a case's input that are not inputs of the rules."""
 
-_DECISIONS: Final = {pb.DECISION_YES: True, pb.DECISION_NO: False}
 _NO_LIMIT: Final = "max"
 
 
@@ -75,8 +75,8 @@ def on_node(response: pb.EvaluateResponse) -> dict[str, Any] | None:
         parts["containers"] = {container.name: _container(container) for container in pod.containers}
     if pod.cgroup.cpu_max:
         parts["cgroup"] = _cgroup(pod.cgroup)
-    if pod.fit.fits in _DECISIONS:
-        parts |= {"fits": _DECISIONS[pod.fit.fits], "fitReasons": sorted(pod.fit.reasons)}
+    if has_room(pod) or pod.fit.fits == pb.DECISION_NO:  # in a case, a Node has only the conditions that it lists
+        parts |= {"fits": has_room(pod), "fitReasons": sorted(pod.fit.reasons)}
     if all(gap.part != "memoryVolumes" for gap in pod.unknown):
         parts["memoryVolumes"] = dict(pod.memory_volumes)
     if pod.ranks:

@@ -30,7 +30,7 @@ class NodeFiles(NamedTuple):
 
     def add_to(self, state: pb.NodeState, name: str) -> None:
         """Add the summary of a node to its state, with the configuration; what the state has already stays."""
-        if name in self.summaries and not state.summary:
+        if name in self.summaries and not (state.summary or state.metrics):
             state.summary = encode(self.summaries[name].value).decode()
         if self.configuration is not None and not state.kubelet_config:
             state.kubelet_config = encode(self.configuration.value).decode()

@@ -10,6 +10,13 @@ from podlaw.manifests.subjects import Subject
 from podlaw.v1 import policy_pb2 as pb
 
 TOGETHER: Final = "node-room/together"
+_CONDITIONS: Final = "node.node.status.conditions"
+
+
+def has_room(pod: pb.PodOnNode) -> bool:
+    """Whether a Pod fits, or would if the Node reported that it is not under pressure."""
+    doubts = {gap.input for gap in pod.unknown if gap.part == "fit"}
+    return pod.fit.fits == pb.DECISION_YES or (pod.fit.fits == pb.DECISION_UNKNOWN and doubts == {_CONDITIONS})
 
 
 def new_pod_count(subject: Subject) -> int:
@@ -28,7 +35,7 @@ class SharedRoom:
 
     def take(self, pod: pb.PodOnNode, count: int) -> int:
         """Put up to ``count`` replicas of a Pod on its node, and return how many have room."""
-        if pod.fit.fits != pb.DECISION_YES:
+        if not has_room(pod):
             return 0
         placed = min([count, *(self._replicas(pod, row) for row in pod.fit.resources)])
         for row in pod.fit.resources:

@@ -12,7 +12,7 @@ from typing import Any, Final
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion, with_changes
 from podlaw.answers.large_nodes import MAX_SINGLY, Residents
 from podlaw.answers.node_files import NodeFiles, first_node, node_files
-from podlaw.answers.node_room import TOGETHER, SharedRoom, new_pod_count
+from podlaw.answers.node_room import TOGETHER, SharedRoom, has_room, new_pod_count
 from podlaw.manifests.decoder import decode, encode
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
@@ -55,7 +55,7 @@ def with_nodes(  # noqa: PLR0913, PLR0917 - the first five were released
             yield from answers
             continue
         documents.skipped -= files.kinds
-        if state is not None and state.assumed_usage and not (state.summary or files.summaries):
+        if state is not None and state.assumed_usage and not (state.summary or state.metrics or files.summaries):
             documents.remarks += [_NO_SUMMARY] if _NO_SUMMARY not in documents.remarks else []
         placer = _Placer(unit, pods, ask, context)
         placer.add_nodes(files, state or pb.NodeState(), pb.NodeReport() if report is None else report)
@@ -105,7 +105,7 @@ class _Placer:
             bound = [self._stored(answer) for answer in self._bound[name]] if name else []
             state.pods.extend(_sent(pod) for pod in bound if _identity(pod) not in self._running)
             self._running.update(map(_identity, bound))
-            if state.summary:
+            if state.summary or state.metrics:
                 unbound = self._bound[""] if name else [pod for pods in self._bound.values() for pod in pods]
                 self._add_measured(state, unbound, pb.NodeReport() if report.pods else report)
             if len(state.pods) > MAX_SINGLY:
@@ -141,7 +141,7 @@ class _Placer:
             verdict = answer.verdict
             if not verdict.pod.manifest:
                 verdict = self._ask(request_with(inputs, self._context)).verdict
-            value = decode(verdict.pod.manifest)
+            value = changed(decode(verdict.pod.manifest), ("status",), None)  # the API server keeps none of a new Pod
             for amount in (*verdict.values, *verdict.removed) if _node_name(subject) else ():
                 if amount.origin.rule.house:  # house rules do not change a Pod that is on its node
                     value = changed(value, steps_of(amount.path), at(subject.value, steps_of(amount.path)))
@@ -193,10 +193,10 @@ class _Placer:
             if taken := self._room.take(on_node, count - placed):
                 hosts.append(on_node)
                 placed += taken
-            if placed == count and on_node.fit.fits == pb.DECISION_YES:
+            if placed == count and has_room(on_node):
                 break
-        best = min(hosts or tried, key=lambda pod: (pod.fit.fits != pb.DECISION_YES, pod.fit.fits == pb.DECISION_NO))
-        if placed < count and best.fit.fits == pb.DECISION_YES:
+        best = min(hosts or tried, key=lambda pod: (not has_room(pod), pod.fit.fits == pb.DECISION_NO))
+        if placed < count and has_room(best):
             text = f"the Pod {self._room.shortage(best, placed, count)}"
             if subject.owner is not None and _node_name(subject):
                 text += _PINNED
@@ -221,7 +221,9 @@ class _Placer:
             state, residents = self._states[node], self._residents.get(node)
             keeps_usage = bool(state.assumed_usage) and not self._is_running(subject)
             ask = partial(self._beside_others, pod, state, keeps_usage=keeps_usage)
-            is_reported = is_as_written and not keeps_usage and (subject.owner is None or bool(state.summary))
+            is_reported = (
+                is_as_written and not keeps_usage and (subject.owner is None or bool(state.summary or state.metrics))
+            )
             yield residents.on_node(_identity(pod.value), ask) if residents and is_reported else ask()
 
     def _beside_others(self, pod: Subject, state: pb.NodeState, *, keeps_usage: bool) -> pb.PodOnNode:

@@ -5,9 +5,9 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
+from podlaw.analysis.binding import BIND, bind, stored_request
 from podlaw.analysis.handover import Arrival, for_question, hand_over
 from podlaw.analysis.orders import order_finding, try_orders
-from podlaw.analysis.own_notes import without_notes
 from podlaw.engine import FieldViolation, Policy, Request, RequestError
 from podlaw.engine.verdict import Verdict
 from podlaw.manifests.json_path import text_at
@@ -155,10 +155,14 @@ def _with_node(
 
     inputs = admission_inputs(request.inputs)
     admission = replace(request, inputs={name: inputs[name] for name in inputs if name not in message.node.memories})
+    if request.operation == BIND:
+        admission = stored_request(policy, request)
     verdict = policy.evaluate(admission, is_cancelled) if admission.inputs else None
     response = _with_verdict(message, admission, verdict, policy, is_cancelled)
     if message.node.stored:
-        arrival = Arrival(without_notes(request.inputs, policy), verdict)
+        arrival = Arrival(request.inputs, verdict)
+    elif request.operation == BIND and verdict is not None:
+        request, arrival = bind(policy, request, is_cancelled, verdict)
     else:
         arrival = hand_over(policy, request, is_cancelled, verdict)
     has_answers = NODE_REPORT not in message.facets and not is_about_pod_only(message.facets)

@@ -1,7 +1,7 @@
 """Converts the conclusions about a node to the typed messages ``PodOnNode`` and ``NodeReport``."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from functools import cache, partial
 from sys import intern
 from typing import Any, Final
@@ -77,14 +77,15 @@ def node_messages(survey: NodeSurvey) -> tuple[pb.PodOnNode | None, pb.NodeRepor
     outlook = _conclusions(answers[""].get("outlook"))
     _add_outlook(pods, outlook, survey)
     fill_message(report, {"conditions": outlook.get("nodeConditions"), "pressures": outlook.get("shortages")})
-    obstacle = outlook.get("obstacle") or _conclusions(answers[""].get("newPod")).get("obstacle")
-    if obstacle and _SUBJECT in pods:
-        fill_message(pods[_SUBJECT].fit, {"fits": pb.DECISION_NO, "reasons": [obstacle["reason"]]})
+    if _SUBJECT in pods:
+        _add_entry(pods[_SUBJECT], outlook, _conclusions(answers[""].get("newPod")))
     certain = _conclusions(answers[""].get(_ASSUMED)).get("certainEviction")
     if certain and arrival.place and pods[_SUBJECT].eviction.evicted != pb.DECISION_YES:
-        _evict(pods[_SUBJECT], certain | {"check": _PRESSURE, "isAssumed": True})
-    for pod in pods.values():
-        _withdraw_unearned(pod)
+        _evict(pods[_SUBJECT], certain | {"isAssumed": True})
+    for about, pod in pods.items():  # last, because nothing that is concluded on such a node is certain
+        gaps = _conclusions(answers[about].get("totals")).get("notModelled", ())
+        _add_unknown(pod, (gap for gap in gaps if gap["part"] != "fit" or about == _SUBJECT))
+        _withdraw_unearned(pod, [gap["part"] for gap in gaps])
     for about, finding in _findings(survey):
         if about in pods:
             finding.root = about
@@ -99,14 +100,25 @@ def node_messages(survey: NodeSurvey) -> tuple[pb.PodOnNode | None, pb.NodeRepor
     return pods.get(_SUBJECT), report
 
 
+def _add_entry(pod: pb.PodOnNode, outlook: Mapping[str, Any], of_node: Mapping[str, Any]) -> None:
+    """Add what keeps the Pod of the request off the node, and whom it drives away. The outlook knows more."""
+    if obstacle := outlook.get("obstacle") or of_node.get("obstacle"):
+        fill_message(pod.fit, {"fits": pb.DECISION_NO, "reasons": [obstacle["reason"]]})
+    if pod.fit.fits == pb.DECISION_YES:
+        _add_unknown(pod, (outlook or of_node).get("fitDoubts", ()))
+    for victim in outlook.get("victims", ()):
+        decision = pb.DECISION_YES if victim["isCertain"] else pb.DECISION_UNKNOWN
+        pod.eviction.victims.add(pod=victim["pod"], evicted=decision)
+
+
 def _evict(pod: pb.PodOnNode, eviction: Mapping[str, Any]) -> None:
-    fill_message(pod.eviction, {**eviction, "evicted": pb.DECISION_YES})
-    others = [gap for gap in pod.unknown if gap.part not in ("eviction", _PRESSURE)]
+    fill_message(pod.eviction, {**eviction, "check": _PRESSURE, "evicted": pb.DECISION_YES})
+    others = [gap for gap in pod.unknown if gap.part not in ("eviction", _PRESSURE)]  # they cannot save it
     del pod.unknown[:]
     pod.unknown.extend(others)
 
 
-def _withdraw_unearned(pod: pb.PodOnNode) -> None:
+def _withdraw_unearned(pod: pb.PodOnNode, not_modelled: Container[str]) -> None:
     """Make a decision unknown if one of its checks did not run, whatever the rules conclude."""
     parts = {gap.part for gap in pod.unknown}
     if "fit" in parts and pod.fit.fits == pb.DECISION_YES:
@@ -114,6 +126,8 @@ def _withdraw_unearned(pod: pb.PodOnNode) -> None:
     stays = pod.eviction.evicted == pb.DECISION_NO
     if (stays and parts & {"eviction", _PRESSURE}) or (pod.eviction.check == _PRESSURE and "eviction" in parts):
         pod.eviction.evicted = pb.DECISION_UNKNOWN
+    for victim in pod.eviction.victims if "eviction" in not_modelled else ():
+        victim.evicted = pb.DECISION_UNKNOWN
 
 
 def add_answers(response: pb.EvaluateResponse, survey: NodeSurvey, request: pb.EvaluateRequest) -> None:
@@ -160,8 +174,7 @@ def _add_answers(pod: pb.PodOnNode, answers: Mapping[str, QuestionResult], surve
             pod.unknown.extend(pb.Unknown(part=part, input=_field(gap.field), reason=gap.description) for part in parts)
         else:
             known |= _conclusions(answers.get(question))
-    not_modelled = [gap for gap in known.get("notModelled", ()) if gap["part"] != "fit" or pod.about == _SUBJECT]
-    for name in (name for gap in not_modelled for name in _CONCLUSIONS.get(gap["part"], ())):
+    for name in (name for gap in known.get("notModelled", ()) for name in _CONCLUSIONS.get(gap["part"], ())):
         known.pop(name, None)
     scores = {name: score for name, score in known.get("oomScoreAdj", {}).items() if score in _INT32}
     if len(scores) < len(known.get("oomScoreAdj", {})):
@@ -182,7 +195,7 @@ def _add_answers(pod: pb.PodOnNode, answers: Mapping[str, QuestionResult], surve
         "remarks": known.get("remarks"),
     }
     fill_message(pod, fields)
-    _add_unknown(pod, (*not_modelled, *known.get("unknown", ())))
+    _add_unknown(pod, known.get("unknown", ()))
     if pod.about == _SUBJECT:
         _add_fit(pod, known)
 
@@ -222,19 +235,34 @@ def _add_outlook(pods: Mapping[str, pb.PodOnNode], conclusions: Mapping[str, Any
     for pod, outlook in of_pods("outlooks"):
         decision = _DECISIONS[outlook["eviction"].get("evicted")]
         eviction = outlook["eviction"] | {"evicted": decision, "firstCycle": decision}
+        eviction["hasAssumedThresholds"] = conclusions.get("hasAssumedThresholds")
         fill_message(pod, {"eviction": eviction, "storage": outlook.get("storage")})
         _add_unknown(pod, outlook["unknown"])
     for pod, missing in of_pods("missingUsage"):
         _add_unknown(pod, missing["unknown"])
+    for pod, later in of_pods("laterCycles"):
+        _add_later_cycles(pod, later)
     for pod, rank in of_pods("ranks"):
-        shared = pb.EvictionRank()
-        fill_message(shared, rank)
-        for signal in rank["signals"]:
-            pod.ranks.add(signal=signal).MergeFrom(shared)
+        _add_rank(pod, rank)
     for pod, entry in of_pods("usageThresholds"):
         for signal in entry["signals"]:
             fields = entry | {"canBeFirst": _DECISIONS[entry.get("canBeFirst")]}
             fill_message(pod.usage_thresholds.add(signal=signal), fields)
+
+
+def _add_rank(pod: pb.PodOnNode, rank: Mapping[str, Any]) -> None:
+    shared = pb.EvictionRank()
+    fill_message(shared, rank)
+    for signal in rank["signals"]:
+        pod.ranks.add(signal=signal).MergeFrom(shared)
+
+
+def _add_later_cycles(pod: pb.PodOnNode, later: Mapping[str, Any]) -> None:
+    if later["isCertain"]:
+        _evict(pod, later)
+    else:
+        pod.eviction.message = later["message"]
+        pod.unknown.add(part="eviction", input=_field("summary"), reason=f"shows that {later['message']}")
 
 
 def _add_unknown(pod: pb.PodOnNode, unknown: Iterable[Mapping[str, str]]) -> None:

@@ -8,6 +8,7 @@ from podlaw.engine.errors import FieldViolation
 from podlaw.engine.runtime.kept import Kept
 from podlaw.manifests.decoder import ManifestError
 from podlaw.manifests.kubelet_files import CONFIGURATION, SUMMARY, configuration, why_not
+from podlaw.manifests.metrics import metrics_inputs
 from podlaw.manifests.plain_json import decode
 from podlaw.manifests.reasons import INVALID, TOO_LONG, TOO_MANY
 from podlaw.messages.node_objects import NodeObjects
@@ -29,6 +30,8 @@ def node_inputs(
     ``remembered`` names the state that one sync cycle passes to the next.
     """
     inputs = _objects(state, errors, kept)
+    if state.metrics:
+        inputs |= _metrics(state, inputs, errors)
     if state.HasField("disk_info"):
         inputs["diskInfo"] = {
             "hasDedicatedImageFs": state.disk_info.has_dedicated_image_fs,
@@ -70,6 +73,21 @@ def _objects(state: pb.NodeState, errors: list[FieldViolation], kept: NodeObject
     return inputs
 
 
+def _metrics(state: pb.NodeState, inputs: dict[str, Any], errors: list[FieldViolation]) -> dict[str, Any]:
+    """Return the metrics of the Node and its Pods among the inputs, and the summary that stands for them."""
+    if state.summary:
+        errors.append(FieldViolation("node.metrics", "takes the place of node.summary: send only one", INVALID))
+    elif len(state.metrics) > MAX_PODS:
+        text = f"has {len(state.metrics)} texts; the maximum is {MAX_PODS}"
+        errors.append(FieldViolation("node.metrics", text, TOO_MANY))
+        return {}
+    count, texts = len(errors), {f"node.metrics[{index}]": text for index, text in enumerate(state.metrics)}
+    documents = {path: _document(text, path, errors) for path, text in texts.items()}
+    if len(errors) > count:
+        return {}
+    return metrics_inputs(documents, inputs.get("node"), inputs.get("nodePods", ()), errors)
+
+
 def _pod(sent: pb.KubernetesObject, path: str, errors: list[FieldViolation]) -> Any:
     """Return a Pod on the node. Any other document would count as a Pod that needs no room."""
     count, value = len(errors), read(sent, path, "Pod", errors)
@@ -88,7 +106,7 @@ def _assumed_usage(state: pb.NodeState, errors: list[FieldViolation]) -> dict[st
     elif any(len(text) > MAX_TEXT for entry in state.assumed_usage.items() for text in entry):
         errors.append(FieldViolation("node.assumedUsage", f"has a text of more than {MAX_TEXT} characters", TOO_LONG))
     usage: dict[str, Any] = {"assumedUsage": dict(sorted(state.assumed_usage.items()))}
-    return usage if state.summary or state.pods else usage | {"summary": {}}
+    return usage if state.summary or state.metrics or state.pods else usage | {"summary": {}}
 
 
 def _document(data: str, path: str, errors: list[FieldViolation], kind: str = "") -> Any:

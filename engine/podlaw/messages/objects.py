@@ -76,6 +76,8 @@ def _checked(
     except ManifestError as error:
         errors.append(FieldViolation(path, str(error), error.reason))
         return {}
+    if kind and "items" in value and "kind" not in value:
+        errors.append(FieldViolation(path, f"is a list where a {kind} is wanted", INVALID))
     for key, wanted in (("kind", kind), ("apiVersion", _VERSIONS.get(kind, "v1"))) if kind else ():
         found = value.get(key, wanted)
         if found != wanted:

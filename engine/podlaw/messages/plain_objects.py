@@ -8,24 +8,14 @@ from typing import Any, Final
 import msgspec
 
 from podlaw.manifests.deep_json import join_deep, split_deep
+from podlaw.messages.object_lists import LIST_KINDS, list_items
 from podlaw.messages.status import UnreadableError
 from podlaw.v1 import policy_pb2 as pb
 
 _OBJECT_KEYS: Final = frozenset({"apiVersion", "kind", "metadata", "spec"})
-_LIST_KINDS: Final = {"limit_ranges": "LimitRangeList", "resource_quotas": "ResourceQuotaList", "pods": "PodList"}
 _DOCUMENTS: Final = frozenset({"summary", "kubelet_config", "summary_after_reclaim"})
 _MEMBERS: Final = msgspec.json.Decoder(dict[str, msgspec.Raw])
 _ITEMS: Final = msgspec.json.Decoder(list[msgspec.Raw])
-
-
-class _ListMetadata(msgspec.Struct):
-    next_page: str = msgspec.field(name="continue", default="")
-
-
-class _List(msgspec.Struct):
-    items: list[msgspec.Raw] | None
-    kind: str = "List"
-    metadata: _ListMetadata | None = None
 
 
 def with_text_objects(data: bytes, descriptor: Any) -> bytes:
@@ -69,12 +59,15 @@ def _field(descriptor: Any, name: str) -> Any:
 def _member(value: msgspec.Raw, field: Any, path: str, deep: list[bytes]) -> Any:
     if field is None:
         return value
+    if field.name == "metrics" and memoryview(value)[:1] in (b"[", b"{"):
+        texts = _ITEMS.decode(value) if _begins(value, b"[") else [value]
+        return [bytes(text).decode() if _begins(text, b"{") else text for text in texts]
     if field.message_type is None:
         return bytes(value).decode() if field.name in _DOCUMENTS and _begins(value, b"{") else value
     if _begins(value, b"["):
         items = _ITEMS.decode(value)
-    elif field.name in _LIST_KINDS and _begins(value, b"{"):
-        items = _list_items(value, _LIST_KINDS[field.name], path)
+    elif field.name in LIST_KINDS and _begins(value, b"{"):
+        items = _list_items(value, LIST_KINDS[field.name], path)
     else:
         return _message(value, field.message_type, f"{path}.", deep)
     return [_message(item, field.message_type, f"{path}[{index}].", deep) for index, item in enumerate(items)]
@@ -82,11 +75,6 @@ def _member(value: msgspec.Raw, field: Any, path: str, deep: list[bytes]) -> Any
 
 def _list_items(value: msgspec.Raw, kind: str, path: str) -> list[msgspec.Raw]:
     try:
-        listing = msgspec.json.decode(value, type=_List)
-    except msgspec.ValidationError as error:
-        raise UnreadableError(f"{path} must be an array or a {kind}: {error}") from None
-    if listing.kind not in ("List", kind):
-        raise UnreadableError(f"{path} must be an array or a {kind}, not {listing.kind[:60]!r}")
-    if listing.metadata and listing.metadata.next_page:
-        raise UnreadableError(f"{path} is only one page of a list: send all items")
-    return listing.items or []
+        return list_items(value, kind)
+    except ValueError as error:
+        raise UnreadableError(f"{path} {error}") from None

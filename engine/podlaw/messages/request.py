@@ -5,6 +5,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Final
 
+from podlaw.analysis.binding import BIND, without_admission
+from podlaw.analysis.own_notes import without_notes
 from podlaw.engine import FieldViolation, Policy, Request, RequestError
 from podlaw.engine.inspection import inputs_needed, inputs_of, memories
 from podlaw.engine.values.go_durations import time_of
@@ -18,6 +20,7 @@ from podlaw.messages.namespace_inputs import namespace_inputs
 from podlaw.messages.nearest_version import version_for
 from podlaw.messages.node_objects import NodeObjects
 from podlaw.messages.node_state import MAX_TEXT, node_inputs
+from podlaw.messages.object_lists import expand_lists
 from podlaw.messages.objects import is_typed, read, read_limit
 from podlaw.messages.policy_selection import select_policy
 from podlaw.messages.request_builder import user_input
@@ -26,7 +29,12 @@ from podlaw.v1 import policy_pb2 as pb
 MAX_OBJECTS: Final = 256
 MAX_BATCH: Final = 1000
 
-_OPERATIONS: Final = {pb.OPERATION_UNSPECIFIED: "CREATE", pb.OPERATION_CREATE: "CREATE", pb.OPERATION_UPDATE: "UPDATE"}
+_OPERATIONS: Final = {
+    pb.OPERATION_UNSPECIFIED: "CREATE",
+    pb.OPERATION_CREATE: "CREATE",
+    pb.OPERATION_UPDATE: "UPDATE",
+    pb.OPERATION_BIND: BIND,
+}
 
 OBJECTS: Final = {"pod": ("pod", "Pod"), "persistent_volume_claim": ("persistentVolumeClaim", "PersistentVolumeClaim")}
 """The fields of the message for the object to evaluate, with their inputs and kinds."""
@@ -86,7 +94,7 @@ def request_of(batch: pb.BatchEvaluateRequest, number: int) -> pb.EvaluateReques
 
 
 def engine_request(message: pb.EvaluateRequest, policy: Policy, kept: NodeObjects | None = None) -> Request:
-    """Return the engine's request for a message.
+    """Return the engine's request for a message, in which each list of objects is replaced by its items.
 
     Raises :class:`~podlaw.engine.RequestError` with all errors found, and
     :class:`~podlaw.engine.UnsupportedRequest` for an unknown question.
@@ -110,9 +118,13 @@ def engine_request(message: pb.EvaluateRequest, policy: Policy, kept: NodeObject
             given["onlyPod"] = True
         if "assumedUsage" in given and (text := _why_not_assumed(message, policy)):
             errors.append(FieldViolation("node.assumedUsage", text, INVALID))
-        known = inputs_of(policy, message.question) if message.question else given
-        inputs |= {name: value for name, value in given.items() if name in known}
+        inputs = _joined(inputs, given, message, policy)
+    if operation == BIND:
+        errors += _misuses_of_bind(message)
+        inputs = without_admission(inputs)
     if errors:
+        if expand_lists(message):  # a list is an error at first, so that other requests pay nothing for it
+            return engine_request(message, policy, kept)
         raise RequestError(errors)
     request = new_request(
         inputs=inputs,
@@ -126,6 +138,27 @@ def engine_request(message: pb.EvaluateRequest, policy: Policy, kept: NodeObject
         without_house_values="without_house_values" in fields,
     )
     return _with_owner(request, policy)
+
+
+def _joined(
+    inputs: dict[str, Any], of_node: Mapping[str, Any], message: pb.EvaluateRequest, policy: Policy
+) -> dict[str, Any]:
+    """Return the inputs with those of a node. Stored Pods skip the handover, in which all others lose their notes."""
+    known = inputs_of(policy, message.question) if message.question else of_node
+    joined = inputs | {name: value for name, value in of_node.items() if name in known}
+    return without_notes(joined, policy) if message.node.stored else joined
+
+
+def _misuses_of_bind(message: pb.EvaluateRequest) -> list[FieldViolation]:
+    needed = {"pod": message.HasField("pod"), "node.node": message.node.HasField("node")}
+    unused = {
+        "question": message.question,
+        "subresource": message.subresource,
+        _OLD_OBJECT: message.HasField("old_object"),
+        "node.stored": message.node.stored,
+    }
+    errors = [FieldViolation(name, "is required for OPERATION_BIND", REQUIRED) for name in needed if not needed[name]]
+    return errors + [FieldViolation(name, "cannot go with OPERATION_BIND", INVALID) for name in unused if unused[name]]
 
 
 def _why_not_assumed(message: pb.EvaluateRequest, policy: Policy) -> str:
@@ -143,7 +176,7 @@ def _with_owner(request: Request, policy: Policy) -> Request:
     pod = request.inputs.get("pod")
     if "owner" in request.inputs or not at(pod, ("metadata", "ownerReferences")):
         return request
-    owner = owner_of(pod) if "owner" in inputs_needed(policy, request) else None
+    owner = owner_of(pod) if request.operation == BIND or "owner" in inputs_needed(policy, request) else None
     return replace(request, inputs={**request.inputs, "owner": owner}) if owner else request
 
 

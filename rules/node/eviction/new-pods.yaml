@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: new-pods
-version: 0.1.0
+version: 0.2.0
 about: >-
   A node under pressure keeps new Pods away twice - the kubelet rejects them, and the scheduler avoids the taints of the
-  conditions. A condition counts if the Node reports it, or the summary causes it.
+  conditions. A condition counts if the Node reports it, or the summary causes it. The usage of
+  the new Pod does not count: it has not started.
 
 internal: true
 tables:
@@ -37,12 +38,41 @@ rules:
   - {question: newPod, given: {first: {podlaw: {presence: new}}, statistics: {}, node: {}}, concludes: {}}
   - {question: newPod, given: {first: {podlaw: {presence: new}}, second: {}, summary: {pods: [{podRef: {uid: api}}]}, node: {}}, silent: true}
 
+- name: condition that the Pod would cause
+  source: eviction.Admit
+  for each: {name: nodeConditions}
+  when: >-
+    assumedPod is present and (no seen in conditionsSeen where seen.condition = name)
+    and (no threshold in inForce where conditionOf[resourceOf[threshold.signal]] = name and (any seen in measurements(summary)
+    where seen.signal = threshold.signal and seen.available is present and amount(needed(threshold, seen)) > seen.leaves))
+  choose: name
+  into: conditionsToCome
+  examples:
+  - about: the node is at its threshold, not below it
+    question: outlook
+    given: {at: 0s, settings: {evictionHard: {pid.available: "3", memory.available: "9"}}, measured: {rlimit: {maxpid: 20, curproc: 17}}, first: {podlaw: {presence: new}}, assumedUsage: {pids: "1"}}
+    concludes: {}
+  - about: it is below
+    question: outlook
+    given: {at: 0s, settings: {evictionHard: {pid.available: "4"}}, measured: {rlimit: {maxpid: 20, curproc: 17}}, first: {podlaw: {presence: new}}, assumedUsage: {pids: "1"}}
+    silent: true
+  - about: an earlier cycle has observed the condition
+    question: outlook
+    given:
+      at: 10s
+      settings: {evictionHard: {pid.available: "3"}, evictionPressureTransitionPeriod: 1m}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      conditionsSeen: [{condition: PIDPressure, last: 0}]
+      first: {podlaw: {presence: new}}
+      assumedUsage: {pids: "1"}
+    silent: true
+
 - name: obstacle
   about: Only the plugin PodTolerationRestriction, which is off by default, lets all but BestEffort Pods tolerate memory pressure.
   source: eviction.Admit, tainttoleration.Filter
   for each: {pod: 'nodePods where pod.presence = "new" and pod.phase in ["", "Pending"]'}
   let:
-    conditions: sorted(distinct(nodeConditions + reportedConditions))
+    conditions: sorted(distinct((list of name for name in nodeConditions where name not in conditionsToCome) + reportedConditions))
     taint: first key in pressureTaints where not tolerates(pod, key)
   when: alreadyAdmitted is empty
   first:
@@ -53,6 +83,10 @@ rules:
     conclude: {obstacle: 'Obstacle(reason: "node(s) had untolerated taint(s)", by: "scheduler", cause: taint)'}
     keep: first
   examples:
+  - about: the Pod is admitted before it uses anything
+    question: outlook
+    given: {at: 0s, settings: {evictionHard: {pid.available: "3"}}, measured: {rlimit: {maxpid: 20, curproc: 17}}, first: {podlaw: {presence: new}}, assumedUsage: {pids: "1"}}
+    silent: true
   - question: newPod
     given: {first: {podlaw: {presence: new}}, node.status: {conditions: [{type: MemoryPressure, status: "True"}]}}
     concludes: {obstacle: {reason: "The node had condition: [MemoryPressure]", by: kubelet, cause: MemoryPressure}}

@@ -148,6 +148,22 @@ define:
       bytesOf("containerfs.available", stats.containerFs), filesOf("containerfs.inodesFree", stats.containerFs)]
       + (list of ofMemory("allocatableMemory.available", one.memory) for one in stats.systemContainers
       where one.name = "pods" and no other in before(stats.systemContainers, one) where other.name = "pods")
+      + (if metrics is empty or stats.memory.available is absent then []
+      else list of ofAllPods(one) for one in configured where one.signal = "allocatableMemory.available")
+  ofAllPods:
+    about: >-
+      The memory of all Pods together, which the metrics API does not report. Their cgroup is limited to the allocatable
+      memory plus the hard threshold.
+    given: {threshold: Threshold}
+    is: >-
+      Observation(signal: threshold.signal, time: "", capacity: threshold.podsLimit,
+      available: larger(0, threshold.podsLimit - (sum of memoryOf(pod.summaryEntry) for pod in activePods)))
+  podsLimit:
+    about: The memory limit of the cgroup of all Pods. Absent if the Node does not say what is allocatable.
+    given: {threshold: Threshold}
+    is: >-
+      value(node.allocatable["memory"])
+      + value(needed(threshold, Observation(signal: threshold.signal, time: "", available: absent, capacity: value(node.capacity["memory"]))))
   ofMemory:
     about: The available memory. The capacity is the sum of available and used memory.
     given: {signal: text, memory: MemoryStats}

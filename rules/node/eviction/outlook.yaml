@@ -8,7 +8,7 @@ rules:
   for each: {name: distinctSignals}
   when: withoutPriority is absent and resourceOf[name] not in unmeasuredResources
   note:
-    orders: {signals: signalsLike(name), places: list of place for place in ranked where place.signal = name}
+    orders: {signals: signalsLike(name), places: list of place for place in ranked where place.signal = name and not place.pod.isPassing}
   examples:
   - {question: outlook, given: {first: {}, statistics: {memory: {workingSetBytes: 0}}}, concludes: {}}
   - {question: outlook, given: {first: {}, statistics: {}}, silent: true}
@@ -40,6 +40,18 @@ rules:
       usage: if hasFigure(place.pod.statistics, resourceOf[place.signal]) then roundUp(place.usage) else absent)
   keep: each
   examples:
+  - about: a neighbour that is starting does not count for the Pod of the request
+    question: outlook
+    given: {first: {podlaw: {presence: new}}, second: {status: {phase: Pending}}, statistics: {process_stats: {process_count: 1}}, signal: pid.available}
+    concludes:
+      ranks: [{index: 0, signals: [pid.available], rank: 1, podCount: 1, criterion: none, resource: pids, request: 0, priority: 0, usage: 1, reason: uses 1 process ID}]
+  - about: in a report on the node, it has the place that the kubelet gives it
+    question: outlook
+    given: {first: {}, second: {status: {phase: Pending}}, statistics: {process_stats: {process_count: 1}}, signal: pid.available}
+    concludes:
+      ranks:
+      - {index: 1, signals: [pid.available], rank: 1, podCount: 2, criterion: unmeasured, resource: pids, request: 0, priority: 0, reason: "has no statistics; before web, which uses 1 process ID"}
+      - {index: 0, signals: [pid.available], rank: 2, podCount: 2, criterion: unmeasured, resource: pids, request: 0, priority: 0, usage: 1, reason: "uses 1 process ID; after api, which has no statistics"}
   - question: outlook
     given:
       first: {spec: {containers: [{name: app, resources: {requests: {memory: 256Mi}, limits: {memory: 2Gi}}}]}}
@@ -280,7 +292,7 @@ rules:
         storage: {usageTerms: [], checks: []}
         unknown: []
       - index: 1
-        eviction: {evicted: false, isProtected: false, message: "it exceeds no limit on local storage; the node is under pressure, so a later cycle may evict it"}
+        eviction: {evicted: false, isProtected: false, message: "it exceeds no limit on local storage; the node is under pressure, but other Pods go first"}
         storage: {usageTerms: [], checks: []}
         unknown: []
   - question: outlook
@@ -362,7 +374,7 @@ rules:
         storage: {usageTerms: []}
         unknown: [{part: eviction, input: summary, reason: "crosses a soft threshold: evicted unless the pressure on pid.available ends within the grace period of 50s"}]
       - index: 1
-        eviction: {evicted: false, isProtected: false, message: "the kubelet does not limit local storage; the node is under pressure, so a later cycle may evict it"}
+        eviction: {evicted: false, isProtected: false, message: "the kubelet does not limit local storage; the node is under pressure, but other Pods go first"}
         storage: {usageTerms: []}
         unknown: []
   - about: of two Pods that rank the same, either is evicted
@@ -480,6 +492,10 @@ define:
     about: Whether the answer covers a Pod.
     given: {pod: Pod}
     is: not (onlyPod otherwise false) or pod.isOfRequest
+  isPassing:
+    about: Whether a Pod is first only for the moment, so that it does not decide the rank of the Pod of the request.
+    given: {pod: Pod}
+    is: pod.isStarting and (any other in nodePods where other.isOfRequest)
   pressureDoubts:
     about: Why the input cannot decide whether the node is under pressure.
     is: >-
@@ -501,7 +517,7 @@ define:
       else if observed is empty and kubeletConfig is absent
       then "no measurement of the node crosses a default threshold, but the kubelet's configuration was not given"
       else if observed is empty then "no measurement of the node crosses a threshold"
-      else "the node is under pressure, so a later cycle may evict it")
+      else "the node is under pressure, but other Pods go first")
   requested:
     about: The request that the ranking compares, as a whole number.
     given: {place: Ranked}

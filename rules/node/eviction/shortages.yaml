@@ -47,7 +47,7 @@ rules:
       threshold: threshold
       measure: measureOf(seen.signal)
       minimum: value(needed(threshold, seen))
-      toFree: if threshold.isObserved or threshold.isReclaiming then amount(wanted(threshold, seen)) - seen.leaves else absent
+      toFree: if threshold.isObserved or threshold.isReclaiming then amount(wanted(threshold, seen)) - seen.leaves + overshoot(seen.signal) else absent
       isDue: threshold.isReclaiming or (threshold.isObserved and threshold.isMet)
   examples:
   - {question: outlook, given: {at: 0s, first: {}, settings: {evictionHard: {pid.available: "5"}}, measured: {rlimit: {maxpid: 9, curproc: 8}}, onlyPod: true}, concludes: {}}
@@ -83,7 +83,7 @@ rules:
   let:
     alike: list of one for one in gauges where one.measure = measure
     urgent: list of one for one in alike where one.isDue or (no other in alike where other.isDue)
-    gauge: first one in urgent where (no other in urgent where other.headroom < one.headroom)
+    gauge: first one in urgent where (no other in urgent where other.headroom - overshoot(other.seen.signal) < one.headroom - overshoot(one.seen.signal))
     order: first name in pressures where measureOf(name) = measure
     places: list of place for place in ranked where place.signal = (order otherwise "")
   when: gauge is present

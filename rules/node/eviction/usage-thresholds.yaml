@@ -13,7 +13,7 @@ rules:
     name: distinctSignals where assumedUsage[resourceOf[name]] is absent and dependsOnUsage(name)
   let:
     resource: resourceOf[name]
-    rival: first place in ranked where place.signal = name and not place.pod.isOfRequest and not place.pod.isProtected
+    rival: first place in ranked where place.signal = name and not place.pod.isOfRequest and not place.pod.isProtected and not place.pod.isStarting
   note:
     contests:
       pod: pod

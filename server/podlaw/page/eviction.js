@@ -8,7 +8,7 @@ export function podName({ object, about }) {
   return [object?.namespace, object?.name].filter(Boolean).join("/") || about;
 }
 
-/** Whether the next cycle of the kubelet evicts a Pod. */
+/** Whether the kubelet evicts a Pod. */
 export function isEvicted(pod) {
   return pod?.eviction?.evicted === "DECISION_YES";
 }

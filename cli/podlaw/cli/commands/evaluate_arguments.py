@@ -21,24 +21,12 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--allow-empty", action="store_true", help="do not fail if there is nothing to evaluate")
     parser.add_argument("--changed", action="store_true", help="only evaluate what the CHANGED files affect")
     parser.add_argument("changed_files", metavar="CHANGED", nargs="*", help="the files for --changed")
-    parser.add_argument(
-        "--assumed-usage",
-        type=_usage,
-        metavar="AMOUNTS",
-        help="what each new Pod will use, such as memory=450Mi,pids=20, for its eviction rank",
-    )
+    options.assumed_usage(parser)
     parser.add_argument(
         "--orders",
         action="store_true",
         help="try every order of several LimitRanges (at most 5), and each first rejection",
     )
-
-
-def _usage(text: str) -> dict[str, str]:
-    pairs = [part.partition("=") for part in text.split(",")]
-    if not all(equals for _, equals, _ in pairs):
-        raise argparse.ArgumentTypeError("write RESOURCE=AMOUNT, such as memory=450Mi")
-    return {name.strip(): amount.strip() for name, _, amount in pairs}
 
 
 COMMAND: Final = Command(

@@ -31,6 +31,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         parser.add_argument(
             name, metavar="FILE", type=options.text, action=action, help=f"{what}; - for standard input"
         )
+    options.assumed_usage(parser)
     options.user(parser)
     parser.add_argument(
         "--signal",

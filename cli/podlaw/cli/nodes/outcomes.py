@@ -69,7 +69,8 @@ def by_urgency(report: pb.NodeReport) -> list[pb.Pressure]:
 
 def outcome(pod: pb.PodOnNode, report: pb.NodeReport) -> str:
     """Return what the kubelet does with a running Pod."""
-    if pod.eviction.evicted == pb.DECISION_YES:
+    first_cycle = pod.eviction.first_cycle or pod.eviction.evicted  # the report from old rules has only the latter
+    if first_cycle == pb.DECISION_YES:
         return "evicted"
     if pod.eviction.is_protected:
         return "protected"
@@ -81,6 +82,8 @@ def outcome(pod: pb.PodOnNode, report: pb.NodeReport) -> str:
             )
             return "may be evicted" if is_tied and pressure.state == EVICTING else _WHEN_NEEDED[pressure.state]
     is_short = any(pressure.state != NO_PRESSURE for pressure in report.pressures)
+    if pod.eviction.evicted == pb.DECISION_YES:
+        return _WHEN_NEEDED[EVICTING]
     if pod.eviction.evicted != pb.DECISION_NO and (
         not is_short or any(doubt.part == "eviction" for doubt in pod.unknown)
     ):

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 
 from podlaw.answers.answer import Answer
-from podlaw.answers.node_room import TOGETHER, new_pod_count
+from podlaw.answers.node_room import TOGETHER, has_room, new_pod_count
 from podlaw.cli.output.style import Style
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.names import counted
@@ -18,6 +18,8 @@ def on_node_lines(answers: Iterable[Answer], style: Style, detail: int) -> Itera
         for answer in answers
         if answer.verdict is not None and answer.verdict.HasField("on_node") and not answer.refused
     ]
+    if any(pod.eviction.has_assumed_thresholds for _, pod in placed):
+        yield from style.paragraph("Assumed: the default eviction thresholds. Add the kubelet's configuration.", 0, 2)
     if not detail:
         for fit, count in Counter(_fit(answer, pod) for answer, pod in placed).items():
             yield from style.paragraph(f"{counted(count, 'Pod')}: {fit}", 0, 2)
@@ -26,18 +28,22 @@ def on_node_lines(answers: Iterable[Answer], style: Style, detail: int) -> Itera
                 yield from style.paragraph(f"{answer.label}: {first}", 0, 2)
         return
     for answer, pod in placed:
-        yield from style.paragraph(f"{answer.label}: {_fit(answer, pod)}", 0, 2)
-        if pod.qos.reason:
-            yield from style.paragraph(f"{pod.qos.qos_class} ({pod.qos.cgroup_tier}): {pod.qos.reason}", 2, 2)
-        for container in pod.containers:
-            score = container.oom_score_adj if container.HasField("oom_score_adj") else "unknown"
-            cgroup = container.cgroup
-            files = f"cpu.max {cgroup.cpu_max or 'unknown'}, memory.max {cgroup.memory_max or 'unknown'}"
-            yield from style.paragraph(f"{container.name}: OOM score {score}, {files}", 2, 2)
-        if pod.storage.budget:
-            yield from style.paragraph(f"Local storage of the whole Pod: at most {pod.storage.budget}", 2, 2)
-        for text in _eviction(pod):
-            yield from style.paragraph(text, 2, 2)
+        yield from _details(answer, pod, style)
+
+
+def _details(answer: Answer, pod: pb.PodOnNode, style: Style) -> Iterator[str]:
+    yield from style.paragraph(f"{answer.label}: {_fit(answer, pod)}", 0, 2)
+    if pod.qos.reason:
+        yield from style.paragraph(f"{pod.qos.qos_class} ({pod.qos.cgroup_tier}): {pod.qos.reason}", 2, 2)
+    for container in pod.containers:
+        score = container.oom_score_adj if container.HasField("oom_score_adj") else "unknown"
+        cgroup = container.cgroup
+        files = f"cpu.max {cgroup.cpu_max or 'unknown'}, memory.max {cgroup.memory_max or 'unknown'}"
+        yield from style.paragraph(f"{container.name}: OOM score {score}, {files}", 2, 2)
+    if pod.storage.budget:
+        yield from style.paragraph(f"Local storage of the whole Pod: at most {pod.storage.budget}", 2, 2)
+    for text in _eviction(pod):
+        yield from style.paragraph(text, 2, 2)
 
 
 def _eviction(pod: pb.PodOnNode) -> Iterator[str]:
@@ -54,14 +60,18 @@ def _eviction(pod: pb.PodOnNode) -> Iterator[str]:
 
 
 def _fit(answer: Answer, pod: pb.PodOnNode) -> str:
-    return _room(answer, pod) + (", taken as empty" if pod.fit.is_node_empty else "")
+    gap = next((entry for entry in pod.unknown if entry.part == "fit"), None)
+    if gap is not None and not has_room(pod):
+        return f"fit not checked, {gap.input} {gap.reason}"
+    remarks = {"taken as empty": pod.fit.is_node_empty, "pressure not checked": gap is not None}
+    return ", ".join([_room(answer, pod), *filter(remarks.get, remarks)])
 
 
 def _room(answer: Answer, pod: pb.PodOnNode) -> str:
-    if gap := next((entry for entry in pod.unknown if entry.part == "fit"), None):
-        return f"fit not checked, {gap.input} {gap.reason}"
+    if not has_room(pod):
+        return f"no room on node {pod.node_name}"
     if any(finding.name == TOGETHER for finding in pod.findings):
         return f"room on node {pod.node_name}, but not for all new Pods"
-    if pod.fit.fits == pb.DECISION_YES and new_pod_count(answer.subject) > 1:
+    if new_pod_count(answer.subject) > 1:
         return f"room for all replicas, the first on node {pod.node_name}"
-    return f"{'room' if pod.fit.fits == pb.DECISION_YES else 'no room'} on node {pod.node_name}"
+    return f"room on node {pod.node_name}"

@@ -1,0 +1,38 @@
+"""The operation ``BIND``: a stored Pod is placed on a node. No rule of admission runs."""
+
+from dataclasses import replace
+from typing import Any, Final
+
+from podlaw.analysis.handover import Arrival, IsCancelled, hand_over
+from podlaw.engine import Policy, Request, UnsupportedRequest
+from podlaw.engine.verdict import Verdict
+from podlaw.manifests.json_path import changed, text_at
+
+BIND: Final = "BIND"
+
+_QUESTION: Final = "storedPod"
+_OF_ADMISSION: Final = ("limitRanges", "resourceQuotas", "runtimeClass", "namespace", "user")
+_NODE_NAME: Final = ("spec", "nodeName")
+
+
+def without_admission(inputs: dict[str, Any]) -> dict[str, Any]:
+    """Return the inputs without those that could give the Pod defaults, or get it rejected."""
+    return {name: value for name, value in inputs.items() if name not in _OF_ADMISSION}
+
+
+def stored_request(policy: Policy, request: Request) -> Request:
+    """Return the request whose verdict takes the place of admission.
+
+    :raises UnsupportedRequest: if the rules cannot answer it.
+    """
+    if _QUESTION not in policy.outline.questions():
+        raise UnsupportedRequest(f"operation {BIND} is not answered: these rules lack it; the shipped rules have it")
+    return replace(request, inputs={"pod": request.inputs["pod"]}, operation="CREATE", question=_QUESTION)
+
+
+def bind(policy: Policy, request: Request, is_cancelled: IsCancelled, verdict: Verdict) -> tuple[Request, Arrival]:
+    """Return the request with the Pod bound to the node, so that the kubelet alone decides, and its handover."""
+    name = text_at(request.inputs["pod"], *_NODE_NAME) or text_at(request.inputs["node"], "metadata", "name") or "node"
+    pod = changed(request.inputs["pod"], _NODE_NAME, name)
+    bound = replace(request, inputs={**request.inputs, "pod": pod})
+    return bound, hand_over(policy, bound, is_cancelled, replace(verdict, objects={"pod": pod}))

@@ -1,0 +1,87 @@
+"""Reads what the metrics API says about a node and its Pods, and puts it into the form of a kubelet's summary."""
+
+from collections.abc import Iterable, Iterator, Mapping
+from math import ceil
+from typing import Any, Final
+
+from podlaw.engine.errors import FieldViolation
+from podlaw.engine.values.quantity import QuantityError, parse
+from podlaw.manifests.gaps import is_incomplete
+from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.manifests.reasons import INVALID
+
+POD_METRICS: Final = "PodMetrics"
+NODE_METRICS: Final = "NodeMetrics"
+
+_KINDS: Final = (POD_METRICS, NODE_METRICS)
+_MAX_BYTES: Final = 2**60
+_MAX_TEXT: Final = 60
+
+
+def metrics_inputs(
+    documents: Mapping[str, Any], node: Any, pods: Iterable[Any], errors: list[FieldViolation]
+) -> dict[str, Any]:
+    """Return the inputs ``metrics`` and ``summary`` for a Node and its Pods; ``documents`` are by their fields."""
+    wanted = {(POD_METRICS, *_identity(pod)) for pod in pods} | {(NODE_METRICS, *_identity(node))}
+    metrics, statistics, measured = [], [], {}
+    for path, item in (entry for field, value in documents.items() for entry in _items(value, field, errors)):
+        if (item["kind"], *_identity(item)) not in wanted:
+            continue
+        metrics.append(item)
+        if item["kind"] == NODE_METRICS:
+            measured = _of_node(item, path, node, errors)
+        elif items_at(item, "containers"):  # a Pod without any is not measured
+            statistics.append(_of_pod(item, path, errors))
+    return {"metrics": metrics, "summary": {"node": measured, "pods": statistics}}
+
+
+def _identity(value: Any) -> tuple[str, str]:
+    return text_at(value, "metadata", "namespace") or "default", text_at(value, "metadata", "name")
+
+
+def _items(value: Any, path: str, errors: list[FieldViolation]) -> Iterator[tuple[str, dict[str, Any]]]:
+    """Yield the objects of a document with their paths. In a typed list, the API server leaves out their kinds."""
+    kind = text_at(value, "kind")
+    if kind not in ("List", *(f"{one}List" for one in _KINDS)):
+        found = [(path, value)]
+    elif is_incomplete(value) or not isinstance(value.get("items") or [], list):
+        errors.append(FieldViolation(path, "is not a whole list: send all its items", INVALID))
+        return
+    else:
+        found = [(f"{path}.items[{index}]", item) for index, item in enumerate(value.get("items") or ())]
+    for place, item in found:
+        own = text_at(item, "kind") or kind.removesuffix("List")
+        if own not in _KINDS or not isinstance(item, dict):
+            text = f"is {own[:_MAX_TEXT]!r} where {POD_METRICS}, {NODE_METRICS} or a list of them is wanted"
+            errors.append(FieldViolation(f"{place}.kind", text, INVALID))
+        else:
+            yield place, item | {"kind": own}
+
+
+def _of_node(item: Any, path: str, node: Any, errors: list[FieldViolation]) -> dict[str, Any]:
+    """Return the memory of the node. As for the kubelet, what is available is the capacity without the working set."""
+    used = _bytes(at(item, ("usage", "memory")), f"{path}.usage.memory", errors)
+    capacity = _bytes(at(node, ("status", "capacity", "memory")), "node.node.status.capacity.memory", errors)
+    return {"memory": {"workingSetBytes": used, "availableBytes": max(capacity - used, 0)}}
+
+
+def _of_pod(item: Any, path: str, errors: list[FieldViolation]) -> dict[str, Any]:
+    containers, total = [], 0
+    for index, container in enumerate(items_at(item, "containers")):
+        used = _bytes(at(container, ("usage", "memory")), f"{path}.containers[{index}].usage.memory", errors)
+        containers.append({"name": text_at(container, "name"), "memory": {"workingSetBytes": used}})
+        total += used
+    namespace, name = _identity(item)
+    reference = {"name": name, "namespace": namespace}
+    return {"podRef": reference, "memory": {"workingSetBytes": total}, "containers": containers}
+
+
+def _bytes(value: Any, path: str, errors: list[FieldViolation]) -> int:
+    try:
+        amount = parse(str(value)).exact
+    except QuantityError:
+        amount = None
+    if amount is None or not 0 <= amount <= _MAX_BYTES:
+        errors.append(FieldViolation(path, "must be an amount of memory, such as 450Mi", INVALID))
+        return 0
+    return ceil(amount)

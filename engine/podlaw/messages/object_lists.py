@@ -1,0 +1,86 @@
+"""Replaces a list of Kubernetes in a repeated field of a request, such as a PodList, by its items."""
+
+from typing import Any, Final
+
+import msgspec
+
+from podlaw.engine.errors import FieldViolation, RequestError
+from podlaw.manifests.decoder import ManifestError, decode, encode
+from podlaw.manifests.reasons import INVALID
+from podlaw.v1 import policy_pb2 as pb
+
+LIST_KINDS: Final = {"limit_ranges": "LimitRangeList", "resource_quotas": "ResourceQuotaList", "pods": "PodList"}
+_MEMBERS: Final = msgspec.json.Decoder(dict[str, msgspec.Raw])
+
+
+class _ListMetadata(msgspec.Struct):
+    next_page: str = msgspec.field(name="continue", default="")
+
+
+class _List(msgspec.Struct):
+    items: list[msgspec.Raw] | None
+    kind: str = "List"
+    metadata: _ListMetadata | None = None
+
+
+def list_items(value: bytes | msgspec.Raw, kind: str) -> list[msgspec.Raw]:
+    """Return the items of a list in JSON, undecoded; raise :class:`ValueError` for a page, or another kind."""
+    try:
+        listing = msgspec.json.decode(value, type=_List)
+    except msgspec.ValidationError as error:
+        raise ValueError(f"must be an array or a {kind}: {error}") from None
+    if listing.kind not in ("List", kind):
+        raise ValueError(f"must be an array or a {kind}, not {listing.kind[:60]!r}")
+    if listing.metadata and listing.metadata.next_page:
+        raise ValueError("is only one page of a list: send all items")
+    return listing.items or []
+
+
+def expand_lists(request: pb.EvaluateRequest) -> bool:
+    """Change the request, and return whether it had a list.
+
+    :raises RequestError: for a list that is incomplete or of another kind.
+    """
+    fields = (
+        (request.limit_ranges, "limitRanges", LIST_KINDS["limit_ranges"]),
+        (request.resource_quotas, "resourceQuotas", LIST_KINDS["resource_quotas"]),
+        (request.node.pods, "node.pods", LIST_KINDS["pods"]),
+    )
+    return any([_expand(*field) for field in fields])  # noqa: C419 - each field is changed
+
+
+def _expand(objects: Any, path: str, kind: str) -> bool:
+    lists = [_as_list(sent) for sent in objects]
+    if not any(lists):
+        return False
+    expanded = []
+    for index, (sent, listing) in enumerate(zip(objects, lists, strict=True)):
+        expanded += _items(listing, f"{path}[{index}]", kind) if listing else [sent]
+    del objects[:]
+    objects.extend(expanded)
+    return True
+
+
+def _items(listing: bytes, path: str, kind: str) -> list[pb.KubernetesObject]:
+    try:
+        items = [pb.KubernetesObject(manifest=bytes(item)) for item in list_items(listing, kind)]
+    except ValueError as error:
+        raise RequestError([FieldViolation(path, str(error), INVALID)]) from None
+    if any(map(_as_list, items)):
+        raise RequestError([FieldViolation(path, "contains another list: send its items", INVALID)])
+    return items
+
+
+def _as_list(sent: pb.KubernetesObject) -> bytes:
+    """Return the JSON of an object that is a list; nothing for any other."""
+    data = sent.manifest or sent.text.encode()
+    if b"items" not in data:
+        return b""
+    try:
+        return data if "items" in _MEMBERS.decode(data) else b""
+    except (msgspec.DecodeError, RecursionError, UnicodeDecodeError):
+        try:
+            value = decode(data)
+        except ManifestError:
+            return b""  # reading the object reports it
+        return encode(value) if "items" in value else b""

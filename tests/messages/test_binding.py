@@ -1,0 +1,215 @@
+"""What a caller reads when a Pod is bound to a node: the final outcome, the victims, and usage from the metrics API."""
+
+import json
+
+import pytest
+from google.protobuf import json_format
+
+from podlaw.engine import RequestError
+from podlaw.messages.encoding import Json, decode
+from podlaw.messages.evaluation import evaluate
+from podlaw.v1 import policy_pb2 as pb
+from tests.builders import GI, MI, container, limit_range, node, pod, quota, summary, usage
+
+YES, NO, UNKNOWN = pb.DECISION_YES, pb.DECISION_NO, pb.DECISION_UNKNOWN
+DISK = {"fs": {"availableBytes": 60 * GI, "capacityBytes": 100 * GI, "inodesFree": 900, "inodes": 1000}}
+SETTINGS = json.dumps({"evictionHard": {"memory.available": "100Mi"}})
+USED = {"a": 600 * MI, "b": 400 * MI}
+"""Of the node's 4Gi, 1000Mi are free, and 900Mi of these are above the threshold."""
+SUMMARY = summary(
+    *(usage(name, used) for name, used in USED.items()),
+    memory={"availableBytes": 1000 * MI, "workingSetBytes": 3096 * MI},
+    **DISK,
+)
+
+
+def stored(*containers, name="web", phase="Pending", **spec):
+    value = pod(*containers, name=name, **spec)
+    value["metadata"]["uid"] = name
+    return value | {"status": {"phase": phase}}
+
+
+NEIGHBOURS = [stored(name=name, phase="Running", nodeName="node-1") for name in USED]
+
+
+def sent(value):
+    return pb.KubernetesObject(text=json.dumps(value))
+
+
+def listing(kind, items):
+    return {"kind": kind, "items": items}
+
+
+def node_metrics(memory, name="node-1"):
+    return {"kind": "NodeMetrics", "metadata": {"name": name}, "usage": {"cpu": "1", "memory": memory}}
+
+
+def pod_metrics(name, *amounts):
+    containers = [{"name": f"c{n}", "usage": {"memory": str(amount)}} for n, amount in enumerate(amounts)]
+    return {"metadata": {"name": name, "namespace": "shop"}, "containers": containers}
+
+
+POD_METRICS = listing("PodMetricsList", [pod_metrics("a", "500Mi", "102400Ki"), pod_metrics("b", 400 * MI)])
+METRICS = [json.dumps(node_metrics("3096Mi")), json.dumps(POD_METRICS)]
+
+
+def binding(subject=None, on=None, pods=NEIGHBOURS, **state):
+    state = {"kubelet_config": SETTINGS, **({} if "metrics" in state else {"summary": json.dumps(SUMMARY)}), **state}
+    state = pb.NodeState(node=sent(on or node()), pods=map(sent, pods), **state)
+    return pb.EvaluateRequest(pod=sent(subject or stored()), operation=pb.OPERATION_BIND, node=state)
+
+
+@pytest.fixture
+def on_node(policy):
+    return lambda *arguments, **state: evaluate(binding(*arguments, **state), policy).verdict.on_node
+
+
+def victims(answer):
+    return [(victim.pod, victim.evicted) for victim in answer.eviction.victims]
+
+
+def errors(policy, request):
+    with pytest.raises(RequestError) as raised:
+        evaluate(request, policy)
+    return [violation.field for violation in raised.value.violations]
+
+
+@pytest.mark.parametrize("source", [{}, {"metrics": METRICS}], ids=["summary", "metrics"])
+@pytest.mark.parametrize(
+    "case",
+    [
+        (9, "900Mi", NO, ""),
+        (9, "901Mi", NO, "a"),
+        (9, "1500Mi", NO, "a"),
+        (9, "1501Mi", NO, "ab"),
+        (9, "1900Mi", NO, "ab"),
+        (9, "1901Mi", YES, "ab"),
+        (0, "901Mi", YES, ""),
+    ],
+)
+def test_the_kubelet_evicts_until_the_pressure_ends(on_node, source, case):
+    priority, memory, evicted, gone = case
+    answer = on_node(stored(priority=priority), assumed_usage={"memory": memory}, **source)
+    assert answer.fit.fits == YES  # it is admitted before it uses anything
+    assert answer.eviction.evicted == evicted
+    assert answer.eviction.first_cycle == (NO if priority else YES)
+    assert victims(answer) == [(f"shop/{name}", YES) for name in gone]
+    causes = [finding.summary for finding in answer.findings if finding.name == "later-cycles/causes-pressure"]
+    assert len(causes) == (memory != "900Mi")
+    assert all(f"shop/{name}" in causes[0] for name in gone)
+
+
+def test_a_limit_stops_the_pod_before_it_harms_others(on_node):
+    limited = stored(container(limits={"memory": "500Mi", "cpu": "1"}), priority=9)
+    answer = on_node(limited, assumed_usage={"memory": "2Gi"})
+    assert YES not in (answer.eviction.evicted, *dict(victims(answer)).values())
+
+
+def test_neighbours_that_start_are_counted_once_and_decide_no_rank(on_node):
+    starting = [stored(name=name, nodeName="node-1") for name in "xy"]
+    answer = on_node(pods=NEIGHBOURS + starting, assumed_usage={"memory": "700Mi"}, signal="memory.available")
+    assert [(rank.rank, rank.pod_count) for rank in answer.ranks] == [(1, 3)]
+    assert [finding.name for finding in answer.findings] == ["statistics/starting"]
+
+
+@pytest.mark.parametrize(("settings", "is_assumed"), [("", True), ("{}", True), (SETTINGS, False)])
+def test_assumed_thresholds_are_marked(on_node, settings, is_assumed):
+    eviction = on_node(kubelet_config=settings, assumed_usage={"memory": "1Mi"}).eviction
+    assert (eviction.evicted, eviction.has_assumed_thresholds) == (NO, is_assumed)
+
+
+def test_a_stored_pod_gets_no_defaults_and_no_admission(policy):
+    request = binding(stored(runtimeClassName="kata", overhead={"cpu": "1"}, priority=7))
+    request.limit_ranges.append(sent(limit_range(default={"cpu": "9"}, min={"memory": "1Gi"})))
+    request.resource_quotas.append(sent(quota({"pods": "0"})))
+    request.advice = request.orders = True
+    response = evaluate(request, policy)
+    assert (response.outcome, response.verdict.json_patch) == (pb.ADMISSION_ADMITTED, "[]")
+    assert not response.verdict.findings
+    assert (response.verdict.on_node.fit.fits, dict(response.verdict.on_node.requests)) == (YES, {"cpu": "1"})
+
+
+@pytest.mark.parametrize("is_listed", [False, True])
+def test_the_kubelet_decides_and_the_pod_needs_room_once(on_node, is_listed):
+    subject = stored(container(requests={"cpu": "3"}))
+    pods = [*NEIGHBOURS, subject] if is_listed else NEIGHBOURS
+    cordoned = node() | {"spec": {"unschedulable": True, "taints": [{"key": "gpu", "effect": "NoSchedule"}]}}
+    assert on_node(subject, cordoned, pods).fit.fits == YES
+    full = node(conditions=[{"type": "DiskPressure", "status": "True"}])
+    assert on_node(subject, full, pods).fit.reasons == ["The node had condition: [DiskPressure]"]
+
+
+def test_bad_bindings_name_the_field(policy):
+    assert errors(policy, pb.EvaluateRequest(pod=sent(stored()), operation=pb.OPERATION_BIND)) == ["node.node"]
+    request = binding()
+    request.ClearField("pod")
+    request.question = "fit"
+    assert errors(policy, request) == ["pod", "question"]
+
+
+def test_metrics_leave_the_rest_unknown(on_node):
+    answer = on_node(metrics=METRICS, kubelet_config="", assumed_usage={"memory": "500Mi", "pids": "9"})
+    assert answer.eviction.evicted == UNKNOWN
+    assert {(rank.resource, rank.rank) for rank in answer.ranks} == {("memory", 2)}
+
+
+@pytest.mark.parametrize(("memory", "evicted"), [("1000Mi", NO), ("1001Mi", YES)])
+def test_metrics_show_when_pods_exceed_what_is_allocatable(on_node, memory, evicted):
+    metrics = [json.dumps(node_metrics("1200Mi")), METRICS[1]]
+    answer = on_node(on=node(allocatable={"memory": "2000Mi"}), metrics=metrics, assumed_usage={"memory": memory})
+    assert answer.eviction.evicted == evicted
+
+
+def test_metrics_of_other_nodes_and_of_an_earlier_namesake_are_ignored(on_node):
+    others = [listing("NodeMetricsList", [node_metrics("4Gi", "node-2")]), pod_metrics("web", "3Gi")]
+    others[1]["kind"] = "PodMetrics"
+    assert on_node(metrics=[*METRICS, *map(json.dumps, others)]) == on_node(metrics=METRICS)
+
+
+@pytest.mark.parametrize(
+    ("metrics", "field"),
+    [
+        (pod(), "node.metrics[0].kind"),
+        (SUMMARY, "node.metrics[0].kind"),
+        (listing("List", [pod_metrics("a", 1)]), "node.metrics[0].items[0].kind"),
+        (listing("PodMetricsList", [7]), "node.metrics[0].items[0].kind"),
+        (POD_METRICS | {"metadata": {"continue": "more"}}, "node.metrics[0]"),
+        (listing("PodMetricsList", [pod_metrics("a", "-1")]), "node.metrics[0].items[0].containers[0].usage.memory"),
+        (node_metrics("much"), "node.metrics[0].usage.memory"),
+        ([], "node.metrics[0]"),
+    ],
+)
+def test_bad_metrics_name_the_field(policy, metrics, field):
+    assert errors(policy, binding(metrics=[json.dumps(metrics)])) == [field]
+
+
+def test_metrics_do_not_go_with_a_summary(policy):
+    assert errors(policy, binding(metrics=METRICS, summary="{}")) == ["node.metrics"]
+
+
+def test_json_takes_metrics_as_objects():
+    data = json.dumps({"node": {"metrics": [POD_METRICS, METRICS[0]]}}).encode()
+    texts = decode(Json(data), pb.EvaluateRequest()).node.metrics
+    assert list(map(json.loads, texts)) == [POD_METRICS, node_metrics("3096Mi")]
+
+
+def test_lists_give_the_answer_of_their_items(policy):
+    def answer(pods, limits, quotas):
+        request = binding(pod(), pods=pods)
+        request.operation = pb.OPERATION_CREATE
+        request.limit_ranges.extend(limits)
+        request.resource_quotas.extend(map(sent, quotas))
+        return json_format.MessageToDict(evaluate(request, policy))
+
+    limits, room = limit_range(default={"cpu": "1"}), quota({"pods": "0"})
+    as_yaml = pb.KubernetesObject(text=f"kind: LimitRangeList\nitems:\n- {json.dumps(limits)}\n")
+    whole = answer([listing("PodList", NEIGHBOURS)], [as_yaml], [{"items": [room]}])
+    assert whole == answer(NEIGHBOURS, [sent(limits)], [room])
+
+
+@pytest.mark.parametrize(
+    "value",
+    [listing("NodeList", []), listing("PodList", []) | {"metadata": {"continue": "x"}}, {"items": [{"items": []}]}],
+)
+def test_bad_lists_name_the_field(policy, value):
+    assert errors(policy, binding(pods=[value])) == ["node.pods[0]"]
