@@ -9,11 +9,8 @@ rules:
     The QoS class is the exception. The placement writes it again. No annotation makes a new Pod static: the kubelet
     overwrites the source, and never runs a mirror Pod that lacks its static Pod.
   source: pod.podStrategy.PrepareForCreate, rest.WipeObjectMetaSystemFields, config.podStorage.merge, kubelet.HandlePodAdditions
-  when: (pod.uid is empty or (node.nodeName is not empty and pod.boundNode is empty)) and not twinRuns
-  conclude:
-    resetFields: >-
-      ["status", "metadata.deletionTimestamp", "metadata.annotations.kubernetes.io/config.source",
-      "metadata.annotations.kubernetes.io/config.mirror"]
+  when: pod.uid is empty and not twinRuns
+  conclude: {resetFields: writtenByServer}
   examples:
   - about: a new Pod
     question: placement
@@ -23,12 +20,7 @@ rules:
     question: placement
     given: {container: {}, pod.metadata: {uid: u}}
     silent: true
-  - about: on a node, only if it is bound; otherwise it cannot have run
-    question: placement
-    given: {container: {}, pod.metadata: {uid: u}, node.metadata: {name: a}}
-    concludes: {resetFields: [status, metadata.deletionTimestamp, metadata.annotations.kubernetes.io/config.source, metadata.annotations.kubernetes.io/config.mirror]}
-  - {about: it is bound, question: placement, given: {container: {}, pod.metadata: {uid: u}, pod.spec: {nodeName: a}, node.metadata: {name: a}}, silent: true}
-  - about: one that is on the node keeps it, too
+  - about: so does one that is on the node
     question: placement
     given: {container: {}, nodePods: [{metadata: {name: web, uid: u}}]}
     silent: true
@@ -36,3 +28,27 @@ rules:
     question: placement
     given: {container: {}, nodePods: [{metadata: {name: web}}]}
     concludes: {resetFields: [status, metadata.deletionTimestamp, metadata.annotations.kubernetes.io/config.source, metadata.annotations.kubernetes.io/config.mirror]}
+
+- name: Pod that never had a node
+  about: A UID does not show that a Pod has run. Only a request with a Node depends on that.
+  source: podlaw
+  for each: {target: "[node]"}
+  when: pod.uid is not empty and pod.boundNode is empty and not twinRuns
+  conclude: {resetFields: writtenByServer}
+  keep: first
+  examples:
+  - about: it is not bound
+    question: placement
+    given: {container: {}, pod.metadata: {uid: u}, node: {}}
+    concludes: {resetFields: [status, metadata.deletionTimestamp, metadata.annotations.kubernetes.io/config.source, metadata.annotations.kubernetes.io/config.mirror]}
+  - {about: it is, question: placement, given: {container: {}, pod.metadata: {uid: u}, pod.spec: {nodeName: a}, node: {}}, silent: true}
+  - {about: the node has it, question: placement, given: {container: {}, pod.metadata: {uid: u}, nodePods: [{metadata: {uid: u}}], node: {}}, silent: true}
+  - {about: the rule above covers a new Pod, question: placement, given: {container: {}, node: {}}, silent: true}
+
+internal: true
+define:
+  writtenByServer:
+    about: The fields that the author of a Pod cannot set.
+    is: >-
+      ["status", "metadata.deletionTimestamp", "metadata.annotations.kubernetes.io/config.source",
+      "metadata.annotations.kubernetes.io/config.mirror"]

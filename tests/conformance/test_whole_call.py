@@ -220,4 +220,4 @@ def test_a_logged_binding_replays(policy, podlaw, file, source):
     (case,) = log(policy, binding(stored(priority=9), assumed_usage={"memory": "2Gi"}, **source))
     assert (case["input"]["operation"], case["expect"].keys()) == ("BIND", {"onNode", "evictionOrder"})
     assert case["expect"]["onNode"]["evicted"] is False  # the first cycle evicts a neighbour
-    assert podlaw("cases", "replay", file(case)).out.endswith("1 passed, 0 failed\n")
+    assert podlaw("cases", "replay", file(case)).out == "1 request replayed, 0 answered differently\n"

@@ -168,6 +168,63 @@ rules:
     concludes:
       laterCycles:
       - {index: 0, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}
+  - about: while the first cycle evicts for local storage, an unknown priority leaves every place open
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "4"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}, spec: {priorityClassName: high}}, {metadata: {name: c, uid: c}, spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}]}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}, {podRef: {uid: c}, process_stats: {process_count: 0}, ephemeral-storage: {usedBytes: 2}}]
+    concludes:
+      laterCycles:
+      - {index: 0, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}
+      - {index: 1, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}
+  - about: so does a usage that no Pod has a figure for
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "4"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: c, uid: c}, spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}]}}]
+      summary.pods: [{podRef: {uid: a}}, {podRef: {uid: c}, ephemeral-storage: {usedBytes: 2}}]
+    concludes:
+      laterCycles:
+      - {index: 0, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}
+  - about: or that is not assumed
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "4"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}, {metadata: {name: c, uid: c}, spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}]}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: c}, process_stats: {process_count: 0}, ephemeral-storage: {usedBytes: 2}}]
+      assumedUsage: {memory: "1"}
+    concludes:
+      laterCycles:
+      - {index: 0, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}
+      - {index: 1, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}
+  - about: the Node reports a pressure that the summary does not explain
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "9"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]
+      node.status: {conditions: [{type: DiskPressure, status: "True"}]}
+    concludes:
+      laterCycles:
+      - {index: 1, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}
+  - about: a Pod in a grace period has its answer from the first cycle
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionSoft: {pid.available: "9"}, evictionSoftGracePeriod: {pid.available: 1m}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]
+    silent: true
   - about: only the Pod of the request is asked about
     question: outlook
     given:
@@ -200,9 +257,9 @@ rules:
   about: A neighbour that would stay without the assumed usage.
   source: eviction.synchronize
   for each:
-    fate: fates where fate.isCaused and (no earlier in before(fates, fate) where earlier.index = fate.index and earlier.isCaused)
+    fate: fates where (no earlier in before(fates, fate) where earlier.index = fate.index)
     pod: activePods where pod.position = fate.index and not pod.isOfRequest
-  when: localStorageCause[pod.nameOnNode] is absent and (every other in fates where other.index = fate.index and other.isCaused or other.index != fate.index)
+  when: localStorageCause[pod.nameOnNode] is absent and (no other in fates where other.index = fate.index and not other.isCaused)
   conclude:
     victims: >-
       Victim(pod: namespaceOrDefault(pod.namespace) + "/" + pod.name, signal: fate.signal,
@@ -220,6 +277,106 @@ rules:
       assumedUsage: {pids: "1"}
       onlyPod: true
     concludes: {victims: [{pod: default/b, signal: pid.available, isCertain: true}]}
+  - about: at its threshold the node frees nothing yet, so the minimum reclaim is due to the Pod, too
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "3"}, evictionMinimumReclaim: {pid.available: "5"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]
+      assumedUsage: {pids: "1"}
+    concludes: {victims: [{pod: default/a, signal: pid.available, isCertain: true}, {pod: default/b, signal: pid.available, isCertain: true}]}
+  - about: below it, the first neighbour goes anyway
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "4"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]
+      assumedUsage: {pids: "1"}
+    silent: true
+  - about: both memory signals fall to 0, and the one that lacks more decides
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "1"}}
+      measured: {memory: {availableBytes: 6, workingSetBytes: 14}, systemContainers: [{name: pods, memory: {availableBytes: 2, workingSetBytes: 9}}]}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
+      assumedUsage: {memory: "7"}
+    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: true}, {pod: default/b, signal: memory.available, isCertain: true}]}
+  - about: a grace period may end first
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionSoft: {pid.available: "3"}, evictionSoftGracePeriod: {pid.available: 1m}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]
+      assumedUsage: {pids: "1"}
+    concludes: {victims: [{pod: default/a, signal: pid.available, isCertain: false}]}
+  - about: what the Pod itself frees does not spare a neighbour that goes anyway
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "4"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      nodePods: [{metadata: {name: a, uid: a}, spec: {priority: 2}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}]
+      assumedUsage: {pids: "1"}
+    silent: true
+  - about: a victim of two shortages is named once, and is certain if one of them is
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "3", memory.available: "3"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}, memory: {availableBytes: 3, workingSetBytes: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}, memory: {workingSetBytes: 4}}]
+      assumedUsage: {pids: "1", memory: "1"}
+    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: true}]}
+  - about: one that another shortage evicts anyway is none
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "3", memory.available: "4"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}, memory: {availableBytes: 3, workingSetBytes: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}, memory: {workingSetBytes: 4}}]
+      assumedUsage: {pids: "1", memory: "0"}
+    silent: true
+  - about: nor is one that exceeds its own limit
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "3"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      nodePods: [{metadata: {name: a, uid: a}, spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}]}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}, ephemeral-storage: {usedBytes: 2}}]
+      assumedUsage: {pids: "1"}
+    silent: true
+  - about: the kernel may kill the Pod before it uses that much
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "3"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1, containers: [{name: app, resources: {requests: {memory: 1}, limits: {memory: 1}}}]}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}]
+      assumedUsage: {pids: "1", memory: "2"}
+    concludes: {victims: [{pod: default/a, signal: pid.available, isCertain: false}]}
+  - about: a neighbour that is starting will soon have another place
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "3"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      nodePods: [{metadata: {name: a, uid: a}, status: {phase: Pending}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: b}, process_stats: {process_count: 4}}]
+      assumedUsage: {pids: "1"}
+    concludes: {victims: [{pod: default/a, signal: pid.available, isCertain: false}, {pod: default/b, signal: pid.available, isCertain: true}]}
   - about: without an assumed usage, nobody is to blame
     question: outlook
     given: {at: 0s, settings: {evictionHard: {pid.available: "9"}}, measured: {rlimit: {maxpid: 20, curproc: 17}}, first: {}, statistics: {process_stats: {process_count: 9}}}
@@ -248,6 +405,28 @@ rules:
       summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]
       assumedUsage: {pids: "7"}
     warns: ["with the assumed usage, the node is short of process IDs; the kubelet evicts default/a, default/b. Use another node, or make the Pod use less"]
+  - about: a grace period may end first
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionSoft: {pid.available: "3"}, evictionSoftGracePeriod: {pid.available: 1m}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]
+      assumedUsage: {pids: "1"}
+    warns: ["with the assumed usage, the node is short of process IDs; the kubelet may evict default/a. Use another node, or make the Pod use less"]
+  - about: each shortage names its own victims
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "3", memory.available: "3"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}, memory: {availableBytes: 3, workingSetBytes: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}, memory: {workingSetBytes: 1}}, {podRef: {uid: b}, process_stats: {process_count: 4}, memory: {workingSetBytes: 4}}]
+      assumedUsage: {pids: "1", memory: "1"}
+    warns:
+    - with the assumed usage, the node is short of memory; the kubelet evicts default/b. Use another node, or make the Pod use less
+    - with the assumed usage, the node is short of process IDs; the kubelet may evict default/a. Use another node, or make the Pod use less
   - about: it goes alone
     question: outlook
     given:
@@ -278,6 +457,8 @@ rules:
   conclude: {hasAssumedThresholds: "true"}
   examples:
   - {about: no configuration, question: outlook, given: {at: 0s, fillIn: true, first: {}, measured: {memory: {availableBytes: 1, workingSetBytes: 1}}}, concludes: {hasAssumedThresholds: true}}
+  - {about: nothing is filled in, question: outlook, given: {at: 0s, first: {}, measured: {memory: {availableBytes: 1, workingSetBytes: 1}}}, silent: true}
+  - {about: process IDs have no default, question: outlook, given: {at: 0s, fillIn: true, first: {}, measured: {rlimit: {maxpid: 20, curproc: 17}}}, silent: true}
   - about: the only threshold that counts is configured
     question: outlook
     given: {at: 0s, fillIn: true, first: {}, settings: {evictionHard: {memory.available: 1Ki}, mergeDefaultEvictionSettings: true}, measured: {memory: {availableBytes: 1, workingSetBytes: 1}}}

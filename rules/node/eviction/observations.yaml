@@ -36,6 +36,44 @@ rules:
   when: manages
   conclude: {"observations[seen.signal]": seen}
   examples:
+  - about: from metrics, all Pods together may use the allocatable memory plus the threshold
+    question: nodePressure
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: 10%, pid.available: "1"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      metrics: [{kind: NodeMetrics}]
+      first: {}
+      measured: {memory: {availableBytes: 20, workingSetBytes: 80}}
+      statistics: {memory: {workingSetBytes: 50}}
+    concludes:
+      observations:
+        memory.available: {signal: memory.available, available: 20, capacity: 100, time: ""}
+        allocatableMemory.available: {signal: allocatableMemory.available, available: 20, capacity: 70, time: ""}
+  - about: no less than nothing is left
+    question: nodePressure
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: 10%, pid.available: "1"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      metrics: [{kind: NodeMetrics}]
+      first: {}
+      measured: {memory: {availableBytes: 20, workingSetBytes: 80}}
+      statistics: {memory: {workingSetBytes: 75}}
+    concludes:
+      observations:
+        memory.available: {signal: memory.available, available: 20, capacity: 100, time: ""}
+        allocatableMemory.available: {signal: allocatableMemory.available, available: 0, capacity: 70, time: ""}
+  - about: the metrics of Pods alone say nothing about pressure
+    question: nodePressure
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: 10%, pid.available: "1"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      metrics: [{kind: NodeMetrics}]
+      first: {}
+      statistics: {memory: {workingSetBytes: 50}}
+    silent: true
   - about: on Windows, only the memory is left out
     given:
       at: 0s

@@ -68,6 +68,15 @@ rules:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 2048, canBeFirst: true, firstFrom: 3073,
          reason: "within its request up to 2Ki; the first to go above 3Ki, before api"}
+  - about: a neighbour that is starting is no rival
+    question: outlook
+    given:
+      nodePods: [{metadata: {name: web}, podlaw: {presence: new}}, {metadata: {name: api, uid: api}}, {metadata: {name: late}, status: {phase: Pending}}]
+      summary: {pods: [{podRef: {uid: api}, memory: {workingSetBytes: 1024}}]}
+      signal: memory.available
+    concludes:
+      usageThresholds:
+      - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 0, canBeFirst: true, firstFrom: 1025, reason: "requests nothing; the first to go above 1Ki, before api"}
   - about: the limit does not allow that usage
     question: outlook
     given:
