@@ -15,12 +15,6 @@ define:
     about: Whether a usage is at least half of what is usable. Outside Pods, that makes the system the culprit.
     given: {usage: int64, usable: int64}
     is: 2 * usage >= usable
-  requestSaves:
-    about: >-
-      Whether a bystander stays if it requests what it uses. It then ranks after all Pods above their requests, so those have to
-      free enough.
-    given: {usedAboveRequests: int64, toFree: int64}
-    is: usedAboveRequests >= toFree
   hostPathHint:
     about: The sentence about hostPath volumes, each as "PATH of Pod NAME". Empty if there is none.
     given: {volumes: list of text}

@@ -36,6 +36,7 @@ conclusions:
     words: [node, probe, unknown, resized, volume, podLimit, limit]
     about: Why a container was killed.
   role: {type: text, words: [culprit, bystander, unknown], about: The part of an evicted Pod in the shortage of its node.}
+  replays: {type: list of Replay, about: The shortages to evaluate again with requests for the bystander.}
   shortageWords: {type: text, about: Which node ran low on what.}
   explanation: {type: list of text, about: What ran out and what the Pod used.}
   blame: {type: text, about: Who filled the node.}
@@ -151,6 +152,7 @@ kinds:
       ownUsage: {type: optional int64, path: measured.own, about: "What the evicted Pod uses, if the summary still has it."}
       outside: {type: optional int64, path: measured.outside, about: What is used of it outside Pods now.}
       measuredCapacity: {type: optional int64, path: measured.capacity, about: Its capacity in the kubelet's summary.}
+      wouldStay: {type: boolean, path: wouldStay, about: Whether the Pod stayed in the replay.}
       logSize: {type: optional quantity, path: kubelet.containerLogMaxSize, about: The size at which the kubelet rotates a log.}
       logFiles: {type: optional int64, path: kubelet.containerLogMaxFiles, about: How many log files it keeps of a container.}
   Victim:
@@ -166,6 +168,22 @@ kinds:
       used: {type: int64, path: usage, about: "The bytes, inodes or processes."}
       requested: {type: int64, path: request, about: Its request for them.}
       evictedAt: {type: text, path: evictedAt, about: When it was evicted. Empty if it runs.}
+  Replay:
+    about: The moment of a bystander's eviction, with requests for what it used.
+    fields:
+      signal: {type: text, about: The signal that ran low.}
+      resource: {type: text, about: Its resource.}
+      toFree: {type: int64, about: What the kubelet had to free.}
+      used: {type: int64, about: The most that the bystander can have used.}
+      requests: {type: list of NewRequest, about: Its new requests.}
+      culprit: {type: text, about: The namespace and the name of the culprit.}
+      culpritUsed: {type: int64, about: The least that it can have used then.}
+      culpritRequest: {type: int64, about: The request in its message.}
+  NewRequest:
+    about: A request of the evicted Pod.
+    fields:
+      at: {type: text, about: Its path in the evidence.}
+      new: {type: quantity, about: The amount.}
   DeadPod:
     about: A Pod or a template.
     fields:

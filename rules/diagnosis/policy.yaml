@@ -7,7 +7,7 @@ internal: true
 kubernetes: ["1.35"]
 operations: [CREATE]
 
-shares: [fillsNode, takesHalf, requestSaves, hostPathHint]
+shares: [fillsNode, takesHalf, hostPathHint]
 
 questions:
 - question: failureState

@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from podlaw.manifests.json_path import changed
 from tests import builders
 from tests.diagnosis.test_death_list import STATUS, crashed, edited, symptoms, without
 from tests.kubelet.replay import capture, objects
@@ -35,11 +36,46 @@ def test_a_higher_request_is_not_taken_for_its_fix(replay):
     assert "This Pod filled the node" in ran.out
 
 
-def test_a_bystander_gets_a_request_if_the_culprit_went_after_it(replay):
+def test_a_bystander_gets_no_request_if_the_culprit_was_still_within_its_own(replay):
+    """The leaking Pod requested 656Mi, and had some 300Mi when this one went: it would have gone first again."""
     given = advice(replay, [*WORKER, *objects("leak")], "deploy/worker", "-n", "plain")
     assert given["role"] == "bystander"
     assert "plain/leak-56877bf9bc-8z64w" in given["steps"][0]
-    assert changes(given) == {("container app", "requests.memory"): "96Mi"}
+    assert given["changes"] == []
+
+
+def evicted(pod, resource, used, minute):
+    message = (
+        f"The node was low on resource: {resource}. Threshold quantity: 100Mi, available: 90Mi."
+        f" Container app was using {used}, request is 0, has larger consumption of {resource}. "
+    )
+    ended = {"type": "DisruptionTarget", "status": "True", "lastTransitionTime": f"2026-12-26T10:5{minute}:00Z"}
+    pod = changed(pod, ("metadata", "uid"), pod["metadata"]["name"])
+    status = {"phase": "Failed", "reason": "Evicted", "message": message, "conditions": [ended]}
+    return changed(pod, ("spec", "nodeName"), "node-1") | {"status": status}
+
+
+@pytest.mark.parametrize(
+    ("resource", "own", "beside", "is_advised"),
+    [
+        ("memory", {}, [], True),
+        ("ephemeral-storage", {}, [], True),
+        # With pod-level amounts, the kubelet ignores the requests of containers when it ranks.
+        ("ephemeral-storage", {"resources": {"requests": {"cpu": "1"}}}, [], False),
+        # The culprit as a whole was within its requests, and has the higher priority.
+        ("memory", {}, [builders.container("idle", requests={"memory": "3500Mi"})], False),
+    ],
+)
+def test_a_bystander_gets_a_request_only_if_it_stays_with_it(replay, resource, own, beside, is_advised):
+    culprit = builders.pod(builders.container(), *beside, name="hog", priority=1)
+    found = [
+        builders.node(),
+        evicted(builders.pod(**own), resource, "60Mi", 0),
+        evicted(culprit, resource, "3Gi" if resource == "memory" else "90Gi", 1),
+    ]
+    given = advice(replay, found, "pod/web", "-n", "shop")
+    assert given["role"] == "bystander"
+    assert changes(given) == ({("container app", f"requests.{resource}"): "80Mi"} if is_advised else {})
 
 
 @pytest.mark.parametrize(

@@ -15,6 +15,7 @@ from podlaw.diagnosis.inventory import Inventory, controller_of, created_at, nam
 from podlaw.diagnosis.node_evidence import NodeEvidence
 from podlaw.diagnosis.owners import owners_of, ownership
 from podlaw.diagnosis.questions import death_of, meaning_of, patch_target
+from podlaw.diagnosis.replays import would_stay
 from podlaw.diagnosis.symptoms import Symptom, condition, container_statuses, is_active
 from podlaw.diagnosis.trials import Origin, Trials
 from podlaw.engine import RequestError
@@ -47,6 +48,7 @@ class Deaths:
 
     def __init__(self, inventory: Inventory, causes: Causes, ask: Ask, kubernetes: str, kinds: Kinds) -> None:
         self._inventory, self._causes, self._kinds = inventory, causes, kinds
+        self._ask, self._kubernetes = ask, kubernetes
         self._nodes = NodeEvidence(inventory, ask, kubernetes)
         self._trials = Trials(inventory, causes.room, ask, kubernetes, kinds)
 
@@ -102,7 +104,10 @@ class Deaths:
             "hasEvent": any(other.event is not None for other in deaths),
             "lastTime": max(other.moment for other in deaths),
         }
-        return _Case(death, origin, death_of(evidence), is_over)
+        found = death_of(evidence)
+        if any(would_stay(replay, evidence, self._ask, self._kubernetes) for replay in found.get("replays", ())):
+            found = death_of(evidence | {"wouldStay": True})
+        return _Case(death, origin, found, is_over)
 
     def _origin(self, pod: Any, subject: Subject, stored: Any) -> Origin:
         """Return the highest owner with a template for a Pod; a file takes the place of the cluster."""

@@ -4,7 +4,6 @@ version: 0.2.0
 about: Why a node under pressure evicted or rejected a Pod, and the next step for each role that pressure-roles finds.
 let:
   part: role otherwise ""
-  podUsage: usageOf("Pod " + death.pod.name)
   over: list of container for container in death.pod.containers where usageOf("Container " + container.name) is present
 
 rules:
@@ -185,20 +184,14 @@ rules:
   - {about: another role, given: {message: 'The node was low on resource: memory. '}, silent: true}
 
 - name: bystander
-  about: >-
-    A request is proposed only if the culprit was evicted after this Pod, and above its own request. With the request, this Pod would
-    have ranked after it, and every Pod that ranks before it went anyway.
+  about: It gets a request only if it stayed in the replay of pressure-roles.
   source: eviction.rankMemoryPressure, eviction.rankDiskPressureFunc
   let:
     other: culprit
-    isSaved: >-
-      other is present and time(other.evictedAt) is present and time(death.at) is present
-      and time(other.evictedAt) >= time(death.at) and requestSaves(other.used, value(shortfall))
-      and (every volume in unlistedVolumes where volume.isSized) and (usedByPod > requestedByPod or unlistedVolumes is not empty)
     requests: >-
-      if not isSaved then []
-      else if podUsage is present then [proposeForPod("need", "requests", capped(withRoom(podUsage), sharedLimit))]
-      else list of propose("need", container, "requests", lowResource, neededBy(container)) for container in running where neededBy(container) > container.decisiveRequest
+      if not death.wouldStay then []
+      else if podUsage is present then [proposeForPod("need", "requests", neededByPod)]
+      else list of propose("need", container, "requests", lowResource, neededBy(container)) for container in underRequested
   when: part = "bystander"
   conclude:
     blame: >-
@@ -220,6 +213,7 @@ rules:
   - about: the request is the usage plus a quarter, at most the limit
     given:
       death:
+        wouldStay: true
         time: '2027-01-01T00:00:00Z'
         victims:
         - {pod: a/less, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 500Mi, request is 0. '}
@@ -242,6 +236,7 @@ rules:
   - about: large requests are rounder, and a volume adds its size for its first writer
     given:
       death:
+        wouldStay: true
         time: '2027-01-01T00:00:00Z'
         victims:
         - {pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: ephemeral-storage. Container x was using 900Gi, request is 0. '}
@@ -257,6 +252,7 @@ rules:
   - about: only the volume can have been above the request
     given:
       death:
+        wouldStay: true
         time: '2027-01-01T00:00:00Z'
         victims:
         - {pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: ephemeral-storage. Container x was using 900Gi, request is 0. '}
@@ -266,22 +262,10 @@ rules:
       capacity: {ephemeral-storage: 1Ti}
     concludes:
       proposals: [{purpose: need, holder: container app, field: requests.ephemeral-storage, at: '', new: 1Gi}]
-  - about: no request is known to cover an unbounded volume
-    given:
-      death:
-        time: '2027-01-01T00:00:00Z'
-        victims:
-        - {pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: ephemeral-storage. Container x was using 900Gi, request is 0. '}
-      message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. Container app was using 1Mi, request is 0. '
-      app: {volumeMounts: [{name: data, mountPath: /data}]}
-      volumes: [{name: data, emptyDir: {}}]
-      capacity: {ephemeral-storage: 1Ti}
-    concludes:
-      fixSteps: ['cap Pod a/leak, or give it a larger node.']
-      proposals: []
   - about: a pod-level request
     given:
       death:
+        wouldStay: true
         time: '2027-01-01T00:00:00Z'
         victims:
         - {pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 600Mi, request is 0. '}
@@ -292,49 +276,7 @@ rules:
     concludes:
       proposals:
       - {purpose: need, holder: the Pod, field: requests.memory, at: 'template.spec.resources.requests[memory]', old: 50Mi, new: 120Mi}
-  - about: the Pod as a whole may have been within its request
-    given:
-      death:
-        time: '2027-01-01T00:00:00Z'
-        victims:
-        - {pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 600Mi, request is 0. '}
-      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 44Mi, request is 40Mi. '
-      resources: {requests: {memory: 40Mi}}
-      second: {resources: {requests: {memory: 4Mi}}}
-      capacity: {memory: 1100Mi}
-    concludes: {proposals: []}
-  - about: the culprit had gone already, so the request would not have helped
-    given:
-      death:
-        time: '2027-01-01T00:00:02Z'
-        victims:
-        - {pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 600Mi, request is 0. '}
-      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 60Mi, request is 0. '
-      app: {}
-      capacity: {memory: 1100Mi}
-    concludes: {proposals: []}
-  - about: the culprit frees just enough
-    given:
-      death:
-        time: '2027-01-01T00:00:00Z'
-        victims:
-        - {pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 10Mi, request is 0. '}
-      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 1Mi, request is 0. '
-      app: {}
-      capacity: {memory: 120Mi}
-    concludes:
-      proposals: [{purpose: need, holder: container app, field: requests.memory, at: '', new: 16Mi}]
-  - about: the culprit frees too little
-    given:
-      death:
-        time: '2027-01-01T00:00:00Z'
-        victims:
-        - {pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 9Mi, request is 0. '}
-      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 1Mi, request is 0. '
-      app: {}
-      capacity: {memory: 110Mi}
-    concludes: {proposals: []}
-  - about: the culprit still runs, so a request would have another Pod evicted
+  - about: the culprit still runs, and the Pod has not stayed in a replay
     given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 60Mi, request is 0. ', app: {}, capacity: {memory: 1100Mi}, measured: {users: [{pod: a/b, usage: 524288001, request: 0}]}}
     concludes:
       blame: 'Pod a/b filled the node: it now uses 500.1Mi.'
@@ -506,6 +448,12 @@ define:
       hostPathHint(list of message "{volume.hostFolder} of Pod {other.namespace}/{other.name}" for other in death.neighbors for volume in other.volumes
       where lowResource in ["ephemeral-storage", "inodes"] and volume.hostFolder is not empty
       and (any container in other.containers where folderOf(container, volume) is not empty))
+  neededByPod:
+    about: The pod-level request that covers the usage of the whole Pod.
+    is: capped(withRoom(orZero(podUsage)), sharedLimit)
+  underRequested:
+    about: The containers that request less than they need.
+    is: list of container for container in running where neededBy(container) > container.decisiveRequest
   neededBy:
     about: The request that covers the usage of a container and the volumes whose first writer it is. It never exceeds the limit.
     given: {container: DeadContainer}

@@ -88,8 +88,141 @@ rules:
     concludes: {role: unknown}
   - {about: a rejection on arrival, given: {message: 'The node was low on resource: [DiskPressure]. '}, silent: true}
 
+- name: replay
+  about: >-
+    A request can help if the culprit was evicted after this Pod. All that the node lost in between counts as growth of the culprit.
+    Within its request, it would have ranked after Pods that nothing reports. podlaw asks the rules about nodes for the rest.
+  source: eviction.rankMemoryPressure, eviction.rankDiskPressureFunc
+  let:
+    other: culprit
+    meanwhile: >-
+      list of victim for victim in episode
+      where victim.name != (other.name otherwise "") and isInOrder(death.at, victim.at) and isInOrder(victim.at, other.evictedAt otherwise "")
+    freed: mostUsed + (sum of totalAfter(victim.words, " was using ") for victim in meanwhile)
+    later: 'figureIn((first victim in episode where victim.name = (other.name otherwise "")).words otherwise "", "available: ")'
+    growth: 'larger(value(orZero(figure("available: "))) + freed - value(orZero(later)), 0)'
+    usedThen: (other.used otherwise 0) - growth
+  when: >-
+    (role otherwise "") = "bystander" and other is present and isInOrder(death.at, other.evictedAt)
+    and usedThen > other.requested and (every volume in unlistedVolumes where volume.isSized)
+    and (usedByPod > requestedByPod or unlistedVolumes is not empty)
+  conclude:
+    replays: >-
+      [Replay(signal: signalOf[lowResource] otherwise "", resource: lowResource, toFree: larger(value(shortfall), 1), used: mostUsed,
+      requests: if podUsage is present then [NewRequest(at: death.pod.path + ".spec.resources.requests[memory]", new: neededByPod)]
+      else list of NewRequest(at: message "{container.path}.resources.requests[{lowResource}]", new: neededBy(container)) for container in underRequested,
+      culprit: other.name, culpritUsed: usedThen, culpritRequest: other.requested)]
+  examples:
+  - about: the culprit grew by what the node lost and what the evictions in between freed
+    given:
+      death:
+        time: '2027-01-01T00:00:01Z'
+        victims:
+        - {pod: a/before, time: '2027-01-01T00:00:00Z', message: 'The node was low on resource: memory. Container x was using 1, request is 0. '}
+        - {pod: a/with, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Container x was using 2, request is 0. '}
+        - {pod: a/last, time: '2027-01-01T00:00:02Z', message: 'The node was low on resource: memory. Container x was using 4, request is 0. '}
+        - {pod: a/leak, time: '2027-01-01T00:00:02Z', message: 'The node was low on resource: memory. Threshold quantity: 100, available: 70. Container x was using 600, request is 523. '}
+        - {pod: a/after, time: '2027-01-01T00:00:03Z', message: 'The node was low on resource: memory. Container x was using 8, request is 0. '}
+      message: 'The node was low on resource: memory. Threshold quantity: 100, available: 90. Container app was using 40, request is 16. '
+      resources: {requests: {memory: '16'}}
+      second: {resources: {requests: {memory: '10'}}}
+      capacity: {memory: '1100'}
+    concludes:
+      replays:
+      - {signal: memory.available, resource: memory, toFree: 10, used: 50, culprit: a/leak, culpritUsed: 524, culpritRequest: 523,
+         requests: [{at: 'pod.spec.containers[0].resources.requests[memory]', new: 16Mi}]}
+  - about: the culprit was within its request then
+    given:
+      death:
+        time: '2027-01-01T00:00:01Z'
+        victims: [{pod: a/leak, time: '2027-01-01T00:00:02Z', message: 'The node was low on resource: memory. Threshold quantity: 100, available: 70. Container x was using 600, request is 540. '}]
+      message: 'The node was low on resource: memory. Threshold quantity: 100, available: 90. Container app was using 40, request is 0. '
+      app: {}
+      capacity: {memory: '1100'}
+    silent: true
+  - about: a pod-level request; the culprit does not shrink
+    given:
+      death:
+        time: '2027-01-01T00:00:01Z'
+        victims: [{pod: a/leak, time: '2027-01-01T00:00:01Z', message: 'The node was low on resource: memory. Threshold quantity: 100, available: 99. Container x was using 600, request is 0. '}]
+      message: 'The node was low on resource: memory. Threshold quantity: 100, available: 10. Pod web was using 40, request is 16. '
+      metadata: {name: web}
+      spec: {resources: {requests: {memory: '16'}}}
+      second: {resources: {requests: {memory: '10'}}}
+      capacity: {memory: '1100'}
+    concludes:
+      replays:
+      - {signal: memory.available, resource: memory, toFree: 90, used: 40, culprit: a/leak, culpritUsed: 600, culpritRequest: 0,
+         requests: [{at: 'pod.spec.resources.requests[memory]', new: 16Mi}]}
+  - about: only a volume was above the request; an older kubelet names no threshold
+    given:
+      death:
+        time: '2027-01-01T00:00:01Z'
+        victims: [{pod: a/leak, time: '2027-01-01T00:00:02Z', message: 'The node was low on resource: ephemeral-storage. Container x was using 600, request is 0. '}]
+      message: 'The node was low on resource: ephemeral-storage. '
+      app: {volumeMounts: [{name: data, mountPath: /data}]}
+      volumes: [{name: data, emptyDir: {sizeLimit: '30'}}]
+      capacity: {ephemeral-storage: '1100'}
+    concludes:
+      replays:
+      - {signal: nodefs.available, resource: ephemeral-storage, toFree: 1, used: 30, culprit: a/leak, culpritUsed: 570, culpritRequest: 0,
+         requests: [{at: 'pod.spec.containers[0].resources.requests[ephemeral-storage]', new: '30'}]}
+  - about: no request is known to cover an unbounded volume
+    given:
+      death:
+        time: '2027-01-01T00:00:01Z'
+        victims: [{pod: a/leak, time: '2027-01-01T00:00:02Z', message: 'The node was low on resource: ephemeral-storage. Container x was using 600, request is 0. '}]
+      message: 'The node was low on resource: ephemeral-storage. Container app was using 1, request is 0. '
+      app: {volumeMounts: [{name: data, mountPath: /data}]}
+      volumes: [{name: data, emptyDir: {}}]
+      capacity: {ephemeral-storage: '1100'}
+    silent: true
+  - about: the Pod as a whole may have been within its request
+    given:
+      death:
+        time: '2027-01-01T00:00:01Z'
+        victims: [{pod: a/leak, time: '2027-01-01T00:00:02Z', message: 'The node was low on resource: memory. Container x was using 600, request is 0. '}]
+      message: 'The node was low on resource: memory. Container app was using 44, request is 40. '
+      resources: {requests: {memory: '40'}}
+      second: {resources: {requests: {memory: '4'}}}
+      capacity: {memory: '1100'}
+    silent: true
+  - about: the culprit had gone already
+    given:
+      death:
+        time: '2027-01-01T00:00:01Z'
+        victims: [{pod: a/leak, time: '2027-01-01T00:00:00Z', message: 'The node was low on resource: memory. Container x was using 600, request is 0. '}]
+      message: 'The node was low on resource: memory. Container app was using 44, request is 0. '
+      app: {}
+      capacity: {memory: '1100'}
+    silent: true
+  - about: the culprit still runs, so a request would have another Pod evicted
+    given: {message: 'The node was low on resource: memory. Container app was using 44, request is 0. ', app: {}, capacity: {memory: '1100'}, measured: {users: [{pod: a/b, usage: 600, request: 0}]}}
+    silent: true
+  - about: a second culprit gets no request
+    given:
+      death:
+        time: '2027-01-01T00:00:01Z'
+        victims: [{pod: a/leak, time: '2027-01-01T00:00:02Z', message: 'The node was low on resource: memory. Container x was using 590, request is 0. '}]
+      message: 'The node was low on resource: memory. Container app was using 300, request is 0. '
+      app: {}
+      capacity: {memory: '1100'}
+    silent: true
+
 internal: true
 define:
+  podUsage:
+    about: The usage of the whole Pod. The message has it only with pod-level amounts.
+    is: usageOf("Pod " + death.pod.name)
+  isInOrder:
+    about: Whether two times are known, and the first is not the later one.
+    given: {one: text, other: text}
+    is: time(one) is present and time(other) is present and time(one) <= time(other)
+  mostUsed:
+    about: The most that the Pod can have used. The message leaves out the containers within their request.
+    is: >-
+      value(podUsage otherwise (sum of larger(container.usage, container.decisiveRequest) for container in running)
+      + (sum of volume.sizeOrZero for volume in unlistedVolumes))
   lowResource:
     about: What the node was low on. Empty for other messages.
     is: lowOn(death.words)

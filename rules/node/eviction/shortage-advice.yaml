@@ -42,18 +42,6 @@ define:
     about: The size of all logs of a Pod.
     given: {pod: Pod}
     is: sum of plain(entry.logsBytes) for entry in containersOf(pod.statistics)
-  requestAdvice:
-    about: >-
-      The request that saves the first Pod from a culprit. With it, the Pod ranks after the culprit; that must cost no other Pod
-      its place, so the culprit has to be evicted anyway.
-    given: {forecast: Forecast, culprits: list of Ranked}
-    is: >-
-      list of message "A request for {resourceOf[place.signal]} above {place.usage as bytes rounded up} would let {place.name} stay."
-      for place in evictable(forecast.places)
-      where before(evictable(forecast.places), place) is empty and place.isAboveRequest and resourceOf[place.signal] in ["memory", "ephemeral-storage"]
-      and (no other in culprits where other.name = place.name) and forecast.gauge.toFree is present
-      and requestSaves(roundUp(sum of other.usage for other in culprits where other.isAboveRequest and other.pod.position in forecast.doomed),
-      roundUp(forecast.gauge.toFree))
   withoutCulprit:
     about: The step if nobody stands out.
     given: {state: text, resource: text}

@@ -172,7 +172,7 @@ rules:
       usage: tally.outside, parts: list of part for part in outsideParts(seen.signal) where part.usage <= tally.outside) else absent,
       advice: (if tally.state = "none" or not isKnown then []
       else if blameWords(tally, resource) is empty then [withoutCulprit(tally.state, resource)]
-      else blameWords(tally, resource) + requestAdvice(forecast, tally.culprits))
+      else blameWords(tally, resource))
       + (if tally.state = "unguarded" then [message "Add {seen.signal} to the kubelet's evictionHard."] else []))
   keep: each
   examples:
@@ -562,7 +562,7 @@ rules:
         pods: [{name: web, pod: web, usage: 3, isNeeded: false, parts: [{name: writable layer of app, usage: 2, parts: []}, {name: logs of log, usage: 1, parts: []}]}]
         outsidePods: {name: outside Pods, usage: 2, parts: []}
         advice: []
-  - about: a volume fills the disk; the Pod that goes before it would stay with a request
+  - about: a volume fills the disk
     question: outlook
     given:
       at: 0s
@@ -601,8 +601,7 @@ rules:
         - >-
           web fills the node. Its volume data needs a sizeLimit below what it holds, or it needs a larger node. A higher request would only
           have its neighbours evicted first.
-        - A request for ephemeral-storage above 9 bytes would let api stay.
-  - about: logs fill it, within the request, so no request saves the other Pod
+  - about: logs fill it, within the request
     question: outlook
     given:
       at: 0s
@@ -634,7 +633,7 @@ rules:
         - >-
           web fills the node. Its logs need a smaller containerLogMaxSize or containerLogMaxFiles in the kubelet, or it needs a larger node.
           A higher request would only have its neighbours evicted first.
-  - about: a request would save the first Pod, but the culprit is not evicted without it
+  - about: the writable layer fills it
     question: outlook
     given:
       at: 0s
@@ -1051,6 +1050,84 @@ rules:
         summary: nodefs.inodesFree is 5 of 100, and has no threshold.
         pods: []
         advice: []
+
+- name: request to try
+  about: >-
+    The first Pod to go may be a bystander. podlaw evaluates the node again with this request, and gives the advice only if the Pod
+    then stays, and no other Pod goes in its place.
+  source: eviction.rankMemoryPressure, eviction.rankDiskPressureFunc
+  for each:
+    tally: tallies where tally.culprits is not empty
+    place: evictable(tally.forecast.places) where before(evictable(tally.forecast.places), place) is empty
+  let:
+    resource: resourceOf[place.signal]
+    shared: place.pod.podLevelRequests[resource]
+  when: >-
+    place.isAboveRequest and resource in ["memory", "ephemeral-storage"] and place.pod.position in tally.forecast.doomed
+    and (no other in tally.culprits where other.name = place.name)
+  conclude:
+    requestTrials: >-
+      RequestTrial(signal: tally.forecast.gauge.seen.signal, name: place.name, index: place.pod.position,
+      at: (if shared is present then "spec" else "spec.containers[0]") + message ".resources.requests[{resource}]",
+      request: value(shared otherwise item(place.pod.containers, 0).requests[resource] otherwise 0) + roundUp(place.excess),
+      advice: message "A request for {resource} above {place.usage as bytes rounded up} would let {place.name} stay.")
+  keep: each
+  examples:
+  - about: the request of its first container grows by the excess
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "100"}}
+      measured: {fs: {availableBytes: 90, capacityBytes: 1100}}
+      first: {spec: {priority: 1}}
+      second: {spec: {containers: [{name: app, resources: {requests: {ephemeral-storage: "2"}}}, {name: log, resources: {requests: {ephemeral-storage: "3"}}}]}}
+      statistics: {containers: [{name: app, rootfs: {usedBytes: 900}}]}
+      secondStatistics: {containers: [{name: app, rootfs: {usedBytes: 9}}]}
+    concludes:
+      requestTrials:
+      - {signal: nodefs.available, name: api, index: 1, at: 'spec.containers[0].resources.requests[ephemeral-storage]', request: 6,
+         advice: A request for ephemeral-storage above 9 bytes would let api stay.}
+  - about: a pod-level request
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: 1Ki}}
+      measured: {memory: {availableBytes: 512, workingSetBytes: 8192}}
+      first: {spec: {resources: {requests: {memory: "5"}}}}
+      second: {spec: {priority: 1}}
+      statistics: {memory: {workingSetBytes: 1025}}
+      secondStatistics: {memory: {workingSetBytes: 7000}}
+    concludes:
+      requestTrials:
+      - {signal: memory.available, name: web, index: 0, at: 'spec.resources.requests[memory]', request: 1025,
+         advice: A request for memory above 1.1Ki would let web stay.}
+  - about: no request so far
+    question: outlook
+    given: {at: 0s, settings: {evictionHard: {memory.available: "100"}}, measured: {memory: {availableBytes: 90, workingSetBytes: 1000}}, first: {}, second: {spec: {priority: 1}}, statistics: {memory: {workingSetBytes: 9}}, secondStatistics: {memory: {workingSetBytes: 900}}}
+    concludes:
+      requestTrials:
+      - {signal: memory.available, name: web, index: 0, at: 'spec.containers[0].resources.requests[memory]', request: 9,
+         advice: A request for memory above 9 bytes would let web stay.}
+  - about: nobody fills the node
+    question: outlook
+    given: {at: 0s, settings: {evictionHard: {memory.available: "100"}}, measured: {memory: {availableBytes: 90, workingSetBytes: 1000}}, first: {}, statistics: {memory: {workingSetBytes: 9}}}
+    silent: true
+  - about: the first Pod is the culprit
+    question: outlook
+    given: {at: 0s, settings: {evictionHard: {memory.available: "100"}}, measured: {memory: {availableBytes: 90, workingSetBytes: 1000}}, first: {}, statistics: {memory: {workingSetBytes: 900}}}
+    silent: true
+  - about: it is within its request already
+    question: outlook
+    given: {at: 0s, settings: {evictionHard: {memory.available: "100"}}, measured: {memory: {availableBytes: 90, workingSetBytes: 1000}}, first: {spec: {resources: {requests: {memory: "9"}}}}, second: {spec: {priority: 1, resources: {requests: {memory: "900"}}}}, statistics: {memory: {workingSetBytes: 9}}, secondStatistics: {memory: {workingSetBytes: 900}}}
+    silent: true
+  - about: no threshold is crossed
+    question: outlook
+    given: {at: 0s, signal: memory.available, settings: {evictionHard: {memory.available: "10"}}, measured: {memory: {availableBytes: 90, workingSetBytes: 1000}}, first: {}, second: {spec: {priority: 1}}, statistics: {memory: {workingSetBytes: 9}}, secondStatistics: {memory: {workingSetBytes: 900}}}
+    silent: true
+  - about: inodes cannot be requested
+    question: outlook
+    given: {at: 0s, settings: {evictionHard: {nodefs.inodesFree: "100"}}, measured: {fs: {inodesFree: 90, inodes: 1100}}, first: {}, second: {spec: {priority: 1}}, statistics: {containers: [{name: app, rootfs: {inodesUsed: 9}}]}, secondStatistics: {containers: [{name: app, rootfs: {inodesUsed: 900}}]}}
+    silent: true
 
 define:
   isReclaiming:
