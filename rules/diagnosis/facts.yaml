@@ -47,6 +47,7 @@ conclusions:
   probes: {type: list of Probe, about: How to measure the amounts that the evidence does not give.}
   nodeSignal: {type: text, about: The signal whose users on the node are the next thing to look at.}
   outdated: {type: text, about: What has been changed in the template since the Pod was created.}
+  keptCap: {type: text, about: The step that replaces a higher limit because the present one protects the node.}
   history: {type: text, about: Why a death is too old to matter.}
   obstacle: {type: text, about: Why a patch of the template cannot make the change.}
 
@@ -152,6 +153,8 @@ kinds:
       ownUsage: {type: optional int64, path: measured.own, about: "What the evicted Pod uses, if the summary still has it."}
       outside: {type: optional int64, path: measured.outside, about: What is used of it outside Pods now.}
       measuredCapacity: {type: optional int64, path: measured.capacity, about: Its capacity in the kubelet's summary.}
+      stepDivisor: {type: optional int64, path: stepDivisor, about: "By how much to divide the step to a trial limit, if the whole step has no room."}
+      earlier: {type: list of Victim, path: earlier, about: The evictions under pressure among the Pods of its workload.}
       wouldStay: {type: boolean, path: wouldStay, about: Whether the Pod stayed in the replay.}
       logSize: {type: optional quantity, path: kubelet.containerLogMaxSize, about: The size at which the kubelet rotates a log.}
       logFiles: {type: optional int64, path: kubelet.containerLogMaxFiles, about: How many log files it keeps of a container.}
@@ -161,6 +164,7 @@ kinds:
       name: {type: text, path: pod, about: The namespace and the name of the Pod.}
       words: {type: text, path: message, about: The message.}
       at: {type: text, path: time, about: When.}
+      capacity: {type: quantities, path: capacity, about: The capacity of its node. Empty if it is not known.}
   User:
     about: A Pod that uses or used what ran short.
     fields:

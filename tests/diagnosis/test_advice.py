@@ -138,7 +138,9 @@ KILLED = crashed(137, "OOMKilled")
     [
         (KILLED, "128Mi", True),
         (edited(KILLED, "LimitRange", ("spec", "limits", 0, "max"), {"memory": "100Mi"}), "100Mi", True),
-        (edited(KILLED, "Node", ("status", "allocatable", "memory"), "127Mi"), "128Mi", False),
+        (edited(KILLED, "Node", ("status", "allocatable", "memory"), "127Mi"), "96Mi", True),
+        (edited(KILLED, "Node", ("status", "allocatable", "memory"), "95Mi"), "80Mi", True),
+        (edited(KILLED, "Node", ("status", "allocatable", "memory"), "79Mi"), "128Mi", False),
     ],
 )
 def test_a_trial_limit_that_the_namespace_and_a_node_allow(replay, found, limit, has_patch):
@@ -154,7 +156,7 @@ def test_a_node_needs_room_for_the_trial_limit_and_not_only_the_request(replay):
         found, "Deployment", ("spec", "template", "spec", "containers", 0, "resources"), {"requests": {"memory": "8Mi"}}
     )
     assert advice(replay, found, "-n", "slow")["commands"]
-    assert not advice(replay, edited(found, "Node", ("status", "allocatable", "memory"), "127Mi"), "-n", "slow")[
+    assert not advice(replay, edited(found, "Node", ("status", "allocatable", "memory"), "79Mi"), "-n", "slow")[
         "commands"
     ]
 
@@ -221,6 +223,87 @@ def test_new_limits_are_checked_against_what_runs(replay, tmp_path, limits, stat
     ran = replay([web], "-f", tmp_path / "limits.json")
     assert ran.status == status
     assert ("✗ Deployment shop/web" in ran.out) == bool(status)
+
+
+def running(name, *containers, **metadata):
+    pod = builders.pod(*containers, name=name, nodeName="node-1")
+    pod["metadata"] |= {"uid": name, **metadata}
+    return pod | {"status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}
+
+
+LARGE = builders.container("proxy", requests={"memory": "2Gi"})
+DEFAULTED = {"kubernetes.io/limit-ranger": "LimitRanger plugin set: memory request for container proxy"}
+OWNER = {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "web", "uid": "set", "controller": True}
+SET = changed(builders.deployment() | {"kind": "StatefulSet"}, ("metadata", "uid"), "set")
+
+
+@pytest.mark.parametrize(
+    ("found", "status"),
+    [
+        ([running("bare", LARGE), running("small")], 1),
+        ([running("bare", LARGE, annotations=DEFAULTED)], 0),
+        ([SET, running("web-0", builders.container(), LARGE, ownerReferences=[OWNER])], 1),
+        ([SET, running("web-0", builders.container(), ownerReferences=[OWNER])], 0),
+    ],
+)
+def test_new_limits_get_the_answer_of_an_audit(replay, podlaw, tmp_path, found, status):
+    found = [builders.deployment(name="other"), *found]
+    limits, cluster = tmp_path / "limits.json", tmp_path / "cluster.json"
+    limits.write_text(json.dumps(builders.limit_range(default={"memory": "1Gi"})))
+    cluster.write_text(json.dumps({"kind": "List", "items": found}))
+    assert podlaw("audit", "-f", cluster, "--limit-ranges", limits).status == status
+    ran = replay(found, "-f", limits)
+    assert ran.status == status
+    assert ran.out.count("The rejection applies to the one that replaces it") == status
+
+
+SMALL = builders.node("small", {"memory": "1Gi"})
+RESERVED = changed(builders.node("reserved"), ("spec", "taints"), [{"key": "gpu", "effect": "NoSchedule"}])
+
+
+@pytest.mark.parametrize(
+    ("nodes", "memory", "told"),
+    [
+        ([SMALL, builders.node()], "4Gi", ""),
+        ([SMALL, builders.node()], "500Gi", "node node-1: it requests 500Gi of memory"),
+        ([SMALL, RESERVED], "4Gi", "node small: it requests 4Gi of memory"),
+        ([], "500Gi", ""),
+    ],
+)
+def test_a_request_in_a_file_that_is_larger_than_any_node(replay, tmp_path, nodes, memory, told):
+    (tmp_path / "web.json").write_text(json.dumps(builders.deployment(builders.container(limits={"memory": memory}))))
+    ran = replay(nodes, "-f", tmp_path / "web.json", "--strict")
+    assert (ran.status, "✓" in ran.out) == (bool(told), not told)
+    assert told in ran.out
+
+
+def test_nodes_that_cannot_be_read_are_named_beside_the_tick(replay, tmp_path):
+    (tmp_path / "web.json").write_text(json.dumps(builders.deployment()))
+    ran = replay([SMALL], "-f", tmp_path / "web.json", forbidden=("/nodes",))
+    assert ran.status == 0
+    assert "Whether a node is large enough was not checked" in ran.out
+
+
+KILL = {"containerStatuses": [{"name": "app", "state": {"terminated": {"reason": "Error", "exitCode": 137}}}]}
+PREEMPTED = {"type": "DisruptionTarget", "status": "True", "reason": "PreemptionByScheduler"}
+
+
+@pytest.mark.parametrize(
+    ("status", "told"),
+    [
+        (KILL, "its memory limit of 1Gi may be too low"),
+        (KILL | {"reason": "DeadlineExceeded"}, ""),
+        (KILL | {"reason": "Terminated"}, ""),
+        (KILL | {"conditions": [PREEMPTED]}, ""),
+        ({"reason": "OutOfmemory", "message": "Node didn't have enough resource: memory"}, "have enough resource"),
+    ],
+)
+def test_a_saved_pod_has_the_causes_that_it_has_in_a_cluster(podlaw, tmp_path, status, told):
+    pod = builders.pod(builders.container(limits={"memory": "1Gi"})) | {"status": {"phase": "Failed", **status}}
+    (tmp_path / "saved.json").write_text(json.dumps(pod))
+    out = " ".join(podlaw("evaluate", "-f", tmp_path / "saved.json").out.split())
+    assert ("ts status says" in out) == bool(told)
+    assert told in out
 
 
 @pytest.mark.parametrize("command", ["evaluate", "explain"])

@@ -1,6 +1,12 @@
 """Text that people paste from kubectl is answered with the command that explains it."""
 
+import json
+from textwrap import indent
+
 import pytest
+
+from podlaw.manifests.json_path import changed
+from tests import builders
 
 POD = (
     "Name:         web-x\nNamespace:    shop\nNode:         n1/\nMessage:      The node was low on resource: memory.\n"
@@ -21,6 +27,12 @@ EVENT = "2m          Warning   Evicted   pod/web-x   The node was low on resourc
         (HEADER + EVENT, " pod/web-x"),
         (f"NAMESPACE   {HEADER}shop        {EVENT}", " pod/web-x -n shop"),
         (HEADER, ""),
+        (indent(POD, "    "), " pod/web-x -n shop"),
+        (indent(HEADER + EVENT, "  "), " pod/web-x"),
+        ("Name:\t\tweb-x\nNamespace:\tshop\nNode:\t\tn1/\n", " pod/web-x -n shop"),
+        ("Status:   Failed\nReason:   Evicted\n", ""),
+        ("Events:\n  Type     Reason   Age   From     Message\n  Warning  Evicted  4m    kubelet  Low on: x\n", ""),
+        ("NAME    READY   STATUS      RESTARTS   AGE\nweb-x   0/1     OOMKilled   3          5m\n", ""),
     ],
 )
 def test_the_command_for_its_object(podlaw, tmp_path, text, words, encoding):
@@ -35,3 +47,25 @@ def test_a_manifest_may_quote_such_text(podlaw, tmp_path):
     quoting = f"kind: Pod\nmetadata: {{name: a}}\nspec: {{containers: [{{name: a, image: b}}]}}\n---\n{HEADER}"
     (tmp_path / "pod.yaml").write_text(quoting)
     assert "kubectl podlaw why" not in podlaw("evaluate", "-f", tmp_path / "pod.yaml").err
+
+
+def test_so_may_a_value_of_a_manifest_in_json(podlaw, tmp_path):
+    pod = changed(builders.pod(), ("metadata", "annotations"), {"note": POD})
+    (tmp_path / "pod.json").write_text(json.dumps(pod, indent=2))
+    assert podlaw("evaluate", "-f", tmp_path / "pod.json").status == 0
+
+
+@pytest.mark.parametrize(
+    ("words", "command"),
+    [
+        (["The node was low on resource: memory."], "why -A"),
+        (["The", "node", "was", "low", "on", "resource:", "memory."], "why -A"),
+        (["0/3 nodes are available: 3 Insufficient cpu."], "why -A"),
+        (['pods "web-x" is forbidden: exceeded quota'], "why -A"),
+        ([POD], "why pod/web-x -n shop"),
+    ],
+)
+def test_a_message_in_the_place_of_a_name(podlaw, words, command):
+    ran = podlaw("why", *words, "--kubeconfig", "absent")
+    assert ran.status == 2
+    assert f"`kubectl podlaw {command}`" in " ".join(ran.err.split())

@@ -27,6 +27,7 @@ from podlaw.manifests.workloads import subjects_of
 
 _REVISION: Final = ("metadata", "labels", "controller-revision-hash")
 _TEMPLATE: Final = ("spec", "template", "spec")
+_STEP_DIVISORS: Final = (2, 4)
 
 
 class _Case(NamedTuple):
@@ -36,6 +37,7 @@ class _Case(NamedTuple):
     origin: Origin
     found: Mapping[str, Any]
     is_over: bool
+    evidence: Mapping[str, Any]
 
     @property
     def settlement(self) -> str:
@@ -100,6 +102,7 @@ class Deaths:
         origin = self._origin(death.value, answer.subject, stored)
         is_over = all(_is_over(other, diagnosis.pods) for other in deaths)
         evidence = self._evidence(death, origin, answer) | {
+            "earlier": self._nodes.of_workload(origin.workload) if origin.template.owner else [],
             "isOver": is_over,
             "hasEvent": any(other.event is not None for other in deaths),
             "lastTime": max(other.moment for other in deaths),
@@ -107,7 +110,7 @@ class Deaths:
         found = death_of(evidence)
         if any(would_stay(replay, evidence, self._ask, self._kubernetes) for replay in found.get("replays", ())):
             found = death_of(evidence | {"wouldStay": True})
-        return _Case(death, origin, found, is_over)
+        return _Case(death, origin, found, is_over, evidence)
 
     def _origin(self, pod: Any, subject: Subject, stored: Any) -> Origin:
         """Return the highest owner with a template for a Pod; a file takes the place of the cluster."""
@@ -169,7 +172,9 @@ class Deaths:
         return is_snapshot and at(parent, _TEMPLATE) == at(origin.template.value, ("spec",))
 
     def _advice(self, case: _Case, pods: Sequence[Any], unit: Documents) -> Advice:
-        death, origin, found, _ = case
+        death, origin, found = case.death, case.origin, case.found
+        if "keptCap" in found:
+            return Advice(found["causeOfDeath"], (found["keptCap"],))
         signal = found.get("nodeSignal", "")
         advice = Advice(
             found["causeOfDeath"],
@@ -185,13 +190,26 @@ class Deaths:
             return replace(advice, notes=(found["obstacle"],))
         if not advice.proposals or origin.workload is None:
             return advice
-        advice = self._trials.checked(advice, death.value, origin, unit)
+        advice = self._possible(advice, case, unit)
         target = patch_target(origin.workload, death.value)
         if "manager" in target:
             return replace(advice, template=None, notes=(*advice.notes, target["manager"]))
         if advice.template is not None and "patchEffect" in target:
             return replace(advice, notes=(*advice.notes, target["patchEffect"]))
         return advice
+
+    def _possible(self, advice: Advice, case: _Case, unit: Documents) -> Advice:
+        """Return checked advice. If the namespace or the nodes do not allow a trial limit, try smaller steps."""
+        checked = self._trials.checked(advice, case.death.value, case.origin, unit)
+        for divisor in _STEP_DIVISORS if checked.template is None else ():
+            proposals = tuple(map(_proposal, death_of({**case.evidence, "stepDivisor": divisor}).get("proposals", ())))
+            if proposals and proposals != advice.proposals:
+                smaller = self._trials.checked(
+                    replace(advice, proposals=proposals), case.death.value, case.origin, unit
+                )
+                if smaller.template is not None:
+                    return smaller
+        return checked
 
 
 def _weight(death: Symptom) -> tuple[int, str, str]:

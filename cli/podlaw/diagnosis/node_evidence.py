@@ -8,6 +8,7 @@ from podlaw.answers.answer import Ask, RefusedQuestion
 from podlaw.cluster.resources import NODES, PODS
 from podlaw.diagnosis.death_list import DeathList
 from podlaw.diagnosis.inventory import Inventory, name_of, uid_of
+from podlaw.diagnosis.observation import Observation
 from podlaw.diagnosis.questions import meaning_of
 from podlaw.diagnosis.symptoms import Symptom, Topic, condition
 from podlaw.manifests.decoder import encode
@@ -24,6 +25,7 @@ class NodeEvidence:
     def __init__(self, inventory: Inventory, ask: Ask, kubernetes: str) -> None:
         self._inventory, self._ask, self._kubernetes = inventory, ask, kubernetes
         self._victims: dict[tuple[str, str], list[Symptom]] = {}
+        self._earlier: dict[str, list[dict[str, Any]]] = {}
         self._reports: dict[tuple[str, str], pb.NodeReport] = {}
 
     def about(self, death: Symptom) -> dict[str, Any]:
@@ -31,7 +33,7 @@ class NodeEvidence:
         if death.topic is not Topic.EVICTION:
             events = self._inventory.warning_events(_NODE_EVENTS)
             return {"nodeEvents": events.where(("involvedObject", "name"), death.node), "nodeEventsError": events.error}
-        node = next(iter(self._inventory.listing(NODES).where(("metadata", "name"), death.node)), None)
+        node = self._node(death)
         signal = meaning_of(death.reason, death.message).get("shortSignal")
         neighbors = self._pods_on(death)
         if signal is None:
@@ -40,10 +42,26 @@ class NodeEvidence:
         return {
             "neighbors": neighbors,
             "capacity": at(node, ("status", "capacity")),
-            "victims": [{"pod": _full_name(one.value), "message": one.message, "time": one.moment} for one in others],
+            "victims": list(map(self._victim, others)),
             # Once the event has expired, today's usage says nothing about the eviction.
             "measured": self._measured(node, signal, death) if death.event is not None else None,
         }
+
+    def of_workload(self, workload: Any) -> list[dict[str, Any]]:
+        """Return the evictions under pressure among the Pods of a stored workload."""
+        if uid_of(workload) not in self._earlier:
+            groups = Observation(workload, self._inventory).symptoms if uid_of(workload) else []
+            deaths = (death for group in groups for death in group.alike if death.topic is Topic.EVICTION)
+            short = (death for death in deaths if "shortSignal" in meaning_of(death.reason, death.message))
+            self._earlier[uid_of(workload)] = list(map(self._victim, short))
+        return self._earlier[uid_of(workload)]
+
+    def _node(self, death: Symptom) -> Any:
+        return next(iter(self._inventory.listing(NODES).where(("metadata", "name"), death.node)), None)
+
+    def _victim(self, death: Symptom) -> dict[str, Any]:
+        capacity = at(self._node(death), ("status", "capacity"))
+        return {"pod": _full_name(death.value), "message": death.message, "time": death.moment, "capacity": capacity}
 
     def _scope(self, death: Symptom) -> str:
         """Return "" if the Pods and events of all namespaces can be read, else the namespace of the Pod."""

@@ -8,7 +8,7 @@ from podlaw.diagnosis.death_list import DeathList
 from podlaw.diagnosis.deaths import Deaths
 from podlaw.diagnosis.diagnoses import Diagnosis
 from podlaw.diagnosis.inventory import SavedInventory
-from podlaw.diagnosis.symptoms import Symptom
+from podlaw.diagnosis.symptoms import Symptom, Topic, has_failed, pod_symptoms
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.subjects import POD, Subject
@@ -44,7 +44,12 @@ def _deaths(subject: Subject, inventory: SavedInventory) -> list[Symptom]:
     pod, deaths = {**subject.value, "kind": POD}, DeathList(inventory, subject.namespace)
     if eviction := deaths.eviction(pod):
         return [eviction]
-    return [symptom for symptom in deaths.of_containers(pod) if symptom.is_death]
+    return [symptom for symptom in pod_symptoms(pod, deaths.of_containers(pod)) if _is_about_resources(symptom)]
+
+
+def _is_about_resources(symptom: Symptom) -> bool:
+    """Whether a symptom is a death, or a kubelet had no room for the Pod."""
+    return symptom.is_death or (symptom.topic is Topic.SCHEDULING and has_failed(symptom.value))
 
 
 def _warning(death: Symptom) -> pb.Finding:
@@ -53,5 +58,6 @@ def _warning(death: Symptom) -> pb.Finding:
     if advice := death.advice:
         sentences += [f"{'Fix' if advice.is_fix else 'Next'}: {' '.join(advice.steps)}"] if advice.steps else []
         sentences += (f"In {item.holder}, set {item.field}: {item.after}." for item in advice.proposals)
+        sentences += advice.notes
     summary = " ".join(sentences).removesuffix(".")
     return pb.Finding(name=DIED, severity=pb.SEVERITY_WARNING, summary=summary, message=death.message, field="status")

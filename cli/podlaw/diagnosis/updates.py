@@ -128,3 +128,10 @@ def namespaces_with_new_limits(unit: Documents, inventory: Inventory) -> set[str
             is_local = given.kind in LIMITING and given.namespace != EVERYWHERE
             namespaces |= {given.namespace} if is_local else unit.used_namespaces
     return namespaces
+
+
+def namespaces_limited_anew(unit: Documents, inventory: Inventory) -> set[str]:
+    """Return those of them for which the files have a LimitRange or a ResourceQuota."""
+    given = (item for item in unit.state.objects if item.source is not None)
+    limited = {item.namespace for item in given if item.kind in LIMITING}
+    return limited & namespaces_with_new_limits(unit, inventory) if limited else set()

@@ -112,6 +112,60 @@ rules:
     given: {message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. ', death.templateStorage: {budget: 7Mi}, death.isCurrent: true}
     silent: true
 
+- name: stopped by its cap
+  about: A higher limit would undo the cap that a culprit was given, and have its neighbours evicted again.
+  source: eviction.evictionMessage
+  let:
+    resource: if killed is present then "memory" else "ephemeral-storage"
+    filled: >-
+      first victim in death.earlier where lowOn(victim.words) = resource and victim.capacity[resource] is present
+      and fillsNode(victim.usedThen, totalAfter(victim.words, " request is "),
+      value(victim.capacity[resource] - orZero(figureIn(victim.words, "Threshold quantity: "))))
+      and (any proposal in proposals where value(orZero(proposal.old)) <= victim.usedThen and victim.usedThen < value(proposal.new))
+  when: filled is present and (any proposal in proposals where proposal.purpose = "trial")
+  conclude:
+    keptCap: >-
+      message "keep this limit, and make it use less or find its leak: Pod {filled.name} filled its node with {filled.usedThen as bytes rounded up}.
+      If it needs that much, it needs a larger node before a higher limit."
+  examples:
+  - about: the trial would allow what filled the node
+    given:
+      death: {reason: OOMKilled, container: app, earlier: [{pod: a/web-1, capacity: {memory: 500Mi}, message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 100Mi, request is 0. '}]}
+      resources: {limits: {memory: 100Mi}}
+    concludes:
+      keptCap: >-
+        keep this limit, and make it use less or find its leak: Pod a/web-1 filled its node with 100Mi. If it needs that much, it needs a
+        larger node before a higher limit.
+  - about: the same on disk
+    given:
+      death.earlier: [{pod: a/web-1, capacity: {ephemeral-storage: 200Mi}, message: 'The node was low on resource: ephemeral-storage. Container app was using 104857601, request is 0. '}]
+      message: 'Container app exceeded its local ephemeral storage limit "90Mi". '
+      resources: {limits: {ephemeral-storage: 90Mi}}
+    concludes:
+      keptCap: >-
+        keep this limit, and make it use less or find its leak: Pod a/web-1 filled its node with 100.1Mi. If it needs that much, it needs a
+        larger node before a higher limit.
+  - about: a bystander, a Pod near its request, an unknown node, another resource, a usage below the limit and one that the trial still prevents
+    given:
+      death:
+        reason: OOMKilled
+        container: app
+        earlier:
+        - {capacity: {memory: 1Gi}, message: 'The node was low on resource: memory. Container app was using 100Mi, request is 0. '}
+        - {capacity: {memory: 400Mi}, message: 'The node was low on resource: memory. Container app was using 100Mi, request is 50Mi. '}
+        - {message: 'The node was low on resource: memory. Container app was using 100Mi, request is 0. '}
+        - {capacity: {memory: 200Mi}, message: 'The node was low on resource: ephemeral-storage. Container app was using 100Mi, request is 0. '}
+        - {capacity: {memory: 200Mi}, message: 'The node was low on resource: memory. Container app was using 99Mi, request is 0. '}
+        - {capacity: {memory: 300Mi}, message: 'The node was low on resource: memory. Container app was using 200Mi, request is 0. '}
+      resources: {limits: {memory: 100Mi}}
+    silent: true
+  - about: what the manifest needs is no trial
+    given:
+      death: {reason: OOMKilled, container: app, earlier: [{capacity: {memory: 200Mi}, message: 'The node was low on resource: memory. Container app was using 100Mi, request is 0. '}]}
+      app: {resources: {limits: {memory: 100Mi}}, volumeMounts: [{name: ram, mountPath: /ram}]}
+      volumes: [{name: ram, emptyDir: {sizeLimit: 100Mi, medium: Memory}}]
+    silent: true
+
 - name: set by an autoscaler
   source: the annotation of the VerticalPodAutoscaler's admission controller, patch.resourcesUpdatesPatchCalculator
   let:
@@ -237,6 +291,10 @@ define:
     is: >-
       capped(wanted, min of entry.max[resource] otherwise wanted for range in death.ranges for entry in range.items where entry.type = type)
 
+  usedThen:
+    about: The usage in the message of an eviction.
+    given: {victim: Victim}
+    is: totalAfter(victim.words, " was using ")
   autoscaler:
     about: The VerticalPodAutoscaler that set the amounts of the Pod. Empty if none did.
     is: upTo(after(death.pod.annotations["vpaUpdates"] otherwise "", "updated by "), ":")

@@ -14,7 +14,7 @@ rules:
       and (isNear(event.firstSeen, death.at, 30) or isNear(event.lastSeen, death.at, 30))
     isOutOfMemory: death.reason = "OOMKilled" or runtimeRanOut(death.words)
     hasOwnRoom: >-
-      (every other in running where other.limits["memory"] is present)
+      (every other in running where enforced(other.limits["memory"]) is present)
       and (sum of orZero(other.limits["memory"]) for other in running) <= orZero(sharedLimit)
   when: killed is present
   first:
@@ -114,6 +114,7 @@ rules:
       app: {resources: {limits: {memory: 32Mi}}, volumeMounts: [{name: ram, mountPath: /ram}, {name: disk, mountPath: /disk}]}
       volumes: [{name: ram, emptyDir: {sizeLimit: 31Mi, medium: Memory}}, {name: disk, emptyDir: {sizeLimit: 1Gi}}, {name: other, emptyDir: {sizeLimit: 1Gi, medium: Memory}}]
     concludes: {killCause: limit}
+  - {about: a limit of 0 is none, given: {death: {reason: OOMKilled, container: app}, resources: {limits: {memory: '0'}}, spec: {resources: {limits: {memory: '0'}}}}, concludes: {killCause: node}}
   - {about: an eviction, given: {resources: {limits: {memory: 32Mi}}}, silent: true}
   - {about: a preemption, given: {death: {reason: Preempting}, resources: {limits: {memory: 32Mi}}}, silent: true}
 
@@ -128,13 +129,17 @@ define:
       or (death.reason = "FailedCreatePodSandBox" and (container.limits["memory"] is present or sharedLimit is present))
   sharedLimit:
     about: The memory limit of the whole Pod.
-    is: death.pod.limits["memory"]
+    is: enforced(death.pod.limits["memory"])
   lastStatus:
     about: The status of the killed container.
     is: first status in death.pod.appStatuses + death.pod.initStatuses where status.name = death.containerName
   limitInEffect:
     about: The memory limit that the kernel enforces on it. During a resize, that is not the one in the spec.
-    is: lastStatus.limits["memory"] otherwise killed.limits["memory"]
+    is: enforced(lastStatus.limits["memory"] otherwise killed.limits["memory"])
+  enforced:
+    about: A memory limit. Absent for 0, which means none.
+    given: {limit: optional quantity}
+    is: if orZero(limit) = 0 then absent else limit
   memoryVolumes:
     about: The emptyDirs in memory that it can write to.
     is: list of volume for volume in death.pod.volumes where volume.isInMemory and (any writer in volume.writers where writer.name = death.containerName)

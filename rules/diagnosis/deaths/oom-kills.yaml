@@ -318,6 +318,10 @@ rules:
       - Container app reached its memory limit of 100Mi (set in its spec), and the kernel killed it.
       - All containers also share the Pod's limit of 110Mi.
       proposals: [{purpose: trial, holder: container app, field: limits.memory, at: '', old: 100Mi, new: 110Mi}]
+  - about: a smaller step
+    given: {death: {reason: OOMKilled, container: app, stepDivisor: 4}, resources: {limits: {memory: 100Mi}}}
+    concludes:
+      proposals: [{purpose: trial, holder: container app, field: limits.memory, at: '', old: 100Mi, new: 125Mi}]
   - about: no higher limit is allowed
     given: {death: {reason: OOMKilled, container: app}, resources: {limits: {memory: 100Mi}}, item: {max: {memory: 100Mi}}}
     concludes:
@@ -388,9 +392,9 @@ define:
     given: {container: DeadContainer}
     is: '[Probe(container: container.name, command: ["cat", "/sys/fs/cgroup/memory.peak"])]'
   trialAbove:
-    about: Twice a memory limit and enough for a small program, as far as the LimitRanges allow.
+    about: Twice a memory limit or a smaller step, and enough for a small program, as far as the LimitRanges allow.
     given: {limit: quantity, type: text}
-    is: withinRanges(larger(limit * 2, 64Mi), "memory", type)
+    is: withinRanges(larger(limit + ((limit / (death.stepDivisor otherwise 1)) otherwise limit), 64Mi), "memory", type)
   trialSteps:
     about: What to do after a kill at a limit.
     given: {mayGrow: boolean}

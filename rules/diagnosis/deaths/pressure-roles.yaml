@@ -98,7 +98,7 @@ rules:
     meanwhile: >-
       list of victim for victim in episode
       where victim.name != (other.name otherwise "") and isInOrder(death.at, victim.at) and isInOrder(victim.at, other.evictedAt otherwise "")
-    freed: mostUsed + (sum of totalAfter(victim.words, " was using ") for victim in meanwhile)
+    freed: mostUsed + (sum of victim.usedThen for victim in meanwhile)
     later: 'figureIn((first victim in episode where victim.name = (other.name otherwise "")).words otherwise "", "available: ")'
     growth: 'larger(value(orZero(figure("available: "))) + freed - value(orZero(later)), 0)'
     usedThen: (other.used otherwise 0) - growth
@@ -274,7 +274,7 @@ define:
     about: The other Pods that fill or filled the node.
     is: >-
       list of user for user in
-      (list of User(name: victim.name, used: totalAfter(victim.words, " was using "), requested: totalAfter(victim.words, " request is "), evictedAt: victim.at)
+      (list of User(name: victim.name, used: victim.usedThen, requested: totalAfter(victim.words, " request is "), evictedAt: victim.at)
       for victim in episode) + death.users
       where nodeRoom is present and fillsNode(user.used, user.requested, nodeRoom)
   culprit:
