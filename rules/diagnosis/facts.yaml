@@ -48,6 +48,7 @@ conclusions:
   nodeSignal: {type: text, about: The signal whose users on the node are the next thing to look at.}
   outdated: {type: text, about: What has been changed in the template since the Pod was created.}
   keptCap: {type: text, about: The step that replaces a higher limit because the present one protects the node.}
+  isAftermath: {type: boolean, about: Whether the Pod was rejected under the pressure that evicted another of its workload.}
   history: {type: text, about: Why a death is too old to matter.}
   obstacle: {type: text, about: Why a patch of the template cannot make the change.}
 

@@ -48,7 +48,7 @@ rules:
     conclude: {deathSign: eviction}
   - when: >-
       reason = "OOMKilled" or (reason = "Error" and clusterReport.exitCode is present and clusterReport.exitCode = 137)
-      or (reason in ["FailedCreatePodSandBox", "StartError", "ContainerCannotRun"] and (runtimeRanOut(words) or contains(words, " init-p: ")))
+      or (isStartFailure(reason) and (runtimeRanOut(words) or contains(words, " init-p: ") or contains(words, ": cannot allocate memory")))
     conclude: {deathSign: kill}
   - when: reason = "Killing" and endsWith(words, " probe, will be restarted")
     conclude: {deathSign: probeKill}
@@ -83,6 +83,7 @@ rules:
   - {about: a liveness probe, given: {clusterReport: {reason: Unhealthy, message: 'Liveness probe failed: x'}}, concludes: {deathSign: failedProbe}}
   - {about: a startup probe, given: {clusterReport: {reason: Unhealthy, message: 'Startup probe failed: x'}}, concludes: {deathSign: failedProbe}}
   - {about: a readiness probe kills nothing, given: {clusterReport: {reason: Unhealthy, message: 'Readiness probe failed: x'}}, silent: true}
+  - {about: a cgroup without room for its own bookkeeping, given: {clusterReport: {reason: FailedCreatePodSandBox, message: 'mkdir /sys/fs/cgroup/a: cannot allocate memory: unknown'}}, concludes: {deathSign: kill}}
 
 - name: figures of an eviction
   source: eviction.evictionMessage
@@ -176,6 +177,10 @@ define:
     given: {words: text, mark: text}
     is: >-
       value(figureIn(upTo(words, "Container "), mark) otherwise (sum of orZero(figureIn(part, mark)) for part in split(words, "Container ")))
+  isStartFailure:
+    about: Whether a reason says that the runtime could not start a sandbox or container.
+    given: {reason: text}
+    is: reason in ["FailedCreatePodSandBox", "StartError", "ContainerCannotRun"]
   runtimeRanOut:
     about: Whether runc says that the kernel killed its first process.
     given: {words: text}

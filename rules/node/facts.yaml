@@ -627,6 +627,8 @@ kinds:
       name: {type: text, path: name, about: The name of the volume.}
       usedBytes: {type: optional int64, path: usedBytes, unit: bytes, reading: unsigned, about: The bytes in use.}
       inodesUsed: {type: int64, path: inodesUsed, unit: files, reading: unsigned, about: The inodes in use.}
+      bytesLeft: {type: optional int64, path: availableBytes, unit: bytes, reading: unsigned, internal: true, about: What its file system had left when it was measured.}
+      inodesLeft: {type: optional int64, path: inodesFree, unit: files, reading: unsigned, internal: true, about: The same in inodes.}
   Toleration:
     about: A toleration.
     fields:

@@ -1,13 +1,14 @@
 """Who is blamed for a death, and which step follows. The objects are those of a real kubelet, or changed from them."""
 
 import json
+from datetime import timedelta
 
 import pytest
 
 from podlaw.manifests.json_path import changed
 from tests import builders
 from tests.diagnosis.test_death_list import STATUS, crashed, edited, symptoms, without
-from tests.kubelet.replay import capture, objects
+from tests.kubelet.replay import CAPTURED, capture, objects
 
 WORKER = [item for item in objects("exit-0", "workloads", "pods") if item["metadata"].get("namespace") == "plain"]
 """The Deployment that was evicted before the leaking Pod of the capture leak."""
@@ -108,6 +109,46 @@ def test_the_summary_names_who_has_the_inodes(replay):
     found = json.loads(replay(objects("inodes"), "-A", "-o", "json", kubelet="inodes").out)["pods"]
     roles = {answer["name"].partition("-")[0]: answer["symptoms"][0]["advice"]["role"] for answer in found}
     assert roles == {"files": "culprit", "monitor": "bystander", "web": "bystander", "cache": "bystander"}
+
+
+LATER = CAPTURED + timedelta(hours=4, minutes=30)
+"""Just after the captures of test_situations.py."""
+
+
+def test_the_request_that_saved_a_real_bystander(replay):
+    given = advice(replay, objects("bystander"), "deploy/neighbour", "-n", "default", now=LATER)
+    assert changes(given) == {("container app", "requests.memory"): "32Mi"}
+
+
+@pytest.mark.parametrize("is_known", [True, False])
+def test_a_cap_is_not_undone_by_the_next_advice(replay, is_known):
+    found = edited(objects("capped"), "Node", ("status", "allocatable", "memory"), "2Gi")
+    found = [item for item in found if is_known or "5f8987db67" not in item["metadata"]["name"]]
+    given = advice(replay, found, "pod/leak-55879c7dd5-n8msk", "-n", "default", now=LATER)
+    assert given["steps"][0].startswith("keep this limit") == is_known
+    assert bool(given["commands"]) != is_known
+
+
+def test_rejected_replacements_are_part_of_the_eviction(replay):
+    (symptom,) = symptoms(replay(objects("full-disk"), "-n", "default", "-o", "json", now=LATER))
+    assert symptom["advice"]["role"] == "culprit"
+    assert symptom["causes"][-1] == "The node then rejected 4 new Pods."
+
+
+def test_without_an_eviction_they_are_one_entry(replay):
+    found = [item for item in objects("full-disk") if "59n5c" not in item["metadata"]["name"]]
+    (symptom,) = symptoms(replay(found, "-n", "default", "-o", "json", now=LATER))
+    assert (symptom["advice"]["cause"], symptom["count"]) == ("node-condition", 4)
+
+
+def test_a_sandbox_that_cannot_start_with_its_limit(replay):
+    given = advice(replay, objects("millibytes"), "-n", "default", now=LATER)
+    assert changes(given)["container app", "limits.memory"] == "64Mi"
+
+
+def test_the_summary_names_who_has_the_processes(replay):
+    ran = replay(objects("pids"), "deploy/neighbour", "-n", "default", kubelet="pids", now=LATER)
+    assert "Pod default/hog filled the node: it now uses 252 pids" in ran.out
 
 
 def test_the_limit_of_the_pod_comes_first_in_one_block(replay):

@@ -37,6 +37,12 @@ def test_the_host_path_is_named(node):
     assert "/var/backup of Pod plain/backup" in node("host-path")
 
 
+def test_what_a_volume_may_have_taken_since_it_was_measured_is_not_outside_pods(node):
+    out = node("stale-volume")  # its Pod had 12,000 files, and the summary says 6,001
+    assert "hog fills the node" in out
+    assert "used outside Pods" not in out
+
+
 def test_old_statistics_blame_nobody_else(node):
     out = node("stale-statistics")
     assert "are in Pods whose statistics are older" in out

@@ -13,6 +13,7 @@ from podlaw.diagnosis.causes import Causes
 from podlaw.diagnosis.diagnoses import Diagnosis
 from podlaw.diagnosis.inventory import Inventory, controller_of, created_at, name_of, uid_of
 from podlaw.diagnosis.node_evidence import NodeEvidence
+from podlaw.diagnosis.overlaps import merged
 from podlaw.diagnosis.owners import owners_of, ownership
 from podlaw.diagnosis.questions import death_of, meaning_of, patch_target
 from podlaw.diagnosis.replays import would_stay
@@ -65,7 +66,7 @@ class Deaths:
             self._explained(symptom, diagnosis, stored, unit) if symptom.is_death else symptom
             for symptom in diagnosis.symptoms
         ]
-        diagnosis = replace(diagnosis, symptoms=_merged(symptoms))
+        diagnosis = replace(diagnosis, symptoms=merged(symptoms))
         owner = ownership(stored, self._inventory) if diagnosis.is_failing or answer.refused else ""
         has_fix = subject.source is None and any(finding.changes for finding in answer.findings)
         manager = patch_target(stored).get("manager", "") if has_fix else ""
@@ -81,7 +82,8 @@ class Deaths:
         except RequestError as error:  # a file can have any text as an amount
             return replace(group, causes=(f"The amounts behind this were not checked: {error}",))
         case = max(cases, key=lambda case: (not case.settlement, _weight(case.death)))
-        death, found = replace(case.death, count=group.count, alike=group.alike), case.found
+        found, is_aftermath = case.found, all(other.found.get("isAftermath") for other in cases)
+        death = replace(case.death, count=group.count, alike=group.alike, is_aftermath=is_aftermath)
         if "causeOfDeath" not in found:
             return death
         if case.settlement:
@@ -237,29 +239,6 @@ def _runnable(probes: Sequence[Mapping[str, Any]], pods: Sequence[Any]) -> tuple
         if pod := next((pod for pod in pods if _runs(probe["container"], pod)), None):
             found.setdefault(command, Probe(probe["container"], command, name_of(pod)))
     return tuple(found.values())
-
-
-def _merged(symptoms: Sequence[Symptom]) -> list[Symptom]:
-    """Return one symptom for the kills that a limit of the whole Pod explains; it is the one that says most.
-
-    A death that is settled is left out beside one that the same cause has led to since.
-    """
-    unsettled = {symptom.advice.cause for symptom in symptoms if symptom.advice and symptom.advice.steps}
-    current = (item for item in symptoms if not item.advice or item.advice.steps or item.advice.cause not in unsettled)
-    result: list[Symptom] = []
-    for symptom in sorted(current, key=lambda symptom: (not symptom.is_failure, -len(_paths(symptom)))):
-        same = (number for number, other in enumerate(result) if other.container and _paths(other) & _paths(symptom))
-        position = next(same, None) if symptom.container else None
-        if position is None:
-            result.append(symptom)
-        else:
-            causes = (*result[position].causes, f"Container {symptom.container} was killed too.")
-            result[position] = replace(result[position], causes=causes)
-    return result
-
-
-def _paths(symptom: Symptom) -> set[str]:
-    return {proposal.path for proposal in symptom.advice.proposals if proposal.path} if symptom.advice else set()
 
 
 def _names(pod: Any) -> set[str]:

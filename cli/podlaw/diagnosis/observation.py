@@ -199,7 +199,8 @@ def grouped(symptoms: list[Symptom]) -> list[Symptom]:
     """Return failures first, and what several Pods have in common once."""
     groups: dict[tuple[object, ...], list[Symptom]] = {}
     for symptom in sorted(symptoms, key=lambda symptom: not symptom.is_failure):
-        check = symptom.message.partition(". ")[0] if symptom.topic is Topic.EVICTION else ""
+        # A status has "Pod was rejected: " before the words of its event.
+        check = symptom.message.partition(". ")[0].rpartition(": ")[2] if symptom.topic is Topic.EVICTION else ""
         groups.setdefault((symptom.topic, symptom.reason, symptom.container, symptom.is_death, check), []).append(
             symptom
         )

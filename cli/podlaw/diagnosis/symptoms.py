@@ -32,6 +32,7 @@ class Symptom:
 
     It stands for all that are ``alike``, on ``count`` objects. ``causes`` and ``advice`` are what podlaw adds.
     A death has a ``time`` and may have an ``event``. If its Pod is gone, ``owner`` is the workload that its name fits.
+    A rejection ``is_aftermath`` of the pressure that evicted another Pod of its workload.
     """
 
     topic: Topic
@@ -47,6 +48,7 @@ class Symptom:
     time: str = ""
     event: Any = field(default=None, repr=False)
     owner: Any = field(default=None, repr=False)
+    is_aftermath: bool = False
     alike: tuple["Symptom", ...] = field(default=(), repr=False)
 
     @property

@@ -29,6 +29,22 @@ rules:
   - {about: the status tells the truth, given: {status: {phase: Failed}}, silent: true}
   - {about: the main process ended by itself, given: {death: {reason: OOMKilled, container: app}, status: {phase: Succeeded}}, silent: true}
 
+- name: aftermath
+  about: The scheduler sends replacements to the node until it sees the taint, and the condition outlasts the pressure by five minutes.
+  source: eviction.managerImpl.Admit, nodelifecycle.doNoScheduleTaintingPass
+  when: (causeOfDeath otherwise "") = "node-condition" and (any victim in death.earlier where isNear(victim.at, death.lastAt, 600))
+  conclude: {isAftermath: 'true'}
+  examples:
+  - about: ten minutes after an eviction
+    given: {message: 'The node had condition: [DiskPressure]. ', death: {lastTime: '2027-01-01T00:10:00Z', earlier: [{time: '2027-01-01T00:00:00Z'}, {}]}}
+    concludes: {isAftermath: true}
+  - about: Pods keep arriving
+    given: {message: 'The node had condition: [DiskPressure]. ', death: {lastTime: '2027-01-01T00:10:01Z', earlier: [{time: '2027-01-01T00:00:00Z'}]}}
+    silent: true
+  - about: the eviction itself
+    given: {message: 'The node was low on resource: memory. ', death: {lastTime: '2027-01-01T00:00:00Z', earlier: [{time: '2027-01-01T00:00:00Z'}]}}
+    silent: true
+
 - name: long ago
   about: A status keeps its last kill for ever, and a failed Pod stays until there are thousands.
   source: podgc.gcTerminated

@@ -12,7 +12,9 @@ rules:
     isNodeOut: >-
       any event in death.nodeEvents where event.reason = "SystemOOM"
       and (isNear(event.firstSeen, death.at, 30) or isNear(event.lastSeen, death.at, 30))
-    isOutOfMemory: death.reason = "OOMKilled" or runtimeRanOut(death.words)
+    # The runtime's other words also have other causes, so they count only with a limit that nothing can start with.
+    isOutOfMemory: >-
+      death.reason = "OOMKilled" or runtimeRanOut(death.words) or (isStartFailure(death.reason) and (limitInEffect otherwise 6Mi) < 6Mi)
     hasOwnRoom: >-
       (every other in running where enforced(other.limits["memory"]) is present)
       and (sum of orZero(other.limits["memory"]) for other in running) <= orZero(sharedLimit)
@@ -114,6 +116,10 @@ rules:
       app: {resources: {limits: {memory: 32Mi}}, volumeMounts: [{name: ram, mountPath: /ram}, {name: disk, mountPath: /disk}]}
       volumes: [{name: ram, emptyDir: {sizeLimit: 31Mi, medium: Memory}}, {name: disk, emptyDir: {sizeLimit: 1Gi}}, {name: other, emptyDir: {sizeLimit: 1Gi, medium: Memory}}]
     concludes: {killCause: limit}
+  - {about: nothing starts with this limit, given: {death: {reason: FailedCreatePodSandBox}, resources: {limits: {memory: '6291455'}}}, concludes: {killCause: limit}}
+  - {about: the runtime can start with this one, given: {death: {reason: StartError, container: app}, resources: {limits: {memory: 6Mi}}}, concludes: {killCause: unknown}}
+  - {about: or without one, given: {death: {reason: StartError, container: app}, app: {}}, concludes: {killCause: unknown}}
+  - {about: this container has started, given: {death: {reason: Error, container: app}, resources: {limits: {memory: 1Mi}}}, concludes: {killCause: unknown}}
   - {about: a limit of 0 is none, given: {death: {reason: OOMKilled, container: app}, resources: {limits: {memory: '0'}}, spec: {resources: {limits: {memory: '0'}}}}, concludes: {killCause: node}}
   - {about: an eviction, given: {resources: {limits: {memory: 32Mi}}}, silent: true}
   - {about: a preemption, given: {death: {reason: Preempting}, resources: {limits: {memory: 32Mi}}}, silent: true}

@@ -269,6 +269,7 @@ rules:
     causeOfDeath: if unsized is empty then "memory-limit" else "memory-volume"
     explanation: >-
       reached(container, container.ownLimit) + (if sharedLimit is present then [message "All containers also share the Pod's limit of {sharedLimit}."] else [])
+      + (if limit < 1Mi then ["Check its suffix: m means thousandths of a byte, Mi mebibytes."] else [])
     fixSteps: >-
       trialSteps(trial > limit) + (if unsized is empty then [] else ["Give the volume a sizeLimit, so that its files cannot take all memory."])
     proposals: if trial > limit then higherLimit("trial", container, trial) else []
@@ -318,6 +319,16 @@ rules:
       - Container app reached its memory limit of 100Mi (set in its spec), and the kernel killed it.
       - All containers also share the Pod's limit of 110Mi.
       proposals: [{purpose: trial, holder: container app, field: limits.memory, at: '', old: 100Mi, new: 110Mi}]
+  - about: a limit in millibytes
+    given: {death: {reason: OOMKilled, container: app}, resources: {limits: {memory: 1048575999m}}}
+    concludes:
+      explanation:
+      - Container app reached its memory limit of 1048575999m (set in its spec), and the kernel killed it.
+      - 'Check its suffix: m means thousandths of a byte, Mi mebibytes.'
+  - about: a small limit with the right suffix
+    given: {death: {reason: OOMKilled, container: app}, resources: {limits: {memory: 1Mi}}}
+    concludes:
+      explanation: ['Container app reached its memory limit of 1Mi (set in its spec), and the kernel killed it.']
   - about: a smaller step
     given: {death: {reason: OOMKilled, container: app, stepDivisor: 4}, resources: {limits: {memory: 100Mi}}}
     concludes:

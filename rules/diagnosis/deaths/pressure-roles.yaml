@@ -83,6 +83,15 @@ rules:
   - about: half is used outside Pods
     given: {message: 'The node was low on resource: pids. Threshold quantity: 100, available: 90. ', measured: {capacity: 1100, outside: 500}}
     concludes: {role: bystander}
+  - about: a minute after the eviction, that may still be the Pod's
+    given: {message: 'The node was low on resource: inodes. ', measured: {capacity: 1000, outside: 900}, death: {time: '2027-01-01T00:00:00Z', now: '2027-01-01T00:01:00Z'}}
+    concludes: {role: unknown}
+  - about: or another victim's
+    given: {message: 'The node was low on resource: inodes. ', measured: {capacity: 1000, outside: 900}, death: {time: '2027-01-01T00:00:00Z', now: '2027-01-01T00:02:00Z', victims: [{time: '2027-01-01T00:01:00Z', message: 'The node was low on resource: inodes. '}]}}
+    concludes: {role: unknown}
+  - about: but no longer
+    given: {message: 'The node was low on resource: inodes. ', measured: {capacity: 1000, outside: 900}, death: {time: '2027-01-01T00:00:00Z', now: '2027-01-01T00:01:01Z'}}
+    concludes: {role: bystander}
   - about: slightly less; the message never says how many processes the Pod had
     given: {message: 'The node was low on resource: pids. Threshold quantity: 100, available: 90. ', measured: {capacity: 1100, outside: 499}}
     concludes: {role: unknown}
@@ -281,5 +290,7 @@ define:
     about: The largest of them.
     is: first user in suspects where (no other in suspects where other.used > user.used)
   isFilledOutside:
-    about: Whether the node now measures most of the usage outside Pods.
-    is: death.outside is present and nodeRoom is present and takesHalf(death.outside, nodeRoom)
+    about: Whether the node now measures most of the usage outside Pods. For a minute, that can be what evicted Pods have left.
+    is: >-
+      death.outside is present and nodeRoom is present and takesHalf(death.outside, nodeRoom)
+      and (no moment in [death.at] + (list of victim.at for victim in episode) where isNear(moment, death.now, 60))

@@ -10,7 +10,8 @@ define:
     given: {tally: Tally, resource: text}
     is: >-
       (if fillsNode(tally.unassigned, 0, tally.usable)
-      then [message "{tally.unassigned as bytes} are in Pods whose statistics are older or missing. Ask again in a minute."]
+      then [signalAmount(tally.forecast.gauge, tally.unassigned) + (if resource = "memory" then " are" else " can be")
+      + " in Pods whose statistics are older or missing. Ask again in a minute."]
       else if tally.isComplete and tally.outside >= tally.inPods
       then ["At least half is used outside Pods. " + searchOutside[resource] + (if resource in ["memory", "pids"] then "" else hostPathsOnNode)]
       else if tally.outside > tally.inPods then ["The measured Pods use less than half: the rest is outside Pods, or in Pods without statistics."]

@@ -113,7 +113,7 @@ rules:
 - name: tally
   about: >-
     A Pod that has not started uses nothing yet. The statistics of single Pods can be older than the figure for all of them,
-    so what these lack is not outside Pods.
+    so what these lack is not outside Pods. Nor need be what a disk has lost since an emptyDir on it was measured.
   source: stats.summaryProviderImpl.Get
   for each: {forecast: forecasts}
   let:
@@ -124,8 +124,13 @@ rules:
     isDetailed: state != "none" or (signal is present and measureOf(signal) = gauge.measure)
     places: list of place for place in forecast.places where hasFigure(place.pod.statistics, resource)
     assigned: roundUp(sum of place.usage for place in places)
-    inPods: larger(assigned, if resource = "memory" then memoryOfPods otherwise assigned else assigned)
     used: plain((seen.capacity otherwise 0) - (seen.available otherwise 0))
+    recent: >-
+      max of onDisk(place, volumeStats(place.pod, volume).bytesLeft, volumeStats(place.pod, volume).inodesLeft) otherwise 0
+      for place in places for volume in place.pod.countedVolumes where volume.emptyDir is present and countsVolumes(place.signal)
+    inPods: >-
+      larger(assigned, if resource = "memory" then memoryOfPods otherwise assigned
+      else smaller(used, assigned + (recent otherwise 0) - plain(seen.available otherwise 0)))
     usable: larger(plain((seen.capacity otherwise 0) - (gauge.minimum otherwise 0)), used)
   when: not (onlyPod otherwise false)
   note:
@@ -693,6 +698,36 @@ rules:
         - >-
           At least half is used outside Pods. Find it with `du -x -d 3 /` on the node (images, system logs, hostPath volumes), or enlarge
           the disk. No limit covers what Pods write to a hostPath, such as /out of Pod web.
+  - about: what the disk has lost since an emptyDir was measured; other volumes say nothing about it
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.inodesFree: "100"}}
+      measured: {fs: {inodesFree: 90, inodes: 1100}}
+      first: {spec: {volumes: [{name: new, emptyDir: {}}, {name: old, emptyDir: {}}, {name: none, emptyDir: {}}, {name: host, hostPath: {}}]}}
+      statistics: {containers: [{name: app, rootfs: {inodesUsed: 9}}], volume: [{name: new, usedBytes: 0, inodesFree: 90}, {name: old, usedBytes: 0, inodesFree: 990, availableBytes: 5}, {name: host, usedBytes: 0, inodesFree: 1000}]}
+    concludes:
+      shortages:
+      - signal: nodefs.inodesFree
+        signals: [nodefs.inodesFree, imagefs.inodesFree, containerfs.inodesFree]
+        resource: inodes
+        title: inodes
+        state: reclaiming
+        available: 90
+        capacity: 1100
+        threshold: 100
+        isAssumed: false
+        summary: >-
+          nodefs.inodesFree is 90 of 1100, below the hard threshold of 100. Pods are evicted unless deleting unused containers and images
+          frees 10. Evicting all Pods would not end it.
+        pods:
+        - name: web
+          pod: web
+          usage: 9
+          isNeeded: true
+          parts: [{name: writable layer of app, usage: 9, parts: []}, {name: volume new, usage: 0, parts: []}, {name: volume old, usage: 0, parts: []}, {name: volume host, usage: 0, parts: []}]
+        outsidePods: {name: outside Pods, usage: 101, parts: []}
+        advice: [900 can be in Pods whose statistics are older or missing. Ask again in a minute.]
   - about: a quarter of the usage is in Pods with old statistics
     question: outlook
     given:
