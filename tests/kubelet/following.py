@@ -3,8 +3,10 @@
 import json
 import os
 import subprocess
+import sys
 from contextlib import redirect_stdout
 from io import StringIO
+from pathlib import Path
 
 from podlaw.cli.main import main
 from podlaw.manifests.json_path import changed, steps_of
@@ -28,13 +30,15 @@ def advice_for(guest, manifest):
     return symptom["advice"]
 
 
-def run(guest, command):
+def run(guest, command, statuses=(0,)):
     """Run a command as it is printed, and return its output."""
-    environment = os.environ | {"PATH": f"{guest.cluster.programs}{os.pathsep}{os.environ['PATH']}"}
+    folders = guest.cluster.programs, Path(sys.executable).parent, os.environ["PATH"]
+    environment = os.environ | {"PATH": os.pathsep.join(map(str, folders))}
     ran = subprocess.run(
         ["/bin/sh", "-c", command], env=environment, capture_output=True, text=True, timeout=300, check=False
     )
-    assert ran.returncode == 0, ran.stderr
+    print(command, ran.stdout, sep="\n")  # noqa: T201 - for `pytest -s`
+    assert ran.returncode in statuses, ran.stderr
     return ran.stdout
 
 

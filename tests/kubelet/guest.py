@@ -22,7 +22,12 @@ from tests.cluster.control_plane import control_plane
 from tests.kubelet.pods import has_died, is_running, statuses
 
 NODE = "guest"
-THRESHOLDS = {"memory.available": "700Mi", "nodefs.available": "300Mi"}
+THRESHOLDS = {
+    "memory.available": "700Mi",
+    "nodefs.available": "300Mi",
+    "nodefs.inodesFree": "56000",  # of 65,536
+    "pid.available": "300",
+}
 _ADDRESS, _API_SERVER = "10.0.2.15", "10.0.2.100"
 _TASKS = "/run/containerd/io.containerd.runtime.v2.task/k8s.io"
 _WORKLOADS = (

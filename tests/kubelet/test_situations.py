@@ -9,7 +9,7 @@ import json
 import pytest
 
 from podlaw.manifests.json_path import at, steps_of
-from tests.kubelet.following import advice_for, run, why
+from tests.kubelet.following import advice_for, advised, run, why
 from tests.kubelet.pods import (
     WITH_DEFAULTS,
     WITH_RATIO,
@@ -39,14 +39,19 @@ def name_of(manifest):
     return manifest["metadata"]["name"]
 
 
-def evictions(guest, name):
-    events = guest.cluster.items("/api/v1/events?fieldSelector=reason=Evicted")
-    return [event for event in events if event["involvedObject"]["name"].startswith(f"{name}-")]
+def events(guest, name, reason="Evicted"):
+    found = guest.cluster.items(f"/api/v1/events?fieldSelector=reason={reason}")
+    return [event for event in found if event["involvedObject"]["name"].startswith(f"{name}-")]
+
+
+def has_failed(guest, job):
+    conditions = guest.get(f"/apis/batch/v1/namespaces/default/jobs/{job}")["status"].get("conditions", ())
+    return any(condition["type"] == "Failed" for condition in conditions)
 
 
 def wait_for_death(guest, manifest):
     name = name_of(manifest)
-    guest.wait(f"{name} has died", lambda: evictions(guest, name) or any(map(has_died, named(guest, name))))
+    guest.wait(f"{name} has died", lambda: events(guest, name) or any(map(has_died, named(guest, name))))
 
 
 def follow(guest, manifest, cause):
@@ -172,6 +177,12 @@ def growing(first, step):
     return f"i=0; size={first}; pause=45; while :; do {turn}; done"
 
 
+def assert_stays_capped(guest, name, cause):
+    """The next advice must not undo the cap."""
+    advice = advice_for(guest, guest.pods()[name])
+    assert (advice["cause"], advice["changes"]) == (cause, [])
+
+
 class TestLeak:
     def test_the_cap_stops_the_leaking_pod_alone(self, guest):
         important = deployment(pod("api", program(requests="mem=16Mi", run=hold(150)), priorityClassName="high"))
@@ -182,7 +193,7 @@ class TestLeak:
         assert advice["role"] == "culprit"
         name = successor(guest, leak, advice)
         guest.wait("its cap has stopped it", lambda: has_died(guest.pods()[name]))
-        assert advice_for(guest, guest.pods()[name])["cause"] == "memory-limit"
+        assert_stays_capped(guest, name, "memory-limit")
         assert_alive(guest, *neighbours)
 
 
@@ -217,5 +228,123 @@ class TestFullDisk:
         assert advice["role"] == "culprit"
         name = successor(guest, filler, advice)
         guest.wait("its cap has stopped it", lambda: has_died(guest.pods()[name]))
-        assert advice_for(guest, guest.pods()[name])["cause"] == "storage-budget"
+        assert_stays_capped(guest, name, "storage-budget")
         assert_alive(guest, neighbour)
+
+
+PROXY = program("proxy", limits="mem=32Mi", run=touch(48), restartPolicy="Always")
+SIDECAR = deployment(pod("meshed", program(), initContainers=[PROXY]))
+MILLIBYTES = deployment(pod("milli", program(limits="mem=512m")))
+CHILD = workload("StatefulSet", pod("store", program(run=f"({touch(48)})"), namespace=WITH_DEFAULTS))
+SHORT = program(limits="mem=32Mi", run=touch(48))
+RETRIED = workload("Job", pod("retried", SHORT, restartPolicy="OnFailure"), backoffLimit=1)
+PROBE = {"exec": {"command": ["sleep", "2"]}, "periodSeconds": 20, "timeoutSeconds": 1}
+THROTTLED = deployment(pod("throttled", program(limits="cpu=50m", run="while :; do :; done & :", livenessProbe=PROBE)))
+FAILING = container(limits="disk=4Mi", run=write("/f", 8), exit_code=1)
+FAILED = workload("Job", pod("import", FAILING, restartPolicy="Never"), backoffLimit=1)
+
+
+@pytest.fixture(scope="class")
+def side_by_side(guest):
+    """Starts the workloads of a class at once, beside a neighbour that has to outlive them."""
+    (neighbour,) = start(guest, NEIGHBOUR)
+    guest.cluster.apply(SIDECAR, MILLIBYTES, CHILD, RETRIED, THROTTLED, FAILED, CANARY)
+    yield
+    assert_alive(guest, neighbour)
+
+
+@pytest.mark.usefixtures("side_by_side")
+class TestMoreKills:
+    def test_a_sidecar(self, guest):
+        guest.wait_for_work(successor(guest, SIDECAR, follow(guest, SIDECAR, "memory-limit")))
+
+    def test_a_limit_in_millibytes(self, guest):
+        guest.wait("its sandbox has failed", lambda: events(guest, "milli", "FailedCreatePodSandBox"))
+        advice = advice_for(guest, MILLIBYTES)
+        (command,) = advice["commands"]
+        run(guest, command)
+        guest.wait_for_work(successor(guest, MILLIBYTES, advice))
+
+    def test_a_stateful_set_that_is_stuck(self, guest):
+        advice = follow(guest, CHILD, "memory-limit")
+        assert "delete it" in advice["notes"][-1]
+        guest.cluster.call("DELETE", f"/api/v1/namespaces/{WITH_DEFAULTS}/pods/store-0")
+        guest.wait_for_work(successor(guest, CHILD, advice))
+
+    def test_a_job_that_deletes_the_evidence(self, guest):
+        guest.wait("the Job has given up", lambda: has_failed(guest, "retried") and not named(guest, "retried"))
+        assert "restartPolicy: Never" in " ".join(why(guest, "job/retried", "-n", "default").split())
+        again = workload("Job", pod("again", SHORT, restartPolicy="Never"), backoffLimit=0)
+        guest.cluster.apply(again)
+        wait_for_death(guest, again)
+        assert advice_for(guest, again)["cause"] == "memory-limit"
+
+    def test_a_job_that_is_evicted_until_it_gives_up(self, guest):
+        guest.wait("the Job has given up", lambda: has_failed(guest, "import"))
+        advice = advice_for(guest, FAILED)
+        assert advice["cause"] in ("storage-budget", "container-storage")
+        assert advice["commands"] == []
+        template = advised(FAILED["spec"]["template"], advice)
+        guest.cluster.apply(
+            again := workload("Job", template | {"metadata": {"name": "raised", "namespace": "default"}})
+        )
+        name = successor(guest, again, advice)
+        guest.wait_for_work(name)
+        after_a_check(guest, {name: 8})
+
+    def test_a_throttled_container(self, guest):
+        def runs_again():
+            found = [status for one in named(guest, "throttled") for status in statuses(one)]
+            return any(status["restartCount"] and "running" in status["state"] for status in found)
+
+        guest.wait("a probe has restarted it", runs_again)
+        advice = advice_for(guest, THROTTLED)
+        assert (advice["cause"], advice["commands"]) == ("failed-probe", [])
+        assert "cpu limit of 50m" in advice["steps"][0]
+        (command,) = advice["measure"]
+        counts = dict(line.split() for line in run(guest, command).splitlines())
+        assert 2 * int(counts["nr_throttled"]) > int(counts["nr_periods"])
+
+
+def exhaust(guest, hog, cause):
+    """Let a Pod that is never evicted use up what no patch helps against. Return what is said about the neighbour."""
+    start(guest, NEIGHBOUR)
+    guest.cluster.apply(hog | {"spec": hog["spec"] | {"priorityClassName": "system-node-critical"}})
+    wait_for_death(guest, NEIGHBOUR)
+    advice = advice_for(guest, NEIGHBOUR)
+    assert (advice["cause"], advice["role"], advice["commands"]) == (cause, "bystander", [])
+    (command,) = advice["measure"]
+    answers = why(guest, "deployment/neighbour", "-n", "default"), run(guest, command, statuses=(0, 1))
+    return [" ".join(answer.split()) for answer in answers]
+
+
+class TestInodes:
+    def test_the_pod_with_the_files_is_named(self, guest):
+        steps = "cd /data; seq 6000 | xargs touch; sleep 45; seq 6001 12000 | xargs touch"
+        hog = pod("hog", program(run=steps, mounts=["data"]), volumes={"data": {}})
+        for answer in exhaust(guest, hog, "inode-pressure"):
+            assert "hog fill" in answer
+            assert "used outside Pods" not in answer
+
+
+class TestProcessIds:
+    def test_the_pod_with_the_processes_is_named(self, guest):
+        steps = "for i in $(seq 350); do sleep 9999 & done; sleep 60; for i in $(seq 150); do sleep 9999 & done"
+        most = "/proc/sys/kernel/threads-max"
+        before = guest.shell(f"cat {most}; echo 880 >{most}").strip()
+        try:
+            answers = exhaust(guest, pod("hog", program(run=steps)), "pid-pressure")
+        finally:
+            guest.shell(f"echo {before} >{most}")
+        assert all("hog fill" in answer for answer in answers)
+
+
+class TestHostPath:
+    def test_the_volume_is_named(self, guest):
+        hog = pod("hog", program(run="fallocate -l 750M /out/f", mounts=["out"]))
+        hog["spec"]["volumes"] = [{"name": "out", "hostPath": {"path": "/var/out", "type": "DirectoryOrCreate"}}]
+        try:
+            answers = exhaust(guest, hog, "disk-pressure")
+        finally:
+            guest.shell("rm -r /var/out")
+        assert all("/var/out of Pod default/hog" in answer for answer in answers)
