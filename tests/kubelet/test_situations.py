@@ -170,11 +170,11 @@ class TestStorage:
             assert json.loads(why(guest, words, "-n", "default", "-o", "json"))["outcome"] == "admitted"
 
 
-def growing(first, step):
-    """Return a command that takes memory without end. The pause lets the kubelet measure the first part."""
+def growing(first, step, turns=100):
+    """Return a command that takes more and more memory. The pause lets the kubelet measure the first part."""
     take = "dd if=/dev/zero of=/tmp/p$i bs=${size}M count=1 & exec 3</tmp/p$i; head -c1 <&3; sleep 9999"
     turn = f"mkfifo /tmp/p$i; ({take}) & sleep $pause & wait $!; i=$((i+1)); size={step}; pause=10"
-    return f"i=0; size={first}; pause=45; while :; do {turn}; done"
+    return f"i=0; size={first}; pause=45; while [ $i -le {turns} ]; do {turn}; done"
 
 
 def assert_stays_capped(guest, name, cause):
@@ -199,7 +199,8 @@ class TestLeak:
 
 class TestBystander:
     def test_a_request_saves_it_from_a_culprit_with_a_higher_priority(self, guest):
-        hog = pod("hog", program(requests="cpu=150m mem=64Mi", run=growing(750, 80)), priorityClassName="high")
+        steps = growing(750, 80, turns=3)  # it stops, or on a slow day the kernel would be faster than the kubelet
+        hog = pod("hog", program(requests="cpu=150m mem=64Mi", run=steps), priorityClassName="high")
 
         def fill():
             guest.cluster.apply(hog)
