@@ -2123,7 +2123,10 @@ type ObjectAnswer struct {
 	// Whether the object is admitted, rejected or not checked.
 	Outcome Admission `protobuf:"varint,11,opt,name=outcome,proto3,enum=podlaw.v1.Admission" json:"outcome,omitempty"`
 	// Why the object is not checked.
-	Reason        string `protobuf:"bytes,12,opt,name=reason,proto3" json:"reason,omitempty"`
+	Reason string `protobuf:"bytes,12,opt,name=reason,proto3" json:"reason,omitempty"`
+	// Internal. The positions in Verdict.findings of those about the object itself: not about its limits, nor about room on
+	// a Node without a name.
+	OwnFindings   []int32 `protobuf:"varint,13,rep,packed,name=own_findings,json=ownFindings,proto3" json:"own_findings,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2240,6 +2243,13 @@ func (x *ObjectAnswer) GetReason() string {
 		return x.Reason
 	}
 	return ""
+}
+
+func (x *ObjectAnswer) GetOwnFindings() []int32 {
+	if x != nil {
+		return x.OwnFindings
+	}
+	return nil
 }
 
 // How the verdict on an object differs in another Kubernetes version.
@@ -3350,7 +3360,7 @@ func (x *QualityOfService) GetCgroupTier() string {
 	return ""
 }
 
-// Whether a node has room for a pod. Only resources count, not taints, ports or affinity.
+// Whether a node has room for a pod, and takes it. A taint or a cordon makes it unknown; ports and affinity do not count.
 type Fit struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Whether the pod fits.
@@ -6734,7 +6744,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x05title\x18\x01 \x01(\tR\x05title\x12\x12\n" +
 	"\x04text\x18\x02 \x01(\tR\x04text\x12&\n" +
 	"\x05place\x18\x03 \x01(\v2\x10.podlaw.v1.PlaceR\x05place\x12\x12\n" +
-	"\x04name\x18\x04 \x01(\tR\x04name\"\xcd\x03\n" +
+	"\x04name\x18\x04 \x01(\tR\x04name\"\xf0\x03\n" +
 	"\fObjectAnswer\x12\x14\n" +
 	"\x05title\x18\x01 \x01(\tR\x05title\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12&\n" +
@@ -6750,7 +6760,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	" \x01(\v2\x1c.podlaw.v1.VersionComparisonR\n" +
 	"comparison\x12.\n" +
 	"\aoutcome\x18\v \x01(\x0e2\x14.podlaw.v1.AdmissionR\aoutcome\x12\x16\n" +
-	"\x06reason\x18\f \x01(\tR\x06reason\"\xd5\x01\n" +
+	"\x06reason\x18\f \x01(\tR\x06reason\x12!\n" +
+	"\fown_findings\x18\r \x03(\x05R\vownFindings\"\xd5\x01\n" +
 	"\x11VersionComparison\x12\x1e\n" +
 	"\n" +
 	"kubernetes\x18\x01 \x01(\tR\n" +

@@ -118,8 +118,12 @@ class Answer:
     @property
     def warnings(self) -> list[pb.Finding]:
         """Return the warnings about the subject itself; those about what limits it belong to other answers."""
-        warnings = (finding for finding in self.findings if finding.severity == pb.SEVERITY_WARNING)
-        return [one for one in warnings if is_own(one.name, "" if self.subject.kind == LIMIT_RANGE else one.root)]
+        return [one for one in self.findings if one.severity == pb.SEVERITY_WARNING and self.is_about_subject(one)]
+
+    def is_about_subject(self, finding: pb.Finding) -> bool:
+        """Whether a finding is a rejection, or one of :attr:`warnings`."""
+        has_limits = finding.severity == pb.SEVERITY_WARNING and self.subject.kind != LIMIT_RANGE
+        return is_own(finding.name, finding.root if has_limits else "")
 
     @property
     def shortages(self) -> list[str]:

@@ -47,7 +47,7 @@ def evaluate_manifests(
     other = OtherVersion(documents, wanted, ask, request.compare_with)
     found = list(answers(documents, other.request, ask, later, node=state, report=report, observe=other.compare))
     response = manifests_message(found, documents)
-    if request.node.summary or report.pods:
+    if request.node.summary or request.node.metrics or report.pods:
         response.node_report.CopyFrom(report)
     _add_edits(found, response.objects)
     for message, comparison in zip(response.objects, other.comparisons, strict=False):  # the subjects come first
@@ -122,7 +122,13 @@ def _object(answer: Answer) -> pb.ObjectAnswer:
         orders=answer.orders,
         answers=answer.later,
         shortages=answer.shortages,
+        own_findings=[index for index, one in enumerate(answer.findings) if _is_shown(one, answer)],
     )
+
+
+def _is_shown(finding: pb.Finding, answer: Answer) -> bool:
+    is_guess = finding.stage == "fit" and answer.verdict is not None and not answer.verdict.on_node.node_name
+    return answer.is_about_subject(finding) and not is_guess
 
 
 def _as_text(verdict: pb.Verdict) -> None:

@@ -391,7 +391,7 @@ class Notice(_message.Message):
     def __init__(self, title: _Optional[str] = ..., text: _Optional[str] = ..., place: _Optional[_Union[Place, _Mapping]] = ..., name: _Optional[str] = ...) -> None: ...
 
 class ObjectAnswer(_message.Message):
-    __slots__ = ("title", "kind", "place", "verdict", "errors", "orders", "edits", "answers", "shortages", "comparison", "outcome", "reason")
+    __slots__ = ("title", "kind", "place", "verdict", "errors", "orders", "edits", "answers", "shortages", "comparison", "outcome", "reason", "own_findings")
     TITLE_FIELD_NUMBER: _ClassVar[int]
     KIND_FIELD_NUMBER: _ClassVar[int]
     PLACE_FIELD_NUMBER: _ClassVar[int]
@@ -404,6 +404,7 @@ class ObjectAnswer(_message.Message):
     COMPARISON_FIELD_NUMBER: _ClassVar[int]
     OUTCOME_FIELD_NUMBER: _ClassVar[int]
     REASON_FIELD_NUMBER: _ClassVar[int]
+    OWN_FINDINGS_FIELD_NUMBER: _ClassVar[int]
     title: str
     kind: str
     place: Place
@@ -416,7 +417,8 @@ class ObjectAnswer(_message.Message):
     comparison: VersionComparison
     outcome: Admission
     reason: str
-    def __init__(self, title: _Optional[str] = ..., kind: _Optional[str] = ..., place: _Optional[_Union[Place, _Mapping]] = ..., verdict: _Optional[_Union[Verdict, _Mapping]] = ..., errors: _Optional[_Iterable[str]] = ..., orders: _Optional[_Union[Orders, _Mapping]] = ..., edits: _Optional[_Iterable[_Union[TextEdit, _Mapping]]] = ..., answers: _Optional[_Iterable[_Union[Answer, _Mapping]]] = ..., shortages: _Optional[_Iterable[str]] = ..., comparison: _Optional[_Union[VersionComparison, _Mapping]] = ..., outcome: _Optional[_Union[Admission, str]] = ..., reason: _Optional[str] = ...) -> None: ...
+    own_findings: _containers.RepeatedScalarFieldContainer[int]
+    def __init__(self, title: _Optional[str] = ..., kind: _Optional[str] = ..., place: _Optional[_Union[Place, _Mapping]] = ..., verdict: _Optional[_Union[Verdict, _Mapping]] = ..., errors: _Optional[_Iterable[str]] = ..., orders: _Optional[_Union[Orders, _Mapping]] = ..., edits: _Optional[_Iterable[_Union[TextEdit, _Mapping]]] = ..., answers: _Optional[_Iterable[_Union[Answer, _Mapping]]] = ..., shortages: _Optional[_Iterable[str]] = ..., comparison: _Optional[_Union[VersionComparison, _Mapping]] = ..., outcome: _Optional[_Union[Admission, str]] = ..., reason: _Optional[str] = ..., own_findings: _Optional[_Iterable[int]] = ...) -> None: ...
 
 class VersionComparison(_message.Message):
     __slots__ = ("kubernetes", "allowed", "differences", "cause", "errors")

@@ -16,17 +16,7 @@ const ORDER = Object.keys(STATES);
 /** Returns "failed", "refused", "warned" or "admitted". */
 export function stateOf(object) {
   if (object.outcome !== "ADMISSION_ADMITTED") return object.outcome === "ADMISSION_REJECTED" ? "refused" : "failed";
-  return ownFindings(object).length || object.shortages.length ? "warned" : "admitted";
-}
-
-/** Returns the findings about an object itself; warnings about what limits it are in other answers. */
-export function ownFindings({ kind, verdict: { findings, onNode } }) {
-  const isOwn = ({ name, severity, root }) =>
-    name !== "inputs/not-checked" &&
-    (severity !== "SEVERITY_WARNING" || LIMITING.includes(kind) || !/^(limitRanges|resourceQuotas)/.test(root));
-  // Without a Node in the manifests, only the memory of the node is known.
-  const isGuess = ({ name }) => !onNode?.nodeName && name.startsWith("node-fit/");
-  return findings.filter((finding) => isOwn(finding) && !isGuess(finding));
+  return object.ownFindings.length || object.shortages.length ? "warned" : "admitted";
 }
 
 /** Returns the objects to show, those with trouble first; beside others, a valid LimitRange or quota is background. */

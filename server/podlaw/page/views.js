@@ -1,7 +1,7 @@
 // The views of one answer: how each amount came to be, its bounds, local storage, and what follows on a node.
 
 import { groups, isRefusal, nameOf, number, signOf } from "./amounts.js";
-import { differences, ownFindings, STATES, stateOf } from "./answers.js";
+import { differences, STATES, stateOf } from "./answers.js";
 import { bar, counted, h, heading, sentence, table } from "./dom.js";
 import { fromQuestions } from "./old_rules.js";
 import { placementOf } from "./placement.js";
@@ -238,7 +238,7 @@ function result({ allowed: isAllowed, pod, persistentVolumeClaim, limitRanges },
 }
 
 function findings(object, tools) {
-  const all = ownFindings(object);
+  const all = object.ownFindings.map((index) => object.verdict.findings[index]);
   const differ = differences(object);
   const reported = all.filter((one) => one.reported || one.changes.length || !isRefusal(one));
   const later = all.length - reported.length;
