@@ -159,6 +159,7 @@ proto: install
 	PYTHONPATH=$(PROTOC) $(BIN)/python -m grpc_tools.protoc -I proto -I proto/include --grpc_python_out=proto podlaw/v1/policy.proto
 	$(BIN)/buf generate proto --template proto/buf.gen.yaml --path proto/podlaw
 	cp proto/podlaw/v1/service_config.json clients/go/v1
+	$(BIN)/python -m scripts.node_fields > clients/go-webhook/fields.json
 	$(BIN)/python scripts/api_docs.py > docs/api.md
 
 # The manifests of the kustomizations in deploy/, from the chart.

@@ -1,12 +1,17 @@
-// A validating admission webhook that asks podlaw about each new Pod: go run . LISTEN CERT KEY PODLAW
-// It must be allowed to get Namespaces and to list LimitRanges.
+// A validating admission webhook that asks podlaw about each new Pod, and again when the Pod is bound to a node:
+//
+//	go run . [-deny-bindings] LISTEN CERT KEY PODLAW
+//
+// It needs the role in deploy/node-caller.yaml.
 package main
 
 import (
 	"context"
 	"encoding/json"
+	"flag"
 	"fmt"
 	"log"
+	"log/slog"
 	"net"
 	"net/http"
 	"net/url"
@@ -24,9 +29,12 @@ import (
 )
 
 type webhook struct {
-	client    podlaw.PolicyServiceClient
-	cluster   *http.Client
-	apiServer *url.URL
+	client       podlaw.PolicyServiceClient
+	cluster      *http.Client
+	apiServer    *url.URL
+	read         fields // what podlaw's rules read about a node
+	denyBindings bool
+	timeout      time.Duration
 }
 
 // object passes on JSON as it is, so that fields newer than this program's types reach the rules.
@@ -34,9 +42,8 @@ func object(manifest []byte) *podlaw.KubernetesObject {
 	return &podlaw.KubernetesObject{Form: &podlaw.KubernetesObject_Manifest{Manifest: manifest}}
 }
 
-// get reads a path below /api/v1/namespaces. For many Pods each second, use informers instead.
-func (h webhook) get(ctx context.Context, into any, path ...string) error {
-	address := h.apiServer.JoinPath("api/v1/namespaces").JoinPath(path...)
+// get reads JSON from the API server or a kubelet. For many Pods each second, use informers instead.
+func (h webhook) get(ctx context.Context, into any, address *url.URL) error {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address.String(), nil)
 	if err != nil {
 		return err
@@ -55,11 +62,12 @@ func (h webhook) get(ctx context.Context, into any, path ...string) error {
 // evaluate sends the Pod with its Namespace and LimitRanges: rules can read both.
 func (h webhook) evaluate(ctx context.Context, request *admissionv1.AdmissionRequest) (*podlaw.EvaluateResponse, error) {
 	var namespace json.RawMessage
-	if err := h.get(ctx, &namespace, request.Namespace); err != nil {
+	address := h.apiServer.JoinPath("api/v1/namespaces", request.Namespace)
+	if err := h.get(ctx, &namespace, address); err != nil {
 		return nil, err
 	}
 	var limitRanges struct{ Items []json.RawMessage }
-	if err := h.get(ctx, &limitRanges, request.Namespace, "limitranges"); err != nil {
+	if err := h.get(ctx, &limitRanges, address.JoinPath("limitranges")); err != nil {
 		return nil, err
 	}
 	question := &podlaw.EvaluateRequest{
@@ -75,12 +83,10 @@ func (h webhook) evaluate(ctx context.Context, request *admissionv1.AdmissionReq
 }
 
 func (h webhook) admit(ctx context.Context, request *admissionv1.AdmissionRequest) (*admissionv1.AdmissionResponse, error) {
-	response := &admissionv1.AdmissionResponse{UID: request.UID, Allowed: true}
+	response := &admissionv1.AdmissionResponse{Allowed: true}
 	if request.Kind.Kind != "Pod" || request.Operation != admissionv1.Create {
 		return response, nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
-	defer cancel()
 	answer, err := h.evaluate(ctx, request)
 	if err != nil {
 		return nil, err
@@ -108,11 +114,19 @@ func (h webhook) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "not an AdmissionReview", http.StatusBadRequest)
 		return
 	}
-	response, err := h.admit(r.Context(), review.Request)
+	ctx, cancel := context.WithTimeout(r.Context(), h.timeout)
+	defer cancel()
+	decide := h.admit
+	if review.Request.Kind.Kind == "Binding" {
+		decide = h.bind
+	}
+	response, err := decide(ctx, review.Request)
 	if err != nil { // the failurePolicy of the webhook decides
+		slog.Error("not checked", "pod", review.Request.Namespace+"/"+review.Request.Name, "error", err)
 		http.Error(w, "podlaw did not check the Pod: "+err.Error(), http.StatusInternalServerError)
 		return
 	}
+	response.UID = review.Request.UID
 	w.Header().Set("Content-Type", "application/json")
 	if err := json.NewEncoder(w).Encode(admissionv1.AdmissionReview{TypeMeta: review.TypeMeta, Response: response}); err != nil {
 		log.Print(err)
@@ -120,10 +134,16 @@ func (h webhook) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 func main() {
-	if len(os.Args) != 5 {
-		log.Fatal("usage: webhook LISTEN CERT KEY PODLAW")
+	var handler webhook
+	flag.BoolVar(&handler.denyBindings, "deny-bindings", false, "deny a binding if the Pod does not fit, or if it or another Pod is evicted")
+	flag.DurationVar(&handler.timeout, "timeout", 5*time.Second, "the time for a review")
+	if flag.Parse(); flag.NArg() != 4 {
+		log.Fatal("usage: webhook [-deny-bindings] [-timeout 5s] LISTEN CERT KEY PODLAW")
 	}
-	connection, err := grpc.NewClient(os.Args[4], grpc.WithTransportCredentials(insecure.NewCredentials()),
+	if err := json.Unmarshal(fieldsFile, &handler.read); err != nil {
+		log.Fatal("fields.json: ", err)
+	}
+	connection, err := grpc.NewClient(flag.Arg(3), grpc.WithTransportCredentials(insecure.NewCredentials()),
 		grpc.WithDefaultServiceConfig(podlaw.ServiceConfig))
 	if err != nil {
 		log.Fatal(err)
@@ -133,18 +153,19 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	handler := webhook{client: podlaw.NewPolicyServiceClient(connection)}
+	handler.client = podlaw.NewPolicyServiceClient(connection)
 	if handler.cluster, err = rest.HTTPClientFor(config); err != nil {
 		log.Fatal(err)
 	}
 	if handler.apiServer, _, err = rest.DefaultServerUrlFor(config); err != nil {
 		log.Fatal(err)
 	}
-	listener, err := net.Listen("tcp", os.Args[1])
+	listener, err := net.Listen("tcp", flag.Arg(0))
 	if err != nil {
 		log.Fatal(err)
 	}
+	slog.SetDefault(slog.New(slog.NewJSONHandler(os.Stderr, nil)))
 	fmt.Println("listening on", listener.Addr())
 	server := http.Server{Handler: handler, ReadTimeout: 10 * time.Second}
-	log.Fatal(server.ServeTLS(listener, os.Args[2], os.Args[3]))
+	log.Fatal(server.ServeTLS(listener, flag.Arg(1), flag.Arg(2)))
 }

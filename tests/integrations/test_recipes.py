@@ -4,7 +4,6 @@ import json
 import os
 import socket
 import subprocess
-from base64 import b64encode
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -12,7 +11,8 @@ import pytest
 import yaml
 
 from tests.builders import container, namespace, pod
-from tests.cluster.api_server import api_server
+from tests.cluster.api_server import api_server, running
+from tests.integrations.webhooks import go_webhook, listening, registration
 from tests.places import ROOT
 from tests.serving import started, wait_until
 from tests.web.asking import provide
@@ -27,7 +27,6 @@ RANGE, REJECTED, ADMITTED = (
     for name in ("limit-range", "ratio-nine", "only-limits")
 )
 ADMITTED["metadata"]["annotations"] = {"template": "{{ .Values.name }} $(HOME)"}
-ENVIRONMENT = dict(os.environ)  # before a fixture moves the cache folder, which Go uses too
 MESSAGE = "the cpu limit of container app is 900m"
 UNCHECKED = "podlaw did not check the Pod: "
 OPTIONAL = namespace("optional", **{"memory-limits": "optional"})
@@ -37,16 +36,16 @@ UNLIMITED = pod(container()) | {"metadata": {"name": "unlimited", "namespace": "
 
 @pytest.fixture(scope="module")
 def server():
-    with started("--default-seconds", 30, "--http", "127.0.0.1:0", rules=ROOT / "examples" / "house") as running:
-        running.wait_for("serving")
-        yield running
+    with started("--default-seconds", 30, "--http", "127.0.0.1:0", rules=ROOT / "examples" / "house") as service:
+        service.wait_for("serving")
+        yield service
 
 
 @pytest.fixture(scope="module")
 def cluster(tmp_path_factory):
-    with api_server(tmp_path_factory.mktemp("recipes")) as running:
-        running.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}}, RANGE, OPTIONAL)
-        yield running
+    with api_server(tmp_path_factory.mktemp("recipes"), "--authorization-mode=RBAC") as api:
+        api.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}}, RANGE, OPTIONAL)
+        yield api
 
 
 @pytest.fixture
@@ -141,45 +140,15 @@ def test_kyverno(server, cluster, down, tmp_path):
 
 
 @contextmanager
-def registered(command_for, folder, cluster, podlaw):
-    """Run a program as a validating webhook of the API server."""
-    pem = folder / "webhook.pem"
-    cluster.authority.issue_cert("127.0.0.1").private_key_and_cert_chain_pem.write_to_path(pem)
-    with socket.create_server(("127.0.0.1", 0)) as free:
-        address = f"127.0.0.1:{free.getsockname()[1]}"
-    command = ["timeout", "300", *command_for(folder, address, pem, podlaw)]
-    with subprocess.Popen(command, env=os.environ | {"KUBECONFIG": str(cluster.kubeconfig)}) as process:
-        try:
-            webhook = {
-                "name": "example.podlaw.dev",
-                "admissionReviewVersions": ["v1"],
-                "sideEffects": "None",
-                "clientConfig": {
-                    "url": f"https://{address}",
-                    "caBundle": b64encode(cluster.authority.cert_pem.bytes()).decode(),
-                },
-                "rules": [{"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"], "resources": ["pods"]}],
-            }
-            kind = {"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration"}
-            cluster.apply(kind | {"metadata": {"name": "example"}, "webhooks": [webhook]})
-            yield
-        finally:
-            process.terminate()
-            cluster.kubectl("delete", "validatingwebhookconfiguration", "example")
-
-
-def go_webhook(folder, address, pem, podlaw):
-    build = ["go", "build", "-o", folder / "webhook"]
-    subprocess.run(build, cwd=CLIENTS / "go-webhook", env=ENVIRONMENT, check=True, timeout=600)
-    return [folder / "webhook", address, pem, pem, podlaw]
-
-
-def opa_server(folder, address, pem, podlaw):
+def opa_server(folder, cluster, podlaw, resource):
     rego = folder / "podlaw.rego"
     rego.write_text((CLIENTS / "opa" / "podlaw.rego").read_text().replace(URL, f"http://{podlaw}"))
+    address, pem = listening(folder, cluster)
+    options = ["run", "--server", "--skip-version-check", "--addr", address, "--tls-cert-file", pem]
+    options += ["--tls-private-key-file", pem, rego, CLIENTS / "opa" / "main.rego"]
     program = Path(os.environ["PODLAW_POLICY_ENGINES"], "opa")
-    listening = "--addr", address, "--tls-cert-file", pem, "--tls-private-key-file", pem
-    return [program, "run", "--server", "--skip-version-check", *listening, rego, CLIENTS / "opa" / "main.rego"]
+    with running(program, options, folder / "opa.log"), registration(cluster, address, resource):
+        yield
 
 
 @pytest.mark.parametrize("webhook", [go_webhook, opa_server])
@@ -188,11 +157,11 @@ def test_an_api_server_rejects_with_the_message_of_podlaw(server, cluster, down,
         return cluster.kubectl("run", "app", "-n", where, f"--image={image}", "--dry-run=server")
 
     address = server.address if webhook is go_webhook else server.url.removeprefix("http://")
-    with registered(webhook, tmp_path, cluster, address):
+    with webhook(tmp_path, cluster, address, "pods"):
         wait_until(lambda: "denied the request: container app uses the latest image" in create("app:latest").stderr)
         assert create("app:1").returncode == 0
         if webhook is go_webhook:  # OPA has no kube-mgmt here
             assert create("app:1", "optional").returncode == 0
             assert "has no memory limit" in create("app:1", "default").stderr
-    with registered(webhook, tmp_path, cluster, down):
+    with webhook(tmp_path, cluster, down, "pods"):
         wait_until(lambda: UNCHECKED in create("app:1").stderr)

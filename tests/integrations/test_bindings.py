@@ -1,0 +1,142 @@
+"""The Go webhook for bindings, with a real API server and scheduler. tests/kubelet compares it with a real kubelet."""
+
+import json
+from concurrent.futures import ThreadPoolExecutor
+
+import grpc
+import pytest
+import trustme
+
+from podlaw.v1 import policy_pb2 as pb
+from tests.builders import MI, container, pod
+from tests.cluster.control_plane import control_plane
+from tests.integrations.fake_kubelet import kubelet, node_at, summary_of
+from tests.integrations.webhooks import ASSUMED_USAGE, bind, go_webhook, wait_for_answers
+from tests.kubelet.replay import capture
+from tests.serving import started, wait_until
+
+pytestmark = pytest.mark.cluster
+
+PODS = "/api/v1/namespaces/default/pods"
+UNREAD = "not-for-podlaw"
+
+
+def new_pod(name, usage="", memory="64Mi", **spec):
+    app = container(requests={"memory": memory}) | {"env": [{"name": "PASSWORD", "value": UNREAD}]}
+    annotations = {"note": UNREAD} | ({ASSUMED_USAGE: usage} if usage else {})
+    return pod(app, **spec) | {"metadata": {"name": name, "namespace": "default", "annotations": annotations}}
+
+
+@pytest.fixture(scope="module")
+def cluster(tmp_path_factory):
+    """On `node-1`, the Pod `batch` uses 500Mi, and 300Mi are left above the guest's threshold of 1000Mi."""
+    with control_plane(tmp_path_factory.mktemp("bindings"), "--authorization-mode=RBAC", scheduler=True) as plane:
+        plane.apply(new_pod("batch", nodeName="node-1"))
+        documents = {
+            "/configz": capture("memory-ranking")["configz"],
+            "/stats/summary": summary_of("node-1", plane.items(PODS), 500 * MI, 1300 * MI),
+        }
+        with kubelet(plane.authority, documents) as port:
+            plane.apply(node_at("node-1", port))
+            yield plane
+
+
+@pytest.fixture(scope="module")
+def podlaw():
+    """The address of a server, and the requests that it has received."""
+    received = []
+
+    def passed_on(request, context):
+        received.append(pb.EvaluateRequest.FromString(request))
+        try:
+            return real.unary_unary("/podlaw.v1.PolicyService/Evaluate")(request, timeout=30)
+        except grpc.RpcError as error:
+            return context.abort(error.code(), error.details())
+
+    with started() as server, server.channel() as real, ThreadPoolExecutor(1) as pool:
+        server.wait_for("serving")
+        front = grpc.server(pool)
+        handlers = {"Evaluate": grpc.unary_unary_rpc_method_handler(passed_on)}
+        front.add_registered_method_handlers("podlaw.v1.PolicyService", handlers)
+        port = front.add_insecure_port("127.0.0.1:0")
+        front.start()
+        yield f"127.0.0.1:{port}", received
+        front.stop(None).wait()
+
+
+def tried(cluster, manifest, node_name="node-1"):
+    """Return what the API server says about a binding, which it does not store."""
+    manifest["spec"]["schedulerName"] = "none"
+    cluster.apply(manifest)
+    status, body = bind(cluster, manifest["metadata"]["name"], node_name, dry_run=True)
+    return status, body.get("message", "")
+
+
+@pytest.fixture(scope="class")
+def logged(cluster, podlaw, tmp_path_factory):
+    with go_webhook(tmp_path_factory.mktemp("deny"), cluster, podlaw[0], "pods/binding", "-deny-bindings") as lines:
+        wait_for_answers(cluster, lines, "node-1")
+        yield lines
+
+
+@pytest.mark.usefixtures("logged")
+class TestDenying:
+    def test_the_scheduler_reports_the_victim(self, cluster):
+        cluster.apply(new_pod("hungry", "memory=400Mi", memory="512Mi"))
+        (condition,) = wait_until(lambda: cluster.call("GET", f"{PODS}/hungry")[1]["status"].get("conditions"))
+        cluster.call("DELETE", f"{PODS}/hungry")
+        assert condition["status"] == "False"
+        assert "denied the request" in condition["message"]
+        assert "batch" in condition["message"]
+
+    @pytest.mark.parametrize(
+        ("manifest", "words"),
+        [(new_pod("too-large", memory="5Gi"), "does not fit"), (new_pod("first", "memory=900Mi"), "evict")],
+        ids=["does not fit", "is evicted"],
+    )
+    def test_it_denies(self, cluster, manifest, words):
+        status, message = tried(cluster, manifest)
+        assert status == 403
+        assert words in message
+
+    @pytest.mark.parametrize("usage", ["", "memory=290Mi", " memory = 290Mi, ephemeral-storage=1Mi,"])
+    def test_a_harmless_pod_is_bound(self, cluster, logged, usage):
+        assert tried(cluster, new_pod("harmless", usage)) == (201, "")
+        assert logged()[-1]["findings"] is None
+
+    @pytest.mark.parametrize("usage", ["memory=much", "450Mi", "memroy=450Mi"])
+    def test_an_invalid_usage_is_an_error(self, cluster, usage):
+        status, message = tried(cluster, new_pod("invalid", usage))
+        assert status == 500
+        assert "assumedUsage" in message
+
+    def test_it_trusts_only_kubelets_of_the_cluster(self, cluster):
+        with kubelet(trustme.CA(), {}) as port:
+            cluster.apply(node_at("foreign", port) | {"spec": {"unschedulable": True}})
+            status, message = tried(cluster, new_pod("elsewhere"), "foreign")
+        assert status == 500
+        assert "certificate signed by unknown authority" in message
+
+    def test_it_sends_only_what_rules_read(self, cluster, podlaw):
+        tried(cluster, new_pod("harmless"))
+        request = podlaw[1][-1]
+        (neighbour,) = (json.loads(one.manifest) for one in request.node.pods)
+        assert neighbour["spec"]["containers"][0]["resources"] == {"requests": {"memory": "64Mi"}}
+        assert "workingSetBytes" in request.node.summary
+        assert "evictionHard" in request.node.kubelet_config
+        for unread in (UNREAD, "managedFields", "pageFaults", "daemonEndpoints", "cgroupDriver"):
+            assert unread.encode() not in request.SerializeToString()
+
+
+def test_by_default_it_warns(cluster, podlaw, tmp_path):
+    with go_webhook(tmp_path, cluster, podlaw[0], "pods/binding") as logged:
+        wait_for_answers(cluster, logged, "node-1")
+        cluster.apply(new_pod("warned", "memory=400Mi", memory="512Mi", schedulerName="none"))
+        binding = {"apiVersion": "v1", "kind": "Binding", "metadata": {"name": "warned"}, "target": {"name": "node-1"}}
+        ran = cluster.kubectl(
+            "create", "--raw", f"{PODS}/warned/binding?dryRun=All", "-f", "-", stdin=json.dumps(binding)
+        )
+        assert ran.returncode == 0
+        assert ran.stderr.startswith("Warning: ")
+        assert "batch" in ran.stderr
+        assert logged()[-1]["victims"] == ["default/batch"]
