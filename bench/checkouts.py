@@ -3,7 +3,8 @@
 Each checkout answers in a process of its own, with its rules and the packages of its `.venv` (run `make install`
 there), but both on this Python. They take turns of a few milliseconds, so other load affects both alike. Requests ask
 for values and patch, or in `w5-all` for all facets. `w5-decision` asks for the decision alone, or in a checkout without
-that facet, for the class alone. There is no response cache, but nodes are kept. The first third is a warm-up.
+that facet, for the class alone. `typed-report` asks for `nodeReport`, or else for all facets.
+There is no response cache, but nodes are kept. The first third is a warm-up.
 
     python -m bench.checkouts FOLDER [--pods N] [WORKLOAD ...]
 
@@ -26,6 +27,7 @@ from pathlib import Path
 from bench import pod_on_node
 from bench.peers.fleets import distinct, replicas
 from bench.workloads import NAMES, ROOT, grown, request_of, workload
+from podlaw.messages.outcome import is_rejected
 from podlaw.v1 import policy_pb2 as pb
 
 Answer = Callable[[list[bytes]], tuple[float, list[bytes]]]
@@ -37,7 +39,8 @@ NODES = {
     "known-node": {"is_known": True},
     "known-node-signal": {"is_known": True, "signal": "memory.available"},
     "new-node": {"is_known": False},
-    "whole-report": {"is_known": True, "only_pod": False},
+    "whole-report": {"is_known": True, "facets": ()},
+    "typed-report": {"is_known": True, "facets": ("nodeReport", "wholeVerdict")},
 }
 WORKLOADS = (*NAMES, *FLEETS, "100x2", *NODES)
 TURNS = 300
@@ -68,6 +71,11 @@ while sys.stdin.buffer.peek():
     kept = memory if EvaluateRequest.FromString(requests[0]).HasField("node") else None
     if "decision" not in PARTS:
         requests = [data.replace(b"\\x08decision", b"\\x08qosClass") for data in requests]
+    if "nodeReport" not in PARTS and "nodeReport" in EvaluateRequest.FromString(requests[0]).facets:
+        messages = [*map(EvaluateRequest.FromString, requests)]
+        for message in messages:
+            message.ClearField("facets")
+        requests = [message.SerializeToString() for message in messages]
     start = time.process_time()
     messages = map(EvaluateRequest.FromString, requests)
     responses = [evaluate(message, policy, None, kept).SerializeToString() for message in messages]
@@ -96,7 +104,7 @@ def worker(checkout: Path) -> Iterator[Answer]:
         yield answer
 
 
-def requests_of(name: str, pods: int) -> list[bytes]:
+def requests_of(name: str, pods: int, node_calls: int = NODE_CALLS) -> list[bytes]:
     """Return the requests of a workload; a single Pod is repeated less often the more containers it has."""
     if name not in WORKLOADS:
         with Path(name).open("rb") as lines:
@@ -104,7 +112,7 @@ def requests_of(name: str, pods: int) -> list[bytes]:
     if name in FLEETS:
         return [request_of(item, FLEETS[name]) for item in (replicas if name == "w4" else distinct)(pods)]
     if name in NODES:
-        return list(islice(pod_on_node.requests(110, **NODES[name]), NODE_CALLS))
+        return list(islice(pod_on_node.requests(110, **NODES[name]), node_calls))
     item = workload(name) if name in NAMES else grown(100, 2)
     return [request_of(item)] * max(30, pods // 2 // len(item["pod"]["spec"]["containers"]))
 
@@ -114,7 +122,7 @@ def decision(response: bytes) -> object:
     verdict = pb.EvaluateResponse.FromString(response).verdict
     rejections = [finding.message for finding in verdict.findings if finding.reported]
     ranks = {rank.signal: rank.rank for rank in verdict.on_node.ranks}
-    return verdict.allowed, rejections, ranks, {value.path: value.value for value in verdict.values}
+    return not is_rejected(verdict), rejections, ranks, {value.path: value.value for value in verdict.values}
 
 
 def microseconds(workers: Sequence[Answer], requests: list[bytes]) -> list[float]:
@@ -132,6 +140,12 @@ def microseconds(workers: Sequence[Answer], requests: list[bytes]) -> list[float
     return [total / count * 1e6 for total in totals]
 
 
+def use_one_core() -> None:
+    """Keep this process and its later children to one core, as cores can differ in speed."""
+    if hasattr(os, "sched_setaffinity"):
+        os.sched_setaffinity(0, {min(os.sched_getaffinity(0))})
+
+
 def main() -> None:
     """Print the figures."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
@@ -141,8 +155,7 @@ def main() -> None:
     options = parser.parse_intermixed_args()
     if unknown := {name for name in options.workloads if name not in WORKLOADS and not Path(name).is_file()}:
         parser.error(f"unknown workload: {', '.join(sorted(unknown))}")
-    if hasattr(os, "sched_setaffinity"):  # cores can differ in speed
-        os.sched_setaffinity(0, {min(os.sched_getaffinity(0))})
+    use_one_core()
     write = sys.stdout.write
     with worker(ROOT) as ours, worker(options.folder) as theirs:
         write(f"Python {platform.python_version()} ({platform.python_compiler()}), microseconds of CPU time\n")

@@ -7,7 +7,7 @@ import gc
 import json
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import count, islice
 from statistics import median
 
@@ -26,7 +26,7 @@ REMEMBERED = 16 << 20
 """What a worker keeps by default."""
 
 
-def requests(size: int, *, is_known: bool, only_pod: bool = True, signal: str = "") -> Iterator[bytes]:
+def requests(size: int, *, is_known: bool, facets: Sequence[str] = ("onNode",), signal: str = "") -> Iterator[bytes]:
     """Yield requests about a node with so many Pods, each with another Pod and another summary.
 
     On a known node, every third request replaces one of the other Pods. On a new one, all are different.
@@ -41,9 +41,9 @@ def requests(size: int, *, is_known: bool, only_pod: bool = True, signal: str = 
             container["image"] = "app"
         described = {"metadata": {"name": "known" if is_known else f"new-{number}"}, "status": {"capacity": CAPACITY}}
         state = node_state(described, neighbours[:-1] if is_known else others, given["summary"])
-        state.only_pod, state.signal = only_pod, signal
+        state.signal = signal
         subject, limit_range = (pb.KubernetesObject(text=json.dumps(value)) for value in (pod, LIMIT_RANGE))
-        yield pb.EvaluateRequest(pod=subject, limit_ranges=[limit_range], node=state).SerializeToString()
+        yield pb.EvaluateRequest(pod=subject, limit_ranges=[limit_range], node=state, facets=facets).SerializeToString()
 
 
 def answer(data: bytes, memory: Memory | None) -> bytes:
@@ -65,7 +65,7 @@ def milliseconds(asked: Iterator[bytes]) -> float:
 
 def main() -> None:
     """Print a table."""
-    kinds = {"one signal": {"signal": "memory.available"}, "all signals": {}, "whole report": {"only_pod": False}}
+    kinds = {"one signal": {"signal": "memory.available"}, "all signals": {}, "report": {"facets": ("nodeReport",)}}
     sys.stdout.write(f"{'milliseconds':<20}{''.join(f'{title:>14}' for title in kinds)}\n")
     for size in SIZES:
         for title, is_known in (("known", True), ("new", False)):

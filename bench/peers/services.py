@@ -2,6 +2,7 @@
 
 import json
 import subprocess
+import sys
 import urllib.request
 from abc import ABC, abstractmethod
 from collections import Counter
@@ -20,6 +21,7 @@ from grpc_reflection.v1alpha.proto_reflection_descriptor_database import ProtoRe
 from bench.peers.fleets import Item, millis
 from bench.serving import Running, free_address, is_listening, podlaw_server, running
 from bench.workloads import request_of
+from podlaw.messages.outcome import is_rejected
 from podlaw.v1 import policy_pb2 as pb
 
 FOLDER = Path(__file__).parent
@@ -68,13 +70,18 @@ class Podlaw(Service):
     name = "podlaw"
     facets: Sequence[str] = ("values", "jsonPatch", "qosClass")
 
+    def __init__(self, python: Path = Path(sys.executable)) -> None:
+        """Take the Python of an installation."""
+        super().__init__()
+        self._python = python
+
     def version(self) -> str:
         """Return the installed version."""
         return version("podlaw")
 
     def run(self) -> AbstractContextManager[Running]:
         """Run the server, which logs each call."""
-        return podlaw_server(self.address)
+        return podlaw_server(self.address, str(self._python))
 
     def url(self, is_batch: bool) -> str:
         """Return the gRPC method."""
@@ -180,7 +187,7 @@ class Cerbos(Service):
 
 def _podlaw_decision(verdict: pb.Verdict) -> Decision:
     return {
-        "allowed": verdict.allowed,
+        "allowed": not is_rejected(verdict),
         "qosClass": verdict.conclusions.qos_class,
         "messages": sorted({finding.message for finding in verdict.findings if finding.reported}),
         "resources": {(value.subject, value.list, value.resource): value.value for value in verdict.values},

@@ -123,9 +123,9 @@ def test_it_changes_no_answer(policy, request, seed, has_house):
     assert memory.size == memory.size_of_nodes > 0
 
 
-@pytest.mark.parametrize("only_pod", [True, False])
-def test_its_size_is_about_what_it_takes(policy, only_pod):
-    asked = [pb.EvaluateRequest.FromString(next(requests(12, is_known=True, only_pod=only_pod)))] * 2
+@pytest.mark.parametrize("facets", [["onNode"], []])
+def test_its_size_is_about_what_it_takes(policy, facets):
+    asked = [pb.EvaluateRequest.FromString(next(requests(12, is_known=True, facets=facets)))] * 2
     evaluate(asked[0], policy)
     memory = Memory(LARGE)
     tracemalloc.start()

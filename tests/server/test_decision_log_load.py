@@ -25,7 +25,7 @@ FOREVER = float("inf")
 
 
 def about_a_node(**fields):
-    request = pb.EvaluateRequest.FromString(next(requests(5, is_known=True, only_pod=False)))
+    request = pb.EvaluateRequest.FromString(next(requests(5, is_known=True, facets=())))
     request.MergeFrom(pb.EvaluateRequest(**fields))
     return request
 
