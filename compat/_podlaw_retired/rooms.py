@@ -1,6 +1,7 @@
 """Room for the replicas of one workload. podlaw itself asks the rules about the whole namespace."""
 
 from podlaw.manifests.subjects import CLAIM, Subject
+from podlaw.messages.outcome import is_rejected
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -14,7 +15,7 @@ def rooms(verdict: pb.Verdict | None) -> dict[str, int]:
 def shortages(subject: Subject, verdict: pb.Verdict) -> list[str]:
     """Return the ResourceQuotas that have no room for all missing replicas of an admitted workload."""
     owner = subject.owner
-    if owner is None or not verdict.allowed:
+    if owner is None or is_rejected(verdict):
         return []
     wanted = f"{owner.missing} {'replicas' if owner.missing == owner.replicas else 'missing replicas'}"
     condition = ", if their claims do not exist yet" if subject.kind == CLAIM and subject.may_exist else ""

@@ -10,6 +10,7 @@ from podlaw.answers.answer import Answer
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.names import listed
 from podlaw.manifests.subjects import Subject
+from podlaw.messages.outcome import is_rejected
 
 _AMOUNTS: Final = "quotaAmounts"
 
@@ -19,7 +20,7 @@ def shortages_together(answers: Iterable[Answer]) -> Iterator[str]:
     needed: dict[tuple[str, str, str, str], dict[str, Fraction]] = defaultdict(lambda: defaultdict(Fraction))
     for answer in answers:
         count = _missing(answer.subject)
-        if count and answer.verdict is not None and answer.verdict.allowed and not answer.shortages:
+        if count and answer.verdict is not None and not is_rejected(answer.verdict) and not answer.shortages:
             found = answer.verdict.conclusions.more
             for one in json.loads(found[_AMOUNTS].json) if _AMOUNTS in found else ():
                 key = (answer.subject.namespace, one["quota"], one["resource"], one["left"])

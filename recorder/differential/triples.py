@@ -15,6 +15,7 @@ from typing import Any, Final
 from podlaw.api import load_rules, node_state
 from podlaw.messages.evaluation import evaluate
 from podlaw.messages.facets import WHOLE_VERDICT
+from podlaw.messages.outcome import is_rejected
 from podlaw.v1 import policy_pb2 as pb
 from recorder.chain import OF_KUBELET, Kubernetes, admitted, ask, runtime_class
 from recorder.differential import kubelets, texts, usage
@@ -69,7 +70,7 @@ def compared(draw: Draw, minor: str, kubernetes: Kubernetes) -> Iterator[Pair]:
     state["summary"]["pods"].append(usage.of_pod(draw, written))
     verdict = _podlaw(draw, minor, {**state, "pod": written, "limitRanges": ranges, "nodePods": sent})
     if allowed is not None:
-        yield "admitted", allowed, verdict.allowed
+        yield "admitted", allowed, not is_rejected(verdict)
     if allowed:
         given = {**state, "stored": True, "pod": stored, "nodePods": [kept for _, kept in others]}
         yield from _resources(kubernetes(given, "scheduling", *OF_KUBELET), stored, verdict.on_node)

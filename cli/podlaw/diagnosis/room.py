@@ -11,6 +11,7 @@ from podlaw.diagnosis.questions import is_eligible, pressure_advice
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.json_path import items_at, text_at
+from podlaw.messages.facets import WHOLE_VERDICT
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
@@ -107,8 +108,8 @@ class NodeRoom:
 
     def _fit(self, pod: Any, node: Any, others: list[Any]) -> list[pb.ResourceFit]:
         is_bound = bool(text_at(pod, "spec", "nodeName"))  # then the kubelet counts what it has allocated
-        state = pb.NodeState(stored=not is_bound, only_pod=True)
-        wanted = pb.EvaluateRequest(kubernetes=self._kubernetes, node=state)
+        state = pb.NodeState(stored=not is_bound)
+        wanted = pb.EvaluateRequest(kubernetes=self._kubernetes, node=state, facets=[WHOLE_VERDICT])
         wanted.node.node.manifest = encode(node)
         wanted.node.pods.extend(pb.KubernetesObject(manifest=encode(other)) for other in others)
         return list(self._ask(request_with({"pod": {**pod, "status": {}}}, wanted)).verdict.on_node.fit.resources)

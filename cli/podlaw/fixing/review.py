@@ -87,7 +87,7 @@ def _admitted(verdict: pb.Verdict) -> pb.Verdict:
     admitted.CopyFrom(verdict)
     admitted.ClearField("findings")
     admitted.findings.extend(finding for finding in verdict.findings if finding.severity != pb.SEVERITY_REFUSED)
-    admitted.allowed = True
+    admitted.allowed, admitted.stage, admitted.code = True, "", 0
     return admitted
 
 

@@ -9,7 +9,7 @@ from podlaw.answers.namespaces import shortages_among
 from podlaw.manifests.json_path import changed, steps_of
 from podlaw.manifests.notices import in_unit
 from podlaw.manifests.subjects import LIMIT_RANGE, Subject
-from podlaw.messages.outcome import is_own
+from podlaw.messages.outcome import is_own, is_rejected
 from podlaw.v1 import policy_pb2 as pb
 
 if TYPE_CHECKING:
@@ -78,11 +78,10 @@ class Answer:
         """Return the answer with more findings; a rejection among them rejects the object. An error stays one."""
         if self.verdict is None:
             return self
-        added = list(findings)
         verdict = pb.Verdict()
         verdict.CopyFrom(self.verdict)
-        verdict.findings.extend(added)
-        verdict.allowed &= all(finding.severity != pb.SEVERITY_REFUSED for finding in added)
+        verdict.findings.extend(findings)
+        verdict.allowed = not is_rejected(verdict)  # deprecated, but callers still get it
         return replace(self, verdict=verdict)
 
     @property
@@ -103,7 +102,7 @@ class Answer:
     @property
     def refused(self) -> bool:
         """Whether Kubernetes would reject the object."""
-        return self.verdict is not None and not self.verdict.allowed
+        return self.verdict is not None and is_rejected(self.verdict)
 
     @property
     def findings(self) -> list[pb.Finding]:

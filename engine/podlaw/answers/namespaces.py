@@ -15,6 +15,7 @@ from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.state import EVERYWHERE, ClusterState, is_surrounding
 from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, QUOTA, Subject
 from podlaw.manifests.undecodable import undecodable
+from podlaw.messages.outcome import is_rejected
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
@@ -194,7 +195,7 @@ class Namespaces:
 
     def _suitability(self, member: Member) -> tuple[bool, ...]:
         verdicts = [self._evaluated[position][1] for position in member.positions]
-        is_admitted = all(verdict is not None and verdict.allowed for verdict in verdicts)
+        is_admitted = all(verdict is not None and not is_rejected(verdict) for verdict in verdicts)
         return None not in verdicts, is_admitted, bool(verdicts), member.subject.kind not in LIMITING
 
     def _ask(

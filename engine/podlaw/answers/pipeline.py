@@ -17,6 +17,7 @@ from podlaw.manifests.documents import Documents
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.fix_notes import ALTERNATIVE_QUOTA_NEEDED, QUOTA_NEEDED
 from podlaw.messages.nearest_version import kubelet_version
+from podlaw.messages.outcome import is_rejected
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
@@ -196,8 +197,9 @@ def _unit_answers(
         verdict = _without(answered.verdict, documents.ignored)
         fixed = answered.after_changes if answered.HasField("after_changes") else None
         uncut = answered.without_cuts if answered.HasField("without_cuts") else None
-        admitted = verdict if verdict.allowed or fixed is None else fixed
-        asked = [_later(admitted, question, ask) for question in later if admitted.allowed and subject.kind == POD]
+        admitted = fixed if fixed is not None and is_rejected(verdict) else verdict
+        runs = subject.kind == POD and not is_rejected(admitted)
+        asked = [_later(admitted, question, ask) for question in later if runs]
         yield Answer(subject, limit_ranges, verdict, [], orders, quotas, asked, gap, documents.unit, fixed, uncut)
 
 
@@ -210,7 +212,7 @@ def _drop_uncertain(response: pb.EvaluateResponse, unknown_resources: Iterable[s
     if any(finding.reported for finding in certain):
         del verdict.findings[:]
         verdict.findings.extend(certain)
-    elif verdict.allowed:
+    elif not is_rejected(verdict):
         del verdict.findings[:]
     else:
         response.ClearField("orders")
@@ -222,7 +224,7 @@ def _answered(subject: Subject, wanted: pb.EvaluateRequest, documents: Documents
     """Return the answer about a subject; one that exists already does not need room in the ResourceQuotas again."""
     state = documents.state
     answered = ask(request_with(state.inputs_for(replace(subject, may_exist=False)), wanted))
-    if answered.verdict.allowed or not subject.may_exist or not documents.quotas_of(subject):
+    if not is_rejected(answered.verdict) or not subject.may_exist or not documents.quotas_of(subject):
         return answered
     alone = ask(request_with(state.inputs_for(subject), wanted))
     left = answered.verdict.conclusions.more

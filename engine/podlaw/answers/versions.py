@@ -11,6 +11,7 @@ from podlaw.answers.pipeline import single_answers
 from podlaw.engine.verdict import DECLARED, REFUSED, WARNING, Finding, Firing, RuleReference, Value, Verdict
 from podlaw.manifests.documents import Documents
 from podlaw.messages.findings import rule_message
+from podlaw.messages.outcome import is_rejected
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -60,7 +61,7 @@ def comparison_message(before: Answer, after: Answer, kubernetes: str) -> pb.Ver
     changes, cause = compare_messages(before.verdict, after.verdict)
     return pb.VersionComparison(
         kubernetes=after.verdict.kubernetes,
-        allowed=after.verdict.allowed,
+        allowed=not is_rejected(after.verdict),
         differences=[pb.VerdictDifference(**change._asdict()) for change in changes],
         cause=rule_message(cause) if cause else None,
     )
@@ -69,7 +70,7 @@ def comparison_message(before: Answer, after: Answer, kubernetes: str) -> pb.Ver
 def _verdict(message: pb.Verdict) -> Verdict:
     """Return the parts of a verdict that are compared; advice is not among them."""
     return Verdict(
-        allowed=message.allowed,
+        allowed=not is_rejected(message),
         stage=message.stage,
         code=message.code,
         findings=tuple(_finding(finding) for finding in message.findings if finding.name != RANDOM_ORDER.finding),

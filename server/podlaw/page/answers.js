@@ -48,15 +48,16 @@ function named({ kind, title }) {
 }
 
 /** Says what differs in another version of Kubernetes; values are shown in their table. */
-export function differences({ verdict, comparison }) {
+export function differences({ verdict, comparison, outcome }) {
   if (!verdict || !comparison) return [];
   const { allowed, errors, cause, differences: all } = comparison;
+  const isRejected = outcome === "ADMISSION_REJECTED";
   const hasValues = all.some(({ kind }) => kind === "value");
   const texts = all.map(({ kind, name, before, after }) => {
-    if (kind === "outcome") return allowed ? "admits it" : `rejects it${verdict.allowed ? "" : " at another stage"}`;
+    if (kind === "outcome") return allowed ? "admits it" : `rejects it${isRejected ? " at another stage" : ""}`;
     if (kind === "value") return "sets other requests or limits, as marked below";
     if (kind === "rejection" || kind === "warning")
-      return after ? `also says: ${after}` : allowed === verdict.allowed && `does not say: ${before}`;
+      return after ? `also says: ${after}` : allowed !== isRejected && `does not say: ${before}`;
     if (name === "qosClass" && after) return `gives it the QoS class ${after}`;
     return !hasValues && `${name}: ${after || "none"}`; // totals follow from the values
   });

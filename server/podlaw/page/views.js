@@ -147,7 +147,7 @@ function placed({ verdict, answers }) {
   const admitted = answers.length ? fromQuestions(answers) : verdict.onNode?.afterFix;
   const after = fixNotes(verdict).risk ? "After the cut:" : "After the fix:";
   const remark = `Kubernetes rejects this Pod. ${admitted ? after : "If it ran with these resources:"}`;
-  return { pod: admitted ?? verdict.onNode, remark: !verdict.allowed && h("p", { class: "later" }, remark) };
+  return { pod: admitted ?? verdict.onNode, remark: verdict.findings.some(isRefusal) && h("p", { class: "later" }, remark) };
 }
 
 function storage(object) {
@@ -168,7 +168,7 @@ export function offered(objects, chosen, canEnterUsage = false) {
   const names = Object.keys(VIEWS).filter((name) =>
     objects.some((one) => one.verdict && VIEWS[name].content(one, { place: () => "" })),
   );
-  if (canEnterUsage && objects.some(({ verdict }) => verdict?.allowed && verdict.onNode)) names.push("eviction");
+  if (canEnterUsage && objects.some(({ verdict }) => verdict?.onNode && !verdict.findings.some(isRefusal))) names.push("eviction");
   return { names, view: names.includes(chosen) ? chosen : (names[0] ?? "steps") };
 }
 

@@ -7,6 +7,7 @@ from typing import Final
 
 from podlaw.engine.values.quantity import QuantityError, parse
 from podlaw.manifests.subjects import Subject
+from podlaw.messages.outcome import is_rejected
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.aggravation import new_or_worse
 from podlaw.webhook.evaluation import findings_of
@@ -34,7 +35,7 @@ def doubt_about(finding: pb.Finding, subject: Subject, verdict: pb.Verdict, limi
 
 def is_step_towards_fix(before: pb.Verdict | None, after: pb.Verdict) -> bool:
     """Whether an update of a rejected Pod ends or eases a rejection, or changes amounts and makes nothing worse."""
-    if before is None or before.allowed:
+    if before is None or not is_rejected(before):
         return False
     broken = {finding.name for finding in findings_of(before) if finding.rule.house}
     if any(finding.name in broken for finding in new_or_worse(findings_of(before), findings_of(after))):
