@@ -11,7 +11,8 @@ from podlaw.answers.node_room import has_room
 from podlaw.conformance.request_messages import request_message
 from podlaw.engine import FieldViolation, Policy, Request, RequestError
 from podlaw.messages.evaluation import evaluate
-from podlaw.messages.facets import ON_NODE
+from podlaw.messages.facets import NODE_REPORT, ON_NODE, WHOLE_VERDICT
+from podlaw.messages.outcome import is_rejected
 from podlaw.messages.request import admission_inputs
 from podlaw.v1 import policy_pb2 as pb
 
@@ -49,7 +50,7 @@ def message_for(given: Mapping[str, Any], kubernetes: str, facet: str) -> pb.Eva
         raise RequestError([FieldViolation("input", f"is not a request of the service: {error}")]) from None
     message.node.SetInParent()
     message.node.stored = given.get("stored") is True
-    message.node.only_pod = facet == ON_NODE
+    message.facets.append(WHOLE_VERDICT if facet == ON_NODE else NODE_REPORT)
     return message
 
 
@@ -67,7 +68,7 @@ def on_node(response: pb.EvaluateResponse) -> dict[str, Any] | None:
     if not response.verdict.HasField("on_node"):
         return None
     pod = response.verdict.on_node
-    parts: dict[str, Any] = {"admitted": response.verdict.allowed}
+    parts: dict[str, Any] = {"admitted": not is_rejected(response.verdict)}
     if pod.qos.qos_class:
         parts |= {"qosClass": pod.qos.qos_class, "cgroupTier": pod.qos.cgroup_tier}
         parts |= {"requests": dict(pod.requests), "limits": dict(pod.limits), "storageBudget": pod.storage.budget}

@@ -17,6 +17,7 @@ from podlaw.manifests.decoder import decode, encode
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
 from podlaw.manifests.subjects import POD, Subject
+from podlaw.messages.facets import NODE_REPORT, WHOLE_VERDICT
 from podlaw.messages.objects import read
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
@@ -98,7 +99,8 @@ class _Placer:
                 state.CopyFrom(given)
             files.add_to(state, name if nodes else "")
             self._states[name] = state
-            state.only_pod, state.stored, state.unbound_pods = False, False, 0
+            for field in ("only_pod", "stored", "unbound_pods"):  # a caller's own settings do not apply here
+                state.ClearField(field)
             if node is not None:
                 state.node.manifest = encode(node.value)
             self._running.update(_identity(read(pod, "", POD, [])) for pod in state.pods)
@@ -110,17 +112,16 @@ class _Placer:
                 self._add_measured(state, unbound, pb.NodeReport() if report.pods else report)
             if len(state.pods) > MAX_SINGLY:
                 self._add_residents(name, state)
-            state.only_pod = True
 
     def _add_residents(self, name: str, state: pb.NodeState) -> None:
-        request = pb.EvaluateRequest(kubernetes=self._context.kubernetes, node=state)
+        request = pb.EvaluateRequest(kubernetes=self._context.kubernetes, node=state, facets=[NODE_REPORT])
         request.node.ClearField("assumed_usage")
         with suppress(RefusedQuestion):  # the answer about each Pod has the same error
             self._residents[name] = Residents(self._ask(request).node_report)
 
     def _add_measured(self, state: pb.NodeState, unbound: Sequence[Answer], report: pb.NodeReport) -> None:
         """Report on a node with Pods that name none, and leave those on it that have statistics."""
-        request = pb.EvaluateRequest(kubernetes=self._context.kubernetes, node=state)
+        request = pb.EvaluateRequest(kubernetes=self._context.kubernetes, node=state, facets=[NODE_REPORT])
         request.node.ClearField("assumed_usage")
         request.node.pods.extend(_sent(self._stored(answer)) for answer in unbound)
         request.node.unbound_pods = len(unbound)
@@ -229,6 +230,7 @@ class _Placer:
     def _beside_others(self, pod: Subject, state: pb.NodeState, *, keeps_usage: bool) -> pb.PodOnNode:
         request = request_with(self._unit.state.inputs_for(pod), self._context)
         request.node.CopyFrom(state)
+        request.facets.append(WHOLE_VERDICT)
         if not keeps_usage:
             request.node.ClearField("assumed_usage")
         try:
