@@ -64,11 +64,15 @@ def follow(guest, manifest, cause):
     return advice
 
 
+def was_admitted(stored):
+    return bool(statuses(stored)) and "The node had condition" not in stored["status"].get("message", "")
+
+
 def successor(guest, manifest, advice):
-    """Return the name of a Pod that has the advised amounts."""
+    """Return the name of a Pod that has the advised amounts, and that the node has not rejected."""
 
     def found():
-        for one in named(guest, name_of(manifest)):
+        for one in filter(was_admitted, named(guest, name_of(manifest))):
             if all(at(one, steps_of(change["path"])) == change["after"] for change in advice["changes"]):
                 return name_of(one)
         return None
@@ -213,7 +217,6 @@ class TestBystander:
         name = successor(guest, NEIGHBOUR, advice)
         guest.cluster.call("DELETE", "/api/v1/namespaces/default/pods/hog")
         guest.wait("the node is calm", lambda: "hog" not in guest.pods() and guest.conditions() == {"Ready"})
-        guest.wait("the new Pod has started", lambda: statuses(guest.pods()[name]))
         guest.wait_for_work(name)
         fill()
         assert_alive(guest, name)
