@@ -246,14 +246,15 @@ webhooks:
   # podlaw would not check other objects, so the API server does not call it for them.
   matchConditions:
   - name: something-changes
-    # House rules can read the labels and annotations of Pods and claims.
+    # House rules can read labels and annotations.
     expression: >-
-      oldObject == null || object.spec != oldObject.spec || (request.kind.kind in ["Pod", "PersistentVolumeClaim"] &&
+      oldObject == null || object.spec != oldObject.spec ||
+      (request.kind.kind in ["Pod", "PersistentVolumeClaim", "LimitRange", "ResourceQuota"] &&
       (object.metadata.?labels != oldObject.metadata.?labels ||
       object.metadata.?annotations != oldObject.metadata.?annotations))
-  - name: is-a-pod-or-belongs-to-no-workload
+  - name: house-rules-apply-or-no-workload-owns-it
     expression: >-
-      request.kind.kind in ["Pod", "PersistentVolumeClaim"] ||
+      request.kind.kind in ["Pod", "PersistentVolumeClaim", "LimitRange", "ResourceQuota"] ||
       !has(object.metadata.ownerReferences) || !object.metadata.ownerReferences.exists(owner, has(owner.controller) &&
       owner.controller && owner.apiVersion in ["apps/v1", "batch/v1", "v1"] && owner.kind in ["Deployment",
       "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob", "ReplicationController"])

@@ -16,6 +16,19 @@ DENIALS = {
         {"when": '(pod.labels["team"] otherwise "") = "closed"', "deny": "a closed team"},
         {"for each": {"container": "pod.ephemeralContainers"}, "when": 'container.image = "bad"', "deny": "bad image"},
         {"when": 'pod.labels["agent"] is present and (owner.kind otherwise "") != "DaemonSet"', "deny": "no agent"},
+        {"when": 'pod.labels["driver"] is present and (owner.kind otherwise "") != "Spark"', "deny": "no driver"},
+        {"when": 'pod.labels["web"] is present and (owner.kind otherwise "") = "Spark"', "deny": "no Spark"},
+        {
+            "when": 'pod.labels["run"] is present and (owner.kind otherwise "") != "Spark" '
+            'and (user.name otherwise "") != "operator"',
+            "deny": "no run",
+        },
+        {
+            "for each": {"range": "limitRanges"},
+            "when": '(range.labels["team"] otherwise "") = "closed"',
+            "deny": "a closed range",
+        },
+        {"for each": {"quota": "resourceQuotas"}, "when": 'quota.name = "closed"', "deny": "a closed quota"},
     ],
     "user": [
         {

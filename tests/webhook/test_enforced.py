@@ -135,6 +135,16 @@ class TestAllRules:
             assert cluster.patch("changes", web, debug, "/ephemeralcontainers").denial.endswith(denial)
         assert "of another user" in cluster.patch("changes", data, {"metadata": {"labels": {"by": "a"}}}).denial
 
+    def test_a_limit_range_with_an_owner_or_a_new_label(self, cluster):
+        cluster.server.apply(namespace("owned"))
+        value = limit_range(max={"cpu": "1"})
+        owner = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "1", "controller": True}
+        value["metadata"] = {"name": "bounds", "namespace": "owned"}
+        owned = value | {"metadata": value["metadata"] | {"labels": {"team": "closed"}, "ownerReferences": [owner]}}
+        assert "a closed range" in cluster.create("owned", owned).denial
+        assert not cluster.until_checked("POST", collection(value, "owned"), value).denial
+        assert "a closed range" in cluster.patch("owned", value, {"metadata": {"labels": {"team": "closed"}}}).denial
+
     def test_a_sample_of_workloads(self, cluster):
         compare_predictions(cluster, "all", 40 if WORKLOADS else 10)
 

@@ -13,7 +13,7 @@ from podlaw.server.jobs import failure
 from podlaw.webhook.messages import read_head, read_review
 from podlaw.webhook.modes import Modes
 from podlaw.webhook.reviewer import Reviewer
-from tests.builders import claim, container, deployment, limit_range, namespace, pod
+from tests.builders import claim, container, deployment, limit_range, namespace, pod, quota
 from tests.serving import DEADLINE
 from tests.webhook.in_process import Calls, View, answered, review_of
 from tests.webhook.rule_folders import NAMES, write_folder
@@ -141,6 +141,45 @@ def test_only_a_controller_can_name_an_owner(house, version, user, is_denied):
     reference = {"apiVersion": version, "kind": "DaemonSet", "name": "agent", "uid": "1", "controller": True}
     agent["metadata"]["ownerReferences"] = [reference]
     assert ("no agent" in answered(house, review_of(agent, user=user), View(SHOP)).denied) is is_denied
+
+
+def owned_by(value, kind, version):
+    reference = {"apiVersion": version, "kind": kind, "name": "a", "uid": "1", "controller": True}
+    return value | {"metadata": value["metadata"] | {"ownerReferences": [reference]}}
+
+
+@pytest.mark.parametrize("is_update", [False, True])
+@pytest.mark.parametrize(
+    ("label", "user", "denial"),
+    [
+        ("driver", None, "no driver (its owner Spark a does not count: ann is no controller of Kubernetes)"),
+        ("driver", CONTROLLER, ""),
+        ("web", None, "no Spark"),
+        ("run", {"username": "operator"}, ""),
+        ("other", None, ""),
+    ],
+)
+def test_an_owner_of_a_custom_kind_is_no_way_out(house, label, user, denial, is_update):
+    old, new = (owned_by(value, "Spark", "made.up/v1") for value in (pod(), marked(pod(), **{label: "yes"})))
+    answer = answered(house, review_of(new, old=old if is_update else None, user=user), View(SHOP))
+    assert answer.denied == (denial and f"Pod web breaks a house rule: {denial}")
+
+
+def with_team(value, team):
+    return value | {"metadata": value["metadata"] | {"labels": {"team": team}}}
+
+
+@pytest.mark.parametrize(
+    "value", [with_team(limit_range(max={"cpu": "1"}), "closed"), quota({"pods": "1"}, name="closed")]
+)
+def test_an_owner_does_not_hide_a_limit_range_or_quota(house, value):
+    assert "a closed" in answered(house, review_of(owned_by(value, "Deployment", "apps/v1")), View(SHOP)).denied
+
+
+@pytest.mark.parametrize(("team", "result"), [("closed", "denied"), ("other", "admitted")])
+def test_a_label_of_a_limit_range_cannot_be_changed_afterwards(house, team, result):
+    before = with_team(limit_range(max={"cpu": "1"}), "open")
+    assert answered(house, review_of(with_team(before, team), old=before), View(SHOP)).result == result
 
 
 @pytest.mark.parametrize(("error", "fails"), [(UnreadableError("overloaded"), True), (ForbiddenError("no"), False)])

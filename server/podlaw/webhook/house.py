@@ -21,7 +21,7 @@ from podlaw.webhook.evaluation import Evaluation, NoAnswerError
 from podlaw.webhook.messages import AdmissionResponse
 from podlaw.webhook.owners import Ownership, ownership_of
 from podlaw.webhook.view import View, missing_classes, state_of
-from podlaw.webhook.wording import rejection_text, response_with, warning_text
+from podlaw.webhook.wording import rejection_text, response_with, unproven_owner_text, warning_text
 
 _ROUNDING: Final = ("patched pod-level request is rounded", "patched pod-level limit is rounded")
 """The names of the rules that round what a house rule has set."""
@@ -64,15 +64,12 @@ class HouseReview:
         review = self._review
         verdict = await self._as_stored(review.value)
         self._record(verdict)
-        broken = await self._newly_broken(verdict)
-        if not broken and self._ownership.may_be_forged:
-            broken = await self._broken_without_owner()
-        if not broken and review.old is not None:
-            broken = await self._broken_by_update()
-        if not broken:
-            self._require_complete(verdict)
+        broken = await self._broken(verdict)
         subject = Ownership().subject(review, review.value)
         rejections = [rejection_text(subject, finding) for finding in broken]
+        if not broken and self._ownership.may_be_forged:
+            broken = await self._broken_without_owner()
+            rejections = [unproven_owner_text(subject, finding, review.user) for finding in broken]
         if broken and can_deny:
             return response_with(rejections, is_denied=True)
         warnings = self._findings(verdict, pb.SEVERITY_WARNING) if review.old is None else []
@@ -92,18 +89,25 @@ class HouseReview:
             raise NoAnswerError(self._ownership.failure, "CLUSTER_NOT_READ")
         return AdmissionResponse(patch=json.dumps(patch) if patch else "")
 
-    async def _newly_broken(self, verdict: pb.Verdict) -> list[pb.Finding]:
-        """Return the denials of a verdict; for an update, those that are new or worse."""
+    async def _broken(self, verdict: pb.Verdict) -> list[pb.Finding]:
+        """Return the denials of a verdict; for an update, the new or worse ones, else those of rules for updates."""
         broken = self._findings(verdict, pb.SEVERITY_REFUSED)
         if broken and self._review.old is not None:
             before = self._findings(await self._as_stored(self._review.old), pb.SEVERITY_REFUSED)
             broken = new_or_worse(before, broken)
+        if not broken and self._review.old is not None:
+            broken = await self._broken_by_update()
+        if not broken:
+            self._require_complete(verdict)
         return broken
 
     async def _broken_without_owner(self) -> list[pb.Finding]:
-        """Return the denials that an update avoids only by its owner reference."""
+        """Return the denials that a Pod avoids only by its owner reference."""
         unowned = HouseReview(self._evaluation, self._state, Ownership(is_unproven=True))
-        return await unowned._newly_broken(await unowned._as_stored(self._review.value))
+        verdict = await unowned._as_stored(self._review.value)
+        if broken := await unowned._broken(verdict):
+            unowned._record(verdict)
+        return broken
 
     async def _broken_by_update(self) -> list[pb.Finding]:
         """Return the denials of the rules that run `on` updates."""

@@ -1,7 +1,7 @@
 """Who creates a Pod or claim: the workload that owns it, and the controller that makes the request."""
 
 import asyncio
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from podlaw.cluster.errors import ClusterError, ForbiddenError
@@ -37,12 +37,13 @@ class Ownership:
     failure: str = ""
     """Why a workload was not read although the role allows it."""
     may_be_forged: bool = False
-    """Whether the workload exists, but the author of this update may have written the reference to it earlier."""
+    """Whether the owner may be true, but the author of the Pod can have written the reference to it."""
 
     def subject(self, review: Review, value: dict[str, Any]) -> Subject:
         """Return a version of the reviewed object as rules see it."""
         if self.is_unproven and (references := items_at(value, "metadata", "ownerReferences")):
-            kept = [reference for reference in references if text_at(reference, "kind") not in CONTROLLERS]
+            # Kubernetes' workloads have known controllers; that of another kind can be anybody.
+            kept = [one for one in references if self.may_be_forged and text_at(one, "kind") not in CONTROLLERS]
             value = changed(value, ("metadata", "ownerReferences"), kept)
         return Subject(review.kind, value, "", review.namespace, self.owner)
 
@@ -52,8 +53,9 @@ async def ownership_of(review: Review, view: View) -> Ownership:
     if review.kind != POD:
         return Ownership()
     is_trusted = review.user == _CONTROLLER_MANAGER or not {SYSTEM_ACCOUNTS, _ADMINISTRATORS}.isdisjoint(review.groups)
+    unproven = Ownership(is_unproven=True, may_be_forged=bool(items_at(review.value, "metadata", "ownerReferences")))
     if not is_trusted and (review.old is None or controller_of(review.old) != controller_of(review.value)):
-        return Ownership(is_unproven=True)
+        return unproven
     owner, controller, value, failure = None, None, review.value, ""
     try:
         async with asyncio.timeout(_SECONDS):
@@ -68,4 +70,6 @@ async def ownership_of(review: Review, view: View) -> Ownership:
     except (TimeoutError, ClusterError) as error:
         if not isinstance(error, ForbiddenError):
             failure = f"its workload could not be read: {str(error) or 'it took too long'}"
-    return Ownership(owner, controller, not is_trusted and owner is None, failure, not is_trusted and owner is not None)
+    if not is_trusted and owner is None:
+        return replace(unproven, failure=failure)
+    return Ownership(owner, controller, failure=failure, may_be_forged=not is_trusted)

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator
 from typing import Final, NamedTuple
 
+from podlaw.manifests.names import object_name
 from podlaw.manifests.subjects import CLAIM, POD, Subject
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.messages import MAX_DENIAL, AdmissionResponse, Heading
@@ -37,6 +38,13 @@ def rejection_text(subject: Subject, finding: pb.Finding, *, is_certain: bool = 
     else:
         verdict = f"{'will' if is_certain else 'may'} be rejected"
     return Text(f"{title_of(subject)} {verdict}", finding.summary, finding.name)
+
+
+def unproven_owner_text(pod: Subject, finding: pb.Finding, user: str) -> Text:
+    """Return the denial of a house rule that would not apply if the owner of a Pod were certain."""
+    owner = object_name(pod.value, POD)
+    doubt = f"its owner {owner.kind} {owner.name} does not count: {user} is no controller of Kubernetes"
+    return Text(rejection_text(pod, finding).heading, f"{finding.summary} ({doubt})", finding.name)
 
 
 def warning_text(subject: Subject, finding: pb.Finding) -> Text:
