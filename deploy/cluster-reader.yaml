@@ -18,6 +18,10 @@ rules:
 - apiGroups: [""]
   resources: [events]
   verbs: [list]
+# For `node`, if it may not read the kubelet's summary.
+- apiGroups: [metrics.k8s.io]
+  resources: [nodes, pods]
+  verbs: [get, list]
 # Only for rules of your own that read them.
 - apiGroups: [""]
   resources: [namespaces]
