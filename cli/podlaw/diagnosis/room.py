@@ -1,10 +1,10 @@
 """Asks the rules how much room the nodes of a cluster have for a Pod."""
 
 from collections.abc import Iterator
-from fractions import Fraction
 from typing import Any, NamedTuple
 
 from podlaw.answers.answer import Ask
+from podlaw.answers.node_room import replicas_in
 from podlaw.cluster.resources import NODES, PODS
 from podlaw.diagnosis.inventory import Inventory, name_of, uid_of
 from podlaw.diagnosis.questions import is_eligible, pressure_advice
@@ -103,7 +103,7 @@ class NodeRoom:
         return [
             _Shortage(name, room.resource, requested[room.resource], room.free, room.allocatable)
             for room in self._rooms[key]
-            if parse(requested[room.resource]).exact > max(parse(room.free).exact, Fraction())
+            if not replicas_in(room.free, requested[room.resource])
         ]
 
     def _fit(self, pod: Any, node: Any, others: list[Any]) -> list[pb.ResourceFit]:

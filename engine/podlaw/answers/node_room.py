@@ -26,6 +26,11 @@ def new_pod_count(subject: Subject) -> int:
     return subject.owner.missing if text_at(subject.owner.value, "metadata", "uid") else subject.owner.wanted
 
 
+def replicas_in(free: str, requested: str, taken: Fraction | int = 0) -> int:
+    """Return how many Pods with a request have room in what the rules call free, after some of it is taken."""
+    return max((parse(free).exact - taken) // parse(requested).exact, 0)
+
+
 class SharedRoom:
     """What new Pods have taken so far, by node and resource."""
 
@@ -52,5 +57,4 @@ class SharedRoom:
         )
 
     def _replicas(self, pod: pb.PodOnNode, row: pb.ResourceFit) -> int:
-        free = parse(row.free).exact - self._taken[pod.node_name, row.resource]
-        return max(free // parse(row.requested).exact, 0)
+        return replicas_in(row.free, row.requested, self._taken[pod.node_name, row.resource])
