@@ -70,13 +70,18 @@ def changes(fix):
 )
 def test_nothing_is_cut_without_need(policy, resource, containers, bounds, expected):
     fix = fix_for(policy, resource, containers, bounds)
-    assert (changes(fix), fix.risks, fix.alternatives) == (expected, (), ())
+    assert (changes(fix), fix.alternatives) == (expected, ())
+    assert [risk for risk in fix.risks if " grows from " not in risk] == []
 
 
 def test_a_cut_is_no_deeper_than_needed_and_names_its_risk_and_an_alternative(policy):
     fix = fix_for(policy, "memory", [("250M", "32G")], {"max": "16G", RATIO: "2"})
     assert changes(fix) == "limits 16G, requests 8G"
-    assert fix.risks == ("the memory limit falls from 32G to 16G: a container that needs more is killed (OOMKilled)",)
+    assert fix.risks == (
+        "the memory limit falls from 32G to 16G: a container that needs more is killed (OOMKilled)",
+        *fix.alternative_risks,
+    )
+    assert fix.alternative_risks == ("the memory request grows from 250M to 8G: that much is reserved, used or not",)
     assert fix.alternatives == (
         "raise max.memory in LimitRange l0 to 32G",
         f"raise {RATIO}.memory in LimitRange l0 to 4",

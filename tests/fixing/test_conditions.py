@@ -84,6 +84,13 @@ def test_the_report_calls_no_large_raise_a_fix(repository, asked, label):
     assert ("or lower min.cpu" in words(repository({}, "--diff"))) == (label != "Fix")
 
 
+@pytest.mark.parametrize(("asked", "label"), [("24m", "Risky change"), ("25m", "Fix")])
+def test_nor_is_it_one_beside_a_wider_limit(repository, asked, label):
+    app = deployment(container(requests={"cpu": asked}, limits={"memory": "2Gi"}))
+    objects = app, limit_range(min={"cpu": "100m"}, max={"memory": "1Gi"})
+    assert f"{label}: raise max.memory" in repository({"app.yaml": yaml.dump_all(objects)}).out
+
+
 def test_a_new_class_is_named(repository):
     app = deployment(container(requests={"cpu": "25m", "memory": "1Gi"}, limits={"cpu": "100m", "memory": "1Gi"}))
     ran, _ = fix(repository, app, limit_range(min={"cpu": "100m"}))

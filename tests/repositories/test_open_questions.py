@@ -203,3 +203,27 @@ def test_separate_examples_do_not_add_up(repository, first, second, is_summed):
         files[f"{folder}/kustomization.yaml"] = "resources: [app.yaml]"
         files[f"{folder}/app.yaml"] = yaml.dump(deployment(name=name, replicas=2))
     assert ("together need 4" in words(repository(files, "-f", ".", "quota.yaml"))) == is_summed
+
+
+@pytest.mark.parametrize(
+    ("text", "status"),
+    [("server: {port: 80}", 2), (yaml.dump(manifest("Service", "web")), 2), (yaml.dump(quota({"pods": "1"})), 0)],
+)
+def test_limits_do_not_hide_that_a_folder_has_nothing_to_check(repository, text, status):
+    assert repository({"app/a.yaml": text, "limits.yaml": BOUNDS}, "-f", "app", "limits.yaml").status == status
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "status"),
+    [
+        ("image: app:1", "image: {REGISTRY}/app", 0),
+        ("image: app:1", "image: {a: b}/app", 2),
+        ("replicas: 1", "replicas: NUM_NODES", 0),
+        ("replicas: 1", "replicas: three", 1),
+    ],
+)
+def test_a_placeholder_for_sed_is_not_checked(repository, old, new, status):
+    files = {"a.yaml": yaml.dump(deployment()).replace(old, new), "b.yaml": yaml.dump(deployment(name="b"))}
+    ran = repository(files | {"quota.yaml": yaml.dump(quota({"pods": "9"}))})
+    assert ran.status == status
+    assert status or "1 not checked" in words(ran)

@@ -21,7 +21,7 @@ _API_VERSION: Final = re.compile(
 _KIND: Final = re.compile(r"""(?:^|[{,:-])[ \t]*["']?kind["']?[ \t:]+["']?(\w+|\{\{)""", re.MULTILINE)
 _NAMESPACE: Final = re.compile(r"""\bnamespace["']?:[ \t]*(?:["']?([a-z0-9-]+)["']?[ \t]*(?:$|[,}#]))?""", re.MULTILINE)
 _DIRECTIVE: Final = re.compile(r"^(?:\{\{|\{%|%\{|<%)", re.MULTILINE)
-_EXPRESSION: Final = re.compile(r"""[^"'#]*(?:\{\{|\{%|%\{|<%)|\s*\$\{?\w+\}?\s*$|[^{]*\{\{[^}"]*\"""")
+_EXPRESSION: Final = re.compile(r"""[^"'#]*(?:\{\{|\{%|%\{|<%|\{[A-Z_]+\})|\s*\$\{?\w+\}?\s*$|[^{]*\{\{[^}"]*\"""")
 
 
 def lacks_objects(data: bytes) -> bool:

@@ -9,7 +9,7 @@ from podlaw.manifests.json_path import Steps, path_text, text_at
 from podlaw.manifests.kinds import Kinds
 from podlaw.manifests.misspellings import API_VERSION
 from podlaw.manifests.subjects import Subject
-from podlaw.manifests.variables import VARIABLE
+from podlaw.manifests.variables import NUMBER_VARIABLE, VARIABLE
 
 WRONG_TYPE: Final = "manifest/wrong-type"
 _MAX_SHOWN: Final = 40
@@ -53,7 +53,8 @@ def undecodable(subject: Subject, kinds: Kinds) -> Iterator[Undecodable]:
 
 
 def _wrong_types(value: Any, wanted: Any, path: Steps) -> Iterator[Undecodable]:
-    if value is None or (isinstance(value, str) and VARIABLE.search(value)):
+    variable = NUMBER_VARIABLE if wanted == "int32" else VARIABLE
+    if value is None or (isinstance(value, str) and variable.search(value)):
         return
     accepts, words = _TYPES[wanted if isinstance(wanted, str) else "list" if "" in wanted else "map of strings"]
     if not accepts(value):

@@ -10,6 +10,8 @@ from podlaw.manifests.subjects import LIMITING, POD, Subject
 
 HAS_VARIABLES: Final = "manifest/variable"
 VARIABLE: Final = re.compile(r"\$?\{\{[^{}]*\}\}|\$\{[^{}]+\}|\$\([\w.-]+\)|\$[A-Za-z_]\w*")
+NUMBER_VARIABLE: Final = re.compile(rf"{VARIABLE.pattern}|\b[A-Z]+(?:_[A-Z]+)+\b")
+"""In place of a number, a word such as ``NUM_NODES`` is a variable too, which `sed` replaces."""
 _NOT_IN_NAMES: Final = re.compile("[^a-z0-9]+")
 
 Roles = Mapping[str, str]

@@ -19,6 +19,7 @@ QUOTA: Final = "Quota"
 """The label of that note."""
 _CAUSE: Final = "houseValues"
 _ALTERNATIVE: Final = "alternative"
+_ALTERNATIVE_RISK: Final = "alternativeRisk"
 
 
 class Advice(NamedTuple):
@@ -40,6 +41,7 @@ def add_notes(finding: pb.Finding, fix: "Fix") -> None:
         _CAUSE: "; ".join(fix.causes),
         RISK: "; ".join(fix.risks),
         _ALTERNATIVE: ", and ".join(fix.alternatives),
+        _ALTERNATIVE_RISK: "; ".join(fix.alternative_risks),
         ALTERNATIVE_QUOTA_NEEDED: ", and ".join(fix.alternative_quota_needs),
         QUOTA_NEEDED: ", and ".join(fix.quota_needs),
     }
@@ -69,12 +71,14 @@ def fix_lines(changes: str, findings: Iterable[pb.Finding]) -> list[str]:
 
 
 def fix_advice(changes: str, findings: Iterable[pb.Finding]) -> list[Advice]:
-    """Return the lines of advice, given the text of the changes. A cut is never called the fix."""
+    """Return the lines of advice, given the text of the changes. No cut or large raise is called the fix."""
     notes = {key: text for finding in findings for key, text in finding.explanation.more.items()}
     label = "Risky alternative" if _ALTERNATIVE in notes else "Risky change" if RISK in notes else "Fix"
+    is_harmless = _ALTERNATIVE_RISK not in notes
     lines = (
         Advice("Cause", notes.get(_CAUSE, "")),
-        Advice("Fix", notes.get(_ALTERNATIVE, ""), is_fix=True),
+        Advice("Fix" if is_harmless else "Risky change", notes.get(_ALTERNATIVE, ""), is_fix=is_harmless),
+        Advice("Risk", notes.get(_ALTERNATIVE_RISK, "")),
         _quota_advice(notes, ALTERNATIVE_QUOTA_NEEDED),
         Advice(label, changes, is_fix=_ALTERNATIVE not in notes and RISK not in notes),
         Advice("Risk", notes.get(RISK, "")),

@@ -57,6 +57,8 @@ class Fix:
     """The alternatives as data."""
     causes: tuple[str, ...] = ()
     """The house rules that have set or removed the amounts that the rejections are about, each as a sentence."""
+    alternative_risks: tuple[str, ...] = ()
+    """The risks of the large raises that the alternatives need, too."""
 
 
 def find_fix(policy: Policy, request: Request, verdict: Verdict, is_cancelled: Callable[[], bool] | None = None) -> Fix:
@@ -90,7 +92,8 @@ def _found(trials: Trials, no_fix: Fix) -> Fix:
     if fix.quota_needs and (smaller := _within_quota(trials, changes, fix)):
         return smaller
     # Added last: until here, a risk means that there is a cut or a guess.
-    return replace(fix, risks=(*fix.risks, *_texts(advice, "largeRaises")))
+    raises = _texts(advice, "largeRaises")
+    return replace(fix, risks=(*fix.risks, *raises), alternative_risks=raises if fix.alternatives else ())
 
 
 def _within_quota(trials: Trials, changes: Amounts, safest: Fix) -> Fix | None:
