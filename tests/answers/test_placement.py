@@ -103,3 +103,12 @@ def test_new_pods_share_the_room(ask, objects, without_room):
     verdicts = [answer.verdict for answer in ask(*objects, NODE, DEFAULTS).objects]
     warned = [verdict for verdict in verdicts if "node-room/together" in [each.name for each in verdict.findings]]
     assert [verdict.on_node.object.name for verdict in warned] == without_room
+
+
+def test_a_list_of_pods_counts_as_its_items(ask):
+    def answer(*pods):
+        state = node_state(NODE, summary=summary(bound=2, other=1))
+        state.pods.extend(pb.KubernetesObject(text=json.dumps(one)) for one in pods)
+        return ask(BOUND, WEB, node=state)
+
+    assert answer({"kind": "PodList", "items": [BOUND, pod("other")]}) == answer(BOUND, pod("other"))

@@ -20,6 +20,7 @@ from podlaw.manifests.notices import Notice
 from podlaw.manifests.reasons import TOO_MANY
 from podlaw.manifests.subjects import Source
 from podlaw.messages.nearest_version import NEAREST_VERSION, version_for
+from podlaw.messages.object_lists import expand_pods
 from podlaw.messages.request import OBJECTS
 from podlaw.messages.request_builder import user_input
 from podlaw.v1 import policy_pb2 as pb
@@ -37,6 +38,7 @@ def evaluate_manifests(
     minor_of(policy.outline, kubernetes)  # an unknown version is one error, not one for each object
     _check_other_version(request.compare_with, policy)
     documents = _read(request, policy)
+    expand_pods(request.node)
     if notice:
         documents.warnings.append(Notice("kubernetes", notice, name=NEAREST_VERSION))
     wanted = pb.EvaluateRequest(

@@ -41,19 +41,21 @@ def expand_lists(request: pb.EvaluateRequest) -> bool:
 
     :raises RequestError: for a list that is incomplete or of another kind.
     """
-    fields = (
-        (request.limit_ranges, "limitRanges", LIST_KINDS["limit_ranges"]),
-        (request.resource_quotas, "resourceQuotas", LIST_KINDS["resource_quotas"]),
-        (request.node.pods, "node.pods", LIST_KINDS["pods"]),
-    )
-    return any([_expand(*field) for field in fields])  # noqa: C419 - each field is changed
+    has_ranges = _expand(request.limit_ranges, "limitRanges", LIST_KINDS["limit_ranges"])
+    has_quotas = _expand(request.resource_quotas, "resourceQuotas", LIST_KINDS["resource_quotas"])
+    return expand_pods(request.node) or has_ranges or has_quotas
+
+
+def expand_pods(state: pb.NodeState) -> bool:
+    """Do the same for the state of a node."""
+    return _expand(state.pods, "node.pods", LIST_KINDS["pods"])
 
 
 def _expand(objects: Any, path: str, kind: str) -> bool:
     lists = [_as_list(sent) for sent in objects]
     if not any(lists):
         return False
-    expanded = []
+    expanded: list[pb.KubernetesObject] = []
     for index, (sent, listing) in enumerate(zip(objects, lists, strict=True)):
         expanded += _items(listing, f"{path}[{index}]", kind) if listing else [sent]
     del objects[:]

@@ -59,7 +59,7 @@ def _field(descriptor: Any, name: str) -> Any:
 def _member(value: msgspec.Raw, field: Any, path: str, deep: list[bytes]) -> Any:
     if field is None:
         return value
-    if field.name == "metrics" and memoryview(value)[:1] in (b"[", b"{"):
+    if field.name == "metrics" and (_begins(value, b"[") or _begins(value, b"{")):
         texts = _ITEMS.decode(value) if _begins(value, b"[") else [value]
         return [bytes(text).decode() if _begins(text, b"{") else text for text in texts]
     if field.message_type is None:
