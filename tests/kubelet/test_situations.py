@@ -203,7 +203,7 @@ class TestLeak:
 
 class TestBystander:
     def test_a_request_saves_it_from_a_culprit_with_a_higher_priority(self, guest):
-        steps = growing(750, 80, turns=3)  # it stops, or on a slow day the kernel would be faster than the kubelet
+        steps = growing(750, 80, turns=7)  # it stops, or on a slow day the kernel would be faster than the kubelet
         hog = pod("hog", program(requests="cpu=150m mem=64Mi", run=steps), priorityClassName="high")
 
         def fill():
@@ -224,7 +224,7 @@ class TestBystander:
 
 class TestFullDisk:
     def test_the_cap_stops_the_pod_that_fills_the_disk(self, guest):
-        steps = "fallocate -l 500M /f; sleep 45; while :; do fallocate -l 20M $(mktemp); sleep 15 & wait $!; done"
+        steps = "fallocate -l 570M /f; sleep 30; while :; do fallocate -l 20M $(mktemp); sleep 15 & wait $!; done"
         filler = deployment(pod("filler", program(run=steps)))
         (neighbour,) = start(guest, NEIGHBOUR)
         guest.cluster.apply(filler)

@@ -14,7 +14,8 @@ rules:
       and (isNear(event.firstSeen, death.at, 30) or isNear(event.lastSeen, death.at, 30))
     # The runtime's other words also have other causes, so they count only with a limit that nothing can start with.
     isOutOfMemory: >-
-      death.reason = "OOMKilled" or runtimeRanOut(death.words) or (isStartFailure(death.reason) and (limitInEffect otherwise 6Mi) < 6Mi)
+      death.reason = "OOMKilled" or runtimeRanOut(death.words)
+      or (isStartFailure(death.reason) and limitInEffect is present and limitInEffect < 6Mi)
     hasOwnRoom: >-
       (every other in running where enforced(other.limits["memory"]) is present)
       and (sum of orZero(other.limits["memory"]) for other in running) <= orZero(sharedLimit)

@@ -125,12 +125,8 @@ rules:
     places: list of place for place in forecast.places where hasFigure(place.pod.statistics, resource)
     assigned: roundUp(sum of place.usage for place in places)
     used: plain((seen.capacity otherwise 0) - (seen.available otherwise 0))
-    recent: >-
-      max of onDisk(place, volumeStats(place.pod, volume).bytesLeft, volumeStats(place.pod, volume).inodesLeft) otherwise 0
-      for place in places for volume in place.pod.countedVolumes where volume.emptyDir is present and countsVolumes(place.signal)
-    inPods: >-
-      larger(assigned, if resource = "memory" then memoryOfPods otherwise assigned
-      else smaller(used, assigned + (recent otherwise 0) - plain(seen.available otherwise 0)))
+    withLost: assigned + leftWhenMeasured(places) - plain(seen.available)
+    inPods: larger(assigned, if resource = "memory" then memoryOfPods otherwise assigned else smaller(used, withLost otherwise assigned))
     usable: larger(plain((seen.capacity otherwise 0) - (gauge.minimum otherwise 0)), used)
   when: not (onlyPod otherwise false)
   note:
@@ -728,6 +724,31 @@ rules:
           parts: [{name: writable layer of app, usage: 9, parts: []}, {name: volume new, usage: 0, parts: []}, {name: volume old, usage: 0, parts: []}, {name: volume host, usage: 0, parts: []}]
         outsidePods: {name: outside Pods, usage: 101, parts: []}
         advice: [900 can be in Pods whose statistics are older or missing. Ask again in a minute.]
+  - about: the same in bytes, of which Pods cannot have more than is used
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "100"}}
+      measured: {fs: {availableBytes: 90, capacityBytes: 1000}}
+      first: {spec: {volumes: [{name: old, emptyDir: {}}]}}
+      statistics: {volume: [{name: old, usedBytes: 10, availableBytes: 999}]}
+    concludes:
+      shortages:
+      - signal: nodefs.available
+        signals: [nodefs.available, imagefs.available, containerfs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: reclaiming
+        available: 90
+        capacity: 1000
+        threshold: 100
+        isAssumed: false
+        summary: >-
+          nodefs.available is 90 bytes of 1000 bytes, below the hard threshold of 100 bytes. Pods are evicted unless deleting unused
+          containers and images frees 10 bytes.
+        pods: [{name: web, pod: web, usage: 10, isNeeded: true, parts: [{name: volume old, usage: 10, parts: []}]}]
+        outsidePods: {name: outside Pods, usage: 0, parts: []}
+        advice: [900 bytes can be in Pods whose statistics are older or missing. Ask again in a minute.]
   - about: a quarter of the usage is in Pods with old statistics
     question: outlook
     given:
@@ -1179,6 +1200,16 @@ define:
   memoryOfPods:
     about: The working set of all Pods together.
     is: plain((first system in summary.systemContainers where system.name = "pods").memory.workingSet)
+  leftWhenMeasured:
+    about: The most that a disk had left when an emptyDir on it was measured.
+    given: {places: list of Ranked}
+    is: >-
+      max of leftBeside(place, volume) for place in places for volume in place.pod.countedVolumes
+      where volume.emptyDir is present and countsVolumes(place.signal) and leftBeside(place, volume) is present
+  leftBeside:
+    about: What the disk had left when a volume was measured.
+    given: {place: Ranked, volume: Volume}
+    is: onDisk(place, volumeStats(place.pod, volume).bytesLeft, volumeStats(place.pod, volume).inodesLeft)
   headroom:
     about: What is available above the threshold.
     given: {gauge: Gauge}
