@@ -4,7 +4,7 @@ Conditions are not followed: a value that can reach a place in some case counts 
 uses, which :mod:`hints` judges.
 """
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
@@ -12,13 +12,14 @@ from podlaw.authoring.values.sets import ValueSets
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.expressions import Checker
 from podlaw.engine.checker.functions import FUNCTIONS
+from podlaw.engine.checker.term_walker import TermWalker
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.errors import Place
 from podlaw.engine.syntax.effects import Conclude, Deny, Fill
 from podlaw.engine.syntax.expression_tree import expressions
 from podlaw.engine.syntax.facts import ValueSet
 from podlaw.engine.syntax.tables import Table
-from podlaw.engine.syntax.types import QUANTITIES, QUANTITY, TEXT
+from podlaw.engine.syntax.types import QUANTITIES, QUANTITY, TEXT, Type
 from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
 from podlaw.engine.syntax.yaml_nodes import Node, Sequence, Text
 from podlaw.engine.values.quantity import Quantity, QuantityError, parse
@@ -95,7 +96,7 @@ class Uses:
 Known = Mapping[str, Value]
 
 
-class Flow:
+class Flow(TermWalker[Value]):
     """Follows the values of one rule."""
 
     def __init__(self, checker: Checker, sets: ValueSets) -> None:
@@ -105,13 +106,7 @@ class Flow:
 
     def rule(self, rule: CheckedRule) -> Uses:
         """Return the uses in a rule, and in the definitions that it applies."""
-        known: dict[str, Value] = {}
-        for binding in rule.shape.bindings:
-            known[binding.slot] = self.element(binding.source, known)
-            if binding.where is not None:
-                self.of(binding.where, known)
-        for let in rule.lets:
-            known[let.slot] = self.of(let.term, known)
+        known = self.variables_of(rule)
         for case in rule.cases:
             effect = case.effect
             if isinstance(effect, Deny) and effect.each is not None:
@@ -125,16 +120,15 @@ class Flow:
                     self.uses.expected.append((self.of(line.value, known), words))
         return self.uses
 
-    def of(self, term: Term, known: Known) -> Value:
-        """Return what is known about a term, and record the uses in it."""
-        method: Callable[[Term, Known], Value] | None = getattr(self, f"_{term.operation}", None)
-        if method is not None:
-            return method(term, known)
-        if term.loops:
-            return self._looping(term, known)
-        for part in term.parts:
-            self.of(part, known)
+    def unknown(self) -> Value:
+        """Return a new value, because values are told apart by their identity."""
         return Value()
+
+    def folded(self, term: Term, parts: list[Value]) -> Value:
+        """Return the elements; those of a map of amounts with their keys."""
+        if term.data == "map":
+            return replace(parts[1], keys=parts[0], resource=None) if term.type == QUANTITIES else Value()
+        return parts[0]
 
     def element(self, source: Term, known: Known) -> Value:
         """Return the variable of a loop."""
@@ -149,12 +143,9 @@ class Flow:
             return Value(amounts=(WrittenAmount(term.data, term.data.text, term.tree.place),))
         return Value((WrittenText(term.data, term.tree.place),)) if term.type == TEXT and term.data else Value()
 
-    def _variable(self, term: Term, known: Known) -> Value:
-        return known.get(str(term.data)) or Value()
-
     def _input(self, term: Term, _: Known) -> Value:
         declared = getattr(self._schema, "inputs" if term.operation == "input" else term.operation)[term.data]
-        return self._declared(term, self._sets.of(term.data, declared.words), declared.unit)
+        return self._declared(term.type, self._sets.of(term.data, declared.words), declared.unit)
 
     _notes = _conclusions = _input
 
@@ -162,15 +153,12 @@ class Flow:
         self.of(term.parts[0], known)
         kind, name = term.data
         declared = self._schema.kinds[kind].fields[name]
-        values = self._sets.of(f"{kind}.{name}", declared.words)
-        if declared.type == QUANTITIES:
-            return Value(unit=declared.unit, keys=Value(member=values))
-        return Value(member=values, unit=declared.unit)
+        return self._declared(declared.type, self._sets.of(f"{kind}.{name}", declared.words), declared.unit)
 
-    def _declared(self, term: Term, values: ValueSet | None, unit: str) -> Value:
-        return (
-            Value(unit=unit, keys=Value(member=values)) if term.type == QUANTITIES else Value(member=values, unit=unit)
-        )
+    def _declared(self, type_: Type, values: ValueSet | None, unit: str) -> Value:
+        if type_ == QUANTITIES:
+            return Value(unit=unit, keys=Value(member=values))
+        return Value(member=values, unit=unit)
 
     def _index(self, term: Term, known: Known) -> Value:
         owner, key = (self.of(part, known) for part in term.parts)
@@ -267,7 +255,7 @@ class Flow:
         if key not in self._applied:
             value = self.of(definition.body, dict(zip(definition.slots, given, strict=True)))
             declared = self._sets.of(term.data)
-            self._applied[key] = self._declared(term, declared, value.unit) if declared else value
+            self._applied[key] = self._declared(term.type, declared, value.unit) if declared else value
         return self._applied[key]
 
     def _lookup(self, term: Term, known: Known) -> Value:
@@ -284,23 +272,6 @@ class Flow:
         if value.keys is not None:
             self.uses.expected.append((value.keys, self._sets.resources))
         return value
-
-    def _looping(self, term: Term, known: Known) -> Value:
-        inner = dict(known)
-        for loop in term.loops:
-            inner[loop.name] = self.element(loop.source, inner)
-            if loop.running_where is not None:
-                self.of(loop.running_where, inner)
-            if loop.running_of is not None:
-                inner[loop.running] = self.of(loop.running_of, inner)
-        if term.where is not None:
-            self.of(term.where, inner)
-        found = [self.of(part, inner) for part in term.parts]
-        if term.operation == "quantifier":
-            return inner[term.loops[0].name] if term.data in ("first", "last") else Value()
-        if term.data == "map":
-            return replace(found[1], keys=found[0], resource=None) if term.type == QUANTITIES else Value()
-        return found[0] if found else Value()
 
 
 def _either(values: list[Value]) -> Value:
