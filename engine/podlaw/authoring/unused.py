@@ -24,7 +24,7 @@ def problems(fact_schema: FactSchema, rule_sets: Iterable[RuleSet], supplied: Co
     sets = list(rule_sets)
     read = words_in(*sets)
     return [
-        *(_inputs(fact_schema, supplied) if supplied else ()),
+        *(unsupplied_inputs(fact_schema, supplied) if supplied else ()),
         *_lets(sets),
         *_definitions(sets),
         *_tables(sets, read),
@@ -33,11 +33,12 @@ def problems(fact_schema: FactSchema, rule_sets: Iterable[RuleSet], supplied: Co
     ]
 
 
-def _inputs(fact_schema: FactSchema, supplied: Collection[str]) -> Iterator[Problem]:
+def unsupplied_inputs(fact_schema: FactSchema, supplied: Collection[str]) -> Iterator[Problem]:
+    """Yield a problem for each input that is absent in every request."""
     for one in fact_schema.inputs.values():
         if one.name not in supplied and one.name not in fact_schema.memories:
             hint = nearest(one.name, supplied) or f"callers supply {', '.join(sorted(supplied))}"
-            yield one.place.problem(f"no request can supply the input `{one.name}`", hint)
+            yield one.place.problem(f"no request can supply the input `{unqualified(one.name)}`", hint)
 
 
 def _lets(sets: list[RuleSet]) -> Iterator[Problem]:

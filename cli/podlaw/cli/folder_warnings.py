@@ -1,0 +1,72 @@
+"""Warns of what in the rules folders of a command may be damaged, expects an input in vain, or is a simulation."""
+
+import argparse
+from contextlib import suppress
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+from typing import Final
+
+from podlaw.cli.output.text import write_errors
+from podlaw.cli.rules_folder import NoRulesError, rules_folder
+from podlaw.engine import PolicyError, Problem
+from podlaw.engine.cache import Cache
+from podlaw.engine.inventory import unparsed_files
+from podlaw.engine.syntax.rule_files import RuleFiles, rule_files, shipped_folder
+
+_UNSUPPLIED: Final = "rules find it empty, so their answers may be wrong"
+
+
+def warn_of_folders(options: argparse.Namespace) -> bool:
+    """Write the warnings about the rules folders of a command; return whether a file may have lost rules."""
+    unparsed: set[Problem] = set()
+    others: list[str] = []
+    for option in _named_folders(options):
+        with suppress(NoRulesError, PolicyError):  # the command reports these
+            folder = rules_folder(option)
+            if folder == shipped_folder():
+                continue
+            files = rule_files(folder)
+            unparsed.update(unparsed_files(folder, files))
+            if files.extends and "filename" in options:  # the command answers about manifests
+                others += _unsupplied_inputs(folder, files)
+                if "old" not in options:
+                    others += _simulations(folder, files)
+    write_errors(f"warning: {warning}" for warning in (*sorted(unparsed), *others))
+    return bool(unparsed)
+
+
+def _unsupplied_inputs(folder: Path, files: RuleFiles) -> list[str]:
+    """Return a warning for each input that a folder adds, and that is absent in every request."""
+    if not any(file.path == "facts.yaml" for added in (*files.extended[1:], files) for file in added.files):
+        return []
+    from podlaw.authoring.unused import unsupplied_inputs  # the process that accepts calls starts without these
+    from podlaw.engine import Policy
+    from podlaw.messages.request import SUPPLIED
+
+    problems = unsupplied_inputs(Policy.load(folder).outline.fact_schema, SUPPLIED)
+    return [str(replace(problem, message=f"{problem.message}: {_UNSUPPLIED}", hint="")) for problem in problems]
+
+
+def _simulations(folder: Path, files: RuleFiles) -> list[str]:
+    """Return a warning if a folder has other rules for what Kubernetes does."""
+    names = Cache.of_user().kept(f"{files.digest().hex()}/simulations", partial(_simulated, folder), str)
+    return [f"this is a simulation: no cluster follows your change of {names}"] if names else []
+
+
+def _simulated(folder: Path) -> str:
+    from podlaw.authoring.places import simulations  # only a folder that has changed needs these
+    from podlaw.engine import Policy
+
+    return ", ".join(sorted(simulations(Policy.load(folder))))
+
+
+def _named_folders(options: argparse.Namespace) -> list[Path | None]:
+    """Return the options that name the rules of a command; None stands for the default folder."""
+    given = vars(options)
+    if "old" in given:
+        return [given["old"], given["new"]]
+    if "rules" not in given or given.get("server") or "log_level" in given:  # a server warns in its log
+        return []
+    named = given.get("folder") or given["rules"] or None
+    return list(named) if isinstance(named, list) else [named]
