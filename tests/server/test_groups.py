@@ -81,14 +81,17 @@ def groups(monkeypatch):
 
 
 @pytest.mark.parametrize(("culprit", "error"), [(b"crash", WorkerLostError), (b"hang", Cancelled), (b"dawdle", None)])
-def test_a_call_does_not_harm_its_group(culprit, error, groups, monkeypatch):
-    monkeypatch.setattr(worker_pool, "_KILL_SECONDS", 0.2 - DEADLINE if error is Cancelled else 5)
-
+def test_a_call_does_not_harm_its_group(culprit, error, groups, clock):
     async def run():
         async with scripted_server() as server:
             calls = [send(server, data, 2 * DEADLINE) for data in INNOCENT[:5]]
             bad = send(server, culprit)
             calls += [send(server, data, 2 * DEADLINE) for data in INNOCENT[5:]]
+            if error is Cancelled:
+                await until(lambda: any(culprit in group for group in groups))
+                clock.advance(1)  # its group counts as hung
+                await until(lambda: [culprit] in groups)
+                clock.advance(DEADLINE + 10)  # its own time is up
             assert [answer.data for answer in await asyncio.gather(*calls)] == INNOCENT
             assert isinstance(bad.exception(), error or type(None))
 

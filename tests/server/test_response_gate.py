@@ -5,6 +5,7 @@ import asyncio
 import grpc
 
 from podlaw.server.response_gate import ResponseGate
+from tests.clock import HOUR
 from tests.server.test_groups import _path, scripted_server, until  # noqa: F401 - a fixture
 from tests.serving import DEADLINE
 
@@ -30,12 +31,14 @@ def test_a_stop_cancels_no_call():
     assert asyncio.run(run()) == {grpc.StatusCode.UNAVAILABLE}
 
 
-def test_a_deadline_ends_the_hold():
+def test_a_deadline_ends_the_hold(clock):
     async def run():
         gate = ResponseGate()
         await gate.close(0)
         patient = asyncio.create_task(gate.hold("a", None))
-        await asyncio.wait_for(gate.hold("a", 0.01), DEADLINE)
+        hurried = asyncio.create_task(gate.hold("a", HOUR))
+        await clock.pass_time(HOUR / 2)
+        assert hurried.done()
         assert not patient.done()
         gate.open()
         await asyncio.wait_for(patient, DEADLINE)
@@ -54,11 +57,15 @@ def test_one_response_keeps_each_connection_open():
     assert asyncio.run(run()) == [False, True, False, True, True]
 
 
-def test_endless_traffic_does_not_prevent_the_stop():
+def test_endless_traffic_does_not_prevent_the_stop(clock):
     async def run():
         gate = ResponseGate()
-        closing = asyncio.create_task(gate.close(0.05))
-        await until(lambda: gate.note_traffic() or closing.done())
+        closing = asyncio.create_task(gate.close(1))
+        with clock.stopped():
+            for _ in range(200):
+                gate.note_traffic()
+                await clock.pass_time(0.01)
+        assert closing.done()
         assert gate.is_closed
 
     asyncio.run(run())

@@ -7,16 +7,19 @@ from podlaw.server.shared_timeout import SharedTimeout
 from tests.serving import DEADLINE
 
 
-def test_each_stalled_wait_ends():
-    async def stall(timeout, delay):
-        await asyncio.sleep(delay)
-        await timeout.wait(asyncio.sleep(DEADLINE))
-
+def test_each_stalled_wait_ends_at_its_own_time(clock):
     async def run():
-        timeout = SharedTimeout(0.02)
-        return await asyncio.gather(*(stall(timeout, delay) for delay in (0, 0.01, 0.06)), return_exceptions=True)
+        timeout, waits, ended = SharedTimeout(20), [], []
+        with clock.stopped():
+            for begins, seconds in ((True, 11), (True, 11), (False, 11), (True, 19), (False, 2)):
+                if begins:
+                    waits.append(asyncio.create_task(timeout.wait(asyncio.Event().wait())))
+                await clock.pass_time(seconds)
+                ended.append(sum(wait.done() for wait in waits))
+        assert ended == [0, 1, 2, 2, 3]
+        assert [type(wait.exception()) for wait in waits] == [Cancelled] * 3
 
-    assert list(map(type, asyncio.run(run()))) == [Cancelled] * 3
+    asyncio.run(run())
 
 
 def test_other_waits_keep_their_result_or_cancellation():
