@@ -28,7 +28,7 @@ def _class(kind, group, name, **fields):
     return {"apiVersion": f"{group}/v1", "kind": kind, "metadata": {"name": name}, **fields}
 
 
-def _container(random, name):
+def random_container(random, name):
     amounts = {"cpu": random.choice("1235"), "memory": random.choice(("1Gi", "2Gi"))}
     limits = {resource: amount for resource, amount in amounts.items() if random.random() < 0.75}
     return b.container(name, limits=limits, requests=random.choice(({}, {}, {"cpu": "1"}, amounts)))
@@ -36,7 +36,7 @@ def _container(random, name):
 
 def situation(random: Random, has_node: bool) -> dict[str, Any]:
     """Return all that a cluster knows about a new Pod, by the fields of a request."""
-    pod = b.pod(*(_container(random, f"c{n}") for n in range(random.choice((1, 1, 2)))))
+    pod = b.pod(*(random_container(random, f"c{n}") for n in range(random.choice((1, 1, 2)))))
     pod["metadata"]["labels"] = random.choice(({}, {"team": "a"}))
     labels = {"zone": random.choice(("edge", "core", "east")), "tier": random.choice("abc")}
     found = {

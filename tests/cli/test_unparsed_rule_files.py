@@ -70,7 +70,7 @@ def test_an_input_that_nothing_supplies_gets_a_warning(podlaw, tmp_path):
     manifest = "policy: house\nversion: 1.0.0\nextends: kubernetes-resources\n"
     facts = "facts: 1\ninputs: {classes: {type: list of text, about: Classes.}}\n"
     folder = write(tmp_path / "house", {"policy.yaml": manifest, "facts.yaml": facts})
-    write(tmp_path, {"a.yaml": "kind: Pod\nmetadata: {name: a}\nspec: {containers: [{name: a, image: b}]}"})
+    write(tmp_path, {"a.yaml": json.dumps(pod())})
     ran = podlaw("evaluate", "--rules", folder, "-f", tmp_path / "a.yaml")
     assert "house/facts.yaml:2:10: no request can supply the input `classes`" in ran.err
 

@@ -1,5 +1,7 @@
 """Rules can read the annotations of a Pod; for all other policies, they do not exist."""
 
+import json
+
 import pytest
 
 from podlaw.conformance.masking import Masking
@@ -53,9 +55,8 @@ def test_other_policies_neither_read_nor_log_them(policy, reading):
 
 
 def test_an_expression_can_be_tried(podlaw, tmp_path):
-    file = write(
-        tmp_path,
-        {"a.yaml": "kind: Pod\nmetadata: {name: a, annotations: {owner: me}}\nspec: {containers: [{name: a}]}"},
-    )
+    annotated = builders.pod()
+    annotated["metadata"]["annotations"] = {"owner": "me"}
+    file = write(tmp_path, {"a.yaml": json.dumps(annotated)})
     assert '"me"' in podlaw("rules", "try", 'pod.annotations["owner"]', "-f", file / "a.yaml").out
     assert "podlaw" not in podlaw("rules", "try", "pod.containers", "-f", file / "a.yaml").out.partition("\n")[2]

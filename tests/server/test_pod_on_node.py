@@ -9,6 +9,7 @@ from podlaw.conformance.facets import expectation
 from podlaw.conformance.logged import CaseMaker
 from podlaw.server.decision_log import Entry
 from podlaw.v1 import policy_pb2 as pb
+from tests import builders
 from tests.builders import HEALTHY
 from tests.server.conftest import DEADLINE
 
@@ -35,12 +36,8 @@ def sent(value):
 
 
 def pod(name, metadata=None, spec=None, **resources):
-    containers = [{"name": "app", "image": "app", "resources": resources}]
-    return {
-        "kind": "Pod",
-        "metadata": {"name": name, **(metadata or {})},
-        "spec": {"containers": containers, **(spec or {})},
-    }
+    built = builders.pod(builders.container(**resources), **(spec or {}))
+    return built | {"metadata": {"name": name, **(metadata or {})}}
 
 
 def summary(node=None, **used):
