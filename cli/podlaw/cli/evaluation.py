@@ -109,7 +109,9 @@ def checked(documents: Documents, options: argparse.Namespace) -> Documents | No
         part.subjects = [replace(limit, unchecked="there is no Pod or claim to apply it to") for limit in part.subjects]
     if not documents.errors:
         kinds = documents.skipped_kinds
-        reason = f": {documents.emptiness}" if documents.emptiness else f", only {kinds}" if kinds else ""
+        reason = f", only {kinds}" if kinds else ""
+        if documents.emptiness:
+            reason = f": {documents.emptiness}"
         documents.errors.append(f"nothing to evaluate{reason}")
         write_errors(documents.errors)
     is_text = getattr(options, "output", "text") == "text"

@@ -65,7 +65,9 @@ def answer(policy: Policy, request: Request) -> PolicyResult:
     gaps = [one for one in verdict.warnings if one.name == NOT_CHECKED]
     findings |= {rule for one in gaps if (rule := one.explanation.get("undecidedRule"))}
     by = "" if verdict.allowed else by_stage(verdict.stage, verdict.code)
-    outcome = REJECTED if by else UNCHECKED if gaps else ADMITTED
+    outcome = UNCHECKED if gaps else ADMITTED
+    if by:
+        outcome = REJECTED
     return PolicyResult(outcome, tuple(_texts(shown)), findings, shown, lists, by)
 
 

@@ -73,8 +73,12 @@ def fix_lines(changes: str, findings: Iterable[pb.Finding]) -> list[str]:
 def fix_advice(changes: str, findings: Iterable[pb.Finding]) -> list[Advice]:
     """Return the lines of advice, given the text of the changes. No cut or large raise is called the fix."""
     notes = {key: text for finding in findings for key, text in finding.explanation.more.items()}
-    label = "Risky alternative" if _ALTERNATIVE in notes else "Risky change" if RISK in notes else "Fix"
     is_harmless = _ALTERNATIVE_RISK not in notes
+    label = "Fix"
+    if _ALTERNATIVE in notes:
+        label = "Risky alternative"
+    elif RISK in notes:
+        label = "Risky change"
     lines = (
         Advice("Cause", notes.get(_CAUSE, "")),
         Advice("Fix" if is_harmless else "Risky change", notes.get(_ALTERNATIVE, ""), is_fix=is_harmless),

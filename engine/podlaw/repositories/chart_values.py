@@ -90,7 +90,7 @@ def _texts(values: Any) -> Iterator[tuple[Steps, Steps, str]]:
 
 def _paths(value: Any, path: Steps) -> Iterator[Steps]:
     yield path
-    for step, inner in (
-        value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ()
-    ):
+    if not isinstance(value, dict | list):
+        return
+    for step, inner in value.items() if isinstance(value, dict) else enumerate(value):
         yield from _paths(inner, (*path, step))

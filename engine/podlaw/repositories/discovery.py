@@ -155,9 +155,10 @@ class Discovery:
     def chart_around(self, folder: Path) -> Path | None:
         """Return the nearest chart at or above a folder."""
         if folder not in self._charts:
-            is_chart = os.path.isfile(folder / CHART)  # noqa: PTH113 - a folder above may not be accessible
-            is_top = folder == folder.parent
-            self._charts[folder] = folder if is_chart else None if is_top else self.chart_around(folder.parent)
+            if os.path.isfile(folder / CHART):  # noqa: PTH113 - a folder above may not be accessible
+                self._charts[folder] = folder
+            else:
+                self._charts[folder] = None if folder == folder.parent else self.chart_around(folder.parent)
         return self._charts[folder]
 
     def _is_template(self, path: Path) -> bool:

@@ -141,7 +141,11 @@ def direction(before: str, after: str) -> str:
     old, new = quantity_of(before), quantity_of(after)
     if old == new:
         return ""
-    return "add" if old is None else "remove" if new is None else "raise" if new > old else "lower"
+    if old is None:
+        return "add"
+    if new is None:
+        return "remove"
+    return "raise" if new > old else "lower"
 
 
 def _entries(value: Any, steps: Steps) -> list[tuple[str, str]]:
