@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: limit-range
-version: 0.3.3
+version: 0.3.4
 about: >-
   LimitRanger checks every container against min, max and maxLimitRequestRatio of each Container item, and the whole
   Pod against those of each Pod item. Only the first LimitRange with a violation is reported.
@@ -130,7 +130,7 @@ rules:
     ratio: stored(item.maxLimitRequestRatio[resource])
     scale: scaleFor(request, limit, ratio)
     limitPerRequest: ratioOf(scaled(limit, scale), scaled(request, scale))
-  explain: {bound: ratio}
+  explain: {bound: ratio, topic: '"ratio"'}
   when: ratio is present
   first:
   - when: request is absent or scaled(request, scale) = 0

@@ -4,6 +4,7 @@ version: 0.3.0
 about: Finished Jobs, their Pods and old revisions count until they are deleted.
 for each: {object: objects, demand: demands where demand.object = object}
 explain:
+  topic: '"leftovers"'
   subject: quotaOf(firstOf(short))
   resource: resourceOf(firstOf(short))
   bound: hard[firstOf(short)]
@@ -168,6 +169,7 @@ rules:
   warn: >-
     it keeps {numberOf(object.keptRevisions, "old revision")}, and a later update will be stuck: it needs {shortage(short, need)}.
     {raiseQuota(short, need)}{fewer}
+  explain: {topic: '"update"'}
   examples:
   - given: {hard: {count/replicasets.apps: 2}, spec: {revisionHistoryLimit: 1}}
     warns:

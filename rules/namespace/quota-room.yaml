@@ -4,6 +4,7 @@ version: 0.3.0
 about: Whether the ResourceQuotas have room for all replicas, and for all objects together.
 for each: {object: objects, demand: demands where demand.object = object}
 explain:
+  topic: '"room"'
   subject: quotaOf(firstOf(short))
   resource: resourceOf(firstOf(short))
   bound: hard[firstOf(short)]
@@ -93,7 +94,7 @@ rules:
       message "ResourceQuota {quotaOf(tightest)} has room for {demand.roomAlone} of {demand.replicas} replicas{demand.unlessClaimsExist}"
   when: demand.isRunning and demand.isShortAlone and tightest is not empty
   warn: "{room}. {makeRoom(object, short, need)}{demand.fewerReplicas}"
-  explain: {shortage: room}
+  explain: {shortage: room, topic: '"replicas"'}
   examples:
   - given: {hard: {cpu: 5}, template: {copies: 6}}
     warns: ["ResourceQuota q has room for 5 of 6 replicas. Raise cpu of quota q to 6 (8 covers all updates and scaling), or run 4 replicas"]

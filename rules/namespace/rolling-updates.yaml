@@ -4,6 +4,7 @@ version: 0.2.0
 about: Whether a rolling update has room for its extra Pods. Recreate and StatefulSets delete a Pod before they replace it.
 for each: {object: objects, demand: demands where demand.object = object}
 explain:
+  topic: '"update"'
   subject: quotaOf(firstOf(short))
   resource: resourceOf(firstOf(short))
   bound: hard[firstOf(short)]
@@ -25,6 +26,7 @@ rules:
   warn: >-
     a rolling update will be stuck{whileJobsRun(demand, start)}: ResourceQuota {quotaOf(firstOf(short))} has no room for an extra Pod,
     and maxUnavailable comes to 0. {raiseQuota(short, need)}{otherStrategy(room, demand.replicas)}
+  explain: {topic: '"stuckUpdate"'}
   examples:
   - given: {hard: {cpu: 3}, template: {copies: 3}}
     warns:

@@ -23,7 +23,7 @@ rules:
   source: eviction.cachedStatsFunc
   for each: {pod: activePods where pod.statistics is absent and not pod.isStarting}
   warn: the summary has no statistics of Pod {pod.nameOnNode}; the kubelet ranks such a Pod first
-  explain: {at: 'message "nodePods[{pod.position}].metadata"'}
+  explain: {at: 'message "nodePods[{pod.position}].metadata"', topic: '"missingStatistics"'}
   examples:
   - given: {first: {metadata: {name: web}}, statistics: {podRef: {name: web, namespace: shop}}}
     warns: [the summary has no statistics of Pod web; the kubelet ranks such a Pod first]

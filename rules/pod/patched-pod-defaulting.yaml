@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: patched-pod-defaulting
-version: 0.1.0
+version: 0.1.1
 about: >-
   After the patch of a mutating webhook, the API server decodes the Pod again: it sets the same defaults as at first,
   and rounds amounts. This follows the values that house rules set.
@@ -91,9 +91,9 @@ rules:
 - name: patched pod-level request is rounded
   source: v1.SetDefaults_ResourceList
   for each: {mutation: mutations, resource: keys of pod.podLevelRequests}
-  when: pod.resources is present
+  when: pod.resources is present and pod.resources.requests[resource] is present
   overwrite: pod.resources.requests[resource]
-  with: rounded(pod.podLevelRequests[resource])
+  with: rounded(pod.resources.requests[resource])
   examples:
   - question: afterPatch
     given: {mutations: [house], container: {}, podLevel: {requests: {cpu: 1500u}}}
@@ -112,9 +112,9 @@ rules:
 - name: patched pod-level limit is rounded
   source: v1.SetDefaults_ResourceList
   for each: {mutation: mutations, resource: keys of pod.podLevelLimits}
-  when: pod.resources is present
+  when: pod.resources is present and pod.resources.limits[resource] is present
   overwrite: pod.resources.limits[resource]
-  with: rounded(pod.podLevelLimits[resource])
+  with: rounded(pod.resources.limits[resource])
   examples:
   - question: afterPatch
     given: {mutations: [house], container: {}, podLevel: {limits: {cpu: 1500u}}}

@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-requirements
-version: 0.2.0
+version: 0.2.1
 about: >-
   If a ResourceQuota limits cpu or memory, every container must set them. Nothing is admitted before a controller has
   counted what the namespace uses. Only the first ResourceQuota with a violation is reported.
 on: [CREATE, UPDATE, UPDATE/resize, UPDATE/status]
 stop after: usage
+explain: {topic: '"quotaRequirement"'}
 
 rules:
 - name: required amounts

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from contextlib import suppress
 from copy import deepcopy
 from dataclasses import dataclass, field, replace
-from functools import cache
 from typing import Any, Final
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
@@ -15,16 +14,23 @@ from podlaw.diagnosis.observation import Observation, update_progress
 from podlaw.diagnosis.questions import update_advice
 from podlaw.diagnosis.symptoms import Symptom, Topic, condition
 from podlaw.diagnosis.updates import as_update, immutable_change, namespaces_with_new_limits
-from podlaw.engine.syntax.rule_files import shipped_folder
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import at, changed, items_at, text_at
 from podlaw.manifests.state import Previous
 from podlaw.manifests.subjects import CLAIM, POD, DryRun, Subject
 from podlaw.manifests.workloads import subjects_of
+from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
-_NO_ROOM: Final = ("rolling-updates/stuck", "quota-room/replicas")
-_SHORTAGES: Final = ("rolling-updates/", "quota-room/", "history/")
+_SHORTAGES: Final = (
+    FindingTopic.REPLICAS,
+    FindingTopic.ROOM,
+    FindingTopic.STUCK_UPDATE,
+    FindingTopic.UPDATE,
+    FindingTopic.LEFTOVERS,
+)
+_OF_LIMITS: Final = ("rangeValidation", "quotaValidation", "limitRanger", "resourceQuota")
+"""The stages in which LimitRanges and ResourceQuotas reject."""
 _FOR_UPDATES: Final = "forUpdates"
 _ROOM: Final = "quotaRoom"
 _EXCEEDED: Final = "exceeded quota"
@@ -144,9 +150,13 @@ class Examination:
         is_full = _ROOM in verdict.conclusions.more and "0" in verdict.conclusions.more[_ROOM].entries.values()
         is_changed, is_rolling = subject.object_key in self._changed, self._has_new_template(subject)
         is_held_up = _EXCEEDED in subject.owner.failure
-        needed = _NO_ROOM if is_rolling or is_held_up else _NO_ROOM[1:] if is_changed else ()
+        needed: set[str] = set()
+        if is_rolling or is_held_up:
+            needed = {FindingTopic.REPLICAS, FindingTopic.STUCK_UPDATE}
+        elif is_changed:
+            needed = {FindingTopic.REPLICAS}
         for finding in answer.warnings:
-            if is_full and finding.name in needed:
+            if is_full and topic_of(finding) in needed:
                 finding.severity, finding.reported, finding.message = pb.SEVERITY_REFUSED, True, ""
                 verdict.allowed = False
         if subject.dry_run is None or _EXCEEDED not in subject.dry_run.message or is_held_up or answer.refused:
@@ -168,7 +178,7 @@ class Examination:
             if subject.dry_run is not None and is_accepted == answer.refused:
                 yield "The dry run used the limits that the cluster has now, not those in the files."
         elif subject.cluster_message:
-            is_foreseen = any(finding.name.startswith(_SHORTAGES) for finding in answer.warnings)
+            is_foreseen = any(topic_of(finding) in _SHORTAGES for finding in answer.warnings)
             is_of_claim = subject.kind == POD and CLAIM.lower() in subject.cluster_message
             if not answer.refused and not is_of_claim and not (is_foreseen and _EXCEEDED in subject.cluster_message):
                 hint = "" if subject.dry_run else " --dry-run shows whether the cluster still rejects it."
@@ -197,7 +207,7 @@ def _despite_pods(rejections: list[pb.Finding], answer: Answer, observation: Obs
     is_current = is_observed and value["kind"] in ("Deployment", "StatefulSet", "DaemonSet")
     limits = [_last_change(limit) for limit in (*answer.limit_ranges, *answer.quotas)]
     is_newer = limits and all(limits) and max(map(created_at, observation.pods)) > max(limits)
-    is_of_limits = all(finding.name.startswith(("limit-range", "quota")) for finding in rejections)
+    is_of_limits = all(finding.stage in _OF_LIMITS for finding in rejections)
     if is_current and is_newer and is_of_limits and not update_progress(value):
         _withdraw(rejections, answer)
         yield f"{_DISAGREE}: its Pods were created under these limits. A webhook may add what is missing."
@@ -224,10 +234,4 @@ def _withdraw(rejections: list[pb.Finding], answer: Answer) -> None:
 
 def _is_of_admission(finding: pb.Finding) -> bool:
     """Whether the cluster checks this for a single object; it does not know house rules."""
-    return finding.stage not in (APPLY, CONTROLLERS) and finding.name.partition("/")[0] in _shipped_rule_sets()
-
-
-@cache
-def _shipped_rule_sets() -> set[str]:
-    folder = shipped_folder()
-    return {file.stem for file in folder.rglob("*.yaml")} if folder else set()
+    return finding.stage not in (APPLY, CONTROLLERS) and bool(finding.rule.ruleset) and not finding.rule.house

@@ -16,9 +16,10 @@ from podlaw.manifests.documents import Documents, Reader
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
 from podlaw.manifests.kinds import Kinds
 from podlaw.manifests.subjects import POD, Source, Subject
+from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
-_NO_ROOM: Final = ("rolling-updates/stuck", "quota-room/")
+_NO_ROOM: Final = (FindingTopic.STUCK_UPDATE, FindingTopic.REPLICAS, FindingTopic.ROOM)
 _LIMITS: Final = ".limits["
 _REQUESTS: Final = ".requests["
 
@@ -43,7 +44,7 @@ class Trials:
         if answer is None or answer.verdict is None or answer.gap:
             reason = answer.reason if answer is not None else "the workload has no Pod to evaluate"
             return replace(advice, notes=(f"This change was not checked: {reason}",))
-        against = answer.refusals or [item for item in answer.warnings if item.name.startswith(_NO_ROOM)]
+        against = answer.refusals or [item for item in answer.warnings if topic_of(item) in _NO_ROOM]
         if against:
             return replace(advice, notes=(f"The namespace does not allow that yet: {against[0].summary}.",))
         if shortages := list(self._room.shortages_after(_successor(pod, answer, advice.proposals), pod)):

@@ -12,9 +12,10 @@ from typing import Any, Final, NamedTuple
 import re2
 
 from podlaw.answers.local_client import LocalClient
+from podlaw.answers.namespaces import APPLY
 from podlaw.answers.pipeline import namespaces_of, single_answers
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
-from podlaw.fleet.counting import PLANNED, Fact, LimitTitle, Tally
+from podlaw.fleet.counting import PLANNED, Fact, LimitTitle, ObjectTitle, Tally
 from podlaw.fleet.files import Part, records
 from podlaw.fleet.objects import Found, decoded, found, items
 from podlaw.fleet.question import Place, Question, Side
@@ -169,7 +170,9 @@ def _facts(documents: Documents, wanted: pb.EvaluateRequest, policy: Policy, clu
 
 def _rejections(findings: Iterable[pb.Finding], title: str, namespace: str) -> Iterator[Fact]:
     for number, finding in enumerate(findings):
-        yield "also refused" if number else "refused", PLANNED, title, finding.name, labelled(finding), namespace
+        is_about_workload = finding.stage == APPLY and not isinstance(title, LimitTitle)
+        what = ObjectTitle(title) if is_about_workload else title
+        yield "also refused" if number else "refused", PLANNED, what, finding.name, labelled(finding), namespace
 
 
 def _identity(fact: Fact) -> Fact:

@@ -7,6 +7,7 @@ from typing import Any, Final
 
 from podlaw.manifests.json_path import changed, steps_of
 from podlaw.manifests.subjects import Subject, container_names
+from podlaw.messages.topics import TOPIC
 from podlaw.v1 import policy_pb2 as pb
 
 _SMALLEST: Final = "smallestPods"
@@ -64,7 +65,8 @@ class Resize:
         warning = self._warning(TOO_LARGE, f"{shortage.summary}. A lower maxAllowed helps, too", "")
         warning.stage = shortage.stage
         warning.explanation.CopyFrom(shortage.explanation)
-        warning.explanation.more.pop("shortage", None)  # today's replicas have room
+        for key in ("shortage", TOPIC):  # today's replicas have room
+            warning.explanation.more.pop(key, None)
         return warning
 
     def _warning(self, name: str, text: str, resource: str) -> pb.Finding:

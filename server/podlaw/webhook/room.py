@@ -8,10 +8,11 @@ from podlaw.answers.namespace_request import AMOUNTS, evaluated_template, namesp
 from podlaw.answers.namespaces import shortages_among
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.subjects import Owner, Subject
+from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.evaluation import Check, Evaluation, NoAnswerError
 
-_ABOUT_UPDATES: Final = ("rolling-updates/", "history/revisions")
+_ABOUT_UPDATES: Final = (FindingTopic.STUCK_UPDATE, FindingTopic.UPDATE)
 
 Templates = Sequence[tuple[Subject, pb.Verdict | None]]
 
@@ -34,7 +35,7 @@ async def add_room(
             verdicts[position] = verdict if verdict and not verdict.allowed else None
             continue
         for finding in response.verdict.findings:
-            is_about_update = replaced and finding.name.startswith(_ABOUT_UPDATES)
+            is_about_update = replaced and topic_of(finding) in _ABOUT_UPDATES
             for text in [finding.summary] if is_about_update else shortages_among([finding]):
                 verdict.findings.add(
                     name=finding.name, severity=finding.severity, summary=text, explanation=finding.explanation

@@ -11,6 +11,7 @@ from podlaw.cli.nodes.text import IN_BYTES, eviction_text, pod_name, size, table
 from podlaw.cli.output.style import Style
 from podlaw.manifests.names import counted
 from podlaw.messages.findings import labelled
+from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
 _PARTS: Final = {
@@ -134,7 +135,7 @@ def _notes(overview: Mapping[str, Any], report: pb.NodeReport, causes: Causes) -
     yield from (f"warning: {labelled(finding)}" for finding in report.findings if finding.rule.house)
     yield from _house_warnings_about_pods(report)
     shipped = (finding for finding in report.findings if not finding.rule.house)
-    warnings = (f"warning: {finding.summary}" for finding in shipped if finding.name != "statistics/missing")
+    warnings = (f"warning: {one.summary}" for one in shipped if topic_of(one) != FindingTopic.MISSING_STATISTICS)
     gaps = [*_unanswered(overview), *_doubts(report, parts), *warnings]
     yield from gaps[:_NOTES]
     more = f"{counted(len(gaps) - _NOTES, 'more warning')} and " if len(gaps) > _NOTES else ""

@@ -13,12 +13,11 @@ from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable
 from podlaw.engine.values.finding_names import finding_name
 from podlaw.manifests.subjects import POD
+from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
 _PATH: Final = re.compile(r"(?:(?P<holder>.*)\.resources\.)?.*?(?P<list>request|limit)s\[(?P<resource>.+)\]")
 """The path of an amount; the total of all containers has no holder."""
-_RATIO: Final = "limit-range/limit-to-request-ratio"
-"""The finding whose bound is not an amount."""
 _TOTALS: Final = "all containers together"
 _HEADS: Final = ("written", "copied", "added")
 _COLUMNS: Final = {pb.ORIGIN_KIND_DECLARED: 0, pb.ORIGIN_KIND_COPIED: 1}
@@ -59,7 +58,9 @@ def amount_tables(answer: Answer, verdict: pb.Verdict, style: Style) -> Iterator
         yield from (style.painted(line, "bold") for line in style.paragraph(title, 2))
         yield style.painted(f"{head}checked", "dim")
         for start, amount in zip(starts, amounts, strict=True):
-            sign = style.sign("refused" if amount.failed else "error" if answer.gap else "admitted")
+            sign = style.sign("error" if answer.gap else "admitted")
+            if amount.failed:
+                sign = style.sign("refused")
             if has_other_cause and not (amount.failed or amount.passed or answer.gap):
                 sign = ""  # the rejection may be about it
             room = style.width - len(start) - 2
@@ -110,8 +111,8 @@ def _container(holder: str, subject: str) -> str:
 def _checked(amount: _Amount) -> str:
     """Say which bounds an amount fails or, if none, the narrowest that it meets."""
     results: list[pb.Finding | pb.Check] = [*amount.failed] or [*amount.passed]
-    bounds = [each.explanation for each in results if finding_name(each.rule.ruleset, each.rule.rule) != _RATIO]
-    ratios = [each.explanation.bound for each in results if finding_name(each.rule.ruleset, each.rule.rule) == _RATIO]
+    bounds = [each.explanation for each in results if topic_of(each) != FindingTopic.RATIO]
+    ratios = [each.explanation.bound for each in results if topic_of(each) == FindingTopic.RATIO]
     least = max(filter(None, (each.at_least for each in bounds)), key=size_of, default="")
     most = min(filter(None, (each.at_most for each in bounds)), key=size_of, default="")
     ratio = min(filter(None, ratios), key=size_of, default="")
@@ -123,7 +124,9 @@ def _checked(amount: _Amount) -> str:
     text = ", ".join(filter(None, texts))
     if not amount.failed:
         return text
-    return f"must be {text}" if text and amount.value else "not allowed" if amount.value else "must be set"
+    if not amount.value:
+        return "must be set"
+    return f"must be {text}" if text else "not allowed"
 
 
 def _sources(amounts: list[_Amount]) -> dict[str, list[str]]:

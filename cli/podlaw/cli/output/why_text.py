@@ -19,6 +19,7 @@ from podlaw.manifests.documents import Documents
 from podlaw.manifests.names import counted
 from podlaw.manifests.subjects import POD
 from podlaw.messages.fix_notes import is_risky
+from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -125,7 +126,7 @@ def _steps(diagnosis: Diagnosis, style: Style) -> Iterator[str]:
     is_rejected = answer.subject.cluster_message or any(item.topic is Topic.CREATION for item in diagnosis.symptoms)
     if is_rejected and not answer.refused:
         verdict.ClearField("conclusions")
-    if any(finding.name.startswith("quota-requirements/") for finding in answer.refusals):
+    if any(topic_of(finding) == FindingTopic.QUOTA_REQUIREMENT for finding in answer.refusals):
         verdict.ClearField("conclusions")  # room is beside the point while a quota misses an amount
     for finding in list(verdict.findings):
         if any(finding.message in symptom.message for symptom in diagnosis.symptoms):

@@ -1,0 +1,57 @@
+"""What a finding is about, as ``topic`` in its rule's ``explain`` says. Code asks for this, not for a rule's name."""
+
+import json
+from enum import StrEnum
+from functools import cache
+from pathlib import Path
+from typing import Final
+
+from podlaw.engine.values.finding_names import finding_name
+from podlaw.v1 import policy_pb2 as pb
+
+TOPIC: Final = "topic"
+
+
+class FindingTopic(StrEnum):
+    """The topics that code treats in a way of their own."""
+
+    RATIO = "ratio"
+    """The bound is a ratio, not an amount."""
+    MISSING_STATISTICS = "missingStatistics"
+    QUOTA_REQUIREMENT = "quotaRequirement"
+    """A quota cannot count the object."""
+    REPLICAS = "replicas"
+    """A quota has no room for all replicas."""
+    ROOM = "room"
+    """A quota is too small for something else that the manifests ask for."""
+    STUCK_UPDATE = "stuckUpdate"
+    """A quota stops the next rolling update."""
+    UPDATE = "update"
+    """A quota slows an update down, or may stop a later one."""
+    LEFTOVERS = "leftovers"
+    """Finished Jobs or Pods fill a quota."""
+
+
+def topic_of(result: pb.Finding | pb.Check) -> str:
+    """Return the topic of a finding or check; "" if it has none."""
+    if TOPIC in result.explanation.more:
+        return result.explanation.more[TOPIC]
+    return _released_topic(result.rule)
+
+
+def is_from_house_rule(value: pb.Value) -> bool:
+    """Whether a house rule has set a value, which Kubernetes may then have rounded."""
+    origin = value.origin
+    is_rounded = origin.source.endswith(value.path) and origin.earlier.rule.house
+    return origin.rule.house or is_rounded or _released_topic(origin.rule) == "rounding"
+
+
+def _released_topic(rule: pb.RuleReference) -> str:
+    return _of_released_rules().get(finding_name(rule.ruleset, rule.rule), "")
+
+
+@cache
+def _of_released_rules() -> dict[str, str]:
+    """Return the topics of the rules up to 0.3.0, which name none. They live on in copies, so this never grows."""
+    topics: dict[str, str] = json.loads(Path(__file__).with_name("released_topics.json").read_bytes())
+    return topics
