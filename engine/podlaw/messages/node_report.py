@@ -311,7 +311,7 @@ def _findings(survey: NodeSurvey) -> Iterator[tuple[str, pb.Finding]]:
         if missing := _conclusions(answer).get("missingForFit"):
             violations.append(FieldViolation(missing, _conclusions(answer).get(_WHY_MISSING, "is missing")))
         for finding in answer.verdict.findings if answer.verdict is not None else ():
-            about = answer.about if finding.root == _SUBJECT and answer.about.endswith("]") else finding.root
+            about = answer.about if finding.root == _SUBJECT and answer.is_about_element else finding.root
             if finding.name not in of_admission:
                 findings.append((about if about.startswith((_SUBJECT, "nodePods")) else "", finding))
     for field, text in dict.fromkeys((_field(violation.field), violation.description) for violation in violations):
@@ -329,7 +329,7 @@ def _findings(survey: NodeSurvey) -> Iterator[tuple[str, pb.Finding]]:
 
 def _located(violation: FieldViolation, answer: QuestionResult) -> FieldViolation:
     """Return an error in the Pod of an answer with the path of that Pod in the request."""
-    if answer.about.endswith("]") and violation.field.partition(".")[0] == _SUBJECT:
+    if answer.is_about_element and violation.field.partition(".")[0] == _SUBJECT:
         return FieldViolation(answer.about + violation.field.removeprefix(_SUBJECT), violation.description)
     return violation
 
