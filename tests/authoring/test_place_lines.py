@@ -1,0 +1,29 @@
+"""`rules check` says where each house rule takes effect, in 80 columns."""
+
+from podlaw.authoring.places import place_lines
+from podlaw.engine import Policy
+from tests.engine.test_annotations import MANIFEST
+from tests.engine.test_folder_layout import write
+
+RULES = """\
+ruleset: zones
+version: 1.0.0
+stage: houseRules
+when: pod.name = "web"
+rules:
+- {name: NAME, when: 'namespace.labels["zone"] is absent', deny: no zone}
+"""
+
+
+def lines_for(name, folder):
+    write(folder, {"policy.yaml": MANIFEST, "zones.yaml": RULES.replace("NAME", name)})
+    return list(place_lines(Policy.load(folder)))[1:]
+
+
+def test_a_remark_that_fits_stays_in_its_line(tmp_path):
+    assert lines_for("a", tmp_path) == ["  zones/a  files, service, webhook, audit (needs namespace)"]
+
+
+def test_a_remark_that_does_not_fit_gets_its_own(tmp_path):
+    name = "a" * 23
+    assert lines_for(name, tmp_path) == [f"  zones/{name}  files, service, webhook, audit", "    (needs namespace)"]
