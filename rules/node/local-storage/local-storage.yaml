@@ -189,8 +189,8 @@ define:
     about: The limit of a container. Absent if the kubelet checks none, or it is 0.
     given: {pod: Pod, name: text}
     is: >-
-      (first container in pod.watched where container.name = name
-      and value(container.limits["ephemeral-storage"] otherwise 0) != 0).limits["ephemeral-storage"]
+      (first container in pod.watched where container.name = name and container.limits["ephemeral-storage"] is present
+      and value(container.limits["ephemeral-storage"]) != 0).limits["ephemeral-storage"]
   countedLayer:
     about: The writable layer of a container counts beside its logs, unless it is on a separate file system.
     given: {entry: ContainerStats}
