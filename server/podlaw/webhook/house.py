@@ -14,6 +14,7 @@ from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, POD
 from podlaw.messages.outcome import is_own
 from podlaw.messages.request_builder import request_with
+from podlaw.messages.topics import is_from_house_rule
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook import as_written
 from podlaw.webhook.aggravation import new_or_worse
@@ -22,9 +23,6 @@ from podlaw.webhook.messages import AdmissionResponse
 from podlaw.webhook.owners import Ownership, ownership_of
 from podlaw.webhook.view import View, missing_classes, state_of
 from podlaw.webhook.wording import rejection_text, response_with, unproven_owner_text, warning_text
-
-_ROUNDING: Final = ("patched pod-level request is rounded", "patched pod-level limit is rounded")
-"""The names of the rules that round what a house rule has set."""
 
 _DEFAULTS: Final = "defaultsInForce"
 _OF_KUBERNETES: Final = ("/status", "/metadata/annotations")
@@ -214,8 +212,7 @@ def _patch(value: Any, verdict: pb.Verdict) -> list[dict[str, Any]]:
     patch += ({"op": "add", "path": "".join(f"/{step}" for step in one), "value": at(wanted, one)} for one in holders)
     pod_level = given = at(value, ("spec", "resources"))
     for amount in verdict.values:
-        rule = amount.origin.rule  # only a house value can need rounding
-        if amount.path.startswith("spec.resources") and (rule.house or rule.rule in _ROUNDING):
+        if amount.path.startswith("spec.resources") and is_from_house_rule(amount):
             pod_level = changed(pod_level, steps_of(amount.path)[2:], amount.value)
     for amount in verdict.removed:
         if amount.path.startswith("spec.resources"):
