@@ -5,9 +5,9 @@ about: A usage that the kernel or the node does not let the Pod reach.
 rules:
 - name: memory
   source: cm.ResourceConfigForPod
-  when: pod.exceedsMemoryCap
+  when: pod.memoryCap is present and assumedAmount("memory") is present and assumedAmount("memory") > plain(pod.memoryCap)
   warn: >-
-    the assumed memory usage of {binaryQuantity(assumedAmount("memory") otherwise 0)} is above the Pod's limit of {binaryQuantity(pod.memoryCap otherwise 0)}:
+    the assumed memory usage of {binaryQuantity(assumedAmount("memory"))} is above the Pod's limit of {binaryQuantity(pod.memoryCap)}:
     the kernel kills a container first (OOMKilled). Raise the limit, or assume less
   examples:
   - question: assumedUsage

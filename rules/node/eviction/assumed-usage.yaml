@@ -109,15 +109,15 @@ define:
       then Observation(signal: seen.signal, capacity: seen.capacity, time: seen.time,
       available: larger(0, seen.available - (sum of added.amount for added in addedUsage where added.signal = seen.signal)))
       else seen
-  exceedsMemoryCap:
-    about: Whether the assumed memory usage is above the limit of a Pod.
-    given: {pod: Pod}
-    is: pod.memoryCap is present and (assumedAmount("memory") otherwise 0) > plain(pod.memoryCap)
+  leavesAsItIs:
+    about: What is available without the assumed usage.
+    given: {seen: Observation}
+    is: sum of measured.leaves for measured in measurements(summary) where measured.signal = seen.signal
   overshoot:
     about: How much more the Pod is assumed to use than is available. An observation is never below 0.
     given: {name: text}
     is: >-
-      sum of exact(larger(0, added.amount - (seen.available otherwise 0))) for added in addedUsage for seen in measurements(summary)
+      sum of larger(0, exact(added.amount) - seen.leaves) for added in addedUsage for seen in measurements(summary)
       where added.signal = name and seen.signal = name
   measuredShare:
     about: How much of what a signal measures a Pod uses according to the summary.

@@ -130,6 +130,27 @@ rules:
       nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}]
       summary.pods: [{podRef: {uid: a}, containers: [{logs: {usedBytes: 5}}]}, {podRef: {uid: b}, containers: [{logs: {usedBytes: 4}}]}]
     silent: true
+  - about: the figures of Pods exceed that of the disk, so nothing can be deleted
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "9"}}
+      measured: {fs: {availableBytes: 3, capacityBytes: 10}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}]
+      summary.pods: [{podRef: {uid: a}, containers: [{logs: {usedBytes: 5}}]}, {podRef: {uid: b}, containers: [{logs: {usedBytes: 4}}]}]
+    concludes:
+      laterCycles:
+      - {index: 0, isCertain: true, signal: nodefs.available, message: "the kubelet evicts the Pod before the pressure on nodefs.available ends"}
+      - {index: 1, isCertain: true, signal: nodefs.available, message: "the kubelet evicts the Pod before the pressure on nodefs.available ends"}
+  - about: but no less than nothing
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "7"}}
+      measured: {fs: {availableBytes: 3, capacityBytes: 10}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}]
+      summary.pods: [{podRef: {uid: a}, containers: [{logs: {usedBytes: 4}}]}, {podRef: {uid: b}, containers: [{logs: {usedBytes: 4}}]}]
+    silent: true
   - about: it saves neither
     question: outlook
     given:
@@ -377,6 +398,36 @@ rules:
       summary.pods: [{podRef: {uid: b}, process_stats: {process_count: 4}}]
       assumedUsage: {pids: "1"}
     concludes: {victims: [{pod: default/a, signal: pid.available, isCertain: false}, {pod: default/b, signal: pid.available, isCertain: true}]}
+  - about: it may use all of its limit
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "3"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1, containers: [{name: app, resources: {requests: {memory: 1}, limits: {memory: 2}}}]}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}]
+      assumedUsage: {pids: "1", memory: "2"}
+    concludes: {victims: [{pod: default/a, signal: pid.available, isCertain: true}]}
+  - about: a Pod that adds nothing is not to blame for a tie
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "4"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 4}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]
+      assumedUsage: {pids: "0"}
+    silent: true
+  - about: one less, and the first neighbour frees enough
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "1", memory.available: "1"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}, memory: {availableBytes: 10, workingSetBytes: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}, memory: {workingSetBytes: 4}}]
+      assumedUsage: {pids: "7", memory: "9"}
+    concludes: {victims: [{pod: default/a, signal: pid.available, isCertain: true}]}
   - about: without an assumed usage, nobody is to blame
     question: outlook
     given: {at: 0s, settings: {evictionHard: {pid.available: "9"}}, measured: {rlimit: {maxpid: 20, curproc: 17}}, first: {}, statistics: {process_stats: {process_count: 9}}}
@@ -388,8 +439,8 @@ rules:
     pod: activePods where pod.hasAssumedUsage
     forecast: forecasts where forecast.gauge.toFree is present and forecast.addedAmount > 0
   let:
-    sure: list of one.pod for one in victims where one.signal = forecast.ordered and one.isCertain
-    unsure: list of one.pod for one in victims where one.signal = forecast.ordered and not one.isCertain
+    sure: list of one.pod for one in victims where measureOf(one.signal) = forecast.gauge.measure and one.isCertain
+    unsure: list of one.pod for one in victims where measureOf(one.signal) = forecast.gauge.measure and not one.isCertain
   warn: >-
     with the assumed usage, the node is short of {shortageTitle[resourceOf[forecast.gauge.seen.signal]]}{naming("evicts", sure)}{naming("may evict", unsure)}.
     Use another node, or make the Pod use less
@@ -478,7 +529,9 @@ define:
       or (assumedPod is present and assumedUsage[resourceOf[forecast.gauge.seen.signal]] is absent)
   isKilledFirst:
     about: Whether the kernel stops the Pod of the request before it reaches its assumed usage.
-    is: assumedPod is present and assumedPod.exceedsMemoryCap
+    is: >-
+      any pod in activePods where pod.hasAssumedUsage and pod.memoryCap is present and assumedAmount("memory") is present
+      and assumedAmount("memory") > plain(pod.memoryCap)
   mayOvertake:
     about: Whether another Pod can go first although it is later in the order - in a tie, for its local storage, or for another resource.
     given: {forecast: Forecast, other: Ranked, place: Ranked}
@@ -493,12 +546,8 @@ define:
     about: What the kubelet has to free without the assumed usage.
     given: {forecast: Forecast}
     is: >-
-      if forecast.gauge.headroom - overshoot(forecast.gauge.seen.signal) + forecast.addedAmount < 0
-      then (forecast.gauge.toFree otherwise 0) - forecast.addedAmount else 0
-  ordered:
-    about: The signal of the eviction order for a shortage.
-    given: {forecast: Forecast}
-    is: item(forecast.places, 0).signal otherwise ""
+      if forecast.gauge.toFree is present and forecast.gauge.minimum is present and forecast.gauge.seen.leavesAsItIs < exact(forecast.gauge.minimum)
+      then forecast.gauge.toFree - forecast.addedAmount else 0
   naming:
     about: What the kubelet does with some Pods, as the end of a sentence. Empty without Pods.
     given: {verb: text, names: list of text}
@@ -507,8 +556,8 @@ define:
     about: The most that deleting containers and images can free - all that is used outside Pods.
     given: {forecast: Forecast}
     is: >-
-      if forecast.gauge.threshold is absent or forecast.gauge.threshold.calls is empty then 0
-      else larger(0, exact(forecast.gauge.seen.capacity otherwise 0) - forecast.gauge.seen.leaves + overshoot(forecast.gauge.seen.signal)
+      if forecast.gauge.threshold is absent or forecast.gauge.threshold.calls is empty or forecast.gauge.seen.capacity is absent then 0
+      else larger(0, exact(forecast.gauge.seen.capacity) - forecast.gauge.seen.leaves + overshoot(forecast.gauge.seen.signal)
       - (sum of place.usage for place in forecast.places))
   fateInWords:
     about: What later cycles do with a Pod.

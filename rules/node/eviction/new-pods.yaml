@@ -43,14 +43,14 @@ rules:
   for each: {name: nodeConditions}
   when: >-
     assumedPod is present and (no seen in conditionsSeen where seen.condition = name)
-    and (no threshold in inForce where conditionOf[resourceOf[threshold.signal]] = name and (any seen in measurements(summary)
-    where seen.signal = threshold.signal and seen.available is present and amount(needed(threshold, seen)) > seen.leaves))
+    and (no threshold in inForce where conditionOf[resourceOf[threshold.signal]] = name and (any seen in observationsIn(summary)
+    where seen.signal = threshold.signal and amount(needed(threshold, seen)) > seen.leavesAsItIs))
   choose: name
   into: conditionsToCome
   examples:
   - about: the node is at its threshold, not below it
     question: outlook
-    given: {at: 0s, settings: {evictionHard: {pid.available: "3", memory.available: "9"}}, measured: {rlimit: {maxpid: 20, curproc: 17}}, first: {podlaw: {presence: new}}, assumedUsage: {pids: "1"}}
+    given: {at: 0s, settings: {evictionHard: {pid.available: "3", memory.available: "9"}, evictionMinimumReclaim: {pid.available: "1"}}, measured: {rlimit: {maxpid: 20, curproc: 17}}, first: {podlaw: {presence: new}}, assumedUsage: {pids: "1"}}
     concludes: {}
   - about: it is below
     question: outlook

@@ -40,7 +40,7 @@ rules:
     question: nodePressure
     given:
       at: 0s
-      settings: {evictionHard: {memory.available: 10%, pid.available: "1"}}
+      settings: {evictionHard: {memory.available: 10%, pid.available: "1"}, evictionMinimumReclaim: {memory.available: "5"}}
       node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
       metrics: [{kind: NodeMetrics}]
       first: {}
@@ -54,7 +54,7 @@ rules:
     question: nodePressure
     given:
       at: 0s
-      settings: {evictionHard: {memory.available: 10%, pid.available: "1"}}
+      settings: {evictionHard: {memory.available: 10%, pid.available: "1"}, evictionMinimumReclaim: {memory.available: "5"}}
       node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
       metrics: [{kind: NodeMetrics}]
       first: {}
@@ -68,7 +68,7 @@ rules:
     question: nodePressure
     given:
       at: 0s
-      settings: {evictionHard: {memory.available: 10%, pid.available: "1"}}
+      settings: {evictionHard: {memory.available: 10%, pid.available: "1"}, evictionMinimumReclaim: {memory.available: "5"}}
       node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
       metrics: [{kind: NodeMetrics}]
       first: {}
