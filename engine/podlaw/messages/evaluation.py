@@ -53,7 +53,8 @@ def evaluate(
             response = _evaluated(message, policy, is_cancelled, request)
         else:
             response = memory.response(message, request, policy, partial(_evaluated, message, policy, is_cancelled))
-    _check_namespace(request.inputs)  # outside the cache, whose keys lack the names
+    if "namespace" in request.inputs:
+        _check_namespace(request.inputs)  # outside the cache, whose keys lack the names
     name_objects(response, request.inputs)
     if not request.question and response.HasField("verdict"):
         if (text := misspelt_limits(request.inputs)) and not is_rejected(response.verdict):  # keys lack unknown fields

@@ -1,7 +1,7 @@
 """Gives a request of a service the current time, if it has none and the rules read it."""
 
-from podlaw.engine import Policy, Request, RequestError, UnsupportedRequest
-from podlaw.engine.inspection import inputs_needed
+from podlaw.engine import Policy, RequestError
+from podlaw.engine.inspection import reads_time
 from podlaw.messages.evaluation import IsCancelled, evaluate
 from podlaw.messages.request_builder import now
 from podlaw.messages.response_cache import Memory
@@ -22,8 +22,9 @@ def evaluate_now(
 
 def _needs_time(message: pb.EvaluateRequest, policy: Policy) -> bool:
     operation = "UPDATE" if message.operation == pb.OPERATION_UPDATE else "CREATE"
-    request = Request({}, message.kubernetes, operation, message.subresource, message.question)
+    if message.subresource:
+        operation += f"/{message.subresource}"
     try:
-        return "time" in inputs_needed(policy, request)
-    except (RequestError, UnsupportedRequest):
+        return reads_time(policy, message.kubernetes, operation, message.question)
+    except RequestError:
         return True  # the evaluation reports the error, or finds the nearest version

@@ -1,18 +1,17 @@
 """Spells sizes and counts for people; rules and commands use the same spelling."""
 
-import math
 from collections.abc import Callable
 from fractions import Fraction
 from typing import Final
 
 _STEP: Final = 1024
 _UNITS: Final = ("Ki", "Mi", "Gi", "Ti", "Pi", "Ei")
-BYTE_FORMATS: Final[dict[str, Callable[[Fraction], int]]] = {
-    "bytes": lambda number: math.floor(number + Fraction(1, 2)),
-    "bytes rounded up": math.ceil,
-    "bytes rounded down": math.floor,
+BYTE_FORMATS: Final[dict[str, Callable[[int, int], int]]] = {
+    "bytes": lambda amount, unit: (2 * amount + unit) // (2 * unit),
+    "bytes rounded up": lambda amount, unit: -(-amount // unit),
+    "bytes rounded down": lambda amount, unit: amount // unit,
 }
-"""The formats of messages for sizes, each with its way to round."""
+"""The formats of messages for sizes, each with its way to divide; fractions would be much slower."""
 
 
 def plural(count: int, noun: str) -> str:
@@ -22,11 +21,12 @@ def plural(count: int, noun: str) -> str:
 
 def in_bytes(size: int | Fraction, form: str = "bytes") -> str:
     """Return a size in the largest binary unit that it reaches, with at most one decimal: `1.5Gi`."""
-    rounded, size = BYTE_FORMATS[form], Fraction(size)
-    if abs(size) < _STEP:
-        return plural(rounded(size), "byte")
-    for power, unit in enumerate(_UNITS, 1):
-        tenths = rounded(size * 10 / _STEP**power)
+    divided, (amount, divisor) = BYTE_FORMATS[form], size.as_integer_ratio()
+    if abs(amount) < _STEP * divisor:
+        return plural(divided(amount, divisor), "byte")
+    for unit in _UNITS:
+        divisor *= _STEP
+        tenths = divided(amount * 10, divisor)
         if abs(tenths) < 10 * _STEP or unit == _UNITS[-1]:
             break
     whole, tenth = divmod(abs(tenths), 10)
