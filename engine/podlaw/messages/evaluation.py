@@ -39,8 +39,8 @@ def evaluate(
     :func:`podlaw.messages.status.status_of` converts the errors that this raises.
     """
     policy = answering(policy, message.question)
-    is_short = ON_NODE in message.facets
-    if message.HasField("node"):
+    is_short, has_node = ON_NODE in message.facets[:], message.HasField("node")
+    if has_node:
         kept = NodeObjects(memory)
         try:
             request = engine_request(message, policy, kept)
@@ -53,19 +53,21 @@ def evaluate(
             response = _evaluated(message, policy, is_cancelled, request)
         else:
             response = memory.response(message, request, policy, partial(_evaluated, message, policy, is_cancelled))
+    verdict = response.verdict
     if "namespace" in request.inputs:
         _check_namespace(request.inputs)  # outside the cache, whose keys lack the names
     name_objects(response, request.inputs)
     if not request.question and response.HasField("verdict"):
-        if (text := misspelt_limits(request.inputs)) and not is_rejected(response.verdict):  # keys lack unknown fields
-            response.verdict.findings.add(name=NOT_CHECKED, severity=pb.SEVERITY_WARNING, summary=text, message=text)
-        response.outcome, response.reason = outcome_of(response.verdict)
-    if response.verdict.HasField("on_node"):
-        response.verdict.findings.extend(response.verdict.on_node.findings)
-    if notice := version_for(message, policy.minors, request.inputs.get("node"))[1]:
+        if (text := misspelt_limits(request.inputs)) and not is_rejected(verdict):  # keys lack unknown fields
+            verdict.findings.add(name=NOT_CHECKED, severity=pb.SEVERITY_WARNING, summary=text, message=text)
+        response.outcome, response.reason = outcome_of(verdict)
+    if (has_node or is_short) and verdict.HasField("on_node"):
+        verdict.findings.extend(verdict.on_node.findings)
+    may_be_nearest = has_node or message.allow_nearest_kubernetes
+    if may_be_nearest and (notice := version_for(message, policy.minors, request.inputs.get("node"))[1]):
         add_notice(response, notice)
     if is_short:
-        shorten(response.verdict, keeps_details=bool(message.trace))
+        shorten(verdict, keeps_details=bool(message.trace))
     return response
 
 

@@ -14,6 +14,9 @@ class Outcome(NamedTuple):
     reason: str = ""
 
 
+_ADMITTED, _REJECTED = Outcome(pb.ADMISSION_ADMITTED), Outcome(pb.ADMISSION_REJECTED)
+
+
 def is_rejected(verdict: pb.Verdict | Verdict) -> bool:
     """Whether a rule rejects the object. An empty message counts as a rejection, so that it never passes."""
     if isinstance(verdict, Verdict):
@@ -26,9 +29,9 @@ def is_rejected(verdict: pb.Verdict | Verdict) -> bool:
 def outcome_of(verdict: pb.Verdict | Verdict, gap: str = "") -> Outcome:
     """Return the outcome of a verdict; ``gap`` says what the caller knows to be missing from its request."""
     if is_rejected(verdict):
-        return Outcome(pb.ADMISSION_REJECTED)
-    reason = "; ".join([finding.summary for finding in verdict.findings if finding.name == NOT_CHECKED]) or gap
-    return Outcome(pb.ADMISSION_NOT_CHECKED if reason else pb.ADMISSION_ADMITTED, reason)
+        return _REJECTED
+    reason = "; ".join([finding.summary for finding in verdict.findings[:] if finding.name == NOT_CHECKED]) or gap
+    return Outcome(pb.ADMISSION_NOT_CHECKED, reason) if reason else _ADMITTED
 
 
 def is_own(name: str, root: str) -> bool:
