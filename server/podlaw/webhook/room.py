@@ -8,6 +8,7 @@ from podlaw.answers.namespace_request import AMOUNTS, evaluated_template, namesp
 from podlaw.answers.namespaces import shortages_among
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.subjects import Owner, Subject
+from podlaw.messages.outcome import is_rejected
 from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.evaluation import Check, Evaluation, NoAnswerError
@@ -32,7 +33,7 @@ async def add_room(
     for position, response in zip(questions, responses, strict=True):
         verdict = verdicts[position]
         if response is None or verdict is None:
-            verdicts[position] = verdict if verdict and not verdict.allowed else None
+            verdicts[position] = verdict if verdict and is_rejected(verdict) else None
             continue
         for finding in response.verdict.findings:
             is_about_update = replaced and topic_of(finding) in _ABOUT_UPDATES
@@ -54,7 +55,7 @@ def _questions(
     for created in workloads.values():
         first, pod_verdict = created[0]
         pod, state = checks[first]
-        if pod.owner is None or not pod_verdict.allowed or not state.quotas.get(pod.namespace):
+        if pod.owner is None or is_rejected(pod_verdict) or not state.quotas.get(pod.namespace):
             continue
         if replaced or (pod.owner.missing and any(AMOUNTS in verdict.conclusions.more for _, verdict in created)):
             templates = [(checks[position][0], verdict) for position, verdict in created]
