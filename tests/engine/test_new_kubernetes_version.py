@@ -1,4 +1,4 @@
-"""Step 2 of "Add a Kubernetes version" in CONTRIBUTING.md, followed in a copy of the rules."""
+"""Steps 2 and 3 of "Add a Kubernetes version" in CONTRIBUTING.md, followed in a copy of the rules."""
 
 import json
 import shutil
@@ -35,3 +35,22 @@ def test_it_gives_the_answers_of_the_previous_version(podlaw, rules, tmp_path):
     assert old.status == 1
     assert "not checked" not in old.out
     assert (new.status, new.out.replace("1.38", "1.37")) == (old.status, old.out)
+
+
+@pytest.mark.long
+def test_a_changed_rule_answers_for_the_new_version_only(podlaw, rules, tmp_path):
+    file = rules / "limit-range" / "limit-range.yaml"
+    changed = '- name: maximum\n  since: "1.38"\n  when: limit is absent\n  deny: a new message\n'
+    file.write_text(
+        file.read_text("utf-8").replace("- name: maximum\n", f'{changed}- name: maximum\n  until: "1.38"\n')
+    )
+    items = [builders.pod(), builders.limit_range(type="Pod", max={"cpu": "2"})]
+    (tmp_path / "all.json").write_text(json.dumps({"kind": "List", "items": items}))
+    old, new = (
+        podlaw("evaluate", "--rules", rules, "--kubernetes", minor, "-f", tmp_path / "all.json", "-o", "json").out
+        for minor in ("1.37", "1.38")
+    )
+    assert "No limit is specified" in old
+    assert "a new message" not in old
+    assert "a new message" in new
+    assert "No limit is specified" not in new

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from podlaw.engine.errors import Place, Problem
 from podlaw.engine.syntax.expression_tree import Tree
 from podlaw.engine.syntax.rule_tree import Case, Definition, Rule, RuleSet
-from podlaw.engine.values.minors import covers, number
+from podlaw.engine.values.minors import covers, is_minor, number
 
 EMPTY_HINT = "`since` includes its minor, `until` excludes it"
 
@@ -16,10 +16,10 @@ def applies(rule_set: RuleSet, minor: str) -> bool:
     return any(covers(one.since, one.until, minor) for one in held)
 
 
-def overlap(first: Definition, second: Definition) -> bool:
-    """Whether the version ranges of two definitions overlap."""
+def overlap(first: Definition | Rule, second: Definition | Rule) -> bool:
+    """Whether the version ranges of two definitions or rules overlap."""
     pairs = ((first, second), (second, first))
-    return not any(a.until and b.since and number(a.until) <= number(b.since) for a, b in pairs)
+    return not any(is_minor(a.until) and is_minor(b.since) and number(a.until) <= number(b.since) for a, b in pairs)
 
 
 def unlike(minors: Iterable[str], rule_sets: Iterable[RuleSet]) -> list[str]:

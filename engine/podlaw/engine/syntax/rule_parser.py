@@ -9,6 +9,7 @@ from podlaw.engine.syntax.exceptions import check_exceptions, read_exceptions, s
 from podlaw.engine.syntax.expression_parser import MAX_LOOPS, parse
 from podlaw.engine.syntax.expression_tree import ExpressionError, Loop, Tree, broken
 from podlaw.engine.syntax.internal_words import is_offered, owner_of
+from podlaw.engine.syntax.minors import overlap
 from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.rule_tree import Binding, Case, Definition, Example, Rule, RuleSet
 from podlaw.engine.syntax.tables import read_tables
@@ -43,10 +44,8 @@ class _SetReader:
         rules = [replace(rule, named_in_full=True) if alike[short_name(rule.name)] > 1 else rule for rule in rules]
         stop = self.reader.text(top.get("stop after"))
         self.check_stop(top.get("stop after"), rules)
-        seen: dict[str, Rule] = {}
-        for rule in rules:
-            other = seen.setdefault(rule.name, rule)
-            if other is not rule and not (other.until and other.until == rule.since):
+        for position, rule in enumerate(rules):
+            if any(other.name == rule.name and overlap(other, rule) for other in rules[:position]):
                 message = f"rule `{rule.name}` stands twice in this rule set"
                 self.reader.problem(rule.place, message, "give it another name")
         return RuleSet(
