@@ -471,6 +471,7 @@ rules:
   when: shortResources is not empty and (not pod.isFinished or pod.uid is empty)
   warn: '{join(certainReasons, ", ")}'
   explain:
+    topic: '"fit"'
     summary: >-
       "the Pod does not fit on " + (if node.nodeName is empty then "the node" else "node " + node.nodeName) + ": "
       + join(list of (if name = "pods" then message "the node allows {roomOf(name).allocatable} Pods and has {roomOf(name).used}"

@@ -12,7 +12,7 @@ from podlaw.messages import topics
 from podlaw.messages.evaluation import evaluate
 from podlaw.messages.topics import FindingTopic, is_from_house_rule, topic_of
 from podlaw.v1 import policy_pb2 as pb
-from tests.builders import container, limit_range, pod
+from tests.builders import container, limit_range, node, pod
 from tests.places import RULES
 
 HOUSE = {
@@ -65,3 +65,10 @@ def test_a_rounded_value_of_a_house_rule_is_known_by_its_origin(tmp_path):
     assert values["spec.resources.limits[cpu]"].value == "1001m"
     assert "spec.resources.requests[cpu]" in values, "Kubernetes copies it"
     assert [path for path, value in values.items() if is_from_house_rule(value)] == ["spec.resources.limits[cpu]"]
+
+
+@pytest.mark.parametrize(("nodes", "status"), [([], 0), ([node()], 1)])
+def test_a_report_warns_of_the_room_of_a_node_only_if_it_is_real(podlaw, tmp_path, nodes, status):
+    large = pod(container(requests={"cpu": "40500m", "memory": "1Gi"}, limits={"cpu": "40500m", "memory": "1Gi"}))
+    (tmp_path / "all.json").write_text(json.dumps({"kind": "List", "items": [large, *nodes]}))
+    assert podlaw("evaluate", "--strict", "-o", "html", "-f", tmp_path / "all.json").status == status

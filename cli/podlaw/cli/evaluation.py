@@ -21,6 +21,7 @@ from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import at
 from podlaw.manifests.notices import NOT_RENDERED
 from podlaw.manifests.subjects import POD
+from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.progress import logged
 from podlaw.repositories.reading import read
 from podlaw.v1 import policy_pb2 as pb
@@ -83,12 +84,17 @@ def _answers_for_report(
     from podlaw.page.report import ASSUMED_NODE, LATER
 
     wanted.trace = pb.TRACE_LEVEL_CHECKS
-    for unit in documents.parts:
-        if all(subject.kind != "Node" for subject in unit.state.objects):
-            unit.ignored = {**unit.ignored, "node-fit/does-not-fit": "the node is only assumed"}
     found = list(answers_for(documents, options, wanted, node=ASSUMED_NODE))
     lacking = {gap.input for answer in found if answer.verdict for gap in answer.verdict.on_node.unknown}
-    yield from answers_for(documents, options, wanted, LATER) if "policy" in lacking else found
+    if "policy" in lacking:
+        yield from answers_for(documents, options, wanted, LATER)
+        return
+    with_node = {part.unit for part in documents.parts if any(one.kind == "Node" for one in part.state.objects)}
+    for answer in found:
+        if answer.verdict is not None and answer.unit not in with_node:  # the room of an assumed node says nothing
+            for finding in [one for one in answer.verdict.findings if topic_of(one) == FindingTopic.FIT]:
+                answer.verdict.findings.remove(finding)
+        yield answer
 
 
 def readable(options: argparse.Namespace) -> Documents | None:

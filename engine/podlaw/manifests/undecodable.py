@@ -56,7 +56,10 @@ def _wrong_types(value: Any, wanted: Any, path: Steps) -> Iterator[Undecodable]:
     variable = NUMBER_VARIABLE if wanted == "int32" else VARIABLE
     if value is None or (isinstance(value, str) and variable.search(value)):
         return
-    accepts, words = _TYPES[wanted if isinstance(wanted, str) else "list" if "" in wanted else "map of strings"]
+    name = wanted
+    if not isinstance(wanted, str):
+        name = "list" if "" in wanted else "map of strings"
+    accepts, words = _TYPES[name]
     if not accepts(value):
         yield Undecodable(WRONG_TYPE, path_text(path), f"{path_text(path)[:200]} must be {words}, not {_shown(value)}")
     elif isinstance(value, list):

@@ -17,6 +17,8 @@ class FindingTopic(StrEnum):
 
     RATIO = "ratio"
     """The bound is a ratio, not an amount."""
+    FIT = "fit"
+    """The Pod does not fit on the node."""
     MISSING_STATISTICS = "missingStatistics"
     QUOTA_REQUIREMENT = "quotaRequirement"
     """A quota cannot count the object."""
