@@ -213,3 +213,21 @@ def test_lists_give_the_answer_of_their_items(policy):
 )
 def test_bad_lists_name_the_field(policy, value):
     assert errors(policy, binding(pods=[value])) == ["node.pods[0]"]
+
+
+PRESSED = node(conditions=[{"type": "DiskPressure", "status": "True"}])
+
+
+@pytest.mark.parametrize("memory", ["1501Mi", "5Gi"])
+@pytest.mark.parametrize(("cpu", "on"), [("5", None), ("1", PRESSED)], ids=["too large", "under pressure"])
+def test_a_pod_that_the_kubelet_rejects_evicts_nobody(on_node, cpu, on, memory):
+    answer = on_node(stored(container(requests={"cpu": cpu}), priority=9), on, assumed_usage={"memory": memory})
+    assert (answer.fit.fits, victims(answer)) == (NO, [])
+    assert answer.eviction.evicted != YES
+    assert len(answer.findings) == 1
+
+
+def test_a_critical_pod_makes_room_and_then_uses_its_memory(on_node):
+    critical = stored(container(requests={"cpu": "2"}), priority=2_000_001_000)
+    busy = [stored(container(requests={"cpu": "2"}), name=name, phase="Running", nodeName="node-1") for name in USED]
+    assert victims(on_node(critical, pods=busy, assumed_usage={"memory": "1501Mi"}))

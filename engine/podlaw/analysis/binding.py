@@ -11,6 +11,7 @@ from podlaw.manifests.json_path import changed, text_at
 BIND: Final = "BIND"
 
 _QUESTION: Final = "storedPod"
+_ASSUMED: Final = "assumedUsage"
 _OF_ADMISSION: Final = ("limitRanges", "resourceQuotas", "runtimeClass", "namespace", "user")
 _NODE_NAME: Final = ("spec", "nodeName")
 
@@ -18,6 +19,13 @@ _NODE_NAME: Final = ("spec", "nodeName")
 def without_admission(inputs: dict[str, Any]) -> dict[str, Any]:
     """Return the inputs without those that could give the Pod defaults, or get it rejected."""
     return {name: value for name, value in inputs.items() if name not in _OF_ADMISSION}
+
+
+def unstarted(request: Request) -> Request | None:
+    """Return the request for a Pod that never starts, and so uses nothing; None if it assumes no more than that."""
+    assumed = request.inputs.get(_ASSUMED, {})
+    nothing = dict.fromkeys(assumed, "0")
+    return None if assumed == nothing else replace(request, inputs={**request.inputs, _ASSUMED: nothing})
 
 
 def stored_request(policy: Policy, request: Request) -> Request:

@@ -5,7 +5,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from podlaw.analysis.binding import BIND, bind, stored_request
+from podlaw.analysis.binding import BIND, bind, stored_request, unstarted
 from podlaw.analysis.handover import Arrival, for_question, hand_over
 from podlaw.analysis.orders import order_finding, try_orders
 from podlaw.engine import FieldViolation, Policy, Request, RequestError
@@ -156,6 +156,7 @@ def _with_node(
     from podlaw.messages.node_report import add_answers, check_assumed_usage, node_messages
     from podlaw.messages.threshold_check import check_thresholds
 
+    if_rejected = unstarted(request) if request.operation == BIND else None
     inputs = admission_inputs(request.inputs)
     admission = replace(request, inputs={name: inputs[name] for name in inputs if name not in message.node.memories})
     if request.operation == BIND:
@@ -176,6 +177,9 @@ def _with_node(
     elif verdict is None:
         response.kubernetes, response.policy_digest = request.kubernetes or policy.default_minor, policy.digest
     pod, report = node_messages(answers)
+    # The kubelet rejects a bound Pod that does not fit, unless it is critical: then it preempts others.
+    if if_rejected and pod is not None and pod.fit.fits == pb.DECISION_NO and not pod.eviction.is_protected:
+        return _with_node(message, if_rejected, policy, is_cancelled)
     if pod is not None and pod.usage_thresholds:
         copies = (other for other in report.pods if other.about == pod.about)
         check_thresholds((pod, *copies), policy, arrival, request.kubernetes, is_cancelled)
