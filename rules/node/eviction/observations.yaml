@@ -64,7 +64,7 @@ rules:
       observations:
         memory.available: {signal: memory.available, available: 20, capacity: 100, time: ""}
         allocatableMemory.available: {signal: allocatableMemory.available, available: 0, capacity: 70, time: ""}
-  - about: the metrics of Pods alone say nothing about pressure
+  - about: without the available memory of the node, they say nothing about pressure
     question: nodePressure
     given:
       at: 0s
@@ -72,6 +72,7 @@ rules:
       node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
       metrics: [{kind: NodeMetrics}]
       first: {}
+      measured: {memory: {workingSetBytes: 80}}
       statistics: {memory: {workingSetBytes: 50}}
     silent: true
   - about: on Windows, only the memory is left out
