@@ -38,6 +38,9 @@ rules:
   - about: limits alone ask for no class
     given: {container: {limits: {cpu: 1, memory: 1Gi}}, sidecar: {}}
     silent: true
+  - about: a default limit that happens to equal the request asks for no class
+    given: {container: {requests: {cpu: 1, memory: 1Gi}}, sidecar: {requests: {cpu: 100m}}, limitRange: {default: {cpu: 1, memory: 1Gi}}}
+    silent: true
   - about: a helper with limits alone does not take back the wish
     given:
       pod.spec.containers:
