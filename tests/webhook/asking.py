@@ -13,6 +13,7 @@ from urllib.parse import urlsplit
 
 import trustme
 
+from tests.clock import Clock
 from tests.serving import DEADLINE, Running, serving, wait_until
 from tests.webhook.recorded_reviews import recorded
 
@@ -95,10 +96,12 @@ def issue(authority: trustme.CA, folder: Path, name: str = "tls") -> None:
 
 
 @contextmanager
-def asked(folder: Path, kubeconfig: Path, *options: object, authority: trustme.CA | None = None) -> Iterator[Asked]:
+def asked(
+    folder: Path, kubeconfig: Path, *options: object, authority: trustme.CA | None = None, clock: Clock | None = None
+) -> Iterator[Asked]:
     """Start a webhook for a cluster; its certificate is in the folder."""
     authority = authority or trustme.CA()
     issue(authority, folder)
     files = ("--tls-cert", folder / "tls.crt", "--tls-key", folder / "tls.key", "--kubeconfig", kubeconfig)
-    with serving(*files, *options, command="webhook") as running:
+    with serving(*files, *options, command="webhook", clock=clock) as running:
         yield Asked(running, authority)

@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 import trustme
 
-from tests.places import ROOT
+from tests.places import PYTHONPATH, ROOT
 from tests.serving import wait_until
 from tests.webhook.asking import issue
 from tests.webhook.conftest import limit_range
@@ -33,6 +33,12 @@ def webhook(cluster):
     with cluster.webhook() as webhook:
         wait_until(lambda: cluster.warnings(deployment(f"first-{time.monotonic_ns()}")))  # the API server knows it
         yield webhook
+
+
+def ended_watches(cluster):
+    """How many watches of LimitRanges the API server has answered."""
+    metrics = cluster.server.kubectl("get", "--raw", "/metrics").stdout
+    return sum(map(int, re.findall(r'(?m)^apiserver_request_total.*resource="limitranges".*"WATCH".* (\d+)$', metrics)))
 
 
 @pytest.mark.usefixtures("webhook")
@@ -133,7 +139,9 @@ class TestFaults:
         stored = cluster.server.kubectl("get", "deployments", "--namespace=busy", "--output=name").stdout.splitlines()
         assert (len(stored), restarts > 1) == (2000, True)
 
-    def test_new_certificates_of_both_sides(self, cluster):
+    def test_new_certificates_of_both_sides(self, cluster, tmp_path, monkeypatch):
+        (tmp_path / "sitecustomize.py").write_text("from podlaw.cluster import watch\nwatch._WATCH_SECONDS = 1\n")
+        monkeypatch.setattr("tests.serving.PYTHONPATH", f"{tmp_path}{os.pathsep}{PYTHONPATH}")
         with cluster.webhook() as webhook:
             wait_until(lambda: cluster.warnings(deployment(f"before-{time.monotonic_ns()}")))
             before, cluster.authority = cluster.authority, trustme.CA()
@@ -145,7 +153,8 @@ class TestFaults:
             wait_until(lambda: ssl.get_server_certificate(("127.0.0.1", port)) != shown)
             cluster.trust(cluster.authority)
             wait_until(lambda: cluster.warnings(deployment(f"after-{time.monotonic_ns()}")))
-            time.sleep(65)  # until each watch has begun again
+            ended = ended_watches(cluster)
+            wait_until(lambda: ended_watches(cluster) >= ended + 2)  # so one has begun with the new certificate
             cluster.create_namespace("later")
             wait_until(lambda: cluster.warnings(deployment(f"later-{time.monotonic_ns()}", namespace="later")))
             assert not webhook.running.log("cluster not read")

@@ -1,12 +1,13 @@
 """Answers to reviews that a real API server sent."""
 
 import json
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing
 
 import pytest
 
 from tests.serving import wait_until
-from tests.webhook.asking import REVIEWS, changed
+from tests.webhook.asking import REVIEWS, asked, changed
 from tests.webhook.conftest import limit_range, namespace, quota
 
 REASON = "container app requests 700m cpu, more than its limit of 500m"
@@ -127,16 +128,21 @@ def test_what_is_no_review(webhook, body):
     assert (status, text.startswith(b"is ") or b"line 1" in text) == (400, True)
 
 
-def test_reviews_that_never_arrive(webhook):
+def test_reviews_that_never_arrive(cluster, tmp_path, clock):
     """They hold up the others only for a moment, however many there are."""
-    with ExitStack() as stack:
+    with asked(tmp_path, cluster.kubeconfig, clock=clock) as webhook, ExitStack() as stack:
+        wait_until(lambda: webhook.send("GET", "/readyz")[0] == 200)
         slow = [stack.enter_context(closing(webhook.connection())) for _ in range(40)]
         for connection in slow:
             connection.putrequest("POST", "/review")
             connection.putheader("Content-Length", "100")
             connection.endheaders(b"{")
-        assert webhook.warnings("Deployment web")
-        answers = [connection.getresponse() for connection in slow]
+        threads = stack.enter_context(ThreadPoolExecutor())
+        other = threads.submit(webhook.warnings, "Deployment web")
+        reading = threads.submit(lambda: [connection.getresponse() for connection in slow])
+        wait_until(lambda: reading.done() or clock.advance(1))
+        assert other.result()
+        answers = reading.result()
         assert {(one.status, one.read()) for one in answers} == {(400, b"did not arrive within 2 seconds\n")}
 
 
