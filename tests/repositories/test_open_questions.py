@@ -130,20 +130,6 @@ def test_a_limit_range_applies_in_its_cluster_but_not_to_a_variant(repository, n
     assert repository(files).status == status
 
 
-@pytest.mark.renderers
-@pytest.mark.parametrize(
-    ("files", "status"),
-    [
-        ({"web/Chart.yaml": CHART, "web/templates/app.yaml": "{{ fail 1 }}"}, 2),
-        ({"web/kustomization.yaml": "resources: [gone.yaml]"}, 2),
-        ({"web/kustomization.yaml": "resources: [gone.yaml]", "podlaw.yaml": "exclude: [web]"}, 0),
-        ({"web/kustomization.yaml": "resources: [gone.yaml]", "more.yaml": f"{LARGE}---\n{BOUNDS}"}, 1),
-    ],
-)
-def test_a_unit_that_does_not_render_fails_the_run(repository, files, status):
-    assert repository({"app.yaml": yaml.dump(deployment(name="own")), **files}).status == status
-
-
 @pytest.mark.parametrize(("folder", "is_listed"), [("cue.mod/gen", False), ("cue.mod/pkg", False), ("gen", True)])
 def test_the_dependencies_of_a_cue_module_are_not_read(repository, folder, is_listed):
     files = {"app.yaml": yaml.dump(deployment()), f"{folder}/a.cue": 'apiVersion: "apps/v1"\nkind: "Deployment"\n'}

@@ -96,8 +96,8 @@ def test_missing_programs(repository, monkeypatch):
     assert "Chart chart: not checked: install helm" in words(ran)
     assert "Kustomization app: not checked: install kustomize or kubectl" in words(ran)
     assert repository({}, "--no-render").status == 1
-    assert repository({"small.yaml": deployment("1Gi")}).status == 2
-    assert repository({}, "--strict").status == 2
+    assert repository({"small.yaml": deployment("1Gi")}).status == 0
+    assert repository({}, "--strict").status == 1
 
 
 @pytest.mark.parametrize(

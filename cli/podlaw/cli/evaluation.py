@@ -19,7 +19,6 @@ from podlaw.cli.rules_folder import rules_folder
 from podlaw.engine import Policy, RequestError
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import at
-from podlaw.manifests.notices import NOT_RENDERED
 from podlaw.manifests.subjects import POD
 from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.progress import logged
@@ -67,13 +66,11 @@ def _with_deaths(found: list[Answer], documents: Documents, options: argparse.Na
 
 
 def status_of(found: Sequence[Answer], documents: Documents, *, is_strict: bool) -> int:
-    """Return the exit status of a whole run. A rejection says more than a unit that is not rendered."""
+    """Return the exit status of a whole run."""
     if documents.errors:
         return 2
     if status := exit_status(found):
         return status
-    if any(notice.name == NOT_RENDERED for notice in documents.unchecked):
-        return 2
     return int(is_strict and not is_clean(found, documents))
 
 
