@@ -225,7 +225,8 @@ class TestBystander:
 class TestFullDisk:
     def test_the_cap_stops_the_pod_that_fills_the_disk(self, guest):
         steps = "fallocate -l 570M /f; sleep 30; while :; do fallocate -l 20M $(mktemp); sleep 15 & wait $!; done"
-        filler = deployment(pod("filler", program(run=steps)))
+        # The pause keeps the replacement from the old template off the disk until the patch has removed it.
+        filler = deployment(pod("filler", program(run=f"sleep 20; {steps}")))
         (neighbour,) = start(guest, NEIGHBOUR)
         guest.cluster.apply(filler)
         advice = follow(guest, filler, "disk-pressure")
