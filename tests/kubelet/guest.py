@@ -1,6 +1,6 @@
 """A real kubelet, containerd and Linux in an emulated QEMU guest, with a control plane on 127.0.0.1.
 
-The guest reaches nothing but the API server. Only the API server has a certificate that the kubelet accepts.
+The guest reaches nothing but the API server. The kubelet serves only callers that the API server authorizes.
 """
 
 import json
@@ -29,7 +29,7 @@ THRESHOLDS = {
     "pid.available": "300",
 }
 _ADDRESS, _API_SERVER = "10.0.2.15", "10.0.2.100"
-_TASKS = "/run/containerd/io.containerd.runtime.v2.task/k8s.io"
+TASKS = "/run/containerd/io.containerd.runtime.v2.task/k8s.io"
 _WORKLOADS = (
     *(f"/apis/apps/v1/{plural}" for plural in ("deployments", "statefulsets", "daemonsets")),
     *(f"/apis/batch/v1/{plural}" for plural in ("cronjobs", "jobs")),
@@ -41,8 +41,9 @@ _PATIENCE = 600
 _KUBELET = {
     "apiVersion": "kubelet.config.k8s.io/v1beta1",
     "kind": "KubeletConfiguration",
-    "authentication": {"webhook": {"enabled": False}, "x509": {"clientCAFile": "/etc/clients.crt"}},
-    "authorization": {"mode": "AlwaysAllow"},
+    "authentication": {"x509": {"clientCAFile": "/etc/clients.crt"}},
+    "tlsCertFile": "/etc/kubelet.pem",
+    "tlsPrivateKeyFile": "/etc/kubelet.pem",
     "cgroupDriver": "cgroupfs",
     "makeIPTablesUtilChains": False,
     "runtimeRequestTimeout": "15m",
@@ -57,8 +58,9 @@ _KUBELET = {
 class Guest:
     """The node, and the control plane that it belongs to."""
 
-    def __init__(self, cluster, folder):
-        self.cluster, self.folder = cluster, folder
+    def __init__(self, cluster, folder, proxy):
+        """``proxy`` is the URL of an HTTP proxy that leads to the kubelet, and nowhere else."""
+        self.cluster, self.folder, self.proxy = cluster, folder, proxy
 
     def shell(self, command):
         """Run a command in the guest, and return its output."""
@@ -75,6 +77,15 @@ class Guest:
 
     def write(self, path, text):
         self.shell(f"echo {b64encode(text.encode()).decode()} | base64 -d >{path}")
+
+    def run_kubelet(self, housekeeping):
+        """Start the kubelet, or start it again. It measures Pods every one to two ``housekeeping`` periods."""
+        self.shell("[ -e /kubelet.pid ] && while kill -9 $(cat /kubelet.pid); do sleep 1; done")
+        # At normal priority, the kubelet starves Pods with a small cpu.weight on an emulated processor.
+        self.shell(
+            f"GOGC=300 kubelet --config /etc/kubelet.json --kubeconfig /etc/kubeconfig --node-ip {_ADDRESS}"
+            f" --housekeeping-interval {housekeeping} >/kubelet.log 2>&1 & echo $! >/kubelet.pid; renice -n 8 -p $!"
+        )
 
     def get(self, path):
         status, body = self.cluster.call("GET", path)
@@ -116,7 +127,7 @@ class Guest:
             if not all(is_running(pods[name]) for name in names):
                 return False
             ids = (status["containerID"].rpartition("/")[2] for name in names for status in statuses(pods[name]))
-            return "no" not in self.shell("".join(f"[ -e {_TASKS}/{one}/rootfs/tmp/done ] || echo no\n" for one in ids))
+            return "no" not in self.shell("".join(f"[ -e {TASKS}/{one}/rootfs/tmp/done ] || echo no\n" for one in ids))
 
         self.wait(f"{', '.join(names)} have done their work", is_done)
 
@@ -156,19 +167,19 @@ def guest(folder):
     build = [Path(__file__).with_name("build_guest.sh"), Path(os.environ[PROGRAMS]) / "kubelet", folder]
     subprocess.run(build, check=True)
     (port,), clients = free_ports(1), trustme.CA()
-    clients.issue_cert("api-server", common_name="api-server").private_key_and_cert_chain_pem.write_to_path(
-        folder / "client.pem"
-    )
+    client = clients.issue_cert("api-server", common_name="api-server", organization_name="system:masters")
+    client.private_key_and_cert_chain_pem.write_to_path(folder / "client.pem")
     flags = (
+        "--authorization-mode=RBAC",
         f"--egress-selector-config-file={folder / 'egress.json'}",
         "--kubelet-preferred-address-types=InternalIP",
         f"--kubelet-client-certificate={folder / 'client.pem'}",
         f"--kubelet-client-key={folder / 'client.pem'}",
     )
     with ExitStack() as stack:
-        stack.enter_context(_tunnel(folder, port))
+        proxy = stack.enter_context(_tunnel(folder, port))
         plane = control_plane(folder, *flags, scheduler=True, has_kubelet=True, seconds=_LIFETIME)
-        started = Guest(stack.enter_context(plane), folder)
+        started = Guest(stack.enter_context(plane), folder, proxy)
         options = _qemu_options(folder, port, started.cluster.port)
         stack.enter_context(running("qemu-system-x86_64", options, folder / "qemu.log", _LIFETIME))
         console = folder / "console.log"
@@ -204,11 +215,9 @@ def _start_kubelet(started, clients):
     started.write("/etc/kubeconfig", json.dumps(kubeconfig))
     started.write("/etc/kubelet.json", json.dumps(_KUBELET))
     started.write("/etc/clients.crt", clients.cert_pem.bytes().decode())
-    # At normal priority, the kubelet starves Pods with a small cpu.weight on an emulated processor.
-    started.shell(
-        f"GOGC=300 kubelet --config /etc/kubelet.json --kubeconfig /etc/kubeconfig --node-ip {_ADDRESS}"
-        " --housekeeping-interval 30s >/kubelet.log 2>&1 & renice -n 8 -p $!"
-    )
+    served = started.cluster.authority.issue_cert(_ADDRESS).private_key_and_cert_chain_pem
+    started.write("/etc/kubelet.pem", served.bytes().decode())
+    started.run_kubelet(housekeeping="30s")
     started.wait(
         "the node is ready",
         lambda: "Ready" in started.conditions() and "ephemeral-storage" in started.node()["status"]["allocatable"],
@@ -217,7 +226,7 @@ def _start_kubelet(started, clients):
 
 @contextmanager
 def _tunnel(folder, port):
-    """Lead the API server to the forwarded port of the kubelet, whose address exists only in the guest."""
+    """Lead callers to the forwarded port of the kubelet, whose address exists only in the guest."""
 
     def copy(source, target):
         with suppress(OSError):
@@ -233,15 +242,18 @@ def _tunnel(folder, port):
                     Thread(target=copy, args=(self.request, kubelet), daemon=True).start()
                     copy(kubelet, self.request)
 
-    path = str(folder / "egress.sock")
+    path = str(folder / "egress.sock")  # the API server crashes with a proxy on TCP without TLS
     connection = {"proxyProtocol": "HTTPConnect", "transport": {"uds": {"udsName": path}}}
     selector = {"apiVersion": "apiserver.k8s.io/v1beta1", "kind": "EgressSelectorConfiguration"}
     selector["egressSelections"] = [{"name": "cluster", "connection": connection}]
     (folder / "egress.json").write_text(json.dumps(selector))
-    with socketserver.ThreadingUnixStreamServer(path, Handler) as server:
-        server.daemon_threads = True
-        Thread(target=server.serve_forever, daemon=True).start()
-        try:
-            yield
-        finally:
-            server.shutdown()
+    with (
+        socketserver.ThreadingUnixStreamServer(path, Handler) as for_api_server,
+        socketserver.ThreadingTCPServer(("127.0.0.1", 0), Handler) as for_others,
+        ExitStack() as serving,
+    ):
+        for server in (for_api_server, for_others):
+            server.daemon_threads = True
+            Thread(target=server.serve_forever, daemon=True).start()
+            serving.callback(server.shutdown)
+        yield f"http://127.0.0.1:{for_others.server_address[1]}"
