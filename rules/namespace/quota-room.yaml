@@ -214,24 +214,24 @@ rules:
     warns: ["with this Helm hook, the namespace needs 2 cpu, but ResourceQuota q allows 1. Raise cpu of quota q to 2"]
 
 - name: nodes
-  about: Room for 25 nodes or more is taken to be enough.
+  about: Few clusters have less than 3 nodes. Whether more room is enough, only the reader knows.
   let:
     need: restNeed
     room: roomIn(demand.perReplica, usedAtRest, 1)
     short: exceededBy(demand.perReplica, usedAtRest + multipliedBy(demand.perReplica, room))
-  when: object.kind = "DaemonSet" and object.nodes is absent and demand.hasAllPods and short is not empty and room < 25
+  when: object.kind = "DaemonSet" and object.nodes is absent and demand.hasAllPods and short is not empty and room < 3
   warn: >-
     ResourceQuota {quotaOf(firstOf(short))} has room for its Pods on {numberOf(room, "node")}, and the number of nodes is not known.
     `podlaw quota --nodes N` shows what N nodes need
   examples:
-  - given: {hard: {cpu: 25}, object: {kind: DaemonSet}, template: {}}
+  - given: {hard: {cpu: 3}, object: {kind: DaemonSet}, template: {}}
     silent: true
-  - given: {hard: {cpu: 24}, object: {kind: DaemonSet}, template: {}}
+  - given: {hard: {cpu: 2}, object: {kind: DaemonSet}, template: {}}
     warns:
     - >-
-      ResourceQuota q has room for its Pods on 24 nodes, and the number of nodes is not known. `podlaw quota --nodes N` shows what N
+      ResourceQuota q has room for its Pods on 2 nodes, and the number of nodes is not known. `podlaw quota --nodes N` shows what N
       nodes need
-  - given: {hard: {cpu: 3}, object: {kind: DaemonSet}, template: {}, nodeCount: 3}
+  - given: {hard: {cpu: 2}, object: {kind: DaemonSet}, template: {}, nodeCount: 2}
     silent: true
   - given: {object: {kind: DaemonSet}, template: {}}
     silent: true
