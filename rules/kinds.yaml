@@ -287,6 +287,7 @@ harmless:
 - kafka.strimzi.io/KafkaTopic
 - karpenter.sh/*
 - keda.sh/ScaledObject
+- nfd.k8s-sigs.io/NodeFeature
 - skaffold/*
 # Definitions: Pods come from the runs that refer to them.
 - tekton.dev/*Task

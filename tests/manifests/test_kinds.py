@@ -89,6 +89,7 @@ def test_pods_are_counted_and_lead_to_their_templates(workload, counts):
         (manifest("ray.io/v9", "RayCluster"), True),
         (manifest("v1", "Service", selector={"chart": "web"}), False),
         (manifest("v1", "PersistentVolume"), False),
+        (manifest("nfd.k8s-sigs.io/v1alpha1", "NodeFeature", features={"instances": {"pci.device": {}}}), False),
         (manifest("kyverno.io/v1", "ClusterPolicy", pattern=template()), False),
         (manifest("apiextensions.k8s.io/v1", "CustomResourceDefinition", schema=template()), False),
         (manifest("example.com/v1", "Deployments"), False),
