@@ -72,6 +72,13 @@ def test_warnings(text, right, wrong, line, hint):
     assert hint in warning.text
 
 
+@pytest.mark.parametrize(("first", "warnings"), [("null", 0), ('{"a": "b"}', 0), ('{"a": "c"}', 1), ('{"c": "b"}', 1)])
+@pytest.mark.parametrize("start", ["", "# YAML\n"])
+def test_a_repeated_key_matters_if_it_hides_something(start, first, warnings):
+    text = f'{start}{{"apiVersion": "v1", "kind": "ConfigMap", "data": {first}, "data": {{"a": "b"}}}}'
+    assert len(read(text).warnings) == warnings
+
+
 @pytest.mark.parametrize(
     "text", ['{\n// kind: of\n"a": 1}', '["north", "kind"]', "\0GITCRYPT\0kind", "a: {{ .kind }}", "just text"]
 )
@@ -85,7 +92,7 @@ def test_other_files_are_skipped_unless_they_are_named(text):
     [
         (POD.replace("3Gi", "${M}"), 2, "depends on the variable ${M}"),
         (LIMITS.replace("max", "maximum"), 2, "unknown field"),
-        (f"{LIMITS}---\n{SMALL}kind: Pod", 0, "m.yaml:12: the key 'kind' appears twice"),
+        (f"{LIMITS}---\nkind: Job\n{SMALL}", 0, "the key 'kind' appears twice"),
     ],
 )
 def test_audit(podlaw, tmp_path, text, status, message):
