@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from tests import builders
 from tests.fixing.manifests import app, minimum
 from tests.repositories.manifests import deployment, limit_range, words
 
@@ -107,3 +108,17 @@ def test_a_limit_range_that_nothing_deploys_is_named(repository):
     ran = repository(files)
     assert headings(ran)[0] == "? LimitRange default/bounds (plain files) prod/limits.yaml:1"
     assert "LimitRange bounds in prod/limits.yaml is for its namespace" in words(ran)
+
+
+@pytest.mark.parametrize("limits", [{}, {"cpu": "500m"}])
+@pytest.mark.parametrize("bound", [{"maxLimitRequestRatio": {"cpu": 4}}, {"type": "Pod", "max": {"cpu": "400m"}}])
+def test_a_default_that_is_rejected_is_named(repository, bound, limits):
+    """The sum of a Pod is nobody's default."""
+    objects = [
+        builders.limit_range("defaults", default={"cpu": "500m"}),
+        builders.limit_range(**bound),
+        builders.pod(builders.container(requests={"cpu": "100m"}, limits=limits)),
+    ]
+    ran = repository({"all.yaml": "\n---\n".join(map(json.dumps, objects))})
+    named = words(ran).count("Container app has no cpu limit of its own: LimitRange defaults adds 500m")
+    assert (ran.status, named) == (1, int(not limits and "type" not in bound))

@@ -20,6 +20,7 @@ from podlaw.cli.output.conclusions import speaker
 from podlaw.cli.output.finding_table import finding_paragraph, table_paragraph
 from podlaw.cli.output.on_node import on_node_lines
 from podlaw.cli.output.orders import order_lines
+from podlaw.cli.output.origins import default_behind
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.unchecked import notice_lines, unchecked_lines
 from podlaw.cli.output.unit_text import failure_lines, unit_lines
@@ -176,7 +177,8 @@ def _cause_lines(answer: Answer, style: Style, detail: int) -> Iterator[str]:
         seen.add(finding.summary)
         related = [one for one in warnings if one.explanation.limit_range and _same_amount(one, finding)]
         warnings = [one for one in warnings if one not in related]
-        yield from finding_paragraph(". ".join(_capital(labelled(one)) for one in (finding, *related)), finding, style)
+        reasons = [*map(labelled, related)] or default_behind(finding, answer.verdict)
+        yield from finding_paragraph(". ".join(map(_capital, (labelled(finding), *reasons))), finding, style)
         if detail:
             yield from _details(finding, style)
     for finding in warnings:

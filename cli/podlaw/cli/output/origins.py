@@ -25,6 +25,17 @@ def origin_text(origin: pb.Origin) -> str:
     return text
 
 
+def default_behind(finding: pb.Finding, verdict: pb.Verdict | None) -> list[str]:
+    """Say so if the amount that a finding rejects is in no file, but the default of a LimitRange."""
+    values = verdict.values if verdict is not None else ()
+    return [
+        f"container {value.subject} has no {value.resource} {value.list.removesuffix('s')} of its own: "
+        f"{_object(value.origin)} adds {value.value}"
+        for value in values
+        if value.path == finding.explanation.at and value.origin.source.startswith("limitRanges[")
+    ]
+
+
 def _earlier(origin: pb.Origin) -> str:
     """Say where a source field got its value when its object was stored."""
     text = f"set from {_field(origin.source)} when it was stored"
