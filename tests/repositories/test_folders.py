@@ -96,3 +96,10 @@ def test_nothing_to_evaluate_as_data(podlaw, tmp_path):
 def test_an_error_is_none_the_less_one(podlaw, tmp_path):
     ran = podlaw("evaluate", "--allow-empty", "-f", tmp_path / "none.yaml")
     assert ran == (2, "", f"podlaw: {tmp_path / 'none.yaml'}: No such file or directory\n")
+
+
+def test_what_is_not_checked_is_not_called_absent(podlaw, tmp_path):
+    release = "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: web}\n"
+    (tmp_path / "m.yaml").write_text(f"{CONFIG_MAP}\n---\n{release}")
+    ran = podlaw("evaluate", "-f", tmp_path)
+    assert (ran.status, ran.err) == (2, "podlaw: nothing to evaluate: nothing that creates Pods was checked\n")

@@ -131,3 +131,17 @@ def test_a_declared_release_must_be_that_of_the_application(repository):
     unit = "units: [{paths: [chart], namespace: shop, release: %s}]"
     assert "another release name" in words(repository(files | {"podlaw.yaml": unit % "two"}))
     assert repository({"podlaw.yaml": unit % "one"}, "--strict").status == 0
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(
+    "broken",
+    [
+        {"broken/Chart.yaml": CHART, "broken/templates/a.yaml": '{{ fail "no" }}'},
+        {"broken/kustomization.yaml": "resources: [missing.yaml]"},
+    ],
+)
+def test_what_does_not_render_is_named_as_the_cause(repository, broken):
+    ran = repository(FILES | broken | {"app.yaml": json.dumps(argo(path="broken"))})
+    assert "what it deploys does not render" in words(ran)
+    assert "name it under `units`" not in words(ran)

@@ -115,6 +115,8 @@ def checked(documents: Documents, options: argparse.Namespace) -> Documents | No
         reason = f", only {kinds}" if kinds else ""
         if documents.emptiness:
             reason = f": {documents.emptiness}"
+        elif documents.unchecked:
+            reason = ": nothing that creates Pods was checked"
         documents.errors.append(f"nothing to evaluate{reason}")
         write_errors(documents.errors)
     is_text = getattr(options, "output", "text") == "text"

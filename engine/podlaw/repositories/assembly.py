@@ -192,7 +192,7 @@ class Assembly:
         from podlaw.repositories.deployed import Deployed
 
         rendered = (content for content in self._renderings if any(content.unit is part for part in parts))
-        return Deployed(parts, chain(rendered, _plain_contents(parts, plain, units)))
+        return Deployed(parts, chain(rendered, _plain_contents(parts, plain, units)), self._failed)
 
     def _with_releases(
         self, parts: list[Documents], plain: _Unit, units: list[_Unit], declared: Container[str]

@@ -22,6 +22,7 @@ from podlaw.repositories.sources import SUFFIXES, walk
 
 _FOREIGN: Final = "it does not deploy from the origin and revision of this Git checkout: check what it deploys there"
 _UNREAD: Final = "the folder that it deploys was not checked as a whole: name it under `units` in podlaw.yaml"
+_UNRENDERED: Final = "what it deploys does not render"
 _UNAPPLIED: Final = "podlaw does not apply {}: pipe what it deploys to `-f -`"
 _OTHER_RELEASE: Final = "its chart was checked with another release name, namespace or values: set them in podlaw.yaml"
 _MOVED: Final = "what it deploys was checked in another namespace: set that of the unit in podlaw.yaml"
@@ -31,9 +32,9 @@ _SUBFOLDER: Final = "Argo CD reads no subfolders without directory.recurse, so i
 class Deployed:
     """Follows the objects of Argo CD and Flux, which reading has noted as not checked."""
 
-    def __init__(self, units: Sequence[Documents], contents: Iterable[Content]) -> None:
-        """``contents`` are what the units were read from."""
-        self._units = units
+    def __init__(self, units: Sequence[Documents], contents: Iterable[Content], failed: Iterable[Path] = ()) -> None:
+        """``contents`` are what the units were read from; the folders in ``failed`` do not render."""
+        self._units, self._failed = units, set(failed)
         self._contents: dict[Path, list[Content]] = defaultdict(list)
         for content in contents:
             self._contents[content.path].append(content)
@@ -120,6 +121,7 @@ class Deployed:
             (not self._is_checkout_of(top, target.url, target.revision), _FOREIGN),
             (left_out, left_out),
             (unapplied := _unapplied(top, target), _UNAPPLIED.format(", ".join(unapplied))),
+            (not contents and _folder(top, target) in self._failed, _UNRENDERED),
             (not contents or _is_split(contents), _UNREAD),
             (any(_is_other_release(top, content, target) for content in contents), _OTHER_RELEASE),
             (any(_moved(content, target) for content in contents), _MOVED),
