@@ -5,14 +5,16 @@ about: Statistics and Pods that do not belong together. The definition `summaryE
 rules:
 - name: without Pod
   source: podlaw
-  for each: {entry: summary.pods}
-  when: entry.position not in matchedEntries
+  for each: {entry: unmatchedEntries}
   warn: 'the statistics of Pod {quoted(entry.name)} (namespace {quoted(entry.namespace)}, UID {quoted(entry.uid)}) are not used: they match no Pod, or a later entry replaces them'
   explain: {at: 'message "summary.pods[{entry.position}].podRef"'}
   examples:
   - about: another UID is another Pod, whatever its name
     given: {first: {}, statistics: {podRef: {name: web, uid: old}}}
     warns: ['the statistics of Pod "web" (namespace "", UID "old") are not used: they match no Pod, or a later entry replaces them']
+  - about: two Pods that share their statistics use no second entry
+    given: {first: {}, second: {metadata: {name: api, uid: web}}, summary: {pods: [{podRef: {uid: web}}, {podRef: {uid: old}}]}}
+    warns: ['the statistics of Pod "" (namespace "", UID "old") are not used: they match no Pod, or a later entry replaces them']
   - {given: {first: {}, statistics: {}}, silent: true}
   - {given: {first: {}, statistics: {podRef: {name: web, namespace: default}}}, silent: true}
   - {given: {first: {metadata: {name: web}}, statistics: {podRef: {name: web, uid: u}}}, silent: true}
@@ -21,7 +23,7 @@ rules:
 
 - name: missing
   source: eviction.cachedStatsFunc
-  for each: {pod: activePods where pod.statistics is absent and not pod.isStarting}
+  for each: {pod: podsWithoutStatistics where not pod.isStarting}
   warn: the summary has no statistics of Pod {pod.nameOnNode}; the kubelet ranks such a Pod first
   explain: {at: 'message "nodePods[{pod.position}].metadata"', topic: '"missingStatistics"'}
   examples:
@@ -34,7 +36,7 @@ rules:
 
 - name: starting
   source: eviction.cachedStatsFunc
-  let: {names: list of pod.nameOnNode for pod in activePods where pod.isStarting}
+  let: {names: list of pod.nameOnNode for pod in podsWithoutStatistics where pod.isStarting}
   when: names is not empty
   warn: 'Pods that are starting have no statistics yet, and go first until they have: {join(names, ", ")}'
   explain: {at: '"nodePods"'}
@@ -50,6 +52,14 @@ rules:
 
 internal: true
 define:
+  podsWithoutStatistics:
+    about: The Pods that run on the node, and have no statistics.
+    is: list of pod for pod in activePods where pod.statistics is absent
+  unmatchedEntries:
+    about: The statistics that belong to no Pod. On most nodes, counting the UIDs that are matched saves a search for each.
+    is: >-
+      if size(distinct(list of pod.summaryEntry.uid for pod in nodePods where pod.summaryEntry is present)) = size(summary.pods) then []
+      else list of entry for entry in summary.pods where entry.position not in matchedEntries
   matchedEntries:
     about: The positions of the statistics that belong to a Pod.
     is: list of pod.summaryEntry.position for pod in nodePods where pod.summaryEntry is present

@@ -6,9 +6,10 @@ rules:
 - name: order of a signal
   source: eviction.buildSignalToRankFunc
   for each: {name: distinctSignals}
+  let: {passing: list of pod.position for pod in podsWithoutStatistics where pod.isPassing}
   when: withoutPriority is absent and resourceOf[name] not in unmeasuredResources
   note:
-    orders: {signals: signalsLike(name), places: list of place for place in ranked where place.signal = name and not place.pod.isPassing}
+    orders: {signals: signalsLike(name), places: list of place for place in ranked where place.signal = name and place.pod.position not in passing}
   examples:
   - {question: outlook, given: {first: {}, statistics: {memory: {workingSetBytes: 0}}}, concludes: {}}
   - {question: outlook, given: {first: {}, statistics: {}}, silent: true}
