@@ -35,7 +35,7 @@ def file(tmp_path):
 
 def call(given, *facets, kubernetes="1.35"):
     message = message_for(given, kubernetes, "evictionOrder")
-    message.facets.extend(facets)
+    message.facets[:] = facets
     return message
 
 
