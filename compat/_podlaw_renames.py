@@ -207,6 +207,7 @@ NAMES = {
     "webhook.reviewer:NoAnswerError": "podlaw.webhook.evaluation:NoAnswerError",
     "webhook.reviewer:SECONDS": "podlaw.webhook.evaluation:SECONDS",
     "webhook.view:DENY": "podlaw.webhook.modes:DENY",
+    "webhook.view:LIMITING": "podlaw.webhook.view:LIMIT_RESOURCES",
     "webhook.view:OFF": "podlaw.webhook.modes:OFF",
     "webhook.view:WARN": "podlaw.webhook.modes:WARN",
 }
