@@ -231,3 +231,52 @@ def test_a_critical_pod_makes_room_and_then_uses_its_memory(on_node):
     critical = stored(container(requests={"cpu": "2"}), priority=2_000_001_000)
     busy = [stored(container(requests={"cpu": "2"}), name=name, phase="Running", nodeName="node-1") for name in USED]
     assert victims(on_node(critical, pods=busy, assumed_usage={"memory": "1501Mi"}))
+
+
+def measured_at(time, value):
+    return value | {"timestamp": time, "window": "20.028s"}
+
+
+def created_at(time, value):
+    return value | {"metadata": value["metadata"] | {"creationTimestamp": time}}
+
+
+NOON, EARLIER = "2026-01-01T12:00:00Z", "2026-01-01T11:59:59Z"
+GAPS = {
+    "no PodMetrics": [],
+    "one is missing": [pod_metrics("b", "400Mi")],
+    "one is 0": [pod_metrics("a", "0"), pod_metrics("b", "400Mi")],
+    "one is older than its Pod": [measured_at(EARLIER, pod_metrics("a", "1Mi")), pod_metrics("b", "400Mi")],
+}
+
+
+@pytest.mark.parametrize("items", GAPS.values(), ids=GAPS)
+@pytest.mark.parametrize(("memory", "evicted"), [("800Mi", NO), ("1001Mi", UNKNOWN)])
+def test_pods_without_metrics_may_use_all_that_the_node_uses(on_node, items, memory, evicted):
+    metrics = map(json.dumps, [node_metrics("1200Mi"), listing("PodMetricsList", items)])
+    pods = [created_at(NOON, one) for one in NEIGHBOURS]
+    small = node(allocatable={"memory": "2000Mi"})
+    assert on_node(None, small, pods, metrics=metrics, assumed_usage={"memory": memory}).eviction.evicted == evicted
+
+
+def test_metrics_from_the_second_of_creation_count(on_node):
+    items = [measured_at(NOON, item) for item in POD_METRICS["items"]]
+    metrics = [METRICS[0], json.dumps(listing("PodMetricsList", items))]
+    assert on_node(pods=[created_at(NOON, one) for one in NEIGHBOURS], metrics=metrics) == on_node(metrics=METRICS)
+
+
+def test_a_node_that_uses_nothing_is_not_measured(on_node):
+    answer = on_node(metrics=[json.dumps(node_metrics("0")), METRICS[1]], assumed_usage={"memory": "901Mi"})
+    assert answer.eviction.evicted == UNKNOWN
+
+
+@pytest.mark.parametrize("step", [1, -1])
+def test_of_two_measurements_the_newer_counts(on_node, step):
+    both = [measured_at(NOON, node_metrics("3096Mi")), measured_at(EARLIER, node_metrics("1100Mi"))]
+    answer = on_node(metrics=[*map(json.dumps, both[::step]), METRICS[1]], assumed_usage={"memory": "901Mi"})
+    assert answer.eviction.evicted == YES
+
+
+def test_what_has_no_containers_is_no_stored_pod(policy):
+    posted = {"metadata": {"name": "web"}, "target": {"name": "node-1"}}  # a Binding, as client-go holds it
+    assert errors(policy, binding(posted)) == ["pod.spec.containers"]

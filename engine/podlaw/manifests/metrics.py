@@ -22,17 +22,25 @@ def metrics_inputs(
     documents: Mapping[str, Any], node: Any, pods: Iterable[Any], errors: list[FieldViolation]
 ) -> dict[str, Any]:
     """Return the inputs ``metrics`` and ``summary`` for a Node and its Pods; ``documents`` are by their fields."""
-    wanted = {(POD_METRICS, *_identity(pod)) for pod in pods} | {(NODE_METRICS, *_identity(node))}
-    metrics, statistics, measured = [], [], {}
-    for path, item in (entry for field, value in documents.items() for entry in _items(value, field, errors)):
-        if (item["kind"], *_identity(item)) not in wanted:
-            continue
-        metrics.append(item)
+    wanted = {(POD_METRICS, *_identity(pod)): pod for pod in pods} | {(NODE_METRICS, *_identity(node)): node}
+    items = [entry for field, value in documents.items() for entry in _items(value, field, errors)]
+    newest = {}
+    for path, item in sorted(items, key=lambda entry: text_at(entry[1], "timestamp")):
+        key = item["kind"], *_identity(item)
+        if key in wanted and not _is_of_namesake(item, wanted[key]):
+            newest[key] = path, item
+    statistics, measured = [], {}
+    for path, item in newest.values():
         if item["kind"] == NODE_METRICS:
             measured = _of_node(item, path, node, errors)
-        elif items_at(item, "containers"):  # a Pod without any is not measured
-            statistics.append(_of_pod(item, path, errors))
-    return {"metrics": metrics, "summary": {"node": measured, "pods": statistics}}
+        else:
+            statistics += _of_pod(item, path, errors)
+    return {"metrics": [item for _, item in newest.values()], "summary": {"node": measured, "pods": statistics}}
+
+
+def _is_of_namesake(item: Any, subject: Any) -> bool:
+    """Whether a measurement is older than its object. Kubernetes writes both times in UTC, so they sort as texts."""
+    return "" < text_at(item, "timestamp") < text_at(subject, "metadata", "creationTimestamp")
 
 
 def _identity(value: Any) -> tuple[str, str]:
@@ -62,10 +70,11 @@ def _of_node(item: Any, path: str, node: Any, errors: list[FieldViolation]) -> d
     """Return the memory of the node. As for the kubelet, what is available is the capacity without the working set."""
     used = _bytes(at(item, ("usage", "memory")), f"{path}.usage.memory", errors)
     capacity = _bytes(at(node, ("status", "capacity", "memory")), "node.node.status.capacity.memory", errors)
-    return {"memory": {"workingSetBytes": used, "availableBytes": max(capacity - used, 0)}}
+    return {"memory": {"workingSetBytes": used, "availableBytes": max(capacity - used, 0)}} if used else {}
 
 
-def _of_pod(item: Any, path: str, errors: list[FieldViolation]) -> dict[str, Any]:
+def _of_pod(item: Any, path: str, errors: list[FieldViolation]) -> list[dict[str, Any]]:
+    """Return the statistics of a Pod, if it is measured: nothing that runs has a working set of 0."""
     containers, total = [], 0
     for index, container in enumerate(items_at(item, "containers")):
         used = _bytes(at(container, ("usage", "memory")), f"{path}.containers[{index}].usage.memory", errors)
@@ -73,7 +82,7 @@ def _of_pod(item: Any, path: str, errors: list[FieldViolation]) -> dict[str, Any
         total += used
     namespace, name = _identity(item)
     reference = {"name": name, "namespace": namespace}
-    return {"podRef": reference, "memory": {"workingSetBytes": total}, "containers": containers}
+    return [{"podRef": reference, "memory": {"workingSetBytes": total}, "containers": containers}] if total else []
 
 
 def _bytes(value: Any, path: str, errors: list[FieldViolation]) -> int:

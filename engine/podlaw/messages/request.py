@@ -11,7 +11,7 @@ from podlaw.engine import FieldViolation, Policy, Request, RequestError
 from podlaw.engine.inspection import inputs_needed, inputs_of, memories
 from podlaw.engine.values.go_durations import time_of
 from podlaw.engine.verdict import new_request
-from podlaw.manifests.json_path import at, changed, text_at
+from podlaw.manifests.json_path import at, changed, items_at, text_at
 from podlaw.manifests.names import owner_of
 from podlaw.manifests.reasons import INVALID, REQUIRED, TOO_LONG, TOO_MANY
 from podlaw.messages.decision_alone import asks_decision_alone
@@ -120,7 +120,7 @@ def engine_request(message: pb.EvaluateRequest, policy: Policy, kept: NodeObject
             errors.append(FieldViolation("node.assumedUsage", text, INVALID))
         inputs = _joined(inputs, given, message, policy)
     if operation == BIND:
-        errors += _misuses_of_bind(message)
+        errors += _misuses_of_bind(message, None if errors else inputs.get("pod"))
         inputs = without_admission(inputs)
     if errors:
         if expand_lists(message):  # a list is an error at first, so that other requests pay nothing for it
@@ -149,8 +149,10 @@ def _joined(
     return without_notes(joined, policy) if message.node.stored else joined
 
 
-def _misuses_of_bind(message: pb.EvaluateRequest) -> list[FieldViolation]:
+def _misuses_of_bind(message: pb.EvaluateRequest, pod: Any) -> list[FieldViolation]:
     needed = {"pod": message.HasField("pod"), "node.node": message.node.HasField("node")}
+    if pod is not None:  # no validation runs, and anything else would count as a Pod that needs no room
+        needed["pod.spec.containers"] = bool(items_at(pod, "spec", "containers"))
     unused = {
         "question": message.question,
         "subresource": message.subresource,

@@ -52,6 +52,99 @@ rules:
   - {question: outlook, given: {settings: {evictionHard: {memory.available: 1Ki}}, measured: {memory: {availableBytes: 1, workingSetBytes: 1}}, first: {}}, silent: true}
   - {question: outlook, given: {fillIn: true, first: {}, summary: {}}, silent: true}
 
+- name: all Pods together
+  about: The metrics API has no figure for them. Those that it leaves out may use all that the node uses.
+  source: podlaw
+  when: mayExceedAllocatable and not pod.isProtected
+  conclude:
+    missingUsage: >-
+      UnknownOfPod(index: pod.position, unknown: [Unknown(part: "nodePressure", input: "metrics",
+      reason: "leaves out running Pods, so all Pods together may exceed the allocatable memory")])
+  keep: each
+  examples:
+  - about: the node uses more than is allocatable, and one Pod is not measured
+    question: outlook
+    given:
+      settings: {evictionHard: {memory.available: "1"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      metrics: [{kind: NodeMetrics}]
+      measured: {memory: {availableBytes: 39, workingSetBytes: 61}}
+      first: {spec: {priority: 2000000000}}
+      second: {}
+      statistics: {memory: {workingSetBytes: 1}, ephemeral-storage: {usedBytes: 0}}
+      signal: memory.available
+    concludes: {missingUsage: [{index: 1, unknown: [{part: nodePressure, input: metrics, reason: "leaves out running Pods, so all Pods together may exceed the allocatable memory"}]}]}
+  - about: the whole node uses only what is allocatable
+    question: outlook
+    given:
+      settings: {evictionHard: {memory.available: "1"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      metrics: [{kind: NodeMetrics}]
+      measured: {memory: {availableBytes: 40, workingSetBytes: 60}}
+      first: {spec: {priority: 2000000000}}
+      second: {}
+      statistics: {memory: {workingSetBytes: 1}, ephemeral-storage: {usedBytes: 0}}
+      signal: memory.available
+    silent: true
+  - about: a summary has the figure
+    question: outlook
+    given:
+      settings: {evictionHard: {memory.available: "1"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      metrics: []
+      measured: {memory: {availableBytes: 39, workingSetBytes: 61}}
+      first: {spec: {priority: 2000000000}}
+      second: {}
+      statistics: {memory: {workingSetBytes: 1}, ephemeral-storage: {usedBytes: 0}}
+      signal: memory.available
+    silent: true
+  - about: all Pods are measured
+    question: outlook
+    given:
+      settings: {evictionHard: {memory.available: "1"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      metrics: [{kind: NodeMetrics}]
+      measured: {memory: {availableBytes: 39, workingSetBytes: 61}}
+      first: {spec: {priority: 2000000000}}
+      second: {}
+      statistics: {memory: {workingSetBytes: 1}, ephemeral-storage: {usedBytes: 0}}
+      signal: memory.available
+      secondStatistics: {memory: {workingSetBytes: 1}}
+    silent: true
+  - about: a Pod that is starting uses nothing yet
+    question: outlook
+    given:
+      settings: {evictionHard: {memory.available: "1"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      metrics: [{kind: NodeMetrics}]
+      measured: {memory: {availableBytes: 39, workingSetBytes: 61}}
+      first: {spec: {priority: 2000000000}}
+      second: {status: {phase: Pending}}
+      statistics: {memory: {workingSetBytes: 1}, ephemeral-storage: {usedBytes: 0}}
+      signal: memory.available
+    silent: true
+  - about: the kubelet does not enforce what is allocatable
+    question: outlook
+    given:
+      settings: {evictionHard: {memory.available: "1"}, enforceNodeAllocatable: [none]}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      metrics: [{kind: NodeMetrics}]
+      measured: {memory: {availableBytes: 39, workingSetBytes: 61}}
+      first: {spec: {priority: 2000000000}}
+      second: {}
+      statistics: {memory: {workingSetBytes: 1}, ephemeral-storage: {usedBytes: 0}}
+      signal: memory.available
+    silent: true
+  - about: the node's memory is not measured
+    question: outlook
+    given:
+      settings: {evictionHard: {memory.available: "1"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      metrics: [{kind: PodMetrics}]
+      measured: {rlimit: {maxpid: 100, curproc: 61}}
+      first: {}
+    silent: true
+
 - name: volumes
   about: The kubelet skips the limit of such a volume only until it has measured it.
   source: eviction.emptyDirLimitEviction
@@ -154,6 +247,19 @@ define:
     is: >-
       list of name for name in keys of figureOf where (any threshold in configured where resourceOf[threshold.signal] = name)
       and (no observation in observationsIn(summary) where resourceOf[observation.signal] = name) and not (isWindows and name = "memory")
+  mayExceedAllocatable:
+    about: Whether running Pods that the metrics leave out could take all Pods above the allocatable memory.
+    is: >-
+      metrics is not empty and (any other in activePods where other.statistics is absent and not other.isStarting)
+      and (any threshold in configured where threshold.signal = "allocatableMemory.available")
+      and memoryBeyondAllocatable is present and memoryBeyondAllocatable > 0
+  memoryBeyondAllocatable:
+    about: What the whole node uses, less what is allocatable.
+    is: >-
+      nodeMemory.capacity - nodeMemory.available - value(node.allocatable["memory"])
+  nodeMemory:
+    about: The observation of the node's memory.
+    is: first seen in observationsIn(summary) where seen.signal = "memory.available"
   withoutFigures:
     about: What a part of the answer lacks if no Pod has a figure for a resource.
     given: {name: text, part: text}
