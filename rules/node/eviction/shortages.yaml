@@ -192,6 +192,20 @@ rules:
       - {signal: pid.available, signals: [pid.available], resource: pids, title: process IDs, state: none, available: 8, capacity: 9,
          isAssumed: false, summary: "pid.available is 8 of 9, and has no threshold.", pods: [], advice: []}
   - {question: outlook, given: {at: 0s, measured: {rlimit: {maxpid: 9, curproc: 1}}, first: {}, onlyPod: true}, silent: true}
+  - about: an assumed usage has no parts
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.inodesFree: "1"}}
+      measured: {fs: {inodesFree: 90, inodes: 100}}
+      first: {podlaw: {presence: new}}
+      assumedUsage: {inodes: "5"}
+      signal: nodefs.inodesFree
+    concludes:
+      shortages:
+      - {signal: nodefs.inodesFree, signals: [nodefs.inodesFree, imagefs.inodesFree, containerfs.inodesFree], resource: inodes, title: inodes, state: none,
+         available: 85, capacity: 100, threshold: 1, isAssumed: false, summary: "nodefs.inodesFree is 85 of 100; the threshold is 1.",
+         pods: [{name: web, pod: web, usage: 5, parts: [], isNeeded: false}], outsidePods: {name: outside Pods, usage: 10, parts: []}, advice: []}
   - about: one eviction is enough
     question: outlook
     given:
@@ -1307,7 +1321,8 @@ define:
     about: The containers and volumes of a Pod that use what runs short. Files in memory also count for their writer.
     given: {place: Ranked}
     is: >-
-      if resourceOf[place.signal] = "memory"
+      if place.pod.hasAssumedUsage then []
+      else if resourceOf[place.signal] = "memory"
       then (list of part for entry in containersOf(place.pod.statistics) for part in usagePart("container " + entry.name, plain(entry.memory)))
       + (list of part for volume in place.pod.volumes
       for part in usagePart("volume " + volume.name, plain(volumeStats(place.pod, volume).usedBytes)) where (volume.emptyDir.medium otherwise "") = "Memory")

@@ -54,7 +54,7 @@ def report_text(  # noqa: PLR0913 - the first four were released
         steps = [] if is_about_new_pods else [causes.next_steps()]
         paragraphs = [*causes.causes(), *order, *details, *arrivals, *steps]
     not_ready = filter(None, [overview.get("notReady")])
-    return "\n".join(filter(None, (wrapped(lines, style) for lines in (not_ready, *paragraphs))))
+    return "\n".join(filter(None, (wrapped(lines, style) for lines in (not_ready, forecast(report), *paragraphs))))
 
 
 def remarks(overview: Mapping[str, Any], report: pb.NodeReport) -> Iterator[str]:
@@ -140,6 +140,12 @@ def _notes(overview: Mapping[str, Any], report: pb.NodeReport, causes: Causes) -
     yield from gaps[:_NOTES]
     more = f"{counted(len(gaps) - _NOTES, 'more warning')} and " if len(gaps) > _NOTES else ""
     yield f"{status_line(overview)}. -v shows {more}all Pods."
+
+
+def forecast(report: pb.NodeReport) -> Iterator[str]:
+    """Yield a caution if the report is not about the node as it is."""
+    if any(pod.eviction.is_assumed for pod in report.pods):
+        yield "A forecast, with the new Pod and its assumed usage."
 
 
 def _reported(overview: Mapping[str, Any]) -> Iterator[str]:
