@@ -28,6 +28,7 @@ from podlaw.manifests.state import EVERYWHERE, SURROUNDINGS, ClusterState
 from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, POD, Source, Subject
 from podlaw.messages.findings import labelled
 from podlaw.messages.namespace_inputs import has_namespace_rules
+from podlaw.messages.outcome import rejections_among
 from podlaw.processes import ProcessPool
 from podlaw.v1 import policy_pb2 as pb
 
@@ -161,7 +162,7 @@ def _facts(documents: Documents, wanted: pb.EvaluateRequest, policy: Policy, clu
         is_reported = any(singles[position].refused or singles[position].errors for position in member.positions)
         if member.gap and not is_reported:
             yield "unchecked", title, member.gap
-        rejections = (finding for finding in member.findings if finding.severity == pb.SEVERITY_REFUSED)
+        rejections = rejections_among(member.findings)
         yield from _rejections((f for f in rejections if f.rule.house or not is_reported), title, namespace)
         for finding in member.findings:
             if finding.severity == pb.SEVERITY_WARNING and finding.name not in documents.ignored:

@@ -9,7 +9,7 @@ from podlaw.answers.namespaces import shortages_among
 from podlaw.manifests.json_path import changed, steps_of
 from podlaw.manifests.notices import in_unit
 from podlaw.manifests.subjects import LIMIT_RANGE, Subject
-from podlaw.messages.outcome import is_own, is_rejected
+from podlaw.messages.outcome import is_own, is_rejected, rejections_among
 from podlaw.v1 import policy_pb2 as pb
 
 if TYPE_CHECKING:
@@ -112,7 +112,7 @@ class Answer:
     @property
     def refusals(self) -> list[pb.Finding]:
         """Return the findings for which Kubernetes rejects the object; those that it reports come first."""
-        return [one for one in self.findings if one.severity == pb.SEVERITY_REFUSED]
+        return rejections_among(self.findings)
 
     @property
     def warnings(self) -> list[pb.Finding]:

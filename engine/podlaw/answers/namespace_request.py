@@ -8,6 +8,7 @@ from podlaw.manifests.decoder import encode
 from podlaw.manifests.state import NAMESPACE, ClusterState
 from podlaw.manifests.subjects import LIMIT_RANGE, POD, QUOTA, Subject
 from podlaw.messages.namespace_inputs import QUESTION
+from podlaw.messages.outcome import rejections_among
 from podlaw.v1 import policy_pb2 as pb
 
 AMOUNTS: Final = "quotaAmounts"
@@ -18,7 +19,7 @@ _APPLIED: Final = "kubectl.kubernetes.io/last-applied-configuration"
 
 def evaluated_template(subject: Subject, verdict: pb.Verdict, alone: pb.Verdict | None = None) -> pb.EvaluatedTemplate:
     """Return a Pod or claim with its verdict; ``alone`` is its verdict without LimitRanges."""
-    rejections, conclusions = _rejections(verdict), verdict.conclusions
+    rejections, conclusions = rejections_among(verdict.findings), verdict.conclusions
     amounts = json.loads(conclusions.more[AMOUNTS].json) if AMOUNTS in conclusions.more else ()
     manifest = (verdict.pod if subject.kind == POD else verdict.persistent_volume_claim).manifest
     is_readable = manifest and all(finding.rule.file for finding in rejections)
@@ -29,13 +30,9 @@ def evaluated_template(subject: Subject, verdict: pb.Verdict, alone: pb.Verdict 
         pod_limits=conclusions.pod_limits,
         quota_usage={f"{amount['quota']}/{amount['resource']}": amount["requested"] for amount in amounts},
         rejection=rejections[0].name if rejections else "",
-        errors=_rejections(alone) if alone is not None else (),
+        errors=rejections_among(alone.findings) if alone is not None else (),
         defaults=(value for value in verdict.values if amounts and value.origin.source.startswith("limitRanges")),
     )
-
-
-def _rejections(verdict: pb.Verdict) -> list[pb.Finding]:
-    return [finding for finding in verdict.findings if finding.severity == pb.SEVERITY_REFUSED]
 
 
 def namespace_object(

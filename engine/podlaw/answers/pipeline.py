@@ -17,7 +17,7 @@ from podlaw.manifests.documents import Documents
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.fix_notes import ALTERNATIVE_QUOTA_NEEDED, QUOTA_NEEDED
 from podlaw.messages.nearest_version import kubelet_version
-from podlaw.messages.outcome import is_rejected
+from podlaw.messages.outcome import is_rejected, rejections_among
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
@@ -207,8 +207,7 @@ def _drop_uncertain(response: pb.EvaluateResponse, unknown_resources: Iterable[s
     """Keep only rejections about other resources: to the rules, an unknown amount looked like a missing one."""
     verdict, uncertain = response.verdict, {"", *unknown_resources}
     has_namespace_rules = verdict.has_namespace_rules
-    rejections = (finding for finding in verdict.findings if finding.severity == pb.SEVERITY_REFUSED)
-    certain = [finding for finding in rejections if finding.explanation.resource not in uncertain]
+    certain = [one for one in rejections_among(verdict.findings) if one.explanation.resource not in uncertain]
     if any(finding.reported for finding in certain):
         del verdict.findings[:]
         verdict.findings.extend(certain)

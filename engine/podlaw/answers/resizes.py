@@ -7,6 +7,7 @@ from typing import Any, Final
 
 from podlaw.manifests.json_path import changed, steps_of
 from podlaw.manifests.subjects import Subject, container_names
+from podlaw.messages.outcome import rejections_among
 from podlaw.messages.topics import TOPIC
 from podlaw.v1 import policy_pb2 as pb
 
@@ -45,7 +46,7 @@ class Resize:
         It scales a Pod into the bounds of LimitRanges for whole Pods, as far as its policy allows. So such a bound only
         counts if even the smallest Pod is above it, or the largest below it. Quotas are judged with all replicas.
         """
-        for finding in (finding for finding in verdict.findings if finding.severity == pb.SEVERITY_REFUSED):
+        for finding in rejections_among(verdict.findings):
             about = finding.explanation
             passed = about.at_most if self.is_largest else about.at_least
             is_avoided = about.limit_range and passed == about.bound and not about.at.startswith("spec")

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any, Final
 from podlaw.engine.verdict import Comparison, Finding, RuleReference
 from podlaw.manifests.names import ObjectName, object_name
 from podlaw.messages.fix_notes import add_notes
+from podlaw.messages.outcome import rejections_among
 from podlaw.v1 import policy_pb2 as pb
 
 if TYPE_CHECKING:
@@ -45,7 +46,7 @@ def name_objects(response: pb.EvaluateResponse, inputs: Mapping[str, Any]) -> No
 
 def add_changes(findings: Sequence[pb.Finding], fix: "Fix") -> None:
     """Add the changes of a fix to the findings that they solve; without changes, say why there is no fix."""
-    refused = [one for one in findings if one.severity == pb.SEVERITY_REFUSED]
+    refused = rejections_among(findings)
     own = {(_holder(one.explanation.at), one.explanation.resource): one for one in reversed(refused)}
     for change in fix.changes:
         message = pb.Change(path=change.path, before=change.before, after=change.after)

@@ -1,5 +1,6 @@
 """Decides whether an object is admitted, rejected or not checked. Every way to ask reads the result."""
 
+from collections.abc import Iterable
 from typing import NamedTuple
 
 from podlaw.engine.verdict import Verdict
@@ -24,6 +25,11 @@ def is_rejected(verdict: pb.Verdict | Verdict) -> bool:
     if verdict.stage or pb.SEVERITY_REFUSED in [finding.severity for finding in verdict.findings[:]]:
         return True
     return not (verdict.kubernetes or verdict.ListFields())
+
+
+def rejections_among(findings: Iterable[pb.Finding]) -> list[pb.Finding]:
+    """Return the findings that reject their object."""
+    return [finding for finding in findings if finding.severity == pb.SEVERITY_REFUSED]
 
 
 def outcome_of(verdict: pb.Verdict | Verdict, gap: str = "") -> Outcome:

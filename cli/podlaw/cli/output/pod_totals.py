@@ -11,6 +11,7 @@ from podlaw.manifests.names import amounts
 from podlaw.manifests.subjects import container_names
 from podlaw.messages.findings import labelled
 from podlaw.messages.node_report import fill_message
+from podlaw.messages.outcome import rejections_among
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
@@ -68,6 +69,6 @@ def default_lines(answer: Answer, verdict: pb.Verdict, ask: Ask, style: Style) -
     yield f"  {style.painted('A container without amounts gets' + ('' if given else ' nothing'), 'bold')}"
     for side in sorted(given, reverse=True):
         yield from style.paragraph(f"{side}: {amounts(given[side])}", 4, 2)
-    for finding in bare.findings:
-        if finding.severity == pb.SEVERITY_REFUSED and finding.reported and not finding.rule.house:
+    for finding in rejections_among(bare.findings):
+        if finding.reported and not finding.rule.house:
             yield from style.paragraph(f"Its Pod is rejected: {labelled(finding)}", 4, 2)
