@@ -32,11 +32,11 @@ def rejections_among(findings: Iterable[pb.Finding]) -> list[pb.Finding]:
     return [finding for finding in findings if finding.severity == pb.SEVERITY_REFUSED]
 
 
-def outcome_of(verdict: pb.Verdict | Verdict, gap: str = "") -> Outcome:
-    """Return the outcome of a verdict; ``gap`` says what the caller knows to be missing from its request."""
+def outcome_of(verdict: pb.Verdict | Verdict) -> Outcome:
+    """Return the outcome of a verdict."""
     if is_rejected(verdict):
         return _REJECTED
-    reason = "; ".join([finding.summary for finding in verdict.findings[:] if finding.name == NOT_CHECKED]) or gap
+    reason = "; ".join([finding.summary for finding in verdict.findings[:] if finding.name == NOT_CHECKED])
     return Outcome(pb.ADMISSION_NOT_CHECKED, reason) if reason else _ADMITTED
 
 
