@@ -24,9 +24,15 @@ rules:
 - name: missing
   source: eviction.cachedStatsFunc
   for each: {pod: podsWithoutStatistics where not pod.isStarting}
-  warn: the summary has no statistics of Pod {pod.nameOnNode}; the kubelet ranks such a Pod first
+  let:
+    source: if metrics is empty then "the summary has" else "the metrics have"
+    effect: if metrics is empty then "the kubelet ranks such a Pod first" else "podlaw ranks it first, but the kubelet may not"
+  warn: "{source} no statistics of Pod {pod.nameOnNode}; {effect}"
   explain: {at: 'message "nodePods[{pod.position}].metadata"', topic: '"missingStatistics"'}
   examples:
+  - about: the kubelet may have what the metrics API lacks
+    given: {first: {metadata: {name: web}}, summary: {}, metrics: [{kind: NodeMetrics}]}
+    warns: ["the metrics have no statistics of Pod web; podlaw ranks it first, but the kubelet may not"]
   - given: {first: {metadata: {name: web}}, statistics: {podRef: {name: web, namespace: shop}}}
     warns: [the summary has no statistics of Pod web; the kubelet ranks such a Pod first]
   - {given: {first: {podlaw: {presence: new}}, second: {podlaw: {presence: duplicate}}, summary: {}}, silent: true}

@@ -280,3 +280,8 @@ def test_of_two_measurements_the_newer_counts(on_node, step):
 def test_what_has_no_containers_is_no_stored_pod(policy):
     posted = {"metadata": {"name": "web"}, "target": {"name": "node-1"}}  # a Binding, as client-go holds it
     assert errors(policy, binding(posted)) == ["pod.spec.containers"]
+
+
+def test_a_gap_in_the_metrics_is_not_blamed_on_the_kubelet(on_node):
+    findings = on_node(metrics=METRICS[:1]).findings
+    assert [finding.summary.endswith("but the kubelet may not") for finding in findings] == [True, True]
