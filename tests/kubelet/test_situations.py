@@ -205,18 +205,20 @@ class TestBystander:
     def test_a_request_saves_it_from_a_culprit_with_a_higher_priority(self, guest):
         steps = growing(750, 80, turns=7)  # it stops, or on a slow day the kernel would be faster than the kubelet
         hog = pod("hog", program(requests="cpu=150m mem=64Mi", run=steps), priorityClassName="high")
+        # Pressure keeps a BestEffort replacement away. Others are admitted and evicted again, so the culprit stays.
+        bystander = deployment(pod("bystander", container(run=hold(20), exit_code=0)))
 
         def fill():
             guest.cluster.apply(hog)
             guest.wait("the culprit is evicted", lambda: has_died(guest.pods()["hog"]))
 
-        start(guest, NEIGHBOUR)
+        start(guest, bystander)
         fill()
-        advice = follow(guest, NEIGHBOUR, "memory-pressure")
+        advice = follow(guest, bystander, "memory-pressure")
         assert advice["role"] == "bystander"
-        name = successor(guest, NEIGHBOUR, advice)
         guest.cluster.call("DELETE", "/api/v1/namespaces/default/pods/hog")
         guest.wait("the node is calm", lambda: "hog" not in guest.pods() and guest.conditions() == {"Ready"})
+        name = successor(guest, bystander, advice)
         guest.wait_for_work(name)
         fill()
         assert_alive(guest, name)
