@@ -86,7 +86,8 @@ def test_all_stages(podlaw, policy, tmp_path, part, effect):
 @pytest.mark.long
 @pytest.mark.parametrize("output", ["text", "json"])
 def test_all_stages_of_a_node(podlaw, policy, tmp_path, output):
-    names = [stage.name for stage in policy.parts["node"].outline.policy.stages if stage.name not in ON_REQUEST]
+    stages = policy.parts["node"].outline.policy.stages
+    names = [stage.name for stage in stages if stage.name not in ON_REQUEST and not stage.internal_to]
     rules, messages = generated(tmp_path, "node", names, "warn")
     placement = "ruleset: own\nversion: 1.0.0\nstage: placement\nrules: [{name: a, warn: SAIDplacementX}]"
     write(rules, {"placement.yaml": placement})
