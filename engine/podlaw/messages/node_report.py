@@ -15,6 +15,7 @@ from podlaw.engine.runtime.kept import derived
 from podlaw.engine.verdict import Finding
 from podlaw.manifests.json_path import at, text_at
 from podlaw.messages.findings import finding_message
+from podlaw.messages.outcome import CONDITIONS
 from podlaw.messages.request import to_proto_fields
 from podlaw.messages.verdict import answer_message
 from podlaw.messages.verdict_digest import MAX_FINDINGS
@@ -78,7 +79,7 @@ def node_messages(survey: NodeSurvey) -> tuple[pb.PodOnNode | None, pb.NodeRepor
     _add_outlook(pods, outlook, survey)
     fill_message(report, {"conditions": outlook.get("nodeConditions"), "pressures": outlook.get("shortages")})
     if _SUBJECT in pods:
-        _add_entry(pods[_SUBJECT], outlook, _conclusions(answers[""].get("newPod")))
+        _add_entry(pods[_SUBJECT], outlook, _conclusions(answers[""].get("newPod")), survey)
     certain = _conclusions(answers[""].get(_ASSUMED)).get("certainEviction")
     if certain and arrival.place and pods[_SUBJECT].eviction.evicted != pb.DECISION_YES:
         _evict(pods[_SUBJECT], certain | {"isAssumed": True})
@@ -100,12 +101,19 @@ def node_messages(survey: NodeSurvey) -> tuple[pb.PodOnNode | None, pb.NodeRepor
     return pods.get(_SUBJECT), report
 
 
-def _add_entry(pod: pb.PodOnNode, outlook: Mapping[str, Any], of_node: Mapping[str, Any]) -> None:
+def _is_turned_away(survey: NodeSurvey) -> bool:
+    """Whether admission rejects the Pod of the request, so that only its room is checked."""
+    return not survey.arrival.place and survey.admission is not None and not survey.admission.allowed
+
+
+def _add_entry(pod: pb.PodOnNode, outlook: Mapping[str, Any], of_node: Mapping[str, Any], survey: NodeSurvey) -> None:
     """Add what keeps the Pod of the request off the node, and whom it drives away. The outlook knows more."""
     if obstacle := outlook.get("obstacle") or of_node.get("obstacle"):
         fill_message(pod.fit, {"fits": pb.DECISION_NO, "reasons": [obstacle["reason"]]})
     if pod.fit.fits == pb.DECISION_YES:
         _add_unknown(pod, (outlook or of_node).get("fitDoubts", ()))
+        if _is_turned_away(survey):
+            pod.unknown.add(part="fit", input=CONDITIONS, reason="are not checked for a rejected Pod")
     for victim in outlook.get("victims", ()):
         decision = pb.DECISION_YES if victim["isCertain"] else pb.DECISION_UNKNOWN
         pod.eviction.victims.add(pod=victim["pod"], evicted=decision)
@@ -202,7 +210,6 @@ def _add_answers(pod: pb.PodOnNode, answers: Mapping[str, QuestionResult], surve
 
 def _gap(question: str, answer: QuestionResult | None, about: str, survey: NodeSurvey) -> FieldViolation | None:
     """Return why a question has no answer about a Pod; None if it has one."""
-    admission = survey.admission
     if not survey.has_handover and question != "fit":
         return FieldViolation("policy", "has no handover to the rules about nodes; the shipped rules have one")
     if answer is None:
@@ -210,7 +217,7 @@ def _gap(question: str, answer: QuestionResult | None, about: str, survey: NodeS
     if answer.refused:
         return _located(answer.refused[0], answer)
     if question == "outlook" and about == _SUBJECT and not survey.arrival.place:
-        if admission is not None and not admission.allowed:
+        if _is_turned_away(survey):
             return FieldViolation(_SUBJECT, "is rejected, so it does not reach the node")
         return FieldViolation("nodePods", "are taken as stored, so the Pod does not join them")
     return None if _conclusions(answer) else FieldViolation(about, "cannot be evaluated")

@@ -1,11 +1,14 @@
 """Decides whether an object is admitted, rejected or not checked. Every way to ask reads the result."""
 
 from collections.abc import Iterable
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from podlaw.engine.verdict import Verdict
 from podlaw.manifests.state import NOT_CHECKED
 from podlaw.v1 import policy_pb2 as pb
+
+CONDITIONS: Final = "node.node.status.conditions"
+"""The input that ``unknown`` names if a Pod has room, but pressure may keep it away."""
 
 
 class Outcome(NamedTuple):
