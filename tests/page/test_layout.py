@@ -1,10 +1,12 @@
 """No text is printed over another, in any example, view or width."""
 
+import json
 import subprocess
 import sys
 
 import pytest
 
+from tests.builders import container, pod
 from tests.page.browsing import choose
 from tests.page.test_page import EXAMPLES
 from tests.places import ROOT
@@ -68,8 +70,10 @@ def test_an_overlap_is_noticed(tab):
     assert "Manifests" in tab.evaluate(OVERLAPS)[0]
 
 
-def test_the_page_of_an_audit_counts_its_rows_and_can_be_read_on_a_phone(browser):
-    command = [sys.executable, "-m", "podlaw", "audit", "-f", "examples/workloads", "-o", "html"]
+def test_the_page_of_an_audit_counts_its_rows_and_can_be_read_on_a_phone(browser, tmp_path):
+    slips = tmp_path / "slips.json"
+    slips.write_text("".join(json.dumps(pod(container(requests={"cpu": "250"}), name=name)) + "\n" for name in "ab"))
+    command = [sys.executable, "-m", "podlaw", "audit", "-f", "examples/workloads", slips, "-o", "html"]
     with browser.new_page() as tab:
         tab.set_content(subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False).stdout)
         assert overlaps(tab) == {}
