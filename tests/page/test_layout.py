@@ -72,7 +72,8 @@ def test_an_overlap_is_noticed(tab):
 
 def test_the_page_of_an_audit_counts_its_rows_and_can_be_read_on_a_phone(browser, tmp_path):
     slips = tmp_path / "slips.json"
-    slips.write_text("".join(json.dumps(pod(container(requests={"cpu": "250"}), name=name)) + "\n" for name in "ab"))
+    value = pod(container(requests={"cpu": "250"}))
+    slips.write_text(json.dumps(value | {"metadata": {"name": "slip", "namespace": "without-limits"}}))
     command = [sys.executable, "-m", "podlaw", "audit", "-f", "examples/workloads", slips, "-o", "html"]
     with browser.new_page() as tab:
         tab.set_content(subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False).stdout)
