@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from podlaw.answers.pipeline import answers
 from tests.builders import claim, container, deployment, limit_range, manifest, node, quota
 from tests.repositories.manifests import words
 
@@ -53,6 +54,19 @@ def test_a_warning_that_the_rejection_hid_blocks_nothing(repository):
     ran, is_written = fix(repository, *NEAR, autoscaler(10), quota({"limits.cpu": "4"}))
     assert is_written
     assert "shop/web: requests.cpu 90m -> 100m; HorizontalPodAutoscaler web scales at 70m instead of 63m\n" in ran.out
+
+
+def test_the_review_of_a_fix_takes_no_rejected_pod_for_admitted(repository, monkeypatch):
+    seen = []
+
+    def recorded(*arguments, **options):
+        found = list(answers(*arguments, **options))
+        seen.extend(answer.outcome for answer in found if "90m" in str(answer.subject.value))
+        return found
+
+    monkeypatch.setattr("podlaw.cli.fixing.answers", recorded)
+    assert fix(repository, *NEAR, autoscaler(10), quota({"requests.cpu": "500m"}))[1]
+    assert set(seen) == {"rejected"}
 
 
 OTHER = container(requests={"cpu": "100m"}, limits={"cpu": "1"})

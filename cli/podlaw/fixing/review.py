@@ -2,7 +2,6 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import replace
 from functools import cache, cached_property
 
 from podlaw.analysis.fixes.preferences import FixRules
@@ -33,14 +32,14 @@ class Run:
         self.answers = _keyed(evaluate(iter))
         self._evaluate = evaluate
 
-    def admitting(self, verdicts: Mapping[Key, pb.Verdict]) -> dict[Key, Answer]:
-        """Return the answers if some objects were admitted with these verdicts: a rejection hides warnings."""
+    def counting(self, verdicts: Mapping[Key, pb.Verdict]) -> dict[Key, Answer]:
+        """Return the answers if the Pods in these verdicts counted in their namespaces: a rejection hides warnings."""
 
-        def admitted(singles: Iterable[Answer]) -> Iterator[Answer]:
+        def counted(singles: Iterable[Answer]) -> Iterator[Answer]:
             for key, answer in _keyed(singles).items():
-                yield replace(answer, verdict=_admitted(verdicts[key])) if key in verdicts else answer
+                yield answer.counted_as(verdicts[key]) if key in verdicts else answer
 
-        return _keyed(self._evaluate(admitted))
+        return _keyed(self._evaluate(counted))
 
     @cached_property
     def objects(self) -> dict[Key, Subject]:
@@ -82,15 +81,6 @@ class Run:
         return keys
 
 
-def _admitted(verdict: pb.Verdict) -> pb.Verdict:
-    admitted = pb.Verdict()
-    admitted.CopyFrom(verdict)
-    admitted.ClearField("findings")
-    admitted.findings.extend(finding for finding in verdict.findings if finding.severity != pb.SEVERITY_REFUSED)
-    admitted.allowed, admitted.stage, admitted.code = True, "", 0
-    return admitted
-
-
 def _keyed(answers: Iterable[Answer]) -> dict[Key, Answer]:
     keyed = {}
     seen: Counter[tuple[str, str, str]] = Counter()
@@ -119,7 +109,7 @@ def harms(before: Run, after: Run, rules: FixRules) -> Iterator[tuple[Key | None
 
 
 def _object_harms(before: Run, after: Run, rules: FixRules) -> Iterator[tuple[Key, str]]:
-    anyway = cache(lambda: before.admitting(dict(_as_meant(before, after, rules))))
+    anyway = cache(lambda: before.counting(dict(_as_meant(before, after, rules))))
     for key, new in after.answers.items():
         old = before.answers.get(key) or Answer(new.subject, [], pb.Verdict(allowed=True))
         for finding in new.refusals:

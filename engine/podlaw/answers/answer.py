@@ -84,6 +84,10 @@ class Answer:
         verdict.allowed = not is_rejected(verdict)  # deprecated, but callers still get it
         return replace(self, verdict=verdict)
 
+    def counted_as(self, verdict: pb.Verdict | None) -> "Answer":
+        """Return the answer with another verdict, whose amounts count in the namespace whatever its outcome."""
+        return replace(self, subject=replace(self.subject, counts_anyway=True), verdict=verdict)
+
     @property
     def title(self) -> str:
         """The name that people use for the subject."""

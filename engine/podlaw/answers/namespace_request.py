@@ -29,7 +29,7 @@ def evaluated_template(subject: Subject, verdict: pb.Verdict, alone: pb.Verdict 
         pod_requests=conclusions.pod_requests,
         pod_limits=conclusions.pod_limits,
         quota_usage={f"{amount['quota']}/{amount['resource']}": amount["requested"] for amount in amounts},
-        rejection=rejections[0].name if rejections else "",
+        rejection=rejections[0].name if rejections and not subject.counts_anyway else "",
         errors=rejections_among(alone.findings) if alone is not None else (),
         defaults=(value for value in verdict.values if amounts and value.origin.source.startswith("limitRanges")),
     )

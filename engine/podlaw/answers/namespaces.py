@@ -252,7 +252,7 @@ class Namespaces:
 
     def _alone(self, subject: Subject, verdict: pb.Verdict) -> pb.Verdict | None:
         """Return the verdict on a template in a file without the defaults of LimitRanges."""
-        if subject.owner is None or subject.source is None or not self._validates:
+        if subject.owner is None or subject.source is None or subject.counts_anyway or not self._validates:
             return None
         if not verdict.conclusions.annotation:
             return verdict

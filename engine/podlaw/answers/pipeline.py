@@ -139,8 +139,7 @@ def _check_fixes(singles: Sequence[Answer], members: list[Member], unit: Documen
         fixed = list(singles)
         for position in fixable:
             answer, is_uncut = singles[position], noted.get(position) == ALTERNATIVE_QUOTA_NEEDED
-            verdict = _under_wider_limits(answer.without_cuts) if is_uncut else answer.after_changes
-            fixed[position] = replace(answer, verdict=verdict)
+            fixed[position] = answer.counted_as(answer.without_cuts if is_uncut else answer.after_changes)
         fixes = {at: (singles[at].subject.namespace, fixable[at], key) for at, key in noted.items()}
         after = namespaces_of(fixed, unit, ask, node_count).checked({name for name, *_ in fixes.values()})
         note_quota_needs(fixes, members, after)
@@ -150,14 +149,6 @@ def _check_fixes(singles: Sequence[Answer], members: list[Member], unit: Documen
         check(dict.fromkeys(fixable, QUOTA_NEEDED) | dict.fromkeys(cuts, ALTERNATIVE_QUOTA_NEEDED))
     if cuts:
         check(dict.fromkeys(cuts, QUOTA_NEEDED))
-
-
-def _under_wider_limits(verdict: pb.Verdict | None) -> pb.Verdict:
-    """Return a verdict without its rejections, which the alternative to a cut solves."""
-    admitted = pb.Verdict()
-    admitted.CopyFrom(verdict or pb.Verdict())
-    admitted.ClearField("findings")
-    return admitted
 
 
 def namespaces_of(singles: Iterable[Answer], unit: Documents, ask: Ask, node_count: int = 0) -> Namespaces:
