@@ -31,9 +31,8 @@ from podlaw.repositories.settings import Settings, UnitSettings
 from podlaw.repositories.settings_error import SettingsError
 from podlaw.repositories.shared_limits import (
     Shared,
-    give_only_limits,
+    give_neighbours_limits,
     give_outer_limits,
-    give_within_clusters,
     mark_outside_limits,
 )
 from podlaw.repositories.shared_quotas import share_quotas
@@ -108,8 +107,8 @@ class Assembly:
         for part in parts:
             common.give(part)
         discovered = [rest, *(part for part in parts[1:] if part.unit not in names)]
-        give_only_limits(discovered, [*unlisted, self._unrendered, *(part for part in parts if part.unit in names)])
-        give_within_clusters(discovered)
+        others = [*unlisted, self._unrendered, *(part for part in parts if part.unit in names)]
+        give_neighbours_limits(discovered, others)
         parts, shared = self._with_neighbours(parts, units, names, common)
         for part in parts:
             _count_unused(part)

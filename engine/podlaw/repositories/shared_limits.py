@@ -61,44 +61,45 @@ def _copies(quota: Subject, namespaces: Iterable[str]) -> list[Subject]:
     return [replace(quota, namespace=n, value=changed(quota.value, ("metadata", "namespace"), n)) for n in namespaces]
 
 
-def give_only_limits(units: Sequence[Documents], others: Sequence[Documents]) -> None:
-    """Give units without limits the only set that their namespace has, if that is not meant for one unit alone.
+def give_neighbours_limits(units: Sequence[Documents], others: Sequence[Documents]) -> None:
+    """Give units the limits that another one has for their namespace, if they are evidently meant for them.
 
+    That is the only set of the namespace, unless it is for one unit alone; else the LimitRanges of the same cluster.
     The first unit is that of the plain files. The limits of ``others`` are given to nobody, but are another set.
     """
     owners: dict[str, dict[int, Documents]] = defaultdict(dict)
     for part in (*units, *others):
         for limit in (subject for subject in part.subjects if subject.kind in LIMITING):
             owners[limit.namespace][id(part)] = part
-    givers = {id(unit): unit.used_namespaces for unit in units} | {id(units[0]): set()}
+    occupied = {id(unit): unit.used_namespaces for unit in units} | {id(units[0]): set()}
+    clusters = _certain_clusters(units)
     for unit in units:
         for namespace in unit.used_namespaces:
             sets = [owner for owner in owners[namespace].values() if not are_apart(owner, unit)]
-            has_own = any(unit.state.limits_in(namespace, kind) for kind in LIMITING)
-            if has_own or len(sets) != 1 or namespace in givers.get(id(sets[0]), [namespace]):
-                continue
-            for limit in (limit for kind in LIMITING for limit in sets[0].state.limits_in(namespace, kind)):
-                unit.state.add_stored(limit)
-                sets[0].shared.add(limit.place)
-
-
-def give_within_clusters(units: Sequence[Documents]) -> None:
-    """Give units the LimitRanges that Argo CD or Flux deploys into their namespace of the same cluster.
-
-    Each cluster can call itself `in-cluster`. So a unit with a variant there, or a name that two units define, shows
-    that the name stands for several clusters, and gives nothing.
-    """
-    for cluster in sorted({cluster for unit in units for cluster in unit.clusters}):
-        members = [unit for unit in units if cluster in unit.clusters]
-        owners = Counter(key for unit in members for key in {subject.object_key for subject in unit.subjects})
-        for owner in members:
-            if any(owners[subject.object_key] > 1 for subject in owner.subjects):
-                continue
-            limits = [subject for subject in owner.subjects if subject.kind == LIMIT_RANGE]
-            for limit, unit in product(limits, members):
-                if unit is not owner and unit.clusters <= owner.clusters and limit.namespace in unit.used_namespaces:
+            is_only = len(sets) == 1 and not any(unit.state.limits_in(namespace, kind) for kind in LIMITING)
+            for owner in (owner for owner in sets if owner is not unit and id(owner) in occupied):
+                if is_only and namespace not in occupied[id(owner)]:
+                    limits = [limit for kind in LIMITING for limit in owner.state.limits_in(namespace, kind)]
+                elif unit.clusters <= owner.clusters and unit.clusters & clusters[id(owner)]:
+                    limits = [one for one in owner.subjects if (one.kind, one.namespace) == (LIMIT_RANGE, namespace)]
+                else:
+                    continue
+                for limit in limits:
                     unit.state.add_stored(limit)
                     owner.shared.add(limit.place)
+
+
+def _certain_clusters(units: Sequence[Documents]) -> dict[int, set[str]]:
+    """Return the destinations of each unit, by its id, whose name stands for one cluster.
+
+    Each cluster can call itself `in-cluster`. An object that two units define there shows that there are several.
+    """
+    keys = {id(unit): {subject.object_key for subject in unit.subjects} for unit in units}
+    owners = Counter(pair for unit in units for pair in product(unit.clusters, keys[id(unit)]))
+    return {
+        id(unit): {cluster for cluster in unit.clusters if all(owners[cluster, key] == 1 for key in keys[id(unit)])}
+        for unit in units
+    }
 
 
 def mark_outside_limits(units: Sequence[Documents], unlisted: Sequence[Documents]) -> None:
