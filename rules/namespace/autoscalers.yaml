@@ -21,6 +21,7 @@ rules:
     atLeast: scaleNeed[firstOf(short)]
     table: quotaTable(short, scaleNeed)
     inTable: raises(short, scaleNeed)
+    keys: join(short, " ")
   examples:
   - given: {hard: {cpu: 5}, template: {}, autoscaler: {maxReplicas: 10}}
     warns:
@@ -62,6 +63,7 @@ rules:
     atLeast: need[firstOf(short)]
     table: quotaTable(short, need)
     inTable: raises(short, need)
+    keys: join(short, " ")
   examples:
   - given: {hard: {cpu: 3}, template: {}, autoscaler: {maxReplicas: 3}}
     warns:

@@ -11,6 +11,7 @@ explain:
   atLeast: need[firstOf(short)]
   table: quotaTable(short, need)
   inTable: raises(short, need)
+  keys: join(short, " ")
 let:
   need: restNeed + historyGrowth
   short: exceededBy(demand.history, usedAtRest + historyGrowth)

@@ -10,6 +10,7 @@ explain:
   atLeast: need[firstOf(short)]
   table: quotaTable(short, need)
   inTable: raises(short, need)
+  keys: join(short, " ")
 let:
   extra: demand.surge + lingering(demand, demand.replicas)
   need: restNeed + extra

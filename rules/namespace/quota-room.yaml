@@ -11,6 +11,7 @@ explain:
   atLeast: need[firstOf(short)]
   table: quotaTable(short, need)
   inTable: raises(short, need)
+  keys: join(short, " ")
   forUpdates: peakAbove(short, need)
 
 rules:

@@ -91,6 +91,17 @@ def test_a_new_shortage_behind_an_old_one_blocks_the_fix(repository):
     assert not fix(repository, *NEAR, autoscaler(10), quota({"limits.cpu": "4", "requests.cpu": "950m"}))[1]
 
 
+def test_nor_does_that_depend_on_the_table_of_the_report(repository, monkeypatch):
+    def without_tables(*arguments, **options):
+        for answer in answers(*arguments, **options):
+            for finding in answer.findings:
+                finding.explanation.more.pop("table", None)
+            yield answer
+
+    monkeypatch.setattr("podlaw.cli.fixing.answers", without_tables)
+    assert not fix(repository, *NEAR, autoscaler(10), quota({"limits.cpu": "4", "requests.cpu": "950m"}))[1]
+
+
 @pytest.mark.parametrize(("asked", "label"), [("24m", "Risky change"), ("25m", "Fix")])
 def test_the_report_calls_no_large_raise_a_fix(repository, asked, label):
     objects = deployment(container(requests={"cpu": asked})), limit_range(min={"cpu": "100m"})

@@ -6,6 +6,7 @@ from unittest.mock import Mock
 import pytest
 
 from podlaw.cli import fixing
+from podlaw.repositories import files as repository_files
 from tests.fixing.manifests import app, contents, minimum
 from tests.repositories.manifests import CHART, words
 
@@ -271,3 +272,32 @@ def test_a_line_that_one_object_blocks_needs_no_search(repository, monkeypatch):
     assert "--fix would fix 8 objects" in ran.err
     assert words(ran).count("must be deleted and created again") == 2
     assert read.call_count <= 6
+
+
+def test_charts_with_shared_lines_are_searched_together(repository, monkeypatch):
+    """Each chart has one line that a custom resource uses too, through a helper, and one that is free."""
+    chart = {
+        "Chart.yaml": CHART,
+        "values.yaml": "a: 20Mi\nb: 30Mi\n",
+        "templates/_size.tpl": '{{- define "size" }}{{ index . "a" | upper }}{{ end }}',
+        "templates/cache.yaml": CACHE.replace("resources: {{ toJson .Values.resources", 'a: {{ include "size" .Values'),
+        "templates/a.yaml": app("requests:\n            memory: {{ .Values.a }}", "a"),
+        "templates/b.yaml": app("requests:\n            memory: {{ .Values.b }}", "b"),
+    }
+    files = {f"chart-{number}/{name}": text for number in range(6) for name, text in chart.items()}
+    read = Mock(wraps=fixing.read)
+    monkeypatch.setattr(fixing, "read", read)
+    ran = repository(files | {"limits.yaml": minimum()}, "--diff", "-v")
+    assert (ran.out.count("+b: 64Mi"), ran.out.count("+a:"), words(ran).count("would change too")) == (6, 0, 6)
+    assert read.call_count <= 9
+
+
+def test_files_are_not_decoded_again_for_each_rejection(repository, monkeypatch):
+    names = [f"app-{number}" for number in range(20)]
+    files = {f"base/{name}.yaml": app(name=name) for name in names}
+    files |= {f"base/unused-{name}.yaml": app(name=f"unused-{name}") for name in names}
+    files["base/kustomization.yaml"] = f"resources: {[f'{name}.yaml' for name in names]}"
+    decode = Mock(wraps=repository_files.decode_all)
+    monkeypatch.setattr(repository_files, "decode_all", decode)
+    assert "--fix would fix 20 objects" in repository(files | {"limits.yaml": minimum()}, "--diff").err
+    assert decode.call_count <= 6 * len(files)

@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
+from functools import cache, partial
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -28,14 +29,11 @@ class Moved(NamedTuple):
 
 
 class Objection(NamedTuple):
-    """Why a line is not changed, and where the change belongs instead.
-
-    ``about_amounts`` is the reason without the name of its object, if the new amounts of that object are the cause.
-    """
+    """Why a line is not changed, where the change belongs instead, and whether new amounts are the cause."""
 
     reason: str
     home: str = ""
-    about_amounts: str = ""
+    is_about_amounts: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,7 +65,7 @@ class Conditions:
 
     def __init__(self, rules: FixRules, files: WritableFiles, documents: Documents) -> None:
         """Take the documents of the whole input, for its Nodes and autoscalers."""
-        self._rules, self._files = rules, files
+        self._rules, self._file_facts = rules, cache(partial(file_facts, files=files))
         self._nodes: list[Any] = []
         self._autoscalers: dict[tuple[str, str, str], list[Any]] = defaultdict(list)
         for part in documents.parts:
@@ -79,7 +77,7 @@ class Conditions:
 
     def judge_place(self, edited: Iterable[Path], users: Iterable[User]) -> Objection | None:
         """Return what speaks against a change of these files, whatever its amounts."""
-        files = [file_facts(file, self._files) for file in sorted(edited)]
+        files = list(map(self._file_facts, sorted(edited)))
         found = self._rules.writing({"files": files, "otherUsers": [user._asdict() for user in users]})
         return next(map(Objection, found.get("objections", ()), found.get("homes") or [""]), None)
 

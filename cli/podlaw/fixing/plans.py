@@ -6,9 +6,8 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from fractions import Fraction
 from functools import cache, partial
-from itertools import islice
 from pathlib import Path
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
 from podlaw.analysis.fixes.preferences import FixRules
 from podlaw.answers.advice import size_of
@@ -20,16 +19,15 @@ from podlaw.fixing.origins import copy_around
 from podlaw.fixing.probes import has_effect
 from podlaw.fixing.proposals import NoProposal, Proposal, changes_of, proposal_for, with_proposals
 from podlaw.fixing.review import Key, Run, harms
-from podlaw.fixing.users import Difference, changed_user, differences, follows_from, side_effects, unchecked_users
+from podlaw.fixing.users import Difference, UncheckedUsers, changed_user, differences, side_effects, written_change
 from podlaw.manifests.json_path import at, steps_of
 from podlaw.manifests.rewriting import RewriteError
 from podlaw.manifests.subjects import Written
 from podlaw.repositories.charts import CHART
-from podlaw.repositories.drafts import Draft, Edited
+from podlaw.repositories.drafts import Draft
 from podlaw.v1 import policy_pb2 as pb
 
 Evaluate = Callable[[Draft], Run]
-_MAX_RUNS: Final = 4
 
 
 class Left(NamedTuple):
@@ -73,20 +71,6 @@ def _is_fixed(key: Key, before: Run, after: Run) -> bool:
     return old is not None and new is not None and bool(changes_of(old)) and not changes_of(new)
 
 
-def _with_memory(evaluate: Evaluate) -> Evaluate:
-    """Return a function that does not evaluate one of the last drafts again."""
-    runs: dict[tuple[Edited, frozenset[Path]], Run] = {}
-
-    def remembered(draft: Draft) -> Run:
-        key = frozenset(draft.files.items()), draft.watched
-        runs[key] = runs.pop(key) if key in runs else evaluate(draft)
-        if len(runs) > _MAX_RUNS:
-            del runs[next(iter(runs))]
-        return runs[key]
-
-    return remembered
-
-
 class Planner:
     """Makes a plan; no file is written."""
 
@@ -95,17 +79,18 @@ class Planner:
     ) -> None:
         """Take a temporary folder, what evaluates the objects to fix, and what evaluates all; they can be the same."""
         self._files, self._rules = files, rules
-        self._render_again, self._whole = whole, _with_memory(whole)
-        self._selected = self._whole if selected is whole else selected
+        self._selected, self._whole = selected, whole
         self._draft = Draft(folder)
         self._failures: dict[Proposal, Objection] = {}
         self._wanted: dict[Key, Proposal] = {}
         self._untouched, self._random = cache(self._without_changes), cache(self._random_fields)
-        self._conditions = cache(self._new_conditions)
+        self._conditions = cache(lambda: Conditions(rules, files, self._untouched(frozenset()).documents))
+        self._unchecked = cache(lambda: UncheckedUsers(self._untouched(frozenset()), self._draft.jobs))
 
     def plan(self) -> Plan:
         """Try fixes until no further one is safe, so that a plan for its result would be empty."""
-        current = self._selected(self._draft)
+        is_whole = self._selected is self._whole
+        current = self._untouched(frozenset()) if is_whole else self._selected(self._draft)
         plan = Plan(current, current, self._draft)
         if current.documents.errors:
             plan.left = [Left(answer, AFTER_ERROR) for answer in current.answers.values() if answer.refused]
@@ -113,18 +98,19 @@ class Planner:
         while untried := self._proposals(plan):
             charts = [job for job in self._draft.jobs.values() if job.file.name == CHART]
             of_charts = {file for file in _files_of(untried) if any(job.reads(file) for job in charts)}
-            draft = self._draft = replace(self._draft, watched=self._draft.watched | of_charts)
+            self._draft = replace(self._draft, watched=self._draft.watched | of_charts)
             group = self._writable(_compatible(untried))
             answers = {proposal: plan.after.answers[keys[0]] for proposal, keys in untried.items()}
             decided = [one for one in group if all(self._objection(plan.after.answers[key]) for key in untried[one])]
             self._find_homes(decided, answers)
-            self._try([proposal for proposal in group if proposal not in decided], untried, plan.after)
-            if self._draft is not draft:
+            if after := self._try([proposal for proposal in group if proposal not in decided], untried, plan.after):
                 plan.draft = replace(self._draft, watched=frozenset())
-                plan.after = self._selected(plan.draft)
+                plan.after = after if is_whole and not self._draft.watched else self._selected(plan.draft)
                 self._failures.clear()
         if plan.draft.files:
-            plan.changed = self._changed(self._untouched(frozenset()), self._whole(plan.draft))
+            plan.changed = self._changed(
+                self._untouched(frozenset()), plan.after if is_whole else self._whole(plan.draft)
+            )
         return plan
 
     def _without_changes(self, watched: frozenset[Path]) -> Run:
@@ -135,10 +121,7 @@ class Planner:
         draft = replace(self._draft, files={}, watched=watched)
         units = {job.file for job in draft.jobs.values() if any(map(job.reads, watched))}
         kept = {key: result for key, result in draft.renderings.items() if key[0][0] not in units}
-        return differences(self._untouched(watched), self._render_again(replace(draft, renderings=kept)))
-
-    def _new_conditions(self) -> Conditions:
-        return Conditions(self._rules, self._files, self._untouched(frozenset()).documents)
+        return differences(self._untouched(watched), self._whole(replace(draft, renderings=kept)))
 
     def _changed(self, before: Run, after: Run) -> list[Changed]:
         pairs = ((old, after.answers.get(key, old)) for key, old in before.answers.items() if changes_of(old))
@@ -161,7 +144,7 @@ class Planner:
             outcome = self._proposal(key, answer)
             if isinstance(outcome, Objection):
                 judgement = self._conditions().judge(answer, answer.after_changes)
-                is_repeated = judgement.objection and judgement.objection == outcome.about_amounts
+                is_repeated = judgement.objection and outcome.is_about_amounts
                 reason = "; ".join(filter(None, (judgement.objection, "" if is_repeated else outcome.reason)))
                 plan.left.append(Left(answer, reason, self._home(answer, outcome, key), judgement.other_ways))
             else:
@@ -181,7 +164,7 @@ class Planner:
             return Objection(str(reason))
         self._wanted[key] = proposal
         edited = _files_of([proposal])
-        users = unchecked_users(answer, edited, self._untouched(frozenset()), self._draft.jobs.values())
+        users = self._unchecked().of(answer, edited)
         obstacles = map(Objection, filter(None, map(self._files.obstacle, sorted(edited))))
         objection = self._conditions().judge_place(edited, users) or next(obstacles, None)
         return objection or self._failures.get(proposal) or proposal
@@ -227,36 +210,57 @@ class Planner:
                 after = self._whole(draft)
                 self._failures.update(self._shared(rendered, answers, after, self._side_effects(after)))
 
-    def _side_effects(self, after: Run) -> list[Difference]:
-        watched = self._draft.watched
-        return side_effects(self._untouched(watched), after, partial(self._random, watched))
+    def _side_effects(self, after: Run) -> dict[str, list[Difference]]:
+        """Return the changes of objects that do not need them, by unit."""
+        watched, by_unit = self._draft.watched, defaultdict(list)
+        for key, path in side_effects(self._untouched(watched), after, partial(self._random, watched)):
+            by_unit[key[0]].append((key, path))
+        return by_unit
+
+    def _suspects(self, group: Sequence[Proposal], units: Iterable[str]) -> dict[str, list[Proposal]]:
+        """Return the proposals that can change each of some units, in their order. A plain file can be in any."""
+        jobs = self._draft.jobs.values()
+        readers = {one: {job.unit for job in jobs if any(map(job.reads, _files_of([one])))} for one in group}
+        return {
+            unit: [one for one in group if unit in readers[one] or not readers[one]] or list(group) for unit in units
+        }
 
     def _shared(
-        self, group: Sequence[Proposal], answers: Mapping[Proposal, Answer], after: Run, effects: Sequence[Difference]
+        self,
+        group: Sequence[Proposal],
+        answers: Mapping[Proposal, Answer],
+        after: Run,
+        effects: Mapping[str, list[Difference]],
     ) -> dict[Proposal, Objection]:
-        """Return the proposals that are known to reach others. Any side effect of a single proposal is its own."""
-        before, objections = self._untouched(self._draft.watched), {}
+        """Return the proposals that are known to reach others. The only suspect for a unit has all its side effects."""
+        before = self._untouched(self._draft.watched)
+        first: dict[Proposal, Difference] = {}
+        for unit, suspects in self._suspects(group, effects).items():
+            for effect in effects[unit]:
+                cause = written_change(effect, before, after)
+                first |= {one: effect for one in suspects if one not in first and (cause in one or len(suspects) == 1)}
+        objections = {}
         for proposal in group:
-            own = (effect for effect in effects if len(group) == 1 or follows_from(effect, proposal, before, after))
-            users = [changed_user(effect, before, after) for effect in islice(own, 1)]
-            users += unchecked_users(answers[proposal], _files_of([proposal]), before, self._draft.jobs.values())
+            users = [changed_user(first[proposal], before, after)] if proposal in first else []
+            users += self._unchecked().of(answers[proposal], _files_of([proposal]))
             if users and (objection := self._conditions().judge_place((), users)):
                 objections[proposal] = objection
         return objections
 
-    def _try(self, group: Sequence[Proposal], objects: Mapping[Proposal, list[Key]], state: Run) -> None:
-        """Add a group of proposals to the draft, or those of them that do no harm."""
+    def _try(self, group: Sequence[Proposal], objects: Mapping[Proposal, list[Key]], state: Run) -> Run | None:
+        """Add a group of proposals to the draft, or those of them that do no harm; return its run if any is added."""
         if not group:
-            return
+            return None
         try:
             draft = replace(self._draft, files=with_proposals(self._draft.files, group, self._files))
         except RewriteError as error:
-            self._halve(group, objects, state, Objection(str(error)))
-            return
+            return self._halve(group, objects, state, {None: Objection(str(error))})
         after = self._whole(draft)
         effects = self._side_effects(after)
         blamed = self._shared(group, {one: state.answers[objects[one][0]] for one in group}, after, effects)
         harmed = {} if blamed else self._harms(after, effects)
+        if harmed and effects:  # a side effect says nothing against the proposal for the same object
+            return self._halve(group, objects, state, harmed)
         short = {key for key, answer in after.answers.items() if key in harmed and _lacks_room(answer)}
         causes = self._causes(group, harmed)
         for proposal in () if blamed else group:
@@ -269,42 +273,54 @@ class Planner:
                 blamed[proposal] = Objection("the change of the file does not have the effect that the object needs")
         if blamed:
             self._failures.update(blamed)
-            self._try([proposal for proposal in group if proposal not in blamed], objects, state)
-        elif harmed:
-            self._halve(group, objects, state, next(iter(harmed.values())))
-        else:
-            self._draft = draft
+            return self._try([proposal for proposal in group if proposal not in blamed], objects, state)
+        if harmed:
+            return self._halve(group, objects, state, harmed)
+        self._draft = draft
+        return after
 
     def _causes(self, group: Sequence[Proposal], harmed: Mapping[Key | None, Objection]) -> dict[Key, set[Written]]:
         """Return the changed lines of the objects whose own amounts must stay. Who changes them all is to blame."""
         changed = _lines_of(group)
-        keys = (key for key in self._wanted if key in harmed and harmed[key].about_amounts)
+        keys = (key for key in self._wanted if key in harmed and harmed[key].is_about_amounts)
         return {key: lines for key in keys if (lines := changed & _lines_of([self._wanted[key]]))}
 
     def _halve(
-        self, group: Sequence[Proposal], objects: Mapping[Proposal, list[Key]], state: Run, failure: Objection
-    ) -> None:
-        """Search for the proposals behind a failure that names none."""
+        self,
+        group: Sequence[Proposal],
+        objects: Mapping[Proposal, list[Key]],
+        state: Run,
+        harmed: Mapping[Key | None, Objection],
+    ) -> Run | None:
+        """Search for the proposals behind harms that name none, in all units at once: each step evaluates them all."""
+        by_unit = {key[0]: objection for key, objection in reversed(list(harmed.items())) if key}
+        suspects = self._suspects(group, by_unit)
+        if blamed := {own[0]: by_unit[unit] for unit, own in suspects.items() if len(own) == 1}:
+            self._failures.update(blamed)
+            return self._try([one for one in group if one not in blamed], objects, state)
         if len(group) == 1:
-            self._failures[group[0]] = failure
-        else:
-            self._try(group[: len(group) // 2], objects, state)
-            self._try(group[len(group) // 2 :], objects, state)
+            self._failures[group[0]] = harmed[None]
+            return None
+        later = {one for own in suspects.values() or [group] for one in own[len(own) // 2 :]}
+        first = self._try([one for one in group if one not in later], objects, state)
+        return self._try([one for one in group if one in later], objects, state) or first
 
-    def _harms(self, after: Run, effects: Sequence[Difference]) -> dict[Key | None, Objection]:
+    def _harms(self, after: Run, effects: Mapping[str, list[Difference]]) -> dict[Key | None, Objection]:
         """Return what a draft makes worse, by object.
 
         It is compared with the files as they are, so that several small changes cannot add up to a large one.
         """
         before = self._untouched(self._draft.watched)
         found: dict[Key | None, Objection] = {}
-        for effect in effects[:1]:
+        for effect, *_ in effects.values():
             if objection := self._conditions().judge_place((), [changed_user(effect, before, after)]):
-                return {None: objection}
+                found[effect[0]] = objection
+        if found:
+            return found
         for key, old in before.answers.items():
             new = after.answers.get(key, old)
             if _is_rewritten(old, new) and (reason := self._conditions().judge(old, new.verdict).objection):
-                found[key] = Objection(f"for {old.label}, {reason}", "unit", reason)
+                found[key] = Objection(f"for {old.label}, {reason}", "unit", is_about_amounts=True)
         for harmed, text in harms(before, after, self._rules):
             found.setdefault(harmed, Objection(f"after the change, {text}"))
         return found

@@ -144,11 +144,10 @@ def _is_caused(warning: pb.Finding, old: Answer, other: Answer) -> bool:
     return not changes_of(old) and _is_worse(warning, other)
 
 
-def _concerns(finding: pb.Finding) -> set[tuple[str, ...]]:
-    """Return the subjects and resources of a finding: the first two columns of its table, if it has one."""
+def _concerns(finding: pb.Finding) -> set[str]:
+    """Return what a finding is about, as ``subject/resource``: one about quotas can have several keys."""
     about = finding.explanation
-    rows = about.more.get("table", "").split(";")[1:]
-    return {(about.subject, about.resource), *(tuple(row.split(",")[:2]) for row in rows)}
+    return {f"{about.subject}/{about.resource}", *about.more.get("keys", "").split()}
 
 
 def _alike(finding: pb.Finding, answer: Answer) -> list[pb.Explanation]:

@@ -1,11 +1,11 @@
 """Finds what else uses the lines that a fix changes."""
 
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from pathlib import Path, PurePosixPath
 from typing import Any, Final, NamedTuple
 
 from podlaw.answers.answer import Answer
-from podlaw.fixing.proposals import Proposal, changes_of
+from podlaw.fixing.proposals import FieldChange, changes_of
 from podlaw.fixing.review import Key, Run
 from podlaw.manifests.json_path import Steps, at, steps_of, text_at
 from podlaw.manifests.notices import UNUSED_PATCH, in_unit
@@ -57,14 +57,14 @@ def side_effects(before: Run, after: Run, random: Callable[[], set[Difference]])
     return sorted(others - random() if others else (), key=str)
 
 
-def follows_from(effect: Difference, proposal: Proposal, before: Run, after: Run) -> bool:
-    """Whether a changed field has an amount of a proposal, and can be traced to its line."""
+def written_change(effect: Difference, before: Run, after: Run) -> FieldChange | None:
+    """Return the line that a changed field can be traced to, with its new amount."""
     key, path = effect
     old, new = before.objects.get(key), after.objects.get(key)
     if old is None or new is None or old.source is None or old.source.written is None:
-        return False
+        return None
     traced = old.source.written((*old.path, *path))
-    return traced is not None and (traced._replace(file=real(traced.file)), str(at(new.value, path))) in proposal
+    return traced and FieldChange(traced._replace(file=real(traced.file)), str(at(new.value, path)))
 
 
 def changed_user(effect: Difference, before: Run, after: Run) -> User:
@@ -91,19 +91,27 @@ def _rewritten(old: Answer, new: Answer) -> Iterator[str]:
             yield path
 
 
-def unchecked_users(answer: Answer, edited: Collection[Path], run: Run, jobs: Iterable[DraftJob]) -> Iterator[User]:
-    """Yield what may use edited files, but is not evaluated."""
-    readers = [job for job in jobs if any(map(job.reads, edited))]
-    yield from (User(job.unit, "not rendered") for job in readers if not job.is_rendered)
-    folders = {job.file.parent for job in readers} | {file.parent for file in edited}
-    titles = {notice.title for notice in run.documents.unchecked}
-    for subject in run.objects.values():
-        if subject.title in titles and any(_is_in(folders, name) for name in _folder_names(subject.value)):
-            yield User(subject.title, "not checked")
-    kind, _, name = answer.subject.object_key
-    for notice in run.documents.unchecked if any(job.unit == answer.unit for job in readers) else ():
-        if notice.name == UNUSED_PATCH and _patches(real(notice.file), kind, name):
-            yield User(notice.file, "not checked")
+class UncheckedUsers:
+    """What may use edited files, but is not evaluated. It looks at the input once, however many fixes there are."""
+
+    def __init__(self, run: Run, jobs: Mapping[Any, DraftJob]) -> None:
+        """Take the run without changes, and the jobs of the drafts, to which later runs add."""
+        self._jobs, notices = jobs, run.documents.unchecked
+        titles = {notice.title for notice in notices}
+        unchecked = (subject for subject in run.objects.values() if subject.title in titles)
+        self._folders = {(one.title, name): None for one in unchecked for name in _folder_names(one.value)}
+        self._patches = {notice.file: _patches(real(notice.file)) for notice in notices if notice.name == UNUSED_PATCH}
+
+    def of(self, answer: Answer, edited: Collection[Path]) -> Iterator[User]:
+        """Yield those of the files that are edited for an object."""
+        readers = [job for job in self._jobs.values() if any(map(job.reads, edited))]
+        yield from (User(job.unit, "not rendered") for job in readers if not job.is_rendered)
+        folders = {job.file.parent for job in readers} | {file.parent for file in edited}
+        titles = dict.fromkeys(title for title, name in self._folders if _is_in(folders, name))
+        yield from (User(title, "not checked") for title in titles)
+        if any(job.unit == answer.unit for job in readers):
+            kind, _, name = answer.subject.object_key
+            yield from (User(file, "not checked") for file, is_about in self._patches.items() if is_about(kind, name))
 
 
 def _folder_names(value: Any) -> Iterator[str]:
@@ -120,12 +128,12 @@ def _is_in(folders: Iterable[Path], name: str) -> bool:
     return bool(pattern.strip("*/")) and any(path.match(pattern) for one in folders for path in (one, *one.parents))
 
 
-def _patches(file: Path, kind: str, name: str) -> bool:
-    """Whether an unused manifest or Component is about an object, whose name may have gained a prefix or suffix."""
+def _patches(file: Path) -> Callable[[str, str], bool]:
+    """Return whether an unused manifest or Component is about a kind and a name, which may have gained affixes."""
     files = Files()
     component = Kustomizations(files).at(file.parent)
     if component is not None and component.file == file:
         texts = b"".join(map(files.data, component.paths))
-        return kind.encode() in texts and b"resources" in texts
-    values = (document.value for document in files.documents(file))
-    return any(text_at(value, "kind") == kind and text_at(value, "metadata", "name") in name for value in values)
+        return lambda kind, _: kind.encode() in texts and b"resources" in texts
+    objects = [(text_at(one.value, "kind"), text_at(one.value, "metadata", "name")) for one in files.documents(file)]
+    return lambda kind, name: any(own_kind == kind and own_name in name for own_kind, own_name in objects)

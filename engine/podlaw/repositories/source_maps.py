@@ -4,7 +4,7 @@ import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
-from functools import cache, cached_property, partial
+from functools import cache, cached_property, lru_cache, partial
 from itertools import islice, product, takewhile
 from pathlib import Path
 from typing import Any, Final, NamedTuple
@@ -48,7 +48,9 @@ def kind_of(text: bytes) -> str:
     return _matched(_KIND, text)
 
 
+@lru_cache(64)
 def _value(text: bytes) -> Any:
+    """Decode an object once for all its fields; the result must not be changed."""
     return next((document.value for document in documents_in(text)), None)
 
 
