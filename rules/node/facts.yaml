@@ -417,6 +417,7 @@ kinds:
     about: A v1.Node.
     fields:
       name: {type: text, path: metadata.name, about: Its name.}
+      uid: {type: text, path: metadata.uid, internal: true, about: Its UID; only a Node from a cluster has one.}
       capacity: {type: quantities, path: status.capacity, about: "The capacity, by resource."}
       allocatableList: {type: optional AmountList, path: status.allocatable, internal: true, about: "The allocatable resources, present even if the list is empty."}
       allocatable: {type: quantities, path: status.allocatable, about: "The allocatable resources, by name."}

@@ -92,3 +92,6 @@ def _add_node(asked, chance):
         settings = chance.choice(({"evictionHard": {"memory.available": "500Mi"}}, {"cpuCFSQuota": False}))
         file = {"apiVersion": "kubelet.config.k8s.io/v1beta1", "kind": "KubeletConfiguration", **settings}
         asked.kubelet_config = chance.choice((file, {"kubeletconfig": settings}))
+    asked.node["metadata"] |= chance.choice(({}, {"uid": "uid-node"}))
+    asked.node["status"] |= chance.choices(({}, {"conditions": []}), (3, 1))[0]
+    asked.node |= chance.choices(({}, {"spec": {"unschedulable": True}}), (7, 1))[0]

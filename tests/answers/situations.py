@@ -81,10 +81,12 @@ def _node(random):
             "status": str(is_crossed or random.random() < 0.1),
         }  # a condition outlasts its cause
         for name, is_crossed in crossed.items()
-        if random.random() < 0.8  # a Node that somebody wrote may lack it
+        if random.random() < 0.8  # a client may leave it out
     ]
+    node = b.node(conditions=conditions)
+    node["metadata"]["uid"] = "node-1"
     return {
-        "node": b.node(conditions=conditions),
+        "node": node,
         "pods": {"apiVersion": "v1", "kind": "List", "items": others},
         "summary": b.summary(*statistics, **measured),
         "kubelet_config": {"kubeletconfig": {"evictionHard": thresholds}},
@@ -99,7 +101,10 @@ def as_text(value: Any) -> str:
 
 @dataclass
 class Reply:
-    """What a way to ask says: "yes", "no" or "" for each question, and everything else that a caller can act on."""
+    """What a way to ask says to each question, and everything else that a caller can act on.
+
+    That is "yes", "no", "" for unknown, or the assumption that the answer names beside its yes.
+    """
 
     says: dict[str, str] = field(default_factory=dict)
     details: Any = None
@@ -114,9 +119,9 @@ def _reply(outcome: str, verdict: dict[str, Any]) -> Reply:
         "stays": {"DECISION_NO": "yes", "DECISION_YES": "no"}.get(evicted, ""),
     }
     if on_node.get("fit", {}).get("isNodeEmpty") and says["fits"] == "yes":
-        says["fits"] = ""  # it says that it has taken the node as empty
-    if on_node.get("eviction", {}).get("hasAssumedThresholds"):  # it says that they are the defaults
-        says |= {question: "" for question in ("fits", "stays") if says[question] == "yes"}
+        says["fits"] = "if empty"
+    if on_node.get("eviction", {}).get("hasAssumedThresholds"):
+        says |= {question: "if by default" for question in ("fits", "stays") if says[question] == "yes"}
     return Reply(says, (outcome, _comparable(verdict)))
 
 
@@ -166,13 +171,24 @@ def _user(given: dict[str, Any]) -> list[str]:
     return [f"--user={user['username']}", *(f"--group={group}" for group in user["groups"])] if user else []
 
 
+def _usage(given: dict[str, Any]) -> list[str]:
+    return [f"--assumed-usage=memory={given['assumed_usage']['memory']}"] if "assumed_usage" in given else []
+
+
+def _with_status(says: dict[str, str], status: int) -> dict[str, str]:
+    """To a script, status 0 is a yes to whatever the answer leaves open."""
+    return {question: word or "yes" for question, word in says.items()} if status == 0 else says
+
+
 def by_evaluate(given: dict[str, Any], podlaw, rules: Path, folder: Path) -> Reply:
-    """Ask ``podlaw evaluate``; with status 2, it has said that it could not do its work."""
-    usage = [f"--assumed-usage=memory={given['assumed_usage']['memory']}"] if "assumed_usage" in given else []
+    """Ask ``podlaw evaluate --strict``, whose status 0 says yes to all. With 2, it could not do its work."""
     files = _written(given, folder).values()
-    ran = podlaw("evaluate", "--rules", rules, "-o", "json", *usage, *_user(given), "-f", *files)
+    ran = podlaw("evaluate", "--strict", "--rules", rules, "-o", "json", *_usage(given), *_user(given), "-f", *files)
     pods = [one for one in json.loads(ran.out)["pods"] if one["name"] == "web"] if ran.status != 2 else []
-    return _reply(pods[0]["outcome"], pods[0]["verdict"]) if pods else Reply()
+    if not pods:
+        return Reply()
+    reply = _reply(pods[0]["outcome"], pods[0]["verdict"])
+    return Reply(_with_status(reply.says, ran.status), reply.details)
 
 
 def by_node(given: dict[str, Any], podlaw, rules: Path, folder: Path) -> Reply:
@@ -180,17 +196,13 @@ def by_node(given: dict[str, Any], podlaw, rules: Path, folder: Path) -> Reply:
     files = _written({name: value for name, value in given.items() if name in OF_NODE}, folder)
     options = [f"--{name.replace('_', '-')}={file}" for name, file in files.items()]
     others = _written({name: value for name, value in given.items() if name not in OF_NODE}, folder).values()
-    ran = podlaw("node", "--rules", rules, *options, *_user(given), *(f"--pod={file}" for file in others))
-    says = (
-        "no"
-        if ran.status == 1
-        else "yes"
-        if ran.status == 0
-        and not any(word in ran.out for word in ("taken as empty", "unless the node is under pressure", "assumed"))
-        else ""
-    )
-    is_about_the_pod = "does not fit" in ran.out or "rejected" in ran.out
-    return Reply({"fits": says} if says == "yes" or is_about_the_pod else {}, ran.status)
+    options += (f"--pod={file}" for file in others)
+    ran = podlaw("node", "--rules", rules, *options, *_usage(given), *_user(given), "-o", "json")
+    for new in json.loads(ran.out)["newPods"] if ran.out else ():
+        outcome = {0: "admitted", 1: "rejected" if "rejected" in new["outcome"] else ""}.get(new["status"], "")
+        reply = _reply(outcome, {"onNode": new["onNode"]})
+        return Reply(_with_status(reply.says, ran.status), ran.status)
+    return Reply()
 
 
 def by_audit(given: dict[str, Any], podlaw, rules: Path, folder: Path) -> Reply:

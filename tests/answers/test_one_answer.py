@@ -10,12 +10,14 @@ These differences are intended; no other is allowed:
    also count the other Pods in a quota, so no question has both.
 3. The service gives advice only on request. Here it is requested; ``node``, ``audit`` and the webhook give none.
 4. ``evaluate()`` of the library takes no quota and no Namespace, so it is asked only without them.
-5. ``node`` has no values, and prints a notice about the version instead of a finding.
+5. ``node`` has no values, prints a notice about the version instead of a finding, and has what is not checked in its
+   outcome.
 6. ``audit`` and the webhook ask without a node, and have no values.
 7. ``audit`` is about what runs: its Pod needs no room in a quota again. Of rejections, it lists only those
    that Kubernetes reports.
 8. The webhook always knows the Namespace, so it is asked only with one. It gets the Pod as a Deployment, because the
    API server itself rejects a Pod, and has its findings in one text. A denial leaves out a full quota.
+9. For a Node that only describes a size, ``fit`` is unknown, but commands take it as free of pressure, and say so.
 """
 
 import json
@@ -48,6 +50,7 @@ OUTCOMES = {
 }
 MUTATOR = {"name": "defaults.podlaw.dev", "rules": [dict.fromkeys(("operations", "apiGroups", "resources"), ("*",))]}
 NEAREST, NOT_CHECKED, ELSEWHERE = "kubernetes/nearest-version", "inputs/not-checked", "placement/bound-elsewhere"
+OPEN_ON_NODE = "node-state/not-checked"
 
 
 @pytest.fixture(scope="module")
@@ -217,11 +220,13 @@ def expected(answer):
     """Return an answer with the parts that ``node``, ``audit`` and the webhook have in place of the others."""
     pod = answer["on_node"]
     is_evicted = pod.get("eviction", {}).get("evicted") == "DECISION_YES"
-    fits = pod.get("fit", {}).get("fits") == "DECISION_YES"
+    doubts = {gap["input"] for gap in pod.get("unknown", ()) if gap["part"] == "fit"}
+    word = pod.get("fit", {}).get("fits")
+    fits = word == "DECISION_YES" or (word == "DECISION_UNKNOWN" and doubts == {"node.node.status.conditions"})
     return answer | {
         "is rejected": answer["outcome"] == "rejected",
         "is a yes": answer["outcome"] == "admitted" and fits and not is_evicted,
-        "texts": {text for name, _, text in answer["findings"] if name not in (NEAREST, NOT_CHECKED)},
+        "texts": {text for name, _, text in answer["findings"] if name not in (NEAREST, NOT_CHECKED, OPEN_ON_NODE)},
     }
 
 

@@ -7,7 +7,7 @@ import pytest
 from podlaw import api
 from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
-from tests.builders import GI, MI, container, node, pod, summary, usage
+from tests.builders import GI, HEALTHY, MI, container, node, pod, summary, usage
 
 YES, NO, UNKNOWN = pb.DECISION_YES, pb.DECISION_NO, pb.DECISION_UNKNOWN
 MEMORY = {"memory": {"availableBytes": 2 * GI, "workingSetBytes": 2 * GI}}
@@ -15,6 +15,7 @@ DISK = {"fs": {"availableBytes": 60 * GI, "capacityBytes": 100 * GI, "inodesFree
 CALM = summary(usage(memory=MI), **MEMORY, **DISK)
 WHOLE_CPU = pod(container(limits={"cpu": "1", "memory": "1Gi"}))
 BURSTABLE = pod(container(requests={"memory": "1Mi"}))
+NOT_CHECKED = "node-state/not-checked"
 
 
 @pytest.fixture
@@ -100,14 +101,14 @@ def test_assumed_memory_may_be_swapped_out(ask, behavior, evicted):
     [
         ({"spec": {"unschedulable": True}}, "node.node.spec.unschedulable"),
         ({"spec": {"taints": [{"key": "gpu", "effect": "NoSchedule"}]}}, "node.node.spec.taints"),
-        (node(conditions=[{"type": "Ready", "status": "False"}]), "node.node.status.conditions[Ready]"),
+        (node(conditions=[*HEALTHY, {"type": "Ready", "status": "False"}]), "node.node.status.conditions[Ready]"),
         ({"spec": {"taints": [{"key": "gpu", "effect": "PreferNoSchedule"}]}}, None),
     ],
 )
 def test_room_on_a_closed_node_is_no_yes(ask, changes, field):
     on_node = ask(on=node() | changes, summary=summary(**MEMORY))
     assert (on_node.fit.fits, unknown(on_node).get("fit")) == (UNKNOWN if field else YES, field)
-    assert [finding.name for finding in on_node.findings] == (["closed-nodes/not-checked"] if field else [])
+    assert [finding.name for finding in on_node.findings] == ([NOT_CHECKED] if field else [])
 
 
 def test_pressure_is_ruled_out_by_the_node_or_by_measurements(ask):
@@ -115,6 +116,42 @@ def test_pressure_is_ruled_out_by_the_node_or_by_measurements(ask):
     assert ask(on=silent).fit.fits == UNKNOWN
     assert ask(on=silent, summary=summary(**MEMORY, **DISK)).fit.fits == YES
     assert ask().fit.fits == YES
+
+
+def of_cluster(**status):
+    return node(**status) | {"metadata": {"name": "node-1", "uid": "1"}}
+
+
+SOME_MEMORY = "--assumed-usage=memory=900Mi"
+NO_CONDITIONS = {"conditions": []}
+
+
+@pytest.mark.parametrize(
+    ("given", "options", "says"),
+    [
+        ([node()], [SOME_MEMORY], "/stats/summary"),
+        ([node(), summary(**DISK)], [SOME_MEMORY], "summary.node"),
+        ([of_cluster(**NO_CONDITIONS)], [], "does not rule out"),
+        ([of_cluster(**NO_CONDITIONS), summary(**MEMORY)], [], "does not rule out DiskPressure;"),
+        ([node(conditions=[{"type": "DiskPressure", "status": "Unknown"}])], [], "does not rule out"),
+        ([node() | {"spec": {"unschedulable": True}}], [], "uncordon"),
+        ([node(), summary(**MEMORY, **DISK)], [SOME_MEMORY], ""),
+        ([of_cluster()], [], ""),
+        ([node(**NO_CONDITIONS)], [], ""),  # it describes a size; no cluster has this Node
+    ],
+)
+def test_commands_pass_only_what_was_checked(podlaw, tmp_path, given, options, says):
+    files = {}
+    for name, value in zip(("pod", "node", "summary"), (WHOLE_CPU, *given), strict=False):
+        files[name] = tmp_path / name
+        files[name].write_text(json.dumps(value))
+    evaluated = podlaw("evaluate", "--strict", "-f", *files.values(), *options)
+    placed = podlaw("node", *(f"--{name}={file}" for name, file in files.items()), *options)
+    assert (evaluated.status, placed.status) == ((1, 2) if says else (0, 0))
+    assert ("✓" in evaluated.out) == (not says)
+    if says:
+        assert " ".join(evaluated.out.split()).count(says) == 1
+        assert says in " ".join(placed.out.split())
 
 
 @pytest.mark.parametrize(("system", "status"), [("windows", 1), ("linux", 0)])

@@ -7,16 +7,10 @@ from typing import Final
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.subjects import Subject
-from podlaw.messages.outcome import CONDITIONS
+from podlaw.messages.outcome import has_room
 from podlaw.v1 import policy_pb2 as pb
 
 TOGETHER: Final = "node-room/together"
-
-
-def has_room(pod: pb.PodOnNode) -> bool:
-    """Whether a Pod fits, or would if the Node reported that it is not under pressure."""
-    doubts = {gap.input for gap in pod.unknown if gap.part == "fit"}
-    return pod.fit.fits == pb.DECISION_YES or (pod.fit.fits == pb.DECISION_UNKNOWN and doubts == {CONDITIONS})
 
 
 def new_pod_count(subject: Subject) -> int:

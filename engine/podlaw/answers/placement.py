@@ -12,17 +12,17 @@ from typing import Any, Final
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion, with_changes
 from podlaw.answers.large_nodes import MAX_SINGLY, Residents
 from podlaw.answers.node_files import NodeFiles, first_node, node_files
-from podlaw.answers.node_room import TOGETHER, SharedRoom, has_room, new_pod_count
+from podlaw.answers.node_room import TOGETHER, SharedRoom, new_pod_count
 from podlaw.manifests.decoder import decode, encode
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.facets import NODE_REPORT, WHOLE_VERDICT
 from podlaw.messages.objects import read
+from podlaw.messages.outcome import doubt_finding, has_room
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
-_NO_SUMMARY: Final = "Without a summary of the kubelet, the assumed usage is not compared with that of other Pods."
 _PINNED: Final = (
     ". With spec.nodeName there is no scheduler: the kubelet fails each Pod that has no room, and its controller "
     "makes another. Use a nodeSelector instead"
@@ -56,8 +56,6 @@ def with_nodes(  # noqa: PLR0913, PLR0917 - the first five were released
             yield from answers
             continue
         documents.skipped -= files.kinds
-        if state is not None and state.assumed_usage and not (state.summary or state.metrics or files.summaries):
-            documents.remarks += [_NO_SUMMARY] if _NO_SUMMARY not in documents.remarks else []
         placer = _Placer(unit, pods, ask, context)
         placer.add_nodes(files, state or pb.NodeState(), pb.NodeReport() if report is None else report)
         yield from (placer.placed(answer) if _is_placed(answer) else answer for answer in answers)
@@ -236,7 +234,9 @@ class _Placer:
         try:
             return self._ask(request).verdict.on_node
         except RefusedQuestion as error:
-            return _unknown("node", str(error))
+            on_node = _unknown("node", f"cannot be used: {error}")
+            on_node.findings.extend(doubt_finding(gap, on_node) for gap in on_node.unknown if gap.part == "fit")
+            return on_node
 
 
 def _identity(pod: Any) -> tuple[str, str]:

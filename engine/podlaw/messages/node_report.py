@@ -15,7 +15,7 @@ from podlaw.engine.runtime.kept import derived
 from podlaw.engine.verdict import Finding
 from podlaw.manifests.json_path import at, text_at
 from podlaw.messages.findings import finding_message
-from podlaw.messages.outcome import CONDITIONS
+from podlaw.messages.outcome import CONDITIONS, doubt_finding, doubt_on_node
 from podlaw.messages.request import to_proto_fields
 from podlaw.messages.verdict import answer_message
 from podlaw.messages.verdict_digest import MAX_FINDINGS
@@ -83,10 +83,20 @@ def node_messages(survey: NodeSurvey) -> tuple[pb.PodOnNode | None, pb.NodeRepor
     certain = _conclusions(answers[""].get(_ASSUMED)).get("certainEviction")
     if certain and arrival.place and pods[_SUBJECT].eviction.evicted != pb.DECISION_YES:
         _evict(pods[_SUBJECT], certain | {"isAssumed": True})
+    not_modelled = {about: _conclusions(answers[about].get("totals")).get("notModelled", ()) for about in pods}
     for about, pod in pods.items():  # last, because nothing that is concluded on such a node is certain
-        gaps = _conclusions(answers[about].get("totals")).get("notModelled", ())
+        gaps = not_modelled[about]
         _add_unknown(pod, (gap for gap in gaps if gap["part"] != "fit" or about == _SUBJECT))
         _withdraw_unearned(pod, [gap["part"] for gap in gaps])
+    _add_findings(pods, report, survey)
+    if _SUBJECT in pods and not _is_turned_away(survey):
+        _warn_of_doubt(pods[_SUBJECT], report, arrival.inputs, not_modelled[_SUBJECT])
+    if not arrival.inputs.get("onlyPod"):
+        report.pods.extend(pod for about, pod in pods.items() if about != _SUBJECT or arrival.place)
+    return pods.get(_SUBJECT), report
+
+
+def _add_findings(pods: Mapping[str, pb.PodOnNode], report: pb.NodeReport, survey: NodeSurvey) -> None:
     for about, finding in _findings(survey):
         if about in pods:
             finding.root = about
@@ -96,9 +106,18 @@ def node_messages(survey: NodeSurvey) -> tuple[pb.PodOnNode | None, pb.NodeRepor
             finding.root = "node"
             finding.object.CopyFrom(pb.ObjectReference(kind="Node", name=report.name))
             report.findings.append(finding)
-    if not arrival.inputs.get("onlyPod"):
-        report.pods.extend(pod for about, pod in pods.items() if about != _SUBJECT or arrival.place)
-    return pods.get(_SUBJECT), report
+
+
+def _warn_of_doubt(
+    pod: pb.PodOnNode, report: pb.NodeReport, inputs: Mapping[str, Any], not_modelled: Iterable[Mapping[str, str]]
+) -> None:
+    """Give an open question a finding, unless one names its cause: no findings must mean that all is well."""
+    if inputs.get("node") is None and not inputs.get(_ASSUMED):  # nobody asks whether it fits
+        return
+    gap = doubt_on_node(pod, has_assumed_usage=bool(inputs.get(_ASSUMED)))
+    unusable = (finding.field for finding in report.findings if finding.name == UNUSABLE)
+    if gap is not None and gap.input not in (*unusable, *(_field(other["input"]) for other in not_modelled)):
+        pod.findings.append(doubt_finding(gap, pod))
 
 
 def _is_turned_away(survey: NodeSurvey) -> bool:

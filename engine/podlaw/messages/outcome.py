@@ -1,4 +1,4 @@
-"""Decides whether an object is admitted, rejected or not checked. Every way to ask reads the result."""
+"""Decides whether an object is admitted, rejected or not checked, also on a node. Every way to ask reads the result."""
 
 from collections.abc import Iterable
 from typing import Final, NamedTuple
@@ -8,7 +8,10 @@ from podlaw.manifests.state import NOT_CHECKED
 from podlaw.v1 import policy_pb2 as pb
 
 CONDITIONS: Final = "node.node.status.conditions"
-"""The input that ``unknown`` names if a Pod has room, but pressure may keep it away."""
+"""What ``unknown`` names if a Pod has room on a Node that no cluster has, so that nothing is known about pressure."""
+
+NOT_CHECKED_ON_NODE: Final = "node-state/not-checked"
+_OF_EVICTION: Final = ("eviction", "nodePressure")
 
 
 class Outcome(NamedTuple):
@@ -46,3 +49,41 @@ def outcome_of(verdict: pb.Verdict | Verdict) -> Outcome:
 def is_own(name: str, root: str) -> bool:
     """Whether a finding is about the object itself: not about its limits, nor the reason why it is not checked."""
     return name != NOT_CHECKED and not root.startswith(("limitRanges", "resourceQuotas"))
+
+
+def has_room(pod: pb.PodOnNode) -> bool:
+    """Whether a Pod fits; a Node that only describes a size is taken as free of pressure."""
+    doubts = {gap.input for gap in pod.unknown if gap.part == "fit"}
+    return pod.fit.fits == pb.DECISION_YES or (pod.fit.fits == pb.DECISION_UNKNOWN and doubts == {CONDITIONS})
+
+
+def doubt_on_node(pod: pb.PodOnNode, *, has_assumed_usage: bool) -> pb.Unknown | None:
+    """Return why a Pod has neither a yes nor a no for its fit, or for the eviction that an assumed usage asks about."""
+    if pod.fit.fits == pb.DECISION_NO or pod.eviction.evicted == pb.DECISION_YES:
+        return None
+    parts: tuple[str, ...] = ()
+    if not has_room(pod):
+        parts = ("fit",)
+    elif has_assumed_usage and pod.eviction.evicted != pb.DECISION_NO:
+        parts = _OF_EVICTION
+    unexplained = pb.Unknown(part=parts[0], input="node", reason="does not decide it") if parts else None
+    return next((gap for gap in pod.unknown if gap.part in parts), unexplained)
+
+
+def cause_of(gap: pb.Unknown) -> str:
+    """Return why a question is open, for people: the path starts within the state of the node."""
+    step = "; add the kubelet's /stats/summary" if gap.input == "node.summary.node" else ""
+    return f"{gap.input.removeprefix('node.')} {gap.reason}{step}"
+
+
+def doubt_finding(gap: pb.Unknown, pod: pb.PodOnNode) -> pb.Finding:
+    """Return the warning about an open question on a node."""
+    text = f"{'whether the Pod fits' if gap.part == 'fit' else 'eviction'} is not checked: {cause_of(gap)}"
+    return pb.Finding(
+        name=NOT_CHECKED_ON_NODE,
+        severity=pb.SEVERITY_WARNING,
+        root="pod",
+        object=pod.object,
+        message=text,
+        summary=text,
+    )

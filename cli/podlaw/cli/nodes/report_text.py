@@ -45,7 +45,7 @@ def report_text(  # noqa: PLR0913 - the first four were released
     arrivals = [_new_pod(pod, style) for pod in new_pods]
     if not report.pressures:
         first = next(iter(overview["rankings"]), "")
-        paragraphs = [_reported(overview), *_tables(overview, report, first, style), *arrivals, _measure(overview)]
+        paragraphs = [_reported(overview), *arrivals, *_tables(overview, report, first, style), _measure(overview)]
     else:
         causes = Causes(overview, report, signal, style)
         is_about_new_pods = bool(new_pods) and causes.is_calm and not signal
@@ -160,7 +160,7 @@ def _measure(overview: Mapping[str, Any]) -> Iterator[str]:
 
 def _heading(overview: Mapping[str, Any], report: pb.NodeReport) -> Iterator[str]:
     yield f"node {overview['node'] or '(without a name)'}, {status_line(overview)}"
-    if overview.get("filledIn"):
+    if overview.get("filledIn") and report.pressures:  # without measurements, no threshold plays a part
         yield f"  assumed settings, the defaults of the kubelet: {_amounts(overview['filledIn'])}"
     yield from (f"  {remark}" for remark in remarks(overview, report))
 

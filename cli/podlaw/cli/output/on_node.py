@@ -4,10 +4,11 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 
 from podlaw.answers.answer import Answer
-from podlaw.answers.node_room import TOGETHER, has_room, new_pod_count
+from podlaw.answers.node_room import TOGETHER, new_pod_count
 from podlaw.cli.output.style import Style
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.names import counted
+from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, cause_of, has_room
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -62,8 +63,9 @@ def _eviction(pod: pb.PodOnNode) -> Iterator[str]:
 def _fit(answer: Answer, pod: pb.PodOnNode) -> str:
     gap = next((entry for entry in pod.unknown if entry.part == "fit"), None)
     if gap is not None and not has_room(pod):
-        return f"fit not checked, {gap.input} {gap.reason}"
-    remarks = {"taken as empty": pod.fit.is_node_empty, "pressure not checked": gap is not None}
+        is_said = any(finding.name == NOT_CHECKED_ON_NODE for finding in answer.findings)
+        return "fit not checked" if is_said else f"fit not checked, {cause_of(gap)}"
+    remarks = {"taken as empty": pod.fit.is_node_empty, "taken as free of pressure": gap is not None}
     return ", ".join([_room(answer, pod), *filter(remarks.get, remarks)])
 
 
