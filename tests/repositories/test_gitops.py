@@ -145,3 +145,14 @@ def test_what_does_not_render_is_named_as_the_cause(repository, broken):
     ran = repository(FILES | broken | {"app.yaml": json.dumps(argo(path="broken"))})
     assert "what it deploys does not render" in words(ran)
     assert "name it under `units`" not in words(ran)
+
+
+@pytest.mark.parametrize(("limited", "is_open"), [("a", True), ("shop", True), (None, False)])
+def test_a_workload_meets_the_limits_that_move_with_it(repository, limited, is_open):
+    files = FILES | {
+        "app.yaml": json.dumps(flux(targetNamespace="shop")),
+        "apps/shop/web.yaml": deployment(namespace="b"),
+    }
+    files |= {"apps/shop/limits.yaml": limit_range(namespace=limited)} if limited else {}
+    pods = json.loads(repository(files, "-o", "json").out)["pods"]
+    assert [pod["outcome"] == "admitted" for pod in pods] == [not is_open, True]

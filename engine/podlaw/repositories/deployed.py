@@ -44,6 +44,7 @@ class Deployed:
                 self._repositories[subject.namespace, subject.name].append(subject.value)
         self._limited = {namespace for unit in units for namespace in (*unit.limit_ranges, *unit.quotas)}
         self._gaining_limits: set[str] = set()
+        self._arrivals: list[tuple[Documents, Subject, str]] = []
         self._is_checkout_of, self._reason = cache(is_checkout_of), cache(self._why_unchecked)
         self._paths_in = cache(self._listed)
         self._deployed: set[Path] = set()
@@ -80,6 +81,10 @@ class Deployed:
                     unit.skipped[kinds[notice.title]] += 1
                 else:
                     unit.unchecked.append(replace(notice, text=reason or notice.text))
+        for unit, subject, namespace in self._arrivals:
+            if namespace in self._limited or namespace in self._gaining_limits:
+                reason = "Argo CD or Flux deploys it into a namespace with limits: set that of its unit in podlaw.yaml"
+                unit.state.add_gap(LIMIT_RANGE, reason, subject.namespace)
         for unit in self._units:
             for namespace in unit.used_namespaces & self._gaining_limits:
                 reason = "Argo CD or Flux deploys limits into its namespace: set that of their unit in podlaw.yaml"
@@ -172,13 +177,12 @@ class Deployed:
         return reason
 
     def _mark_moved(self, content: Content, target: Target) -> None:
-        """Add gaps where objects and limits only meet in the namespace that they are deployed into."""
+        """Note the objects and limits that are deployed into another namespace: they may only meet there."""
         for subject in _moved(content, target):
             if subject.kind in LIMITING:
                 self._gaining_limits.add(target.namespace)
-            elif target.namespace in self._limited:
-                reason = "Argo CD or Flux deploys it into a namespace with limits: set that of its unit in podlaw.yaml"
-                content.unit.state.add_gap(LIMIT_RANGE, reason, subject.namespace)
+            else:
+                self._arrivals.append((content.unit, subject, target.namespace))
 
 
 def _folder(top: Path, target: Target) -> Path:
