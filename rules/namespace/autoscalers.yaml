@@ -19,6 +19,7 @@ rules:
     subject: quotaOf(firstOf(short))
     resource: resourceOf(firstOf(short))
     atLeast: scaleNeed[firstOf(short)]
+    shownAs: if room < object.mostReplicas then absent else "minor"
     table: quotaTable(short, scaleNeed)
     inTable: raises(short, scaleNeed)
     keys: join(short, " ")
@@ -61,6 +62,7 @@ rules:
     subject: quotaOf(firstOf(short))
     resource: resourceOf(firstOf(short))
     atLeast: need[firstOf(short)]
+    shownAs: '"minor"'
     table: quotaTable(short, need)
     inTable: raises(short, need)
     keys: join(short, " ")
@@ -101,6 +103,7 @@ rules:
   let: {key: "first name in keys of hard where amountOf(demand.perReplica, name) > 0"}
   when: demand.hasAllPods and key is present and object.rayScales
   warn: "it scales itself, and whether ResourceQuota {quotaOf(key)} has room for that was not checked"
+  explain: {shownAs: '"open"'}
   examples:
   - given: {hard: {cpu: 5}, object: {kind: RayCluster, byKind: {RayCluster: {spec: {enableInTreeAutoscaling: true}}}}, template: {}}
     warns: ["it scales itself, and whether ResourceQuota q has room for that was not checked"]

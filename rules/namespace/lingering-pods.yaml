@@ -4,6 +4,7 @@ version: 0.3.0
 about: Pods that still count when their successors start. How long they run is unknown, so these rules go by their settings.
 for each: {object: objects, demand: demands where demand.object = object}
 explain:
+  shownAs: '"minor"'
   subject: quotaOf(firstOf(short))
   resource: resourceOf(firstOf(short))
   bound: hard[firstOf(short)]

@@ -174,6 +174,8 @@ rules:
     short: exceededBy(demand.atRest, duringHook(demand, usedAtRest))
   when: not object.hasRejectedTemplate and short is not empty
   warn: "with this Helm hook, the namespace needs {shortage(short, need)}. {raiseQuota(short, need)}"
+  explain:
+    shownAs: if exceededBy(demand.atRest, usedAtRest) is empty then absent else "minor"
   examples:
   - given:
       hard: {cpu: 2}
@@ -224,6 +226,7 @@ rules:
   warn: >-
     ResourceQuota {quotaOf(firstOf(short))} has room for its Pods on {numberOf(room, "node")}, and the number of nodes is not known.
     `podlaw quota --nodes N` shows what N nodes need
+  explain: {shownAs: '"open"'}
   examples:
   - given: {hard: {cpu: 3}, object: {kind: DaemonSet}, template: {}}
     silent: true

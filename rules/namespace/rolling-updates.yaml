@@ -27,7 +27,7 @@ rules:
   warn: >-
     a rolling update will be stuck{whileJobsRun(demand, start)}: ResourceQuota {quotaOf(firstOf(short))} has no room for an extra Pod,
     and maxUnavailable comes to 0. {raiseQuota(short, need)}{otherStrategy(room, demand.replicas)}
-  explain: {topic: '"stuckUpdate"'}
+  explain: {topic: '"stuckUpdate"', shownAs: 'if whileJobsRun(demand, start) is empty then absent else "minor"'}
   examples:
   - given: {hard: {cpu: 3}, template: {copies: 3}}
     warns:
@@ -74,6 +74,7 @@ rules:
   warn: >-
     a rolling update will be slow: ResourceQuota {quotaOf(firstOf(short))} has room for {room} of
     {numberOf(surgeOf(object, demand.replicas), "extra Pod")}. {raiseQuota(short, need)}{otherStrategy(room, demand.replicas)}
+  explain: {shownAs: '"minor"'}
   examples:
   - given: {hard: {cpu: 4}, template: {copies: 4}}
     warns:
@@ -100,6 +101,7 @@ rules:
   warn: >-
     its update strategy was not checked, and ResourceQuota {quotaOf(firstOf(short))} has room for only {room} of up to
     {numberOf(demand.replicas, "extra Pod")}. {raiseQuota(short, need)} to be safe
+  explain: {shownAs: '"open"'}
   examples:
   - given: {hard: {cpu: 3}, object: {kind: Rollout}, template: {copies: 2}}
     warns:

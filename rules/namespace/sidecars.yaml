@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: sidecars
-version: 0.2.0
+version: 0.2.1
 about: Webhooks add containers that no manifest shows. Their resources depend on the installation.
 
 rules:
@@ -23,6 +23,7 @@ rules:
       then message "{object.autoscalerTitle} cannot scale unless it has requests" else ""
   when: risk is not empty and (no container in pod.containers + pod.initContainers where container.name = sidecarOf[injector])
   warn: "{injector} will add a container that was not checked, and {risk}. `podlaw why --dry-run` asks the cluster"
+  explain: {shownAs: '"open"'}
   examples:
   - given: {podMetadata: {annotations: {linkerd.io/inject: enabled}}}
     warns:

@@ -21,7 +21,11 @@ rules:
       maxAllowed that fits
   - when: key in exceededBy(releaseSecrets, restNeed + releaseSecrets)
     warn: "Helm may keep 10 Secrets for a release, which do not fit. {raiseQuota([key], restNeed + releaseSecrets)}"
-  explain: {subject: quota.name, resource: name, at: 'message "spec.hard[{name}]"'}
+  explain:
+    subject: quota.name
+    resource: name
+    at: message "spec.hard[{name}]"
+    shownAs: if cause is present or scaler is present and name = firstOutgrown then "open" else absent
   examples:
   - given: {hard: {count/endpoints: 5}, object: {kind: Service}}
     warns: ["its limit on count/endpoints was not checked: podlaw cannot count what Service web adds to it"]

@@ -21,6 +21,7 @@ rules:
     resource: different
     observed: container.requests[different]
     bound: container.limits[different]
+    shownAs: '"minor"'
     at: entry(container.path + ".resources.limits", different)
   examples:
   - given: {container: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}, sidecar: {requests: {cpu: 100m}}}

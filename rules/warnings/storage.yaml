@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: storage
-version: 0.2.0
+version: 0.2.1
 about: Settings of local storage and of volumes in memory that end a Pod later, although Kubernetes admits it.
 on: [CREATE]
 # Only `explain` names volumes. A name in a message would keep replicas from sharing a cached response, because each
@@ -94,6 +94,7 @@ rules:
     resource: '"memory"'
     observed: size
     bound: limit
+    shownAs: if size = limit then "minor" else absent
     at: volume.path + ".emptyDir.sizeLimit"
   examples:
   - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {medium: Memory, sizeLimit: 1Gi}}}
@@ -169,6 +170,7 @@ rules:
     subject: volume.name
     resource: '"memory"'
     observed: size
+    shownAs: '"minor"'
     at: volume.path + ".emptyDir.sizeLimit"
   examples:
   - given: {container: {}, volume: {emptyDir: {medium: Memory, sizeLimit: 5M}}}

@@ -1,6 +1,6 @@
 """What reading or rendering has to say about the input, apart from errors."""
 
-from dataclasses import asdict, dataclass, field
+from dataclasses import dataclass, field, fields
 from typing import Any, Final
 
 NOT_RENDERED: Final = "unit/not-rendered"
@@ -30,10 +30,12 @@ class Notice:
     """For an object that is left out because of its variables, its kind."""
     reason: str = field(default="", compare=False)
     """For a unit that is not rendered, the text without the message of the program."""
+    identity: tuple[str, ...] = field(default=(), compare=False)
+    """For an object that is not checked, its ``Subject.identity``."""
 
     def data(self) -> dict[str, Any]:
         """Return the notice as JSON and YAML output have it."""
-        return {name: value for name, value in asdict(self).items() if name not in ("kind", "reason")}
+        return {one.name: getattr(self, one.name) for one in fields(self) if one.compare}
 
     @property
     def place(self) -> str:

@@ -81,6 +81,11 @@ def _quota_key(answer: Answer, finding: pb.Finding) -> Hashable:
     return (quota.place, finding.explanation.resource) if quota else None
 
 
+def _default_key(finding: pb.Finding) -> Hashable:
+    about = finding.explanation
+    return (about.limit_range, about.resource, about.observed, about.bound) if about.limit_range else None
+
+
 def _need(answer: Answer) -> list[Fraction]:
     """Return the amounts that an object needs of LimitRanges, of ResourceQuotas, and in its own fields."""
     amounts = [step.after for step in limit_steps(answer.findings)]
@@ -90,7 +95,7 @@ def _need(answer: Answer) -> list[Fraction]:
 
 
 def warning_groups(answers: Iterable[Answer]) -> list[Warned]:
-    """Return each warning once: for a field of a ResourceQuota, with the object that needs the most of it."""
+    """Return each warning once, also for a field of a LimitRange; for one of a quota, with who needs the most."""
     by_cause: dict[Hashable, list[tuple[int, Answer, pb.Finding]]] = defaultdict(list)
     groups: dict[tuple[int, ...], Warned] = {}
     names: dict[tuple[str, str], tuple[str, str]] = {}  # charts and overlays give one manifest several names
@@ -100,7 +105,7 @@ def warning_groups(answers: Iterable[Answer]) -> list[Warned]:
             continue
         for finding in answer.warnings:
             name = names.setdefault((answer.subject.place, finding.summary), _name(answer))
-            key = _quota_key(answer, finding) or (name, finding.summary)
+            key = _quota_key(answer, finding) or _default_key(finding) or (name, finding.summary)
             by_cause[finding.name, key].append((number, answer, finding))
     for members in by_cause.values():
         number, answer, finding = max(members, key=lambda member: size_of(member[2].explanation.at_least))

@@ -8,29 +8,33 @@ from typing import Final
 from podlaw.answers.answer import Answer, Outcome
 from podlaw.answers.outcomes import input_warnings
 from podlaw.cli.output.style import Style
+from podlaw.cli.output.weights import sign_of
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.names import counted
 from podlaw.manifests.notices import NOT_RENDERED, Notice
 from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, POD, QUOTA
 
 _WORST_FIRST: Final = (Outcome.REJECTED, Outcome.NOT_CHECKED, Outcome.ADMITTED)
+_REMARKS: Final = {"warning": "with warnings", "error": "checked only in part"}
 _MAX_NAMES: Final = 2
 _NO_LIMITS: Final = "No LimitRange was found: to check against those of your cluster, add their file to -f."
 
 
 @dataclass(slots=True)
 class Tally:
-    """Counts each object once, with the worst outcome of its Pods and claims.
+    """Counts each object once, with the worst outcome of its definitions, Pods and claims.
 
     ``objects`` are workloads, claims and whatever else is rejected or not checked. LimitRanges and ResourceQuotas
-    count only if they have a problem, in ``limits``, by kind and outcome. ``others_warned`` are no workloads or claims.
+    count only if they have a problem, in ``limits``, by kind and outcome. The admitted workloads and claims are also in
+    ``signs``, and all other admitted objects in ``other_signs``. ``classes`` has one Pod for each admitted template.
     """
 
     objects: Counter[Outcome] = field(default_factory=Counter)
     limits: Counter[tuple[str, Outcome]] = field(default_factory=Counter)
     claims: int = 0
-    warned: int = 0
-    others_warned: int = 0
+    signs: Counter[str] = field(default_factory=Counter)
+    other_signs: Counter[str] = field(default_factory=Counter)
+    classes: Counter[str] = field(default_factory=Counter)
 
     @classmethod
     def of(cls, answers: Iterable[Answer], unchecked: Iterable[Notice]) -> "Tally":
@@ -38,20 +42,18 @@ class Tally:
         groups: dict[tuple[str, ...], list[Answer]] = {}
         for answer in answers:
             unit = "" if answer.subject.kind in LIMITING else answer.unit  # one file can limit many units
-            groups.setdefault((unit, answer.subject.place, *answer.subject.object_key), []).append(answer)
-        noticed = {(notice.unit, notice.place, notice.title.partition(",")[0]) for notice in unchecked}
+            groups.setdefault((unit, *answer.subject.identity), []).append(answer)
+        noticed = {(notice.unit, *(notice.identity or (notice.place, notice.title))) for notice in unchecked}
         tally = cls()
-        for (unit, place, kind, namespace, name), group in groups.items():
-            outcomes = {answer.outcome for answer in group}
-            if (key := (unit, place, f"{kind} {namespace}/{name}")) in noticed:
-                noticed.remove(key)
-                outcomes.add(Outcome.NOT_CHECKED)
-            tally._add(kind, min(outcomes, key=_WORST_FIRST.index), group)
-        tally.objects[Outcome.NOT_CHECKED] += len(noticed)
+        for key, group in groups.items():
+            outcomes = {answer.outcome for answer in group} | ({Outcome.NOT_CHECKED} if key in noticed else set())
+            tally._add(min(outcomes, key=_WORST_FIRST.index), group)
+        tally.objects[Outcome.NOT_CHECKED] += len(noticed - groups.keys())
         return tally
 
-    def _add(self, kind: str, outcome: Outcome, answers: Sequence[Answer]) -> None:
-        has_warnings = any(answer.warnings for answer in answers)
+    def _add(self, outcome: Outcome, answers: Sequence[Answer]) -> None:
+        last = answers[-1].subject  # of several definitions, the last one is applied
+        kind, sign = last.object_key[0], sign_of(finding for answer in answers for finding in answer.warnings)
         if outcome is not Outcome.ADMITTED and kind in LIMITING:
             self.limits[kind, outcome] += 1
         elif outcome is not Outcome.ADMITTED:
@@ -59,9 +61,11 @@ class Tally:
         elif any(map(_is_pod_or_claim, answers)):
             self.objects[outcome] += 1
             self.claims += kind == CLAIM
-            self.warned += has_warnings
+            self.signs[sign] += 1
+            verdicts = filter(None, (answer.verdict for answer in answers if answer.subject.place == last.place))
+            self.classes.update(filter(None, (verdict.conclusions.qos_class for verdict in verdicts)))
         else:
-            self.others_warned += has_warnings
+            self.other_signs[sign] += 1
 
     def has(self, outcome: Outcome) -> bool:
         """Whether an object or a limit has an outcome."""
@@ -85,23 +89,26 @@ def closing_lines(answers: Sequence[Answer], documents: Documents, style: Style,
     errors, notices = len(documents.errors), len(input_warnings(documents))
     has_problems = bool(errors or rejected or unchecked or unrendered or tally.limits)
     fine = f"{admitted:,} admitted" if has_problems else _all_admitted(tally, answers)
+    signs, others = tally.signs, tally.other_signs
+    remarks = ", ".join(f"{signs[sign]:,} {words}" for sign, words in _REMARKS.items() if signs[sign])
     parts = (
         (errors, counted(errors, "error")),
         (rejected, f"{rejected:,} rejected"),
         (unchecked, f"{unchecked:,} not checked"),
         (unrendered, f"{counted(unrendered, 'unit')} not rendered"),
-        (admitted or not has_problems, f"{fine} ({tally.warned:,} with warnings)" if tally.warned else fine),
+        (admitted or not has_problems, f"{fine} ({remarks})" if remarks else fine),
         (len(tally.limits), ", ".join(tally.limit_texts)),
-        (tally.others_warned, f"warnings about {counted(tally.others_warned, 'other object')}"),
+        (others["warning"], f"warnings about {counted(others['warning'], 'other object')}"),
+        (others["error"], f"{counted(others['error'], 'other object')} checked only in part"),
         (notices, f"{counted(notices, 'warning')} about files"),
     )
-    sign = "warning" if tally.warned or tally.others_warned or notices else "admitted"
+    sign = "warning" if notices else next((sign for sign in _REMARKS if signs[sign] or others[sign]), "admitted")
     if has_problems:
         sign = "refused" if tally.has(Outcome.REJECTED) else "error"
     yield style.heading(sign, ", ".join(text for count, text in parts if count), "" if detail else "-v shows more")
     checked = [answer for answer in answers if _is_pod_or_claim(answer) and answer.outcome is not Outcome.NOT_CHECKED]
     if checked:
-        yield from style.paragraph(" ".join(filter(None, (_classes(checked), _checked_against(checked)))), 2)
+        yield from style.paragraph(" ".join(filter(None, (_classes(tally.classes), _checked_against(checked)))), 2)
 
 
 def _all_admitted(tally: Tally, answers: Sequence[Answer]) -> str:
@@ -116,10 +123,7 @@ def _together(numbers: dict[str, int]) -> str:
     return " and ".join(counted(number, noun) for noun, number in numbers.items() if number)
 
 
-def _classes(answers: Iterable[Answer]) -> str:
-    """Count the admitted Pods by class; all replicas of a template count as one."""
-    admitted = (answer.verdict for answer in answers if answer.verdict is not None and not answer.refused)
-    classes = Counter(verdict.conclusions.qos_class for verdict in admitted if verdict.conclusions.qos_class)
+def _classes(classes: Counter[str]) -> str:
     texts = (f"{number:,} {name}" for name, number in sorted(classes.items(), reverse=True))
     return f"Pods: {', '.join(texts)}." if classes else ""
 

@@ -24,6 +24,7 @@ from podlaw.cli.output.origins import default_behind
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.unchecked import notice_lines, unchecked_lines
 from podlaw.cli.output.unit_text import failure_lines, unit_lines
+from podlaw.cli.output.weights import sign_of
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.names import counted, listed
 from podlaw.manifests.notices import NOT_RENDERED
@@ -237,7 +238,7 @@ def _warnings(answers: Sequence[Answer], style: Style, detail: int, room: int) -
 
 def _warned(group: Warned, style: Style, detail: int) -> Iterator[str]:
     answer = group.answer
-    sign = "warning" if answer.warnings or answer.gap else "admitted"
+    sign = "warning" if answer.gap and not group.findings else sign_of(group.findings)
     yield style.heading(sign, answer.label + and_more(group.others), answer.subject.place)
     for finding in group.findings:
         yield from finding_paragraph(_capital(labelled(finding)), finding, style)
@@ -253,7 +254,7 @@ def _admitted(answers: Iterable[Answer], style: Style, sign: str) -> Iterator[st
         if answer.verdict is not None and not answer.refused:
             qos = answer.verdict.conclusions.qos_class
             yield style.heading(
-                "warning" if answer.warnings else sign,
+                sign_of(answer.warnings) if answer.warnings else sign,
                 f"{answer.label}{f'  {qos}' if qos else ''}",
                 answer.subject.place,
             )

@@ -9,6 +9,7 @@ from podlaw.answers.outcomes import input_warnings
 from podlaw.cli.output.blocks import Block, and_more, fitted
 from podlaw.cli.output.closing import Tally
 from podlaw.cli.output.style import Style
+from podlaw.cli.output.weights import sign_of
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.notices import NOT_RENDERED, Notice
 
@@ -38,7 +39,7 @@ def unit_lines(
             return "refused"
         if tally.has(Outcome.NOT_CHECKED) or documents.errors:
             return "error"
-        return "warning" if unit in warned or any(answer.warnings for answer in by_unit[unit]) else "admitted"
+        return "warning" if unit in warned else sign_of(one for answer in by_unit[unit] for one in answer.warnings)
 
     def block(unit: str) -> Block:
         objects = tallies[unit].objects

@@ -1,0 +1,35 @@
+"""How a report shows a warning that asks for no change, as ``shownAs`` in its rule's ``explain`` says."""
+
+from collections.abc import Iterable
+from dataclasses import replace
+from typing import Final
+
+from podlaw.answers.answer import Answer
+from podlaw.v1 import policy_pb2 as pb
+
+_KEY: Final = "shownAs"
+
+
+def is_open(finding: pb.Finding) -> bool:
+    """Whether a warning only says what podlaw cannot see of an object."""
+    return finding.explanation.more.get(_KEY) == "open"
+
+
+def sign_of(warnings: Iterable[pb.Finding]) -> str:
+    """Return the sign of an admitted object or unit with these warnings."""
+    are_open = set(map(is_open, warnings))
+    if not are_open:
+        return "admitted"
+    return "error" if all(are_open) else "warning"
+
+
+def without_minor_warnings(answer: Answer) -> Answer:
+    """Return an answer without the warnings that most people have reason to leave as they are."""
+    minor = [finding for finding in answer.warnings if finding.explanation.more.get(_KEY) == "minor"]
+    if not minor:
+        return answer
+    verdict = pb.Verdict()
+    verdict.CopyFrom(answer.verdict or verdict)
+    for finding in minor:
+        verdict.findings.remove(finding)
+    return replace(answer, verdict=verdict)

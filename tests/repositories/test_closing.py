@@ -1,0 +1,96 @@
+"""What a report counts, and which warnings it shows without being asked."""
+
+import pytest
+import yaml
+
+from tests.builders import claim, container, deployment, limit_range, manifest, pod, quota
+from tests.repositories.manifests import words
+
+ONE = container(requests={"cpu": 1})
+LARGE = container(limits={"cpu": 3})
+BOUNDS = limit_range(max={"cpu": 2}, defaultRequest={"cpu": 1})
+RELEASE = manifest("HelmRelease", "web", "helm.toolkit.fluxcd.io/v2", spec={})
+SCRATCH = [{"name": "scratch", "ephemeral": {"volumeClaimTemplate": {"spec": claim()["spec"]}}}]
+NAMELESS = pod(volumes=SCRATCH) | {"metadata": {"generateName": "web-"}}
+ELSEWHERE = deployment() | {"metadata": {"name": "web", "namespace": "other"}}
+
+
+@pytest.mark.parametrize(
+    ("files", "closing"),
+    [
+        (
+            {"a": [deployment()], "b": [deployment(ONE)]},
+            "1 workload would be admitted -v shows more Pods: 1 Burstable.",
+        ),
+        ({"a": [deployment(), deployment()]}, "1 workload would be admitted -v shows more Pods: 1 BestEffort."),
+        ({"a": [deployment(LARGE), BOUNDS], "b": [deployment()]}, "✗ 1 rejected -v shows more Checked against"),
+        ({"a": [RELEASE, pod()], "b": [RELEASE]}, "? 1 not checked, 1 admitted"),
+        ({"a": [NAMELESS], "b": [NAMELESS]}, "2 workloads would be admitted"),
+        ({"a": [deployment(), ELSEWHERE, pod(volumes=SCRATCH)]}, "3 workloads would be admitted"),
+        ({"dev/a": [deployment()], "prod/a": [deployment()]}, "2 workloads would be admitted"),
+    ],
+    ids=["two files", "one file", "the worst", "unchecked", "generated names", "namesakes", "environments"],
+)
+def test_an_object_counts_once(repository, files, closing):
+    assert closing in words(repository({f"{name}.yaml": yaml.dump_all(objects) for name, objects in files.items()}))
+
+
+def scaled(name, most):
+    target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": name}
+    spec = {"scaleTargetRef": target, "maxReplicas": most}
+    return deployment(ONE, name=name), manifest("HorizontalPodAutoscaler", name, "autoscaling/v2", spec=spec)
+
+
+def in_memory(size):
+    app = container(limits={"memory": "1Gi"}) | {"volumeMounts": [{"name": "shm", "mountPath": "/shm"}]}
+    return pod(app, volumes=[{"name": "shm", "emptyDir": {"medium": "Memory", "sizeLimit": size}}])
+
+
+def annotated(workload, **annotations):
+    return workload | {"metadata": workload["metadata"] | {"annotations": annotations}}
+
+
+JOB = {"template": {"spec": {"containers": [ONE], "restartPolicy": "Never"}}}
+OFTEN = manifest("CronJob", "often", "batch/v1", spec={"schedule": "* * * * *", "jobTemplate": {"spec": JOB}})
+ONCE = manifest("Job", "once", "batch/v1", spec=JOB)
+HOOK = annotated(ONCE, **{"helm.sh/hook": "test"})
+EQUAL = {"cpu": 1, "memory": "1Gi"}
+SHOWN = {
+    "if the other autoscalers scale up": ([*scaled("a", 3), *scaled("b", 3), quota({"cpu": 5})], False),
+    "has room for 5": ([*scaled("a", 6), quota({"cpu": 5})], True),
+    "with the autoscalers at their maximum": ([*scaled("a", 5), quota({"cpu": 5})], False),
+    "update will be slow": ([deployment(ONE, replicas=4), quota({"cpu": 4})], False),
+    "update will be stuck:": ([deployment(ONE), quota({"cpu": 1})], True),
+    "stuck while Jobs run": ([deployment(ONE), ONCE, quota({"cpu": 2})], False),
+    "two runs need": ([OFTEN, quota({"cpu": 1})], False),
+    "hook, the namespace needs 2": ([pod(ONE), HOOK, quota({"cpu": 1})], True),
+    "hook, the namespace needs 3": ([deployment(ONE, replicas=2), HOOK, quota({"cpu": 1})], False),
+    "up to whole pages": ([in_memory("1G")], False),
+    "can hold 1Gi in memory": ([in_memory("1Gi")], False),
+    "can hold 2Gi in memory": ([in_memory("2Gi")], True),
+    "instead of Guaranteed": ([pod(container(requests=EQUAL, limits=EQUAL), container("logs"))], False),
+}
+
+
+@pytest.mark.parametrize(("text", "case"), SHOWN.items(), ids=SHOWN)
+def test_a_minor_warning_must_be_asked_for(repository, text, case):
+    objects, is_shown = case
+    assert (text.lower() in words(repository({"all.yaml": yaml.dump_all(objects)})).lower()) == is_shown
+    for option in ("-v", "--strict"):
+        assert text.lower() in words(repository({}, option)).lower()
+    assert text in repository({}, "-o", "json").out
+
+
+def test_an_unseen_sidecar_is_an_open_question_and_gets_no_tick(repository):
+    meshed = annotated(pod(ONE), **{"linkerd.io/inject": "enabled"})
+    ran = repository({"all.yaml": yaml.dump_all([meshed, quota({"cpu": 5})])})
+    assert "? Pod shop/web" in ran.out
+    assert "? 1 workload would be admitted (1 checked only in part)" in ran.out
+    assert (ran.status, repository({}, "--strict").status) == (0, 1)
+
+
+def test_a_default_of_a_limit_range_is_one_warning(repository):
+    objects = [deployment(container(name), name=name) for name in "abc"]
+    ranges = limit_range("one", default={"cpu": 1}), limit_range("two", default={"cpu": 2})
+    text = words(repository({"all.yaml": yaml.dump_all([*objects, *ranges])}))
+    assert (text.count("chooses at random"), "Deployment shop/a and 2 more" in text) == (1, True)
