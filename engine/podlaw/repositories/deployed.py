@@ -81,6 +81,10 @@ class Deployed:
                     unit.skipped[kinds[notice.title]] += 1
                 else:
                     unit.unchecked.append(replace(notice, text=reason or notice.text))
+        self._add_gaps()
+
+    def _add_gaps(self) -> None:
+        """Leave open what meets limits only after it is deployed; all targets must have been followed."""
         for unit, subject, namespace in self._arrivals:
             if namespace in self._limited or namespace in self._gaining_limits:
                 reason = "Argo CD or Flux deploys it into a namespace with limits: set that of its unit in podlaw.yaml"
