@@ -52,8 +52,11 @@ class Tally:
         return tally
 
     def _add(self, outcome: Outcome, answers: Sequence[Answer]) -> None:
-        last = answers[-1].subject  # of several definitions, the last one is applied
-        kind, sign = last.object_key[0], sign_of(finding for answer in answers for finding in answer.warnings)
+        # Of several definitions with the worst outcome, the last one stands for the object.
+        chosen = min(reversed(answers), key=lambda answer: _WORST_FIRST.index(answer.outcome)).subject
+        pods = (one for one in answers if one.subject.place == chosen.place and one.outcome is Outcome.ADMITTED)
+        self.classes.update(filter(None, (one.verdict.conclusions.qos_class for one in pods if one.verdict)))
+        kind, sign = chosen.object_key[0], sign_of(finding for answer in answers for finding in answer.warnings)
         if outcome is not Outcome.ADMITTED and kind in LIMITING:
             self.limits[kind, outcome] += 1
         elif outcome is not Outcome.ADMITTED:
@@ -62,8 +65,6 @@ class Tally:
             self.objects[outcome] += 1
             self.claims += kind == CLAIM
             self.signs[sign] += 1
-            verdicts = filter(None, (answer.verdict for answer in answers if answer.subject.place == last.place))
-            self.classes.update(filter(None, (verdict.conclusions.qos_class for verdict in verdicts)))
         else:
             self.other_signs[sign] += 1
 
