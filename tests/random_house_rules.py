@@ -79,7 +79,8 @@ def effect(random: Random, sort: str, sets: bool) -> dict[str, str]:
 
 
 def rule(random: Random, sort: str, name: str, sets: bool) -> dict[str, Any]:
-    where = random.choice((*COMPARED[:2], OPEN[0] if sort == "open" else KNOWN[3])) if random.random() < 0.2 else ""
+    filters = *COMPARED[:2], OPEN[0] if sort == "open" else KNOWN[3]
+    where = random.choice(filters) if random.random() < 0.2 else ""
     loops = {"c": f"pod.containers where {where}" if where else "pod.containers"}
     made: dict[str, Any] = {"name": name, "for each": loops, "let": LETS}
     if not sets and random.random() < 0.12:

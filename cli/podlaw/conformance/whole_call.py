@@ -1,7 +1,9 @@
 """The facets of ``Evaluate(Pod, LimitRanges, NodeState)``, and the conversions between that call and a case."""
 
+import re
 from collections import defaultdict
 from collections.abc import Callable, Mapping
+from dataclasses import asdict, dataclass
 from functools import partial
 from typing import Any, Final
 
@@ -63,45 +65,75 @@ def node_input(inputs: Mapping[str, Any], state: pb.NodeState) -> dict[str, Any]
     return given | ({"stored": True} if state.stored else {})
 
 
+@dataclass(slots=True)
+class _ContainerFacet:
+    """A container in :class:`_PodFacet`."""
+
+    requests: dict[str, str]
+    limits: dict[str, str]
+    oom_score_adj: int | None
+    cgroup: dict[str, str] | None
+
+
+@dataclass(slots=True)
+class _PodFacet:
+    """The facet for the Pod on its node; None is unknown. A case has the names in camel case."""
+
+    admitted: bool
+    qos_class: str | None = None
+    cgroup_tier: str | None = None
+    requests: dict[str, str] | None = None
+    limits: dict[str, str] | None = None
+    storage_budget: str | None = None
+    containers: dict[str, _ContainerFacet] | None = None
+    cgroup: dict[str, str] | None = None
+    fits: bool | None = None
+    fit_reasons: list[str] | None = None
+    memory_volumes: dict[str, str] | None = None
+    ranks: dict[str, int] | None = None
+    evicted: bool | None = None
+    eviction_cause: str | None = None
+    eviction_message: str | None = None
+
+
 def on_node(response: pb.EvaluateResponse) -> dict[str, Any] | None:
     """Return the facet for the Pod on its node, without the parts that are unknown."""
     if not response.verdict.HasField("on_node"):
         return None
     pod = response.verdict.on_node
-    parts: dict[str, Any] = {"admitted": not is_rejected(response.verdict)}
+    facet = _PodFacet(
+        admitted=not is_rejected(response.verdict),
+        containers={container.name: _container(container) for container in pod.containers} or None,
+        cgroup=_cgroup(pod.cgroup),
+        ranks={rank.signal: rank.rank for rank in pod.ranks} or None,
+    )
     if pod.qos.qos_class:
-        parts |= {"qosClass": pod.qos.qos_class, "cgroupTier": pod.qos.cgroup_tier}
-        parts |= {"requests": dict(pod.requests), "limits": dict(pod.limits), "storageBudget": pod.storage.budget}
-    if pod.containers:
-        parts["containers"] = {container.name: _container(container) for container in pod.containers}
-    if pod.cgroup.cpu_max:
-        parts["cgroup"] = _cgroup(pod.cgroup)
+        facet.qos_class, facet.cgroup_tier = pod.qos.qos_class, pod.qos.cgroup_tier
+        facet.requests, facet.limits, facet.storage_budget = dict(pod.requests), dict(pod.limits), pod.storage.budget
     if has_room(pod) or pod.fit.fits == pb.DECISION_NO:  # in a case, a Node has only the conditions that it lists
-        parts |= {"fits": has_room(pod), "fitReasons": sorted(pod.fit.reasons)}
+        facet.fits, facet.fit_reasons = has_room(pod), sorted(pod.fit.reasons)
     if all(gap.part != "memoryVolumes" for gap in pod.unknown):
-        parts["memoryVolumes"] = dict(pod.memory_volumes)
-    if pod.ranks:
-        parts["ranks"] = {rank.signal: rank.rank for rank in pod.ranks}
-    return parts | _eviction(pod.eviction)
-
-
-def _eviction(eviction: pb.Eviction) -> dict[str, Any]:
-    decision = eviction.first_cycle or eviction.evicted  # servers before 0.4.0 answer for one cycle only
+        facet.memory_volumes = dict(pod.memory_volumes)
+    decision = pod.eviction.first_cycle or pod.eviction.evicted  # servers before 0.4.0 answer for one cycle only
     if decision == pb.DECISION_YES:
-        return {"evicted": True, "evictionCause": eviction.check, "evictionMessage": eviction.message}
-    return {"evicted": False} if decision == pb.DECISION_NO else {}
+        facet.evicted, facet.eviction_cause, facet.eviction_message = True, pod.eviction.check, pod.eviction.message
+    elif decision == pb.DECISION_NO:
+        facet.evicted = False
+    return asdict(facet, dict_factory=_known_parts)
 
 
-def _container(container: pb.ContainerOnNode) -> dict[str, Any]:
-    parts: dict[str, Any] = {"requests": dict(container.requests), "limits": dict(container.limits)}
-    if container.HasField("oom_score_adj"):
-        parts["oomScoreAdj"] = container.oom_score_adj
-    if container.cgroup.cpu_max:
-        parts["cgroup"] = _cgroup(container.cgroup)
-    return parts
+def _known_parts(parts: list[tuple[str, Any]]) -> dict[str, Any]:
+    return {re.sub("_(.)", lambda found: found[1].upper(), name): part for name, part in parts if part is not None}
 
 
-def _cgroup(cgroup: pb.Cgroup) -> dict[str, str]:
+def _container(container: pb.ContainerOnNode) -> _ContainerFacet:
+    score = container.oom_score_adj if container.HasField("oom_score_adj") else None
+    return _ContainerFacet(dict(container.requests), dict(container.limits), score, _cgroup(container.cgroup))
+
+
+def _cgroup(cgroup: pb.Cgroup) -> dict[str, str] | None:
+    if not cgroup.cpu_max:
+        return None
     return {
         "cpu.max": cgroup.cpu_max if cgroup.HasField("cpu_quota") else _NO_LIMIT,
         "cpu.weight": str(cgroup.cpu_weight),

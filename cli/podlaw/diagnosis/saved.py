@@ -56,7 +56,8 @@ def _warning(death: Symptom) -> pb.Finding:
     where = f" on node {death.node}" if death.node else ""
     sentences = [f"its status says {death.reason}{where}.", *(death.causes or [death.message])]
     if advice := death.advice:
-        sentences += [f"{'Fix' if advice.is_fix else 'Next'}: {' '.join(advice.steps)}"] if advice.steps else []
+        if advice.steps:
+            sentences.append(f"{'Fix' if advice.is_fix else 'Next'}: {' '.join(advice.steps)}")
         sentences += (f"In {item.holder}, set {item.field}: {item.after}." for item in advice.proposals)
         sentences += advice.notes
     summary = " ".join(sentences).removesuffix(".")

@@ -154,7 +154,9 @@ def container_symptom(status: Any, pod: Any) -> Symptom | None:
     name, waiting, ended = status["name"], at(status, ("state", "waiting")), at(status, ("state", "terminated"))
     last = last_run(status)
     time, reason = text_at(last, "finishedAt"), text_at(last, "reason")
-    ending = f"exit code {last.get('exitCode')}{f' at {time}' if time else ''}" if last else ""
+    ending = f"exit code {last.get('exitCode')}" if last else ""
+    if time:
+        ending += f" at {time}"
     restarts = f"restarts: {status['restartCount']}" if status.get("restartCount") else ""
     parts = text_at(waiting, "message"), ending, restarts, text_at(last, "message")
     message = "; ".join(filter(None, dict.fromkeys(parts)))

@@ -115,11 +115,15 @@ class UncheckedUsers:
 
 
 def _folder_names(value: Any) -> Iterator[str]:
-    for key, inner in value.items() if isinstance(value, dict) else enumerate(value if isinstance(value, list) else ()):
-        if key in _REFERENCES and isinstance(inner, str):
-            yield inner
-        else:
+    if isinstance(value, list):
+        for inner in value:
             yield from _folder_names(inner)
+    elif isinstance(value, dict):
+        for key, inner in value.items():
+            if key in _REFERENCES and isinstance(inner, str):
+                yield inner
+            else:
+                yield from _folder_names(inner)
 
 
 def _is_in(folders: Iterable[Path], name: str) -> bool:

@@ -178,4 +178,6 @@ def _rejections(findings: Iterable[pb.Finding], title: str, namespace: str) -> I
 
 def _identity(fact: Fact) -> Fact:
     """Return a fact without its text, in which amounts differ from side to side."""
-    return fact[:-1] if fact[0] == "warning" else ("refused" if fact[0] == "also refused" else fact[0], *fact[1:4])
+    if fact[0] == "warning":
+        return fact[:-1]
+    return ("refused" if fact[0] == "also refused" else fact[0], *fact[1:4])

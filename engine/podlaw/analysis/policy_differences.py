@@ -109,8 +109,12 @@ def _shown(verdict: Verdict) -> dict[Statement, str]:
     messages, shown = map(_message, verdict.refusals), {}
     for statement in statements(verdict):
         kind, name, text, _ = statement
-        labelled = "" if kind == "outcome" else f"{kind if kind == 'warning' else name}: {text}"
-        shown[statement] = next(messages) if kind == "rejection" else labelled
+        if kind == "rejection":
+            shown[statement] = next(messages)  # the statements have the order of the refusals
+        elif kind == "outcome":
+            shown[statement] = ""
+        else:
+            shown[statement] = f"{kind if kind == 'warning' else name}: {text}"
     return shown
 
 
