@@ -9,8 +9,14 @@ def manifest(kind, name, api_version="v1", **fields):
     return {"apiVersion": api_version, "kind": kind, "metadata": {"name": name, "namespace": "shop"}, **fields}
 
 
-def container(name="app", **resources):
-    return {"name": name, "image": "app:1", "resources": resources}
+def within(namespace, value):
+    """The object in another namespace; with "", in none."""
+    metadata = {key: inner for key, inner in value["metadata"].items() if key != "namespace"}
+    return value | {"metadata": metadata | ({"namespace": namespace} if namespace else {})}
+
+
+def container(name="app", image="app:1", **resources):
+    return {"name": name, "image": image, "resources": resources}
 
 
 def pod(*containers, name="web", **spec):
@@ -31,7 +37,11 @@ def claim(storage="1Gi", name="data", **spec):
 
 
 def limit_range(name="bounds", **item):
-    return manifest("LimitRange", name, spec={"limits": [{"type": "Container", **item}]})
+    return limit_range_of({"type": "Container", **item}, name=name)
+
+
+def limit_range_of(*items, name="bounds"):
+    return manifest("LimitRange", name, spec={"limits": list(items)})
 
 
 def quota(hard, used=None, name="compute"):

@@ -6,6 +6,7 @@ import pytest
 
 from podlaw.analysis.fixes import find_fix
 from podlaw.engine import Policy, Request
+from tests import builders
 from tests.places import RULES
 
 RATIO = "maxLimitRequestRatio"
@@ -17,19 +18,13 @@ def request_for(resource, containers, *ranges, quota=None, replicas=1):
     resources = [
         {side: {resource: text} for side, text in zip(sides, pair, strict=True) if text} for pair in containers
     ]
-    named = [{"name": f"c{number}", "image": "a", "resources": amounts} for number, amounts in enumerate(resources)]
-    items = [
-        {"type": "Container"} | {key: text if key == "type" else {resource: text} for key, text in bounds.items()}
-        for bounds in ranges
-    ]
-    status = {"hard": quota, "used": dict.fromkeys(quota or (), "0")}
+    named = [builders.container(f"c{number}", **amounts) for number, amounts in enumerate(resources)]
+    items = [{key: text if key == "type" else {resource: text} for key, text in bounds.items()} for bounds in ranges]
     return Request(
         {
-            "pod": {"metadata": {"name": "web"}, "spec": {"containers": named}},
-            "limitRanges": [
-                {"metadata": {"name": f"l{at}"}, "spec": {"limits": [item]}} for at, item in enumerate(items)
-            ],
-            "resourceQuotas": [{"metadata": {"name": "q"}, "spec": {"hard": quota}, "status": status}] if quota else [],
+            "pod": builders.pod(*named),
+            "limitRanges": [builders.limit_range(f"l{at}", **item) for at, item in enumerate(items)],
+            "resourceQuotas": [builders.quota(quota, name="q")] if quota else [],
             "owner": {"kind": "Deployment", "spec": {"replicas": replicas}},
         }
     )

@@ -8,6 +8,7 @@ import yaml
 from podlaw.answers.namespace_request import namespace_object
 from podlaw.answers.response import evaluate_manifests
 from podlaw.v1 import policy_pb2 as pb
+from tests import builders
 from tests.places import ROOT
 from tests.workloads import whole
 
@@ -23,12 +24,12 @@ def quota(hard, **spec):
 
 
 def deployment(resources, name="web", **spec):
-    pod = {"containers": [{"name": "app", "image": "app:1", "resources": resources}]}
+    pod = builders.pod(builders.container(**resources))["spec"]
     return whole(named("Deployment", name, {"template": {"spec": pod}, **spec}, "apps/v1"))
 
 
 def defaults(limits):
-    return named("LimitRange", "bounds", {"limits": [{"type": "Container", "default": limits}]})
+    return builders.within("", builders.limit_range(default=limits))
 
 
 @pytest.fixture

@@ -10,11 +10,11 @@ import yaml
 
 from podlaw.engine import Policy, Request
 from podlaw.engine.values.quantity import parse
+from tests import builders
 from tests.engine.test_folder_layout import write
 from tests.server.test_versions import files
 
-QUOTA = {"metadata": {"name": "q"}, "spec": {"hard": {"requests.cpu": "4"}}}
-QUOTA["status"] = {"hard": {"requests.cpu": "4"}, "used": {"requests.cpu": "0"}}
+QUOTA = builders.quota({"requests.cpu": "4"}, name="q")
 OVERWRITE = """ruleset: house-equal
 version: 1.0.0
 stage: houseDefaults
@@ -53,11 +53,7 @@ rules:
 
 
 def pod(**requests):
-    resources = {"limits": {"memory": "2Gi"}, "requests": {"memory": "1Gi", **requests}}
-    return {
-        "metadata": {"name": "web"},
-        "spec": {"containers": [{"name": "a", "image": "a:1", "resources": resources}]},
-    }
+    return builders.pod(builders.container("a", limits={"memory": "2Gi"}, requests={"memory": "1Gi", **requests}))
 
 
 def edit(file, old, new):

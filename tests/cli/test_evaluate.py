@@ -8,6 +8,7 @@ import sys
 import pytest
 import yaml
 
+from tests import builders
 from tests.golden import golden
 from tests.places import ROOT, RULES
 from tests.repetition import long_except
@@ -93,18 +94,12 @@ def test_a_changed_rule_changes_the_answer(podlaw, tmp_path):
     assert "The memory limit of container app is 768Mi, but LimitRange" in ran.out
 
 
-def pod(name, namespace="", resources="{}"):
-    return (
-        f"apiVersion: v1\nkind: Pod\nmetadata: {{name: {name}{namespace and ', namespace: ' + namespace}}}\n"
-        f"spec: {{containers: [{{name: app, image: a, resources: {resources}}}]}}\n"
-    )
+def pod(name, namespace="", **resources):
+    return yaml.safe_dump(builders.within(namespace, builders.pod(builders.container(**resources), name=name)))
 
 
-def limit_range(name, namespace="", item="default: {cpu: 1}"):
-    return (
-        f"apiVersion: v1\nkind: LimitRange\nmetadata: {{name: {name}{namespace and ', namespace: ' + namespace}}}\n"
-        f"spec: {{limits: [{{type: Container, {item}}}]}}\n"
-    )
+def limit_range(name, namespace="", **item):
+    return yaml.safe_dump(builders.within(namespace, builders.limit_range(name, **item)))
 
 
 def values(ran):
@@ -118,9 +113,9 @@ def test_limit_ranges_of_the_own_namespace_in_the_order_given(podlaw, tmp_path):
     file.write_text(
         "---\n".join(
             [
-                limit_range("first", item="default: {cpu: 1}"),
-                limit_range("elsewhere", "other", item="default: {cpu: 3}"),
-                limit_range("second", "default", item="default: {cpu: 2, memory: 1Gi}"),
+                limit_range("first", default={"cpu": 1}),
+                limit_range("elsewhere", "other", default={"cpu": 3}),
+                limit_range("second", "default", default={"cpu": 2, "memory": "1Gi"}),
                 pod("here"),
                 pod("there", "other"),
                 pod("nowhere", "empty"),
@@ -134,9 +129,7 @@ def test_limit_ranges_of_the_own_namespace_in_the_order_given(podlaw, tmp_path):
 
 def test_a_limit_range_that_applies_to_nothing_is_noted(podlaw, tmp_path):
     file = tmp_path / "all.yaml"
-    file.write_text(
-        "---\n".join([limit_range("bounds", "shop", "max: {cpu: 1}"), pod("web", "", "{limits: {cpu: 2}}")])
-    )
+    file.write_text("---\n".join([limit_range("bounds", "shop", max={"cpu": 1}), pod("web", limits={"cpu": 2})]))
     ran = podlaw("evaluate", "-f", file)
     assert ran.status == 0
     text = " ".join(ran.out.split())
@@ -146,8 +139,8 @@ def test_a_limit_range_that_applies_to_nothing_is_noted(podlaw, tmp_path):
 def test_the_settings_of_a_project(podlaw, tmp_path):
     """LimitRanges of the settings apply once, also if their file is named by the command; warnings can be ignored."""
     settings = tmp_path / "podlaw.yaml"
-    (tmp_path / "bounds.yml").write_text(limit_range("bounds", item="default: {cpu: 1}"))
-    (tmp_path / "pod.yml").write_text(pod("web", "", "{requests: {memory: 512m}}"))
+    (tmp_path / "bounds.yml").write_text(limit_range("bounds", default={"cpu": 1}))
+    (tmp_path / "pod.yml").write_text(pod("web", requests={"memory": "512m"}))
     ignore = "ignore: [{finding: amounts/fraction-of-a-byte, reason: a test}]"
     settings.write_text(f"kubernetes: '1.36'\nlimitRanges: [bounds.yml]\n{ignore}\n")
     for files in ("pod.yml",), ("pod.yml", "bounds.yml"):
@@ -160,8 +153,8 @@ def test_the_settings_of_a_project(podlaw, tmp_path):
 
 def test_an_invalid_limit_range_is_reported_once(podlaw, tmp_path):
     file = tmp_path / "all.yaml"
-    bounds = limit_range("wrong", item="min: {cpu: 2}, max: {cpu: 1}")
-    file.write_text("---\n".join([bounds, *(pod(name, "", "{limits: {cpu: 1}}") for name in "abc")]))
+    bounds = limit_range("wrong", min={"cpu": 2}, max={"cpu": 1})
+    file.write_text("---\n".join([bounds, *(pod(name, limits={"cpu": 1}) for name in "abc")]))
     text = " ".join(podlaw("evaluate", "-f", file).out.split())
     assert text.count("spec.limits[0].min[cpu] is invalid: min value 2 is greater than max value 1") == 1
 

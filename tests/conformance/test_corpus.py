@@ -10,12 +10,14 @@ import pytest
 from podlaw.conformance.format import SCHEMA, TAGS
 from podlaw.conformance.tags import tags_of
 from scripts.case_docs import page
+from tests import builders
 from tests.conformance import example_program
 from tests.conftest import EVERY
 from tests.places import CASES, ROOT
 
 LISTED_ONLY = {"real-kubelet", "statements"}
 FEW = "shipped/runtime-class.jsonl"
+SIDECAR = builders.container("log") | {"restartPolicy": "Always"}
 
 
 def lines(name):
@@ -23,17 +25,16 @@ def lines(name):
 
 
 def case(name, *tags, **spec):
-    pod = {"metadata": {"name": "web"}, "spec": {"containers": [{"name": "app", "image": "app"}], **spec}}
+    pod = builders.pod(**spec)
     found = {"id": name, "kubernetes": "1.35", "input": {"pod": pod}, "expect": {"qosClass": "BestEffort"}}
     return found | {"tags": tags}
 
 
 @pytest.fixture
 def file(tmp_path):
-    sidecar = {"name": "log", "image": "log", "restartPolicy": "Always"}
     cases = [
         case("plain"),
-        case("sidecar", "x-mine", initContainers=[sidecar]),
+        case("sidecar", "x-mine", initContainers=[SIDECAR]),
         case("wrong", "x-mine", resources={"limits": {"cpu": "1"}}),
     ]
     (tmp_path / "cases.jsonl").write_text("\n".join(map(json.dumps, cases)))
@@ -78,8 +79,8 @@ def test_the_report_counts_by_tag(podlaw, file):
 )
 def test_a_tag_counts_only_where_its_facets_were_compared(podlaw, tmp_path, monkeypatch, options, expected):
     monkeypatch.chdir(tmp_path)
-    one = case("one", initContainers=[{"name": "log", "image": "log", "restartPolicy": "Always"}])
-    one["input"]["limitRanges"] = [{"metadata": {"name": "none"}, "spec": {"limits": []}}]
+    one = case("one", initContainers=[SIDECAR])
+    one["input"]["limitRanges"] = [builders.limit_range_of(name="none")]
     one["expect"] |= {"admission": {"allowed": True, "stage": "", "errors": []}, "podRequests": {"cpu": "1"}}
     (tmp_path / "one.jsonl").write_text(json.dumps(one))
     (tmp_path / "known").write_text("one")
@@ -101,8 +102,8 @@ def test_an_unknown_tag_in_a_case(podlaw, file):
     assert "cases.jsonl:1: tags.1: the tag 'sidecar' is unknown" in ran.err
 
 
-def container(name="app", **requests):
-    return {"name": name, "resources": {"requests": requests}}
+def container(**requests):
+    return builders.container(requests=requests)
 
 
 @pytest.mark.parametrize(

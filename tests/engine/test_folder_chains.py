@@ -14,6 +14,7 @@ from podlaw.engine.syntax import rule_files as reading
 from podlaw.engine.syntax.rule_files import rule_files
 from podlaw.engine.version_lock import versions_of
 from podlaw.server.policy_versions import watch_folders
+from tests import builders
 from tests.engine.test_folder_layout import mount, write
 from tests.places import ROOT
 
@@ -104,7 +105,7 @@ def team(folder: Path, extends: str = "../company", more: str = "", **files: str
 
 
 def denials(folder: Path, name: str = "web", of: str = "search", **limits: object) -> list[str]:
-    pod = {"metadata": {"name": name, "team": of}, "spec": {"containers": [{"resources": {"limits": limits}}]}}
+    pod = builders.pod(builders.container(limits=limits)) | {"metadata": {"name": name, "team": of}}
     return [refusal.message for refusal in Policy.load(folder).evaluate(Request({"pod": pod})).refusals]
 
 

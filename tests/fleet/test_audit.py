@@ -19,12 +19,12 @@ from podlaw.cli.audits import inputs
 from podlaw.cli.commands import audit as command
 from podlaw.fleet import files, journal
 from podlaw.repositories import sources
+from tests import builders
 from tests.cli.golden import GOLDEN
 from tests.cli.recorded_cluster import recorded_cluster
 from tests.golden import golden
 from tests.places import CASES, ROOT, RULES
 from tests.serving import DEADLINE, blocks_interrupts, children, wait_until
-from tests.workloads import whole
 
 NODE = ROOT / "examples" / "node"
 WEB = {"kind": "Deployment", "name": "web", "controller": True}
@@ -34,29 +34,16 @@ LIMITS = {"type": "Container", "default": {"memory": "512Mi"}, "max": {"memory":
 
 def pod(name, **more):
     """A running Pod of the Deployment web."""
-    return {
-        "apiVersion": "v1",
-        "kind": "Pod",
-        "metadata": {
-            "name": f"web-5d9c-{name}",
-            "namespace": "shop",
-            "uid": f"uid-{name}",
-            "labels": {"pod-template-hash": "5d9c"},
-            "ownerReferences": [REPLICA_SET],
-            **more.pop("metadata", {}),
-        },
-        "spec": {
-            "containers": [{"name": "app", "image": "a", "resources": more.pop("resources", {})}],
-            "nodeName": f"node-{name}",
-            "volumes": [{"name": f"kube-api-access-{name}", "projected": {"sources": []}}],
-        },
-        "status": {"phase": "Running", **more},
-    }
+    volumes = [{"name": f"kube-api-access-{name}", "projected": {"sources": []}}]
+    app = builders.container(**more.pop("resources", {}))
+    built = builders.pod(app, name=f"web-5d9c-{name}", nodeName=f"node-{name}", volumes=volumes)
+    built["metadata"] |= {"uid": f"uid-{name}", "labels": {"pod-template-hash": "5d9c"}}
+    built["metadata"] |= {"ownerReferences": [REPLICA_SET], **more.pop("metadata", {})}
+    return built | {"status": {"phase": "Running", **more}}
 
 
 def limit_range(**item):
-    metadata = {"name": "defaults", "namespace": "shop"}
-    return {"apiVersion": "v1", "kind": "LimitRange", "metadata": metadata, "spec": {"limits": [{**LIMITS, **item}]}}
+    return builders.limit_range("defaults", **LIMITS | item)
 
 
 @pytest.fixture
@@ -137,9 +124,7 @@ def test_what_is_not_asked_about(audit):
 
 
 def deployment(replicas, resources):
-    template = {"spec": {"containers": [{"name": "app", "image": "a", "resources": resources}]}}
-    metadata, spec = {"name": "web", "namespace": "shop"}, {"replicas": replicas, "template": template}
-    return whole({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": metadata, "spec": spec})
+    return builders.deployment(builders.container(**resources), replicas=replicas)
 
 
 def test_a_workload_counts_as_its_pods(audit):
@@ -152,7 +137,7 @@ def test_a_workload_counts_as_its_pods(audit):
     ]
 
 
-LARGE = {"spec": {"containers": [{"name": "app", "image": "a", "resources": {"limits": {"memory": "2Gi"}}}]}}
+LARGE = {"spec": builders.pod(builders.container(limits={"memory": "2Gi"}))["spec"]}
 
 
 def workload(kind, group, spec, **status):
@@ -305,7 +290,7 @@ def test_objects_of_any_shape(podlaw, tmp_path, kind):
 @pytest.mark.parametrize("depth", [200, 600, 900, 5000])
 def test_an_object_that_is_nested_deeply(podlaw, tmp_path, depth):
     """It has no answer, and the others do."""
-    deep = json.dumps(pod("aaaab")).replace('"image": "a"', f'"image": "a", "env": {"[" * depth}{"]" * depth}')
+    deep = json.dumps(pod("aaaab")).replace('"image": "app:1"', f'"image": "app:1", "env": {"[" * depth}{"]" * depth}')
     file = tmp_path / "objects.jsonl"
     file.write_text("\n".join((json.dumps(pod("aaaaa")), deep, json.dumps(pod("aaaac")))))
     ran = podlaw("audit", "-f", file, "-o", "jsonl")
@@ -339,7 +324,7 @@ def small_fleet(tmp_path, monkeypatch):
 def test_the_summary(podlaw, small_fleet, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)  # lines are as long as the path
     new = tmp_path / "new.yaml"
-    new.write_text(yaml.safe_dump({"kind": "LimitRange", "metadata": {"name": "new"}, "spec": {"limits": [LIMITS]}}))
+    new.write_text(yaml.safe_dump(builders.within("", builders.limit_range("new", **LIMITS))))
     for name, options in (("audit", ()), ("audit-new-limits", ("--limit-ranges", new))):
         ran = podlaw("audit", "-f", small_fleet.name, *options)
         assert ran.out == golden(GOLDEN / f"{name}.txt", ran.out)

@@ -1,5 +1,6 @@
 """Builds the objects for the guest, which has one processor, 2Gi of memory and 1Gi of disk."""
 
+from tests import builders
 from tests.cli.situations import manifest
 
 _RESOURCES = {"cpu": "cpu", "mem": "memory", "disk": "ephemeral-storage"}
@@ -9,28 +10,15 @@ WITH_DEFAULTS = "with-defaults"
 WITH_RATIO = "with-ratio"
 """The namespace in which a memory limit is at most twice its request."""
 
-LIMIT_RANGE = manifest("v1", "LimitRange", "container-defaults") | {
-    "metadata": {"name": "container-defaults", "namespace": WITH_DEFAULTS},
-    "spec": {
-        "limits": [
-            {
-                "type": "Container",
-                "defaultRequest": {"cpu": "120m", "memory": "24Mi"},
-                "default": {"cpu": "1", "memory": "32Mi"},
-                "max": {"memory": "256Mi"},
-            }
-        ]
-    },
-}
+_DEFAULTS = {"defaultRequest": {"cpu": "120m", "memory": "24Mi"}, "default": {"cpu": "1", "memory": "32Mi"}}
+LIMIT_RANGE = builders.within(
+    WITH_DEFAULTS, builders.limit_range("container-defaults", **_DEFAULTS, max={"memory": "256Mi"})
+)
 SURROUNDINGS = [
     manifest("v1", "Namespace", WITH_DEFAULTS),
     LIMIT_RANGE,
     manifest("v1", "Namespace", WITH_RATIO),
-    LIMIT_RANGE
-    | {
-        "metadata": {"name": "ratio", "namespace": WITH_RATIO},
-        "spec": {"limits": [{"type": "Container", "maxLimitRequestRatio": {"memory": "2"}}]},
-    },
+    builders.within(WITH_RATIO, builders.limit_range("ratio", maxLimitRequestRatio={"memory": "2"})),
     manifest("node.k8s.io/v1", "RuntimeClass", "heavy", handler="runc", overhead={"podFixed": {"memory": "16Mi"}}),
     manifest("scheduling.k8s.io/v1", "PriorityClass", "high", value=1000),
 ]
@@ -49,12 +37,9 @@ def resources(requests="", limits=""):
 def container(name="app", requests="", limits="", run=":", mounts=(), **more):
     """Return a container that runs a command, creates /tmp/done and sleeps. ``exit_code`` is that after SIGTERM."""
     exit_code = more.pop("exit_code", "")
-    return {
-        "name": name,
-        "image": "example.test/busybox:1",
+    return builders.container(name, "example.test/busybox:1", **resources(requests, limits)) | {
         "imagePullPolicy": "Never",
         "command": ["sh", "-c", f"trap 'exit {exit_code}' TERM; {run}; : >/tmp/done; sleep 100000 & wait"],
-        "resources": resources(requests, limits),
         "volumeMounts": [{"name": volume, "mountPath": f"/{volume}"} for volume in mounts],
         **more,
     }
@@ -68,10 +53,9 @@ def pod(name, *containers, namespace="default", volumes=None, **spec):
         "enableServiceLinks": False,
         "automountServiceAccountToken": False,
         "terminationGracePeriodSeconds": 1,
-        "containers": list(containers),
         "volumes": [{"name": volume, "emptyDir": source} for volume, source in (volumes or {}).items()],
     }
-    return {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "namespace": namespace}, "spec": spec}
+    return builders.within(namespace, builders.pod(*containers, name=name, **spec))
 
 
 def workload(kind, template, **spec):

@@ -8,15 +8,14 @@ import pytest
 
 from podlaw.diagnosis import clock
 from podlaw.v1 import policy_pb2 as pb
+from tests import builders
 from tests.cluster.fake_cluster import PLURALS, fake_cluster
 from tests.kubelet.comparing import assert_evictions, kernel_values, on_node
 from tests.kubelet.replay import CAPTURED, capture
 
-DEFAULTS = {
-    "kind": "LimitRange",
-    "metadata": {"name": "container-defaults", "namespace": "telemetry-ingest"},
-    "spec": {"limits": [{"type": "Container", "default": {"memory": "512Mi"}, "max": {"memory": "768Mi"}}]},
-}
+DEFAULTS = builders.within(
+    "telemetry-ingest", builders.limit_range("container-defaults", default={"memory": "512Mi"}, max={"memory": "768Mi"})
+)
 
 
 def evictions(name):

@@ -11,13 +11,12 @@ from podlaw.manifests.json_path import at
 from podlaw.manifests.kinds import load_kinds
 from podlaw.manifests.subjects import Source
 from podlaw.v1 import policy_pb2 as pb
+from tests import builders
 from tests.manifests.test_saved_files import LIMITS
 
 
 def template(memory="3Gi", **container):
-    return {
-        "spec": {"containers": [{"name": "a", "image": "a", "resources": {"limits": {"memory": memory}}} | container]}
-    }
+    return {"spec": builders.pod(builders.container("a", limits={"memory": memory}) | container)["spec"]}
 
 
 def manifest(version, kind, **spec):

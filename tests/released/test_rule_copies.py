@@ -14,11 +14,12 @@ from podlaw.engine.syntax.types import Type
 from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.v1 import policy_pb2_grpc
+from tests import builders
 from tests.conftest import serving
 
 HERE = Path(__file__).parent
-CONTAINER = {"name": "app", "image": "app", "resources": {"requests": {"cpu": "2"}}}
-POD = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web"}, "spec": {"containers": [CONTAINER]}}
+CONTAINER = builders.container(requests={"cpu": "2"})
+POD = builders.within("", builders.pod(CONTAINER))
 QUOTA = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": {"name": "q"}, "spec": {"hard": {"cpu": "1"}}}
 NOW = "2026-01-01T00:00:00Z"
 each_release = pytest.mark.parametrize("release", ["44580e0", "13b3c2b", "28000ff", "9dbc305"])

@@ -10,25 +10,13 @@ from podlaw.conformance.logged import CaseMaker
 from podlaw.server.decision_log import Entry
 from podlaw.v1 import policy_pb2 as pb
 from tests import builders
-from tests.builders import HEALTHY
+from tests.builders import GI
 from tests.server.conftest import DEADLINE
 
-GI = 2**30
-NODE = {
-    "apiVersion": "v1",
-    "kind": "Node",
-    "metadata": {"name": "worker"},
-    "status": {
-        "conditions": HEALTHY,
-        "capacity": {"memory": "16Gi", "cpu": "4", "pods": "110", "ephemeral-storage": "100Gi"},
-    },
-}
+NODE = builders.node("worker", capacity=builders.ROOM | {"memory": "16Gi"})
+del NODE["status"]["allocatable"]  # then it is the capacity
 LIMITS = {"cpu": "3", "memory": "1Gi"}
-DEFAULTS = {
-    "kind": "LimitRange",
-    "metadata": {"name": "r"},
-    "spec": {"limits": [{"type": "Container", "default": LIMITS}]},
-}
+DEFAULTS = builders.within("", builders.limit_range("r", default=LIMITS))
 
 
 def sent(value):
@@ -221,7 +209,7 @@ def test_a_logged_decision_replays(stub, policy, question, facet):
 def test_the_kubelet_reads_the_pod_with_pod_level_requests_from_limit_ranges(ask, minor):
     """Up to 1.36, they appear only when the API server decodes the stored Pod."""
     subject = pod("c", spec={"resources": {"limits": {"cpu": "4"}}})
-    defaults = DEFAULTS | {"spec": {"limits": [{"type": "Container", "defaultRequest": {"memory": "1Gi"}}]}}
+    defaults = builders.within("", builders.limit_range(defaultRequest={"memory": "1Gi"}))
     response = ask(subject, [pod("a")], summary(a=1, c=GI // 2), limit_ranges=[sent(defaults)], kubernetes=minor)
     assert rank(response.verdict.on_node) == (2, 2)
 

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
+from tests import builders
 from tests.cluster.fake_cluster import FakeCluster, fake_cluster
 from tests.serving import wait_until
 from tests.webhook.asking import Asked, asked
@@ -18,7 +19,7 @@ def namespace(name: str, mode: str | None = None) -> object:
 
 def limit_range(within: str, *items: object, name: str = "defaults") -> object:
     """A LimitRange."""
-    return {"kind": "LimitRange", "metadata": {"name": name, "namespace": within}, "spec": {"limits": list(items)}}
+    return builders.within(within, builders.limit_range_of(*items, name=name))
 
 
 def quota(within: str, hard: object, used: object) -> object:

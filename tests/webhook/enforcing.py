@@ -6,8 +6,8 @@ from contextlib import contextmanager
 
 import yaml
 
+from tests import builders
 from tests.cluster.control_plane import control_plane
-from tests.cluster.namespaces.generator import manifest
 from tests.cluster.namespaces.lifecycle import Lifecycle, collection
 from tests.places import ROOT
 from tests.serving import wait_until
@@ -57,7 +57,7 @@ class Enforcing(Cluster):
 
     def set_mode(self, name, mode):
         """Return when the webhook knows the mode: it stops warning about an unknown one."""
-        probe = manifest("LimitRange", "probe", spec={"limits": []})
+        probe = builders.within(name, builders.limit_range_of(name="probe"))
         for label in ("unknown", mode):
             self.server.call(
                 "PATCH", f"/api/v1/namespaces/{name}", {"metadata": {"labels": {"podlaw.dev/mode": label}}}

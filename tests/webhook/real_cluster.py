@@ -11,6 +11,7 @@ from typing import Any
 
 import trustme
 
+from tests import builders
 from tests.cluster.api_server import ApiServer, api_server
 from tests.serving import wait_until
 from tests.webhook.asking import Asked, asked
@@ -22,11 +23,7 @@ MODES = {"shop": "", "strict": "deny", "quiet": "off"}
 
 def deployment(name: str, cpu: str = "700m", namespace: str = "shop") -> dict[str, Any]:
     """A Deployment that requests some cpu."""
-    container = {"name": "app", "image": "a", "resources": {"requests": {"cpu": cpu}}}
-    template = {"metadata": {"labels": {"app": name}}, "spec": {"containers": [container]}}
-    spec = {"selector": {"matchLabels": {"app": name}}, "template": template}
-    metadata = {"name": name, "namespace": namespace}
-    return {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": metadata, "spec": spec}
+    return builders.within(namespace, builders.deployment(builders.container(requests={"cpu": cpu}), name=name))
 
 
 class Cluster:

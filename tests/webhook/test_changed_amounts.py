@@ -10,6 +10,7 @@ from podlaw.cli.main import main
 from podlaw.engine import Policy
 from podlaw.webhook.messages import read_review
 from podlaw.webhook.reviewer import Reviewer
+from tests import builders
 from tests.serving import DEADLINE
 from tests.webhook.asking import changed
 from tests.webhook.in_process import Calls, View
@@ -20,7 +21,7 @@ WHOLE = {"limits": {"memory": "1Gi"}, "requests": LIMITS}
 
 
 def spec(**resources):
-    return {"containers": [{"name": "app", "image": "app:1", "resources": resources}]}
+    return builders.pod(builders.container(**resources))["spec"]
 
 
 @pytest.fixture(scope="module")
@@ -67,7 +68,7 @@ def test_their_examples_hold(podlaw, house):
 
 
 def test_explain_names_the_rule_that_removed_an_amount(podlaw, house, tmp_path):
-    pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web"}, "spec": spec(limits=LIMITS)}
+    pod = builders.pod(builders.container(limits=LIMITS))
     (tmp_path / "pod.json").write_text(json.dumps(pod))
     shown = podlaw("explain", "-f", tmp_path / "pod.json", "--rules", house).out
     assert "Removed by house rule house-no-cpu-limits/removed: cpu limit of app, 1" in shown

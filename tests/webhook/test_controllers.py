@@ -9,6 +9,7 @@ import pytest
 
 from podlaw.cli.main import main
 from podlaw.engine import Policy, Request
+from tests import builders
 from tests.authoring.test_hints import OVERWRITE, edit
 from tests.cluster.namespaces.generator import CLUSTER_OBJECTS, Generator, manifest
 from tests.cluster.namespaces.lifecycle import Lifecycle, Phase, collection
@@ -28,11 +29,15 @@ QUIET = ("", "")
 
 
 def container(name="app", image="app:1", **limits):
-    return {"name": name, "image": image, "resources": {"limits": limits}}
+    return builders.container(name, image, limits=limits)
+
+
+def bare_pod(*containers, **fields):
+    return builders.within("", builders.pod(*containers, **fields))
 
 
 def workload(*containers, kind="Deployment", name="web", **spec):
-    template = {"metadata": {"labels": {"app": name}}, "spec": {"containers": containers or [container()]}}
+    template = {"metadata": {"labels": {"app": name}}, "spec": bare_pod(*containers)["spec"]}
     return manifest(kind, name, spec={"selector": {"matchLabels": {"app": name}}, "template": template, **spec})
 
 
@@ -41,7 +46,7 @@ def quota(hard, **spec):
 
 
 def maximum(kind="Container", **amounts):
-    return manifest("LimitRange", "bounds", spec={"limits": [{"type": kind, "max": amounts}]})
+    return builders.within("", builders.limit_range(type=kind, max=amounts))
 
 
 RANGES = {"free": [], "cpu": [maximum(cpu=2)], "both": [maximum(cpu=2, memory="4Gi")]}
@@ -189,8 +194,8 @@ def house_rules(cluster):
 
 @pytest.mark.usefixtures("house_rules")
 class TestHouseRules:
-    GOOD = manifest("Pod", "bare", spec={"containers": [container(memory="1Gi")]})
-    BAD = manifest("Pod", "bare", spec={"containers": [container(image="app:latest", memory="1Gi")]})
+    GOOD = bare_pod(container(memory="1Gi"), name="bare")
+    BAD = bare_pod(container(image="app:latest", memory="1Gi"), name="bare")
     TEXT = "Pod bare breaks a house rule: container app uses the latest image"
 
     def test_a_bare_pod(self, cluster):
@@ -247,12 +252,12 @@ def test_removed_and_overwritten_amounts_are_stored(cluster, tmp_path):
     house = tmp_path / "house"
     assert main(["rules", "init", str(house), "--only", "no-cpu-limits", "request-share"]) == 0
     edit(house / "policy.yaml", "applied: false", "applied: true")
-    limits = {"limits": [{"type": "Container", "default": {"cpu": "2"}, "defaultRequest": {"cpu": "50m"}}]}
+    limits = builders.within("", builders.limit_range("r", default={"cpu": "2"}, defaultRequest={"cpu": "50m"}))
     with cluster.running("--rules", house, mutating=True):
-        for name, ranges in (("unbounded", []), ("defaulted", [manifest("LimitRange", "r", spec=limits)])):
+        for name, ranges in (("unbounded", []), ("defaulted", [limits])):
             cluster.namespace(name, *ranges)
             for written in ({"cpu": "1", "memory": "1Gi"}, {"cpu": "1"}, {}):
-                pod = manifest("Pod", "web", spec={"containers": [container(**written)]})
+                pod = bare_pod(container(**written))
                 words = "apply", "-n", name, "-f", "-", "--dry-run=server", "-o", "json"
                 stored = json.loads(cluster.server.kubectl(*words, stdin=json.dumps(pod)).stdout)
                 verdict = Policy.load(house).evaluate(Request({"pod": pod, "limitRanges": ranges}))
@@ -296,18 +301,18 @@ def generated_pod(chance):
     def containers(prefix, least):
         for number in range(chance.randint(least, least + 2)):
             requests, limits = some(cpu=["50m", "0.5"], memory=["64Mi", "1e8"]), some(cpu=["1"], memory=["1Gi", "2G"])
-            yield container(f"{prefix}{number}") | {"resources": {"requests": requests, "limits": limits}}
+            yield builders.container(f"{prefix}{number}", requests=requests, limits=limits)
 
-    spec = {"containers": list(containers("app", 1)), "initContainers": list(containers("init", 0))}
+    apps, spec = list(containers("app", 1)), {"initContainers": list(containers("init", 0))}
     spec |= some(volumes=[[{"name": "cache", "emptyDir": source}] for source in ({}, {"sizeLimit": "1Gi"})])
     spec |= some(resources=[{"limits": {"memory": "20Gi"}}, {"requests": {"memory": "16Gi"}}, {"limits": {"cpu": "9"}}])
     labels = some(**{name: ["on"] for name in ("lone", "memory", "fraction", "low", "pod")})
-    return manifest("Pod", "", metadata={"generateName": "pod-", "labels": labels}, spec=spec)
+    return builders.pod(*apps, **spec) | {"metadata": {"generateName": "pod-", "labels": labels}}
 
 
 def checked_creation(cluster, path, pod):
     reply = cluster.send("POST", path, pod)
-    return None if "podlaw did not check" in reply.warnings else reply
+    return None if "podlaw did not check" in reply.denial + reply.warnings else reply
 
 
 def amounts(pod):

@@ -249,7 +249,7 @@ def generated_workload(chance):
 
     labels = {"app": "web"} | some(chance, 0.5, by=[ACCOUNTS[kind], ACCOUNTS[kind], "other"])
     labels |= some(chance, 0.25, strict=["on"], bounded=["on"], free=["on"]) | some(chance, 0.1, agent=["on"])
-    spec = {"containers": [container(f"c{number}", **resources()) for number in range(chance.randint(1, 2))]}
+    spec = pod(*[container(f"c{number}", **resources()) for number in range(chance.randint(1, 2))])["spec"]
     spec |= some(chance, 0.2, initContainers=[[container("init", **resources())]])
     volume = {"name": "scratch", "ephemeral": {"volumeClaimTemplate": claim_template("ephemeral-volume-controller")}}
     spec |= some(chance, 0.3, volumes=[[volume]])

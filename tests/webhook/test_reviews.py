@@ -6,6 +6,7 @@ from contextlib import ExitStack, closing
 
 import pytest
 
+from tests import builders
 from tests.serving import wait_until
 from tests.webhook.asking import REVIEWS, asked, changed
 from tests.webhook.conftest import limit_range, namespace, quota
@@ -90,10 +91,7 @@ def test_an_unknown_mode_warns(webhook):
 
 
 def test_long_warnings_are_split_and_cut(webhook):
-    containers = [
-        {"name": f"{'long-' * 12}{number}", "image": "a", "resources": {"requests": {"cpu": "700m"}}}
-        for number in range(20)
-    ]
+    containers = [builders.container(f"{'long-' * 12}{number}", requests={"cpu": "700m"}) for number in range(20)]
     answer = webhook.review(changed("Deployment web", spec__template__spec__containers=containers))
     assert len(set(answer["warnings"])) == 10
     assert answer["warnings"][-1] == "and 32 more"  # of 20 rejections and 20 warnings

@@ -1,14 +1,13 @@
 """Manifests for the tests of ``podlaw why``."""
 
+from tests import builders
 from tests.cli.situations import manifest
 
-
-def container(name="app", image="app:1", **resources):
-    return {"name": name, "image": image, "resources": resources}
+container = builders.container
 
 
-def pod(*containers, name="web", **spec):
-    return manifest("v1", "Pod", name, spec={"containers": list(containers) or [container()], **spec})
+def pod(*containers, **fields):
+    return builders.within("", builders.pod(*containers, **fields))
 
 
 def workload(kind, template=None, annotations=None, **spec):
@@ -27,19 +26,19 @@ def workload(kind, template=None, annotations=None, **spec):
 
 
 def claim(size, name="data", **spec):
-    spec |= {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": size}}}
-    return manifest("v1", "PersistentVolumeClaim", name, spec=spec)
+    return builders.within("", builders.claim(size, name, **spec))
 
 
 def limit_range(**bounds):
-    return manifest("v1", "LimitRange", "bounds", spec={"limits": [{"type": "Container", **bounds}]})
+    return builders.within("", builders.limit_range(**bounds))
 
 
 def node(name, cpu, memory="8Gi", pool=""):
     """A node; only Pods with :func:`in_pool` may use one of a pool."""
     taints = [{"key": "pool", "effect": "NoSchedule"}] if pool else []
-    status = {"capacity": {"cpu": cpu, "memory": memory, "ephemeral-storage": "1Ti", "pods": "500"}}
-    return manifest("v1", "Node", name, {"labels": {"pool": pool}}, spec={"taints": taints}, status=status)
+    room = {"cpu": cpu, "memory": memory, "ephemeral-storage": "1Ti", "pods": "500"}
+    built = builders.node(name, room, capacity=room, conditions=[])
+    return built | {"metadata": {"name": name, "labels": {"pool": pool}}, "spec": {"taints": taints}}
 
 
 def in_pool(pool):
