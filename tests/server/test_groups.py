@@ -29,7 +29,12 @@ from podlaw.server import answering, worker
 def answer(job, *_):
     if job.data == b"crash":
         os._exit(1)
-    time.sleep({b"hang": 600, b"dawdle": 0.05}.get(job.data, 0))
+    if job.data == b"hang":
+        time.sleep(600)
+    if job.data == b"dawdle":  # the clock of this worker advances
+        time.monotonic = lambda before=time.monotonic: before() + 0.05
+    if job.data.startswith(b"/"):  # a pipe, which the test opens to let it go on
+        open(job.data).close()
     if job.data == b"batch":
         return answering.JobResult(b"%d " % os.nice(0), rest=None if job.first else 1)
     return answering.JobResult(job.data, logged={"deadline": job.deadline})
@@ -124,12 +129,15 @@ def test_a_lone_caller_stops_waiting_after_a_burst(monkeypatch):
     assert asyncio.run(run()).data == b"alone"
 
 
-def test_a_caller_that_leaves_does_not_cancel_its_group(groups):
+def test_a_caller_that_leaves_does_not_cancel_its_group(groups, tmp_path):
+    os.mkfifo(pipe := tmp_path / "pipe")
+
     async def run():
         async with scripted_server() as server:
-            _, leaving, staying = (send(server, data) for data in (b"first", b"dawdle", b"last"))
-            await until(lambda: any(b"dawdle" in group for group in groups))
+            _, leaving, staying = (send(server, data) for data in (b"first", bytes(pipe), b"last"))
+            await until(lambda: any(bytes(pipe) in group for group in groups))
             leaving.cancel()
+            await asyncio.to_thread(pipe.write_bytes, b"")
             assert (await staying).data == b"last"
 
     asyncio.run(run())
