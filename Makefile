@@ -14,7 +14,7 @@ COMPILE := $(BIN)/pip-compile --quiet --generate-hashes --no-emit-index-url --no
 # durable_rules calls a function that Python 3.13 no longer has under this name.
 RENAMED := CPPFLAGS="$${CPPFLAGS:-} -DPyEval_CallObject=PyObject_CallObject"
 
-.PHONY: install example test test-all test-long recorders test-install test-cluster test-kubelet namespaces test-repositories test-page test-clients test-image test-ray lint types check bench mutate second-opinion fuzz record differential triples proto kustomizations picture pictures wheel image lock clean
+.PHONY: install example test test-all test-long test-mutants test-generated recorders test-install test-cluster test-kubelet namespaces test-repositories test-page test-clients test-image test-ray lint types check bench mutate second-opinion fuzz record differential triples proto kustomizations picture pictures wheel image lock clean
 
 install: $(READY)
 
@@ -40,18 +40,24 @@ test-all: test test-long
 IS_SHORT = $(filter short,$(PART))
 SHARDS = $(if $(IS_SHORT),48,24)
 
-# Long tests, mutants and comparisons, with a time limit for each part. It needs Go, whose first build takes minutes.
-# SEED selects the mutants and the generated requests.
-# PART=short takes half as many mutants, none for profiles, and half as many requests for the second opinion.
-test-long: install
-	timeout 15m $(MAKE) mutate SHARD=$$(($(SEED) % $(SHARDS) + 1))/$(SHARDS)
+# Mutants, comparisons and long tests, with a time limit for each part. SEED selects the mutants and the generated requests.
+test-long: test-mutants test-generated
+
+# PART=short takes half as many mutants, and none for profiles.
+test-mutants: install
+	timeout 40m $(MAKE) mutate SHARD=$$(($(SEED) % $(SHARDS) + 1))/$(SHARDS)
 	$(if $(IS_SHORT),,timeout 15m $(BIN)/python -m scripts.profile_mutants)
+
+# It needs Go, whose first build takes minutes.
+# PART=short takes half as many requests for the second opinion, and a third of the long tests marked `sampled`.
+test-generated: install
 	timeout 6m $(MAKE) second-opinion COUNT=$(if $(IS_SHORT),2500,5000) SECONDS=120
 	timeout 20m $(MAKE) differential COUNT=4000 SECONDS=300 MINORS=1.35,1.37
 	timeout 5m $(MAKE) triples COUNT=800 MINORS=1.35,1.37
-	timeout 30m $(PYTEST) -m "long and not renderers and not kubelet and not cluster and not browser and not clients and not ray and not wheel"
+	timeout 30m $(PYTEST) $(if $(IS_SHORT),--sample $(SEED)) \
+		-m "long and not renderers and not kubelet and not cluster and not browser and not clients and not ray and not wheel"
 
-# Builds the Go programs that `test-long` compares podlaw with.
+# Builds the Go programs that `test-generated` compares podlaw with.
 recorders:
 	timeout 20m recorder/build.sh 1.35 1.37
 

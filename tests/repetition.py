@@ -1,11 +1,27 @@
-"""Leaves most values of a parameter to the long run."""
+"""Leaves most values of a parameter to the long run, and takes a sample of those."""
 
+from collections import defaultdict
 from collections.abc import Container, Iterable
 from typing import Any
 
 import pytest
 
+ONE_IN = 3
+
 
 def long_except(values: Iterable[Any], short: Container[Any]) -> list[Any]:
     """Return the values for ``parametrize``; all but some are marked as long."""
     return [value if value in short else pytest.param(value, marks=pytest.mark.long) for value in values]
+
+
+def left_out(items: Iterable[pytest.Item], seed: int) -> list[pytest.Item]:
+    """Return the long tests marked ``sampled`` that a seed skips. It keeps at least one of each function."""
+    by_function = defaultdict(list)
+    for item in items:
+        if item.get_closest_marker("sampled") and item.get_closest_marker("long"):
+            by_function[item.nodeid.partition("[")[0]].append(item)
+    skipped = []
+    for tests in by_function.values():
+        step = min(ONE_IN, len(tests))
+        skipped += (test for number, test in enumerate(tests) if number % step != seed % step)
+    return skipped

@@ -11,7 +11,9 @@ from podlaw.analysis.fixes import search as fix_search
 from podlaw.analysis.orders import try_orders
 from podlaw.engine import Request
 from podlaw.engine.values.quantity import parse
+from tests import builders
 from tests.places import CASES
+from tests.repetition import long_except
 
 AMOUNTS = ("100m", "200m", "500m", "1", "2", "4")
 BOUNDS = ("min", "max", "default", "defaultRequest", "maxLimitRequestRatio")
@@ -21,8 +23,7 @@ INPUTS = ("pod", "persistentVolumeClaim", "limitRanges")
 
 def pod(containers):
     resources = [{kind: {"cpu": text} for kind, text in zip(LISTS, one, strict=True) if text} for one in containers]
-    named = [{"name": f"c{number}", "image": "a", "resources": one} for number, one in enumerate(resources)]
-    return {"metadata": {"name": "web", "namespace": "a"}, "spec": {"containers": named}}
+    return builders.pod(*(builders.container(f"c{number}", **one) for number, one in enumerate(resources)))
 
 
 def limit_ranges(chance):
@@ -34,10 +35,7 @@ def limit_ranges(chance):
         return {"type": kind, **{name: {"cpu": text} for name, text in texts.items() if chance.random() < 0.4}}
 
     kinds = (chance.sample(("Container", "Pod"), chance.choice((1, 1, 2))) for _ in range(chance.choice((1, 1, 2))))
-    return [
-        {"metadata": {"name": f"l{number}", "namespace": "a"}, "spec": {"limits": list(map(item, one))}}
-        for number, one in enumerate(kinds)
-    ]
+    return [builders.limit_range_of(*map(item, one), name=f"l{number}") for number, one in enumerate(kinds)]
 
 
 def admitted(policy, containers, ranges):
@@ -90,19 +88,20 @@ def test_a_search_over_all_bounds_finds_nothing_better(policy, containers, count
     assert all(found.values())
 
 
-def refused_cases(every):
+def refused_cases(first, every):
     lines = (line for file in sorted(CASES.glob("admission-*.jsonl")) for line in file.read_text("utf-8").splitlines())
-    for line in islice(lines, 0, None, every):
+    for line in islice(lines, first, None, every):
         case = json.loads(line)
         created = case["input"].get("operation", "CREATE") == "CREATE"
         if created and not case["expect"].get("admission", {}).get("allowed", True):
             yield case
 
 
-@pytest.mark.parametrize("every", [100, pytest.param(1, marks=pytest.mark.long)])
-def test_recorded_refusals_have_a_fix_or_a_reason(policy, every):
+@pytest.mark.sampled
+@pytest.mark.parametrize("part", long_except([(0, 100), (0, 3), (1, 3), (2, 3)], [(0, 100)]), ids=str)
+def test_recorded_refusals_have_a_fix_or_a_reason(policy, part):
     fixed = 0
-    for case in refused_cases(every):
+    for case in refused_cases(*part):
         inputs = {name: case["input"][name] for name in INPUTS if name in case["input"]}
         request = Request(inputs, case["kubernetes"])
         fix = find_fix(policy, request, policy.evaluate(request))
@@ -113,14 +112,14 @@ def test_recorded_refusals_have_a_fix_or_a_reason(policy, every):
 
 
 def test_containers_share_what_their_total_may_be(policy):
-    ranges = [{"metadata": {"name": "l"}, "spec": {"limits": [{"type": "Pod", "max": {"cpu": "2"}}]}}]
+    ranges = [builders.limit_range("l", type="Pod", max={"cpu": "2"})]
     request = Request({"pod": pod([("", "3"), ("", "3")]), "limitRanges": ranges})
     fix = find_fix(policy, request, policy.evaluate(request))
     assert [(change.before, change.after) for change in fix.changes] == [("3", "1"), ("3", "1")]
 
 
 def test_containers_share_a_total_that_cannot_be_divided_evenly(policy):
-    ranges = [{"metadata": {"name": "l"}, "spec": {"limits": [{"type": "Pod", "max": {"cpu": "250m"}}]}}]
+    ranges = [builders.limit_range("l", type="Pod", max={"cpu": "250m"})]
     request = Request({"pod": pod([("", "3")] * 3), "limitRanges": ranges})
     fix = find_fix(policy, request, policy.evaluate(request))
     assert [change.after for change in fix.changes] == ["83m"] * 3
@@ -128,7 +127,7 @@ def test_containers_share_a_total_that_cannot_be_divided_evenly(policy):
 
 def test_a_container_that_does_not_fit_its_pod_is_changed(policy):
     """The Pod's own amounts cannot grow, so that of the container must shrink."""
-    ranges = [{"metadata": {"name": "l"}, "spec": {"limits": [{"type": "Pod", "max": {"cpu": "2"}}]}}]
+    ranges = [builders.limit_range("l", type="Pod", max={"cpu": "2"})]
     value = pod([("3", "")])
     value["spec"]["resources"] = {"limits": {"cpu": "2"}}
     request = Request({"pod": value, "limitRanges": ranges})
@@ -141,7 +140,7 @@ def test_a_container_that_does_not_fit_its_pod_is_changed(policy):
 def test_what_is_alike_is_changed_alike(policy, monkeypatch):
     """Twenty containers are no reason to try twenty times as much."""
     item = {"type": "Container", "max": {"cpu": "2"}, "min": {"cpu": "1"}}
-    ranges = [{"metadata": {"name": "l"}, "spec": {"limits": [item]}}]
+    ranges = [builders.limit_range_of(item, name="l")]
     request = Request({"pod": pod([("10m", str(3 + number)) for number in range(20)]), "limitRanges": ranges})
     verdict, evaluate, asked = policy.evaluate(request), policy.evaluate, []
     monkeypatch.setattr(policy, "evaluate", lambda *given: asked.append(given) or evaluate(*given))
@@ -170,7 +169,7 @@ def test_amounts_of_the_object_itself_are_no_contradiction(policy, monkeypatch):
     """Its request and limit can both change, so a search that finds nothing does not prove that nothing helps."""
     monkeypatch.setattr(fix_search, "MAX_EVALUATIONS", 7)
     monkeypatch.setattr(fix_search, "MAX_COMBINATIONS", 0)
-    ranges = [{"metadata": {"name": "l"}, "spec": {"limits": [{"type": "Pod", "max": {"cpu": "2"}}]}}]
+    ranges = [builders.limit_range("l", type="Pod", max={"cpu": "2"})]
     value = pod([("3", "")])
     value["spec"]["resources"] = {"limits": {"cpu": "2"}}
     request = Request({"pod": value, "limitRanges": ranges})
@@ -185,5 +184,5 @@ def test_amounts_of_the_pod_and_of_a_container_change_together(policy):
     ]
     value = pod([("100m", "2")])
     value["spec"]["resources"] = {"requests": {"cpu": "2"}}
-    request = Request({"pod": value, "limitRanges": [{"metadata": {"name": "l"}, "spec": {"limits": items}}]})
+    request = Request({"pod": value, "limitRanges": [builders.limit_range_of(*items, name="l")]})
     assert find_fix(policy, request, policy.evaluate(request)).changes

@@ -175,7 +175,9 @@ class Ways:
         printed = self.podlaw("audit", "-f", file, "--rules", self.folder, "-o", "jsonl").out
         facts = [fact for fact in map(json.loads, printed.splitlines()) if "/new" in json.dumps(fact)]
         kinds = {fact["fact"] for fact in facts}
-        outcome = "rejected" if "refused" in kinds else "not checked" if "unchecked" in kinds else "admitted"
+        outcome = "not checked" if "unchecked" in kinds else "admitted"
+        if "refused" in kinds:
+            outcome = "rejected"
         listed = ("refused", "also refused") if outcome == "rejected" else ("warning", "warned")
         texts = about_pod(fact["reason"] for fact in facts if fact["fact"] in listed)
         return {"outcome": outcome, "reported" if outcome == "rejected" else "texts": texts}
@@ -250,6 +252,7 @@ def compared(way, reference):
             yield way.__name__, part, value, reference[part]
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("rules", FOLDERS)
 def test_one_answer(podlaw, server_for, tmp_path, rules, seed):

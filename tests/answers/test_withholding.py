@@ -62,8 +62,9 @@ MAPS |= {"evictionHard", "resources"}
 def objects_in(value):
     if isinstance(value, dict):
         yield value
-    for key, inner in value.items() if isinstance(value, dict) else enumerate(value if isinstance(value, list) else ()):
-        if key not in MAPS:
+        yield from objects_in([inner for key, inner in value.items() if key not in MAPS])
+    elif isinstance(value, list):
+        for inner in value:
             yield from objects_in(inner)
 
 
@@ -127,6 +128,7 @@ def house_rules(random, folder):
 QUICK = (0, 3)
 
 
+@pytest.mark.sampled
 @pytest.mark.parametrize("seed", long_except(range(8), QUICK))
 def test_a_no_never_becomes_a_plain_yes(seed, policy, podlaw, tmp_path, monkeypatch):
     has_house_rules, (count, by_commands) = seed % 4 > 0, (24, 4) if seed in QUICK else (48, 6)

@@ -119,7 +119,8 @@ def _kubeconfig(port: int, token: str, authority: bytes) -> dict[str, Any]:
 @contextmanager
 def running(program: Path, options: list[str], log: Path, seconds: int = SECONDS) -> Iterator[None]:
     """Run a program until the end of the block, of this process or of its time."""
-    command = ["setpriv", "--pdeathsig", "TERM", "timeout", "--kill-after=10", str(seconds), program, *options]
+    # An API server would wait for its watches to end, and nothing that it keeps is needed later.
+    command = ["setpriv", "--pdeathsig", "TERM", "timeout", "--kill-after=0.2", str(seconds), program, *options]
     environment = {**os.environ, "GOGC": "400"}  # less garbage collection
     with log.open("wb") as file, subprocess.Popen(command, stdout=file, stderr=file, env=environment) as process:
         try:

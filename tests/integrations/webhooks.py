@@ -1,7 +1,6 @@
 """Runs the recipes of ``clients/`` as validating webhooks of a real API server."""
 
 import json
-import os
 import subprocess
 import time
 from base64 import b64encode
@@ -14,7 +13,6 @@ from tests.cluster.api_server import free_ports, running
 from tests.places import ROOT
 from tests.serving import wait_until
 
-ENVIRONMENT = dict(os.environ)  # before a fixture moves the cache folder, which Go uses too
 ASSUMED_USAGE = "podlaw.dev/assumed-usage"
 
 
@@ -51,7 +49,7 @@ def go_webhook(folder, cluster, podlaw, resource, *flags, proxy=""):
     """Run the Go webhook with the shipped role, and yield a function that returns the lines of its log."""
     program = ROOT / "build" / "go-webhook"  # Go links it again only after a change
     build = ["go", "build", "-o", program]
-    subprocess.run(build, cwd=ROOT / "clients" / "go-webhook", env=ENVIRONMENT, check=True, timeout=900)
+    subprocess.run(build, cwd=ROOT / "clients" / "go-webhook", check=True, timeout=900)
     address, pem = listening(folder, cluster)
     variables = [f"KUBECONFIG={_as_node_caller(folder, cluster)}", f"HTTPS_PROXY={proxy}"]
     log = folder / "webhook.log"

@@ -12,6 +12,7 @@ from podlaw.messages.encoding import Json, decode, encode, encode_response
 from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.places import ROOT, RULES
+from tests.repetition import long_except
 from tests.server.test_pod_on_node import GI, NODE, pod, sent, summary, unknown
 
 MI = 2**20
@@ -123,7 +124,8 @@ def random_node(rng):
     return some_pod("new"), [some_pod(name) for name in names], entries
 
 
-@pytest.mark.parametrize("seeds", [range(8), pytest.param(range(8, 200), marks=pytest.mark.long)])
+@pytest.mark.sampled
+@pytest.mark.parametrize("seeds", long_except([range(8), *(range(8 + n, 200, 3) for n in range(3))], [range(8)]))
 def test_assumed_usage_and_thresholds_agree_with_measured_usage(ask, seeds):
     """The order for measured usage is compared with the kubelet's code by recorded cases."""
     for rng in map(random.Random, seeds):
