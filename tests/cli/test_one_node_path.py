@@ -4,6 +4,9 @@ import json
 
 import pytest
 
+from podlaw.manifests.subjects import Source
+from podlaw.repositories.reading import read_sources
+from podlaw.repositories.settings import Settings
 from tests.builders import GI, MI, container, deployment, limit_range, manifest, node, pod, quota, summary, usage
 
 HALF = container(requests={"cpu": "500m"})
@@ -157,3 +160,20 @@ def test_the_report_says_what_it_does_not_model(podlaw, saved, policy_name, is_u
     text = podlaw("node", "--pods", pods, "--kubelet-config", saved("k.yaml", {"cpuManagerPolicy": policy_name})).out
     assert ("the cgroup is unknown for 1 Pod" in text) == is_unknown
     assert ("200000 100000" in text) != is_unknown
+
+
+@pytest.mark.parametrize(("name", "is_replaced"), [("limits", True), ("others", False)])
+def test_node_reads_new_pods_as_evaluate_does(podlaw, saved, name, is_replaced):
+    strict, lax = limit_range(max={"cpu": "100m"}), limit_range(max={"cpu": "2"})
+    strict["metadata"]["name"], lax["metadata"]["name"] = "limits", name
+    new, on = saved("new.yaml", strict, lax, pod(HALF)), saved("node.yaml", node())
+    for ran in (podlaw("evaluate", "-f", on, new), podlaw("node", "--node", on, "--pod", new)):
+        assert ("replaces the one in" in " ".join((ran.out + ran.err).split())) == is_replaced
+
+
+def test_the_limits_of_the_settings_apply_in_every_namespace_of_a_cluster(saved):
+    limits = limit_range(max={"cpu": "100m"})
+    del limits["metadata"]["namespace"]
+    settings = Settings(limit_ranges=(str(saved("limits.yaml", limits)),))
+    documents = read_sources([Source("cluster", json.dumps(pod(HALF)).encode(), is_live=True)], "", settings)
+    assert [len(documents.around(subject)) for subject in documents.subjects if subject.kind == "Pod"] == [1]

@@ -5,11 +5,13 @@ from functools import partial
 from pathlib import Path
 
 from podlaw.manifests.documents import Documents, Reader
+from podlaw.manifests.gaps import EVERYWHERE
 from podlaw.manifests.subjects import Source
 from podlaw.repositories.assembly import Assembly
 from podlaw.repositories.named_limits import configured_sources
 from podlaw.repositories.patches import full_path, patch_files
 from podlaw.repositories.settings import Settings
+from podlaw.repositories.shared_limits import Shared
 
 
 def read(names: Iterable[str], namespace: str = "", settings: Settings | None = None) -> Documents:
@@ -37,10 +39,9 @@ def read_sources(given: Iterable[Source], namespace: str = "", settings: Setting
         else:
             reader.source(source)
     if settings is not None:
+        around = read_sources(configured_sources(settings), EVERYWHERE)
+        reader.documents.errors += around.errors
+        Shared(around, around.state.objects, (), around.gaps).give(reader.documents)
         reader.documents.ignored, reader.documents.kubernetes = settings.ignored, settings.kubernetes
         reader.documents.state.user = settings.user
-        known = {Path(source.label).resolve() for source in found}
-        for source in configured_sources(settings):
-            if Path(source.label).resolve() not in known:
-                reader.source(source)
     return reader.documents
