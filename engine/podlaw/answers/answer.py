@@ -9,7 +9,7 @@ from podlaw.answers.namespaces import shortages_among
 from podlaw.manifests.json_path import changed, steps_of
 from podlaw.manifests.notices import in_unit
 from podlaw.manifests.subjects import LIMIT_RANGE, Subject
-from podlaw.messages.outcome import is_own, is_rejected, rejections_among
+from podlaw.messages.outcome import findings_of, is_rejected, rejections_among
 from podlaw.v1 import policy_pb2 as pb
 
 if TYPE_CHECKING:
@@ -121,12 +121,7 @@ class Answer:
     @property
     def warnings(self) -> list[pb.Finding]:
         """Return the warnings about the subject itself; those about what limits it belong to other answers."""
-        return [one for one in self.findings if one.severity == pb.SEVERITY_WARNING and self.is_about_subject(one)]
-
-    def is_about_subject(self, finding: pb.Finding) -> bool:
-        """Whether a finding is a rejection, or one of :attr:`warnings`."""
-        has_limits = finding.severity == pb.SEVERITY_WARNING and self.subject.kind != LIMIT_RANGE
-        return is_own(finding.name, finding.root if has_limits else "")
+        return findings_of(self.verdict, pb.SEVERITY_WARNING, is_limit=self.subject.kind == LIMIT_RANGE)
 
     @property
     def shortages(self) -> list[str]:

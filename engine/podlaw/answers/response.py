@@ -131,7 +131,7 @@ def _object(answer: Answer) -> pb.ObjectAnswer:
 def _is_shown(finding: pb.Finding, answer: Answer) -> bool:
     """Whether a finding is about the object. A Node without a name is only the page's assumption about memory."""
     is_guess = finding.stage == "fit" and answer.verdict is not None and not answer.verdict.on_node.node_name
-    return answer.is_about_subject(finding) and not is_guess
+    return not is_guess and (finding.severity == pb.SEVERITY_REFUSED or finding in answer.warnings)
 
 
 def _as_text(verdict: pb.Verdict) -> None:

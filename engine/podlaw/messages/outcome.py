@@ -51,6 +51,14 @@ def is_own(name: str, root: str) -> bool:
     return name != NOT_CHECKED and not root.startswith(("limitRanges", "resourceQuotas"))
 
 
+def findings_of(
+    verdict: pb.Verdict | None, severity: "pb.Severity" = pb.SEVERITY_REFUSED, *, is_limit: bool = False
+) -> list[pb.Finding]:
+    """Return the findings of a severity that are about the object itself, which may be a LimitRange or quota."""
+    found = (finding for finding in (verdict or pb.Verdict()).findings if finding.severity == severity)
+    return [finding for finding in found if is_own(finding.name, "" if is_limit else finding.root)]
+
+
 def has_room(pod: pb.PodOnNode) -> bool:
     """Whether a Pod fits; a Node that only describes a size is taken as free of pressure."""
     doubts = {gap.input for gap in pod.unknown if gap.part == "fit"}

@@ -7,10 +7,9 @@ from typing import Final
 
 from podlaw.engine.values.quantity import QuantityError, parse
 from podlaw.manifests.subjects import Subject
-from podlaw.messages.outcome import is_rejected
+from podlaw.messages.outcome import findings_of, is_rejected
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.aggravation import new_or_worse
-from podlaw.webhook.evaluation import findings_of
 from podlaw.webhook.mutators import POLICIES, WEBHOOKS, mutator_of
 from podlaw.webhook.view import MUTATORS, NAMESPACE, Limits
 

@@ -13,7 +13,6 @@ from podlaw.cluster.errors import ClusterError
 from podlaw.manifests.reasons import TOO_LARGE
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import POD, Subject
-from podlaw.messages.outcome import is_own
 from podlaw.messages.request_builder import request_with
 from podlaw.messages.status import reason_of
 from podlaw.server.access import Caller
@@ -184,9 +183,3 @@ class Evaluation:
         requests, results = zip(*self._recorded, strict=True)
         batch = pb.BatchEvaluateRequest(requests=requests), pb.BatchEvaluateResponse(results=results)
         return batch[0].SerializeToString(), batch[1].SerializeToString()
-
-
-def findings_of(verdict: pb.Verdict | None, severity: "pb.Severity" = pb.SEVERITY_REFUSED) -> list[pb.Finding]:
-    """Return the findings of a severity that are about the object itself."""
-    findings = verdict.findings if verdict is not None else ()
-    return [finding for finding in findings if finding.severity == severity and is_own(finding.name, finding.root)]

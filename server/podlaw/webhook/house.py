@@ -12,7 +12,7 @@ from podlaw.manifests.decoder import encode
 from podlaw.manifests.json_path import at, changed, steps_of
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, POD
-from podlaw.messages.outcome import is_own
+from podlaw.messages.outcome import findings_of
 from podlaw.messages.request_builder import request_with
 from podlaw.messages.topics import is_from_house_rule
 from podlaw.v1 import policy_pb2 as pb
@@ -131,9 +131,8 @@ class HouseReview:
         self._evaluation.record(*next(one for one in reversed(self._exchanges) if one[1].verdict == verdict))
 
     def _findings(self, verdict: pb.Verdict, severity: "pb.Severity") -> list[pb.Finding]:
-        found = (finding for finding in verdict.findings if finding.rule.house and finding.severity == severity)
-        own = (finding for finding in found if self._review.kind in LIMITING or is_own(finding.name, finding.root))
-        return [finding for finding in own if finding.name != ASSUMED.finding]
+        found = findings_of(verdict, severity, is_limit=self._review.kind in LIMITING)
+        return [finding for finding in found if finding.rule.house and finding.name != ASSUMED.finding]
 
     def _require_complete(self, verdict: pb.Verdict) -> None:
         """Raise :class:`NoAnswerError` if a verdict could lack the denial of a house rule."""

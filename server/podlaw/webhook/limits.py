@@ -4,9 +4,9 @@ from podlaw.answers.namespaces import shortages_among
 from podlaw.manifests.names import listed
 from podlaw.manifests.subjects import POD
 from podlaw.manifests.workloads import subjects_of
-from podlaw.messages.outcome import outcome_of
+from podlaw.messages.outcome import findings_of, outcome_of
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.webhook.evaluation import Evaluation, findings_of
+from podlaw.webhook.evaluation import Evaluation
 from podlaw.webhook.messages import AdmissionResponse
 from podlaw.webhook.modes import DENY
 from podlaw.webhook.room import add_room

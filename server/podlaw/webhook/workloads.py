@@ -9,10 +9,10 @@ from podlaw.cluster.errors import UnreadableError
 from podlaw.engine.house_defaults import ASSUMED
 from podlaw.manifests.subjects import CLAIM, POD, QUOTA, RANDOM, Subject
 from podlaw.manifests.workloads import subjects_of
-from podlaw.messages.outcome import outcome_of
+from podlaw.messages.outcome import findings_of, outcome_of
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.certainty import UNREAD_MUTATORS, doubt_about, is_step_towards_fix
-from podlaw.webhook.evaluation import Evaluation, NoAnswerError, findings_of
+from podlaw.webhook.evaluation import Evaluation, NoAnswerError
 from podlaw.webhook.messages import AdmissionResponse, Review
 from podlaw.webhook.room import Templates, add_room
 from podlaw.webhook.view import MUTATORS, Limits, View, as_if_empty, missing_classes, state_of
