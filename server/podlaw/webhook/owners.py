@@ -53,7 +53,8 @@ async def ownership_of(review: Review, view: View) -> Ownership:
     if review.kind != POD:
         return Ownership()
     is_trusted = review.user == _CONTROLLER_MANAGER or not {SYSTEM_ACCOUNTS, _ADMINISTRATORS}.isdisjoint(review.groups)
-    unproven = Ownership(is_unproven=True, may_be_forged=bool(items_at(review.value, "metadata", "ownerReferences")))
+    kinds = {text_at(reference, "kind") for reference in items_at(review.value, "metadata", "ownerReferences")}
+    unproven = Ownership(is_unproven=True, may_be_forged=not kinds.issubset(CONTROLLERS))
     if not is_trusted and (review.old is None or controller_of(review.old) != controller_of(review.value)):
         return unproven
     owner, controller, value, failure = None, None, review.value, ""
