@@ -210,4 +210,6 @@ def by_audit(given: dict[str, Any], podlaw, rules: Path, folder: Path) -> Reply:
     ran = podlaw("audit", "--rules", rules, "-o", "jsonl", *_user(given), "-f", *_written(given, folder).values())
     facts = {json.loads(line).get("fact") for line in ran.out.splitlines()}
     is_plain = ran.status == 0 and "unchecked" not in facts
-    return Reply({"admitted": "no" if ran.status == 1 else "yes" if is_plain else ""}, ran.status)
+    if ran.status == 1:
+        return Reply({"admitted": "no"}, ran.status)
+    return Reply({"admitted": "yes" if is_plain else ""}, ran.status)

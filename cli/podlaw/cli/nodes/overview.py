@@ -1,6 +1,7 @@
 """Combines all answers about a node: by Pod, by signal, and about a new Pod."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
 from typing import Any, Final
 
 from podlaw.analysis.node_report import QuestionResult
@@ -26,33 +27,59 @@ _PLACE: Final = "nodePods["
 
 def overview(inputs: Mapping[str, Any], answers: Iterable[QuestionResult], kubernetes: str) -> dict[str, Any]:
     """Return the combined answers as JSON values."""
-    known = list(answers)
-    pods: list[dict[str, Any]] = [{"name": name_of(pod)} for pod in inputs.get("nodePods", ())]
-    whole: dict[str, Any] = {"node": name_of(inputs.get("node") or {}), "kubernetes": kubernetes}
-    rankings: dict[str, dict[str, Any]] = {}
+    known = _Conclusions()
     refused = []
-    for answer in known:
+    for answer in answers:
         if answer.verdict is None:
             texts = [f"{one.field}: {one.description}" for one in answer.refused]
             refused.append({"question": answer.question, "about": _about(answer.about, inputs), "because": texts})
-            continue
-        found = answer.verdict.conclusions
-        if answer.question in OF_PODS and answer.about.startswith(_PLACE):
-            pods[int(answer.about[len(_PLACE) : -1])].update(found)
-        elif answer.question in ("ranking", "rankingReasons"):
-            rankings.setdefault(answer.about or inputs["signal"], {}).update(found)
-        elif answer.question == "fit":
-            whole["fit"] = dict(found)
-        elif answer.question == "memoryVolumes":
-            whole["newPodVolumes"] = found.get("emptyDirMemorySize", {})
-        elif answer.question == "usage":
-            _add_usage(pods, inputs, found)
-        elif answer.question == "localStorageReport":
-            _add_storage(pods, inputs, found)
         else:
-            whole.update({name: found[name] for name in _OF_NODE if name in found})
-    _add_ranks(pods, inputs, rankings)
-    return {**whole, "pods": pods, "rankings": rankings, "refused": refused}
+            known.add(answer.question, answer.about, answer.verdict.conclusions, inputs.get("signal", ""))
+    named = zip(inputs.get("nodePods", ()), _called(inputs), strict=True)
+    pods = [{"name": name_of(pod), **known.of_pod(index, called)} for index, (pod, called) in enumerate(named)]
+    node = {"node": name_of(inputs.get("node") or {}), "kubernetes": kubernetes}
+    return {**node, **known.of_node, "pods": pods, "rankings": known.rankings, "refused": refused}
+
+
+@dataclass(slots=True)
+class _Conclusions:
+    """What the rules conclude, by what it is about. Pods are known by their place, or by the name that rules use."""
+
+    of_node: dict[str, Any] = field(default_factory=dict)
+    by_place: dict[str, dict[str, Any]] = field(default_factory=dict)
+    rankings: dict[str, dict[str, Any]] = field(default_factory=dict)
+    usage: Mapping[str, Any] = field(default_factory=dict)
+    storage: Mapping[str, Any] = field(default_factory=dict)
+    evictions: Mapping[str, Any] = field(default_factory=dict)
+
+    def add(self, question: str, about: str, found: Mapping[str, Any], signal: str) -> None:
+        if question in OF_PODS and about.startswith(_PLACE):
+            self.by_place.setdefault(about, {}).update(found)
+        elif question in ("ranking", "rankingReasons"):
+            self.rankings.setdefault(about or signal, {}).update(found)
+        elif question == "fit":
+            self.of_node["fit"] = dict(found)
+        elif question == "memoryVolumes":
+            self.of_node["newPodVolumes"] = found.get("emptyDirMemorySize", {})
+        elif question == "usage":
+            self.usage = {one["pod"]: one["amounts"] for one in found.get("usage", ())}
+        elif question == "localStorageReport":
+            self.storage = {report["pod"]: report for report in found.get("localStorageReport", ())}
+            self.evictions = {
+                pod: {"cause": found["localStorageCause"][pod], "message": message}
+                for pod, message in found.get("localStorageMessage", {}).items()
+            }
+        else:
+            self.of_node.update({name: found[name] for name in _OF_NODE if name in found})
+
+    def of_pod(self, index: int, called: str) -> dict[str, Any]:
+        parts = {"localStorage": self.storage, "evicted": self.evictions, "usage": self.usage}
+        orders = {signal: found.get("ranking", ()) for signal, found in self.rankings.items()}
+        return {
+            **self.by_place.get(f"{_PLACE}{index}]", {}),
+            **{key: by_name[called] for key, by_name in parts.items() if called in by_name},
+            "ranks": {signal: order.index(called) + 1 for signal, order in orders.items() if called in order},
+        }
 
 
 def _about(place: str, inputs: Mapping[str, Any]) -> str:
@@ -78,31 +105,3 @@ def _called(inputs: Mapping[str, Any]) -> list[str]:
     for namespace, name in named:
         places.setdefault(name, set()).add(namespace)
     return [f"{namespace}/{name}" if len(places[name]) > 1 else name for namespace, name in named]
-
-
-def _add_storage(pods: Sequence[dict[str, Any]], inputs: Mapping[str, Any], found: Mapping[str, Any]) -> None:
-    reports = {report["pod"]: report for report in found.get("localStorageReport", ())}
-    messages = found.get("localStorageMessage", {})
-    for pod, called in zip(pods, _called(inputs), strict=True):
-        if called in reports:
-            pod["localStorage"] = reports[called]
-        if called in messages:
-            pod["evicted"] = {"cause": found["localStorageCause"][called], "message": messages[called]}
-
-
-def _add_ranks(
-    pods: Sequence[dict[str, Any]], inputs: Mapping[str, Any], rankings: Mapping[str, Mapping[str, Any]]
-) -> None:
-    for pod, called in zip(pods, _called(inputs), strict=True):
-        pod["ranks"] = {
-            signal: found["ranking"].index(called) + 1
-            for signal, found in rankings.items()
-            if called in found.get("ranking", ())
-        }
-
-
-def _add_usage(pods: Sequence[dict[str, Any]], inputs: Mapping[str, Any], found: Mapping[str, Any]) -> None:
-    used = {one["pod"]: one["amounts"] for one in found.get("usage", ())}
-    for pod, called in zip(pods, _called(inputs), strict=True):
-        if called in used:
-            pod["usage"] = used[called]
