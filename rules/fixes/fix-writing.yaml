@@ -8,8 +8,11 @@ about: >-
 rules:
 - name: storage
   source: validation.ValidateStatefulSetUpdate, persistentvolume.checkVolumeSatisfyClaim
-  when: any step in edit.changes where step.resource = "storage"
+  when: any step in edit.changes where endsWith(step.resource, "storage")
   first:
+  - when: no step in edit.changes where step.resource = "storage"
+    conclude: {objections: '"its ephemeral storage decides when the Pod is evicted"'}
+    keep: each
   - when: edit.kind = "StatefulSet"
     conclude: {objections: '"a StatefulSet must be deleted and created again to change the size of its claims"'}
     keep: each
@@ -22,6 +25,9 @@ rules:
   - about: a claim
     given: {edit: {changes: [{resource: storage, direction: raise}]}}
     concludes: {objections: ["a claim of another size may not bind, and cannot shrink again"]}
+  - about: local storage
+    given: {edit: {kind: StatefulSet, changes: [{resource: ephemeral-storage, direction: raise}]}}
+    concludes: {objections: [its ephemeral storage decides when the Pod is evicted]}
   - about: the Pod of a StatefulSet can change
     given: {edit: {kind: StatefulSet, changes: [{resource: memory, direction: raise}]}}
     silent: true

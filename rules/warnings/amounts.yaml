@@ -67,16 +67,21 @@ rules:
   for each:
     container: pod.allContainers
   let:
-    amount: container.requests["cpu"]
+    isRequest: (container.requests["cpu"] otherwise 0) >= 1M
+    amount: if isRequest then container.requests["cpu"] else container.writtenLimits["cpu"]
   when: amount is present and amount >= 1M
   warn: >-
-    container {container.name} requests {amount} cores, which no node has: thousandths of a core are written m
+    container {container.name} {if isRequest then "requests" else "is limited to"} {amount} cores, which no node has:
+    thousandths of a core are written m
   explain:
     subject: container.name
     resource: '"cpu"'
     observed: amount
-    at: entry(container.path + ".resources.requests", "cpu")
+    at: entry(container.path + ".resources." + (if isRequest then "requests" else "limits"), "cpu")
   examples:
+  - about: only the limit has the wrong unit
+    given: {container: {requests: {cpu: 100m}, limits: {cpu: 1M}}}
+    warns: ["container app is limited to 1M cores, which no node has: thousandths of a core are written m"]
   - given: {container: {requests: {cpu: 1M}}}
     warns: ["container app requests 1M cores, which no node has: thousandths of a core are written m"]
   - given: {container: {requests: {cpu: 500m, memory: 500Mi}}}
@@ -180,4 +185,68 @@ rules:
     silent: true
   - about: a number without a unit has its own warning
     given: {container: {limits: {memory: 99999}}}
+    silent: true
+
+- name: too many cores at pod level
+  about: The same slips in the amounts of the whole Pod, unless they come from a container.
+  source: podlaw's judgement
+  let:
+    list: if (pod.podLevelLimits["cpu"] otherwise 0) >= 100 then "limits" else "requests"
+    amount: if list = "limits" then pod.podLevelLimits["cpu"] else pod.podLevelRequests["cpu"]
+    memory: pod.podLevelLimits["memory"] otherwise pod.podLevelRequests["memory"] otherwise 0
+    isFromContainer: any container in pod.allContainers where (container.requests["cpu"] otherwise 0) >= 100
+  when: amount is present and amount >= 100 and memory < 32Gi and not isFromContainer
+  warn: >-
+    cpu {withoutEnd(list, "s")} {amount} of the pod is in whole cores: thousandths are written {value(amount)}m
+  explain:
+    resource: '"cpu"'
+    observed: amount
+    at: entry("spec.resources." + list, "cpu")
+  examples:
+  - about: a request without its m
+    given: {container: {}, podLevel: {requests: {cpu: 100, memory: 31Gi}}}
+    warns: ["cpu request 100 of the pod is in whole cores: thousandths are written 100m"]
+  - about: a limit without its m
+    given: {container: {requests: {cpu: 99}}, podLevel: {limits: {cpu: 100}}}
+    warns: ["cpu limit 100 of the pod is in whole cores: thousandths are written 100m"]
+  - about: a large machine
+    given: {container: {}, podLevel: {requests: {cpu: 128, memory: 1Gi}, limits: {memory: 32Gi}}}
+    silent: true
+  - about: a large machine without limits
+    given: {container: {}, podLevel: {requests: {cpu: 128, memory: 32Gi}}}
+    silent: true
+  - about: below the bound
+    given: {container: {}, podLevel: {limits: {cpu: 99}}}
+    silent: true
+  - about: the container has the warning
+    given: {container: {requests: {cpu: 100}}, podLevel: {limits: {memory: 1Gi}}}
+    silent: true
+
+- name: tiny memory limit at pod level
+  source: Docker Engine, Resource constraints
+  let:
+    amount: pod.podLevelLimits["memory"]
+  when: >-
+    amount is present and amount > 0 and amount < 6Mi
+    and (no container in pod.allContainers where container.limits["memory"] is present)
+  warn: "memory limit {amount} of the pod is too small to start it: mebibytes are written Mi, gibibytes Gi"
+  explain:
+    resource: '"memory"'
+    observed: amount
+    at: entry("spec.resources.limits", "memory")
+  examples:
+  - about: Mi for Gi
+    given: {container: {}, podLevel: {limits: {memory: 5Mi}}}
+    warns: ["memory limit 5Mi of the pod is too small to start it: mebibytes are written Mi, gibibytes Gi"]
+  - about: no unit
+    given: {container: {}, podLevel: {limits: {memory: 1}}}
+    warns: ["memory limit 1 of the pod is too small to start it: mebibytes are written Mi, gibibytes Gi"]
+  - about: enough to start
+    given: {container: {}, podLevel: {limits: {memory: 6Mi}}}
+    silent: true
+  - about: a limit of 0 is none
+    given: {container: {}, podLevel: {limits: {memory: 0}}}
+    silent: true
+  - about: the container has the warning
+    given: {container: {limits: {memory: 2Mi}}, podLevel: {limits: {memory: 2Mi}}}
     silent: true

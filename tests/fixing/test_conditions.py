@@ -33,6 +33,10 @@ DECISIONS = {
     "more than fourfold": (deployment(container(requests={"cpu": "24m"})), limit_range(min={"cpu": "100m"})),
     "fourfold, from 200m to 1": (deployment(container(requests={"cpu": 1})), limit_range(default={"cpu": "200m"})),
     "may not bind": (claim("4Gi"), limit_range(type="PersistentVolumeClaim", min={"storage": "5Gi"})),
+    "decides when the Pod is evicted": (
+        deployment(container(requests={"ephemeral-storage": "600Mi"})),
+        limit_range(min={"ephemeral-storage": "1Gi"}),
+    ),
     "no Node has more than 95m": (*NEAR, node(allocatable={"cpu": "95m"})),
     "slip You can set requests.cpu: 250m": (deployment(container(requests={"cpu": 250}, limits={"cpu": "500m"})),),
     "slip You can set requests.memory: 512Mi": (
@@ -120,6 +124,12 @@ def test_a_new_class_is_named(repository):
     app = deployment(container(requests={"cpu": "25m", "memory": "1Gi"}, limits={"cpu": "100m", "memory": "1Gi"}))
     ran, _ = fix(repository, app, limit_range(min={"cpu": "100m"}))
     assert "  Deployment shop/web: requests.cpu 25m -> 100m; now Guaranteed instead of Burstable\n" in ran.out
+
+
+def test_an_object_in_two_files_is_one(repository):
+    assert "Fixed 1 object in 2 files" in fix(repository, *NEAR, **{"copy.yaml": yaml.dump(NEAR[0])})[0].out
+    far = dict.fromkeys(("app.yaml", "copy.yaml"), yaml.dump_all([deployment(FAR), NEAR[1]]))
+    assert "Left 1 object for you" in repository(far, "--fix").out
 
 
 def test_a_spelling_is_mended(repository):

@@ -94,3 +94,16 @@ def test_a_default_of_a_limit_range_is_one_warning(repository):
     ranges = limit_range("one", default={"cpu": 1}), limit_range("two", default={"cpu": 2})
     text = words(repository({"all.yaml": yaml.dump_all([*objects, *ranges])}))
     assert (text.count("chooses at random"), "Deployment shop/a and 2 more" in text) == (1, True)
+
+
+@pytest.mark.parametrize(
+    ("slipped", "text"),
+    [
+        (pod(container(requests={"cpu": "100m"}, limits={"cpu": "500Mi"})), "is limited to 500Mi cores"),
+        (pod(resources={"requests": {"cpu": 250}}), "thousandths are written 250m"),
+        (pod(resources={"limits": {"memory": "2Mi"}}), "too small to start it"),
+        (pod(container(limits={"memory": "2Mi"}), resources={"limits": {"memory": "2Mi"}}), "too small to start it"),
+    ],
+)
+def test_a_slip_is_named_once_wherever_it_is_written(repository, slipped, text):
+    assert words(repository({"all.yaml": yaml.dump(slipped)})).count(text) == 1

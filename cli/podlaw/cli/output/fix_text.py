@@ -3,7 +3,7 @@
 import difflib
 import re
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Final
 
 from podlaw.answers.advice import settle_advice
@@ -36,7 +36,7 @@ def plan_lines(plan: Plan, files: WritableFiles, style: Style, detail: int, *, i
             "Fixed" if is_saved else "--fix would fix",
             [files.label(file) for file in sorted(plan.draft.files)],
         )
-        head = f"{verb} {counted(len(plan.fixed), 'object')} in {counted(len(names), 'file')}: {', '.join(names)}"
+        head = f"{verb} {_objects(plan.fixed)} in {counted(len(names), 'file')}: {', '.join(names)}"
         yield from (style.painted(line, "bold") for line in style.paragraph(head, 0, 4))
         yield from (f"  {printable(line)}" for changed in plan.changed for line in _change_lines(changed))
     settle_advice([left.answer for left in plan.left])
@@ -50,8 +50,12 @@ def plan_lines(plan: Plan, files: WritableFiles, style: Style, detail: int, *, i
         blocks.append(Block([*lines, *(line for way in ways for line in style.paragraph(way, 4, 2))], len(answers)))
     if blocks:
         verb = "Left" if is_saved else "--fix would leave"
-        yield style.painted(f"{verb} {counted(len(plan.left), 'object')} for you to decide:", "bold")
+        yield style.painted(f"{verb} {_objects(left.answer for left in plan.left)} for you to decide:", "bold")
         yield from fitted(blocks, detail, _MAX_REASONS)
+
+
+def _objects(answers: Iterable[Answer]) -> str:
+    return counted(len({(answer.unit, answer.subject.identity) for answer in answers}), "object")
 
 
 def _change_lines(changed: Changed) -> Iterator[str]:
