@@ -306,8 +306,12 @@ RESERVED = changed(builders.node("reserved"), ("spec", "taints"), [{"key": "gpu"
     ("nodes", "memory", "told"),
     [
         ([SMALL, builders.node()], "4Gi", ""),
-        ([SMALL, builders.node()], "500Gi", "node node-1: it requests 500Gi of memory"),
-        ([SMALL, RESERVED], "4Gi", "node small: it requests 4Gi of memory"),
+        (
+            [SMALL, builders.node()],
+            "500Gi",
+            "requests 500Gi. The largest request that the closest node has room for is 4Gi (node node-1,",
+        ),
+        ([SMALL, RESERVED], "4Gi", "(node small,"),
         ([], "500Gi", ""),
     ],
 )
@@ -315,7 +319,7 @@ def test_a_request_in_a_file_that_is_larger_than_any_node(replay, tmp_path, node
     (tmp_path / "web.json").write_text(json.dumps(builders.deployment(builders.container(limits={"memory": memory}))))
     ran = replay(nodes, "-f", tmp_path / "web.json", "--strict")
     assert (ran.status, "✓" in ran.out) == (bool(told), not told)
-    assert told in ran.out
+    assert told in " ".join(ran.out.split())
 
 
 def test_nodes_that_cannot_be_read_are_named_beside_the_tick(replay, tmp_path):
@@ -360,7 +364,7 @@ def test_a_saved_pod_is_explained_without_a_cluster(podlaw, tmp_path, command, n
     items = [item for part in parts for item in capture(name)[part]["items"]]
     (tmp_path / "saved.json").write_text(json.dumps({"kind": "List", "items": items}))
     ran = podlaw(command, "-f", tmp_path / "saved.json")
-    assert told in " ".join(ran.out.split())
+    assert told in " ".join(ran.out.split()), ran.out
     assert podlaw("evaluate", "--strict", "-f", tmp_path / "saved.json").status == 1
 
 

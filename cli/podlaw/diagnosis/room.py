@@ -39,8 +39,8 @@ class _Shortage(NamedTuple):
 class NodeRoom:
     """The room on each node; waiting Pods that request the same resources share one evaluation of it."""
 
-    def __init__(self, inventory: Inventory, ask: Ask, kubernetes: str) -> None:
-        self._inventory, self._ask, self._kubernetes = inventory, ask, kubernetes
+    def __init__(self, inventory: Inventory, ask: Ask, kubernetes: str, *, are_empty: bool = False) -> None:
+        self._inventory, self._ask, self._kubernetes, self._are_empty = inventory, ask, kubernetes, are_empty
         self._rooms: dict[tuple[str, ...], list[pb.ResourceFit]] = {}
 
     def causes(self, pod: Any) -> Iterator[str]:
@@ -49,7 +49,7 @@ class NodeRoom:
         if error := listing.error or self._inventory.listing(PODS).error:
             yield f"The room on the nodes was not checked: {error}"
             return
-        nodes = [node for node in listing.items if (name_of(node) == bound if bound else is_eligible(pod, node))]
+        nodes = [node for node in listing.items if _may_use(pod, node)]
         if not nodes:
             yield f"Node {bound} is gone." if bound else "No node matches its node selector, affinity and tolerations."
             return
@@ -58,7 +58,7 @@ class NodeRoom:
             yield "The room on the nodes was not checked: the rules have no answer for this Pod."
             return
         shortages = {name_of(node): self._shortages(pod, node, requested) for node in nodes}
-        closest = min(shortages, key=lambda name: (len(shortages[name]), -sum(item.share for item in shortages[name])))
+        closest = min(shortages, key=lambda name: _distance(shortages[name]))
         is_pinned = bound or any(owner["kind"] == "DaemonSet" for owner in items_at(pod, "metadata", "ownerReferences"))
         if not shortages[closest]:
             yield (
@@ -79,26 +79,26 @@ class NodeRoom:
         found = next(((name, text) for name, text in advice if text), None)
         return [found[1], f"`kubectl podlaw node {found[0]}` shows what fills it."] if found else []
 
-    def shortages_after(self, new: Any, old: Any) -> Iterator[str]:
-        """Yield what the closest node lacks for a Pod that replaces another; nothing if that cannot be told."""
+    def shortages_after(self, new: Any, old: Any = None) -> Iterator[str]:
+        """Yield what the closest node lacks for a Pod, which may replace another; nothing if that cannot be told."""
         listing = self._inventory.listing(NODES)
-        if not listing.items or self._inventory.listing(PODS).error:
+        if not self._are_empty and self._inventory.listing(PODS).error:
             return
         own = text_at(old, "spec", "nodeName")  # its taint ends with the pressure
-        nodes = [node for node in listing.items if name_of(node) == own or is_eligible(new, node)]
+        nodes = [node for node in listing.items if name_of(node) == own or _may_use(new, node)]
         requested = {room.resource: room.requested for room in self._fit(new, nodes[0], [])} if nodes else {}
         found = []
         for node in nodes if requested else ():
             found.append(self._shortages(new, node, requested, uid_of(old)))
             if not found[-1]:
                 return
-        yield from (shortage.text("the closest node") for shortage in min(found, key=len, default=[]))
+        yield from (shortage.text("the closest node") for shortage in min(found, key=_distance, default=[]))
 
     def _shortages(self, pod: Any, node: Any, requested: dict[str, str], replaced: str = "") -> list[_Shortage]:
         name, gone = name_of(node), replaced or (text_at(pod, "spec", "nodeName") and uid_of(pod))
         key = name, gone, *requested
         if key not in self._rooms:
-            on_node = self._inventory.listing(PODS).where(("spec", "nodeName"), name)
+            on_node = () if self._are_empty else self._inventory.listing(PODS).where(("spec", "nodeName"), name)
             self._rooms[key] = self._fit(pod, node, [other for other in on_node if uid_of(other) != gone])
         return [
             _Shortage(name, room.resource, requested[room.resource], room.free, room.allocatable)
@@ -113,3 +113,12 @@ class NodeRoom:
         wanted.node.node.manifest = encode(node)
         wanted.node.pods.extend(pb.KubernetesObject(manifest=encode(other)) for other in others)
         return list(self._ask(request_with({"pod": {**pod, "status": {}}}, wanted)).verdict.on_node.fit.resources)
+
+
+def _distance(shortages: list[_Shortage]) -> tuple[int, float]:
+    return len(shortages), -sum(shortage.share for shortage in shortages)
+
+
+def _may_use(pod: Any, node: Any) -> bool:
+    bound = text_at(pod, "spec", "nodeName")
+    return name_of(node) == bound if bound else is_eligible(pod, node)
