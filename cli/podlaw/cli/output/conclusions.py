@@ -31,8 +31,10 @@ def _other(conclusion: pb.OtherConclusion) -> str:
 
 
 def speaker(finding: pb.Finding) -> str:
-    """Return the source of the message of a finding: Kubernetes or a house rule."""
-    return "House rule" if finding.rule.house else "Kubernetes"
+    """Return the source of the message of a finding. That of a warning may be podlaw's own."""
+    if finding.rule.house:
+        return "House rule"
+    return "Kubernetes" if finding.severity == pb.SEVERITY_REFUSED else "Message"
 
 
 def kubernetes_message(finding: pb.Finding) -> str:
