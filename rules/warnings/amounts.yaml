@@ -67,8 +67,9 @@ rules:
   for each:
     container: pod.allContainers
   let:
-    isRequest: (container.requests["cpu"] otherwise 0) >= 1M
-    amount: if isRequest then container.requests["cpu"] else container.writtenLimits["cpu"]
+    request: container.requests["cpu"]
+    isRequest: request is present and request >= 1M
+    amount: if isRequest then request else container.writtenLimits["cpu"]
   when: amount is present and amount >= 1M
   warn: >-
     container {container.name} {if isRequest then "requests" else "is limited to"} {amount} cores, which no node has:
@@ -82,6 +83,15 @@ rules:
   - about: only the limit has the wrong unit
     given: {container: {requests: {cpu: 100m}, limits: {cpu: 1M}}}
     warns: ["container app is limited to 1M cores, which no node has: thousandths of a core are written m"]
+  - about: a limit below the bound
+    given: {container: {limits: {cpu: 999999}}}
+    silent: true
+  - about: a lone limit becomes the request
+    given: {container: {limits: {cpu: 1M}}}
+    warns: ["container app requests 1M cores, which no node has: thousandths of a core are written m"]
+  - about: a default limit is not its author's slip
+    given: {container: {requests: {cpu: 100m}}, limitRange: {default: {cpu: 1M}}}
+    silent: true
   - given: {container: {requests: {cpu: 1M}}}
     warns: ["container app requests 1M cores, which no node has: thousandths of a core are written m"]
   - given: {container: {requests: {cpu: 500m, memory: 500Mi}}}
@@ -191,11 +201,12 @@ rules:
   about: The same slips in the amounts of the whole Pod, unless they come from a container.
   source: podlaw's judgement
   let:
-    list: if (pod.podLevelLimits["cpu"] otherwise 0) >= 100 then "limits" else "requests"
-    amount: if list = "limits" then pod.podLevelLimits["cpu"] else pod.podLevelRequests["cpu"]
-    memory: pod.podLevelLimits["memory"] otherwise pod.podLevelRequests["memory"] otherwise 0
-    isFromContainer: any container in pod.allContainers where (container.requests["cpu"] otherwise 0) >= 100
-  when: amount is present and amount >= 100 and memory < 32Gi and not isFromContainer
+    limit: pod.podLevelLimits["cpu"]
+    list: if limit is present and limit >= 100 then "limits" else "requests"
+    amount: if list = "limits" then limit else pod.podLevelRequests["cpu"]
+    memory: pod.podLevelLimits["memory"] otherwise pod.podLevelRequests["memory"]
+    isFromContainer: any container in pod.allContainers where container.requests["cpu"] is present and container.requests["cpu"] >= 100
+  when: amount is present and amount >= 100 and (memory is absent or memory < 32Gi) and not isFromContainer
   warn: >-
     cpu {withoutEnd(list, "s")} {amount} of the pod is in whole cores: thousandths are written {value(amount)}m
   explain:
@@ -221,6 +232,12 @@ rules:
   - about: the container has the warning
     given: {container: {requests: {cpu: 100}}, podLevel: {limits: {memory: 1Gi}}}
     silent: true
+  - about: or a sidecar, for its limit
+    given: {container: {}, sidecar: {limits: {cpu: 100}}, podLevel: {limits: {memory: 1Gi}}}
+    silent: true
+  - about: a request above a proper limit
+    given: {container: {}, podLevel: {requests: {cpu: 100}, limits: {cpu: 99}}}
+    warns: ["cpu request 100 of the pod is in whole cores: thousandths are written 100m"]
 
 - name: tiny memory limit at pod level
   source: Docker Engine, Resource constraints
@@ -228,7 +245,7 @@ rules:
     amount: pod.podLevelLimits["memory"]
   when: >-
     amount is present and amount > 0 and amount < 6Mi
-    and (no container in pod.allContainers where container.limits["memory"] is present)
+    and (no container in pod.allContainers where container.writtenLimits["memory"] is present)
   warn: "memory limit {amount} of the pod is too small to start it: mebibytes are written Mi, gibibytes Gi"
   explain:
     resource: '"memory"'
@@ -236,7 +253,7 @@ rules:
     at: entry("spec.resources.limits", "memory")
   examples:
   - about: Mi for Gi
-    given: {container: {}, podLevel: {limits: {memory: 5Mi}}}
+    given: {container: {requests: {memory: 1Mi}}, podLevel: {limits: {memory: 5Mi}}, limitRange: {default: {memory: 1Mi}}}
     warns: ["memory limit 5Mi of the pod is too small to start it: mebibytes are written Mi, gibibytes Gi"]
   - about: no unit
     given: {container: {}, podLevel: {limits: {memory: 1}}}
@@ -249,4 +266,7 @@ rules:
     silent: true
   - about: the container has the warning
     given: {container: {limits: {memory: 2Mi}}, podLevel: {limits: {memory: 2Mi}}}
+    silent: true
+  - about: or a sidecar
+    given: {container: {}, sidecar: {limits: {memory: 2Mi}}, podLevel: {limits: {memory: 2Mi}}}
     silent: true
