@@ -62,7 +62,13 @@ def scope(operator):
 
 def runs(cluster, namespace, value):
     """Whether a workload is stored and gets its Pods."""
-    assert cluster.server.call("POST", collection(value, namespace), value)[0] == 201
+
+    def answered():  # on a busy machine, the webhook can take too long
+        status, body = cluster.server.call("POST", collection(value, namespace), value)
+        return "podlaw did not check" not in body.get("message", "") and (status, body)
+
+    status, body = wait_until(answered)
+    assert status == 201, body
     return Lifecycle(cluster.server, namespace, [], Phase.DONE).settles([value], Phase.CREATE)
 
 
