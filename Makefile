@@ -54,7 +54,7 @@ test-generated: install
 	timeout 6m $(MAKE) second-opinion COUNT=$(if $(IS_SHORT),2500,5000) SECONDS=120
 	timeout 20m $(MAKE) differential COUNT=4000 SECONDS=300 MINORS=1.35,1.37
 	timeout 5m $(MAKE) triples COUNT=800 MINORS=1.35,1.37
-	timeout 30m $(PYTEST) $(if $(IS_SHORT),--sample $(SEED)) \
+	timeout 30m $(PYTEST) $(if $(IS_SHORT),--sample=$(SEED)) \
 		-m "long and not renderers and not kubelet and not cluster and not browser and not clients and not ray and not wheel"
 
 # Builds the Go programs that `test-generated` compares podlaw with.

@@ -140,17 +140,26 @@ def test_damaged_entries_change_nothing(folder, tmp_path):
     assert problems(folder) == []
 
 
-@pytest.mark.long
-def test_changed_rules_are_told_as_by_a_check_of_everything(policy, tmp_path):
-    """Mutants of the shipped rules: what is remembered of the rules hides no example that does not hold."""
-    whole, cache = policy.rules.tree, Cache(tmp_path)
+@pytest.fixture(scope="module")
+def remembered(policy, tmp_path_factory):
+    """Loads rules with a cache that knows the shipped ones."""
+    cache = Cache(tmp_path_factory.mktemp("remembered"))
 
-    def remembered(tree):
+    def loaded(tree):
         return Loaded(tree.outline, Rules(lambda: tree, cache, folder="rules"))
 
-    assert check(remembered(whole)) == []
+    assert check(loaded(policy.rules.tree)) == []
+    return loaded
+
+
+@pytest.mark.long
+@pytest.mark.sampled
+@pytest.mark.parametrize("number", range(3))
+def test_changed_rules_are_told_as_by_a_check_of_everything(policy, remembered, number):
+    """Mutants of the shipped rules: what is remembered of the rules hides no example that does not hold."""
+    whole = policy.rules.tree
     dice = random.Random(7)  # noqa: S311 - the same mutants each time
-    for mutant in dice.sample(mutants(whole), 3):
+    for mutant in dice.sample(mutants(whole), 30)[number::3]:
         tree = mutant.within(whole)
         try:
             expected = check(policy_of(tree))
@@ -158,3 +167,5 @@ def test_changed_rules_are_told_as_by_a_check_of_everything(policy, tmp_path):
             continue
         assert check(remembered(tree)) == expected, mutant.key
         assert check(remembered(whole)) == []
+        return
+    pytest.fail("the checker rejects all of these mutants")
