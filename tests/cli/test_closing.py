@@ -26,7 +26,7 @@ ENDS = {
         [deployment(), limit_range(default={"cpu": "1"}), quota({"pods": "9"}), ELSEWHERE],
         (
             "✓ 2 workloads would be admitted -v shows more Pods: 1 Burstable, 1 BestEffort. Checked against LimitRange "
-            "bounds and ResourceQuota compute; no limits were found for 1."
+            "bounds and ResourceQuota compute; no limits were found for 1 object."
         ),
     ),
     "a StatefulSet counts once": (
@@ -54,3 +54,22 @@ def test_the_same_means_the_same_amounts(podlaw, tmp_path, other, text):
     pods = [pod(container(limits={"memory": size}), name=name) for name, size in (("a", "6Gi"), ("b", other))]
     (tmp_path / "all.yaml").write_text(yaml.dump_all([*pods, limit_range(max={"memory": "4Gi"})]))
     assert text in words(podlaw("evaluate", "-f", tmp_path / "all.yaml"))
+
+
+def test_a_warning_for_several_lists_other_amounts(podlaw, tmp_path):
+    objects = [quota({"pods": "6"})]
+    for name, replicas in (("a", 15), ("b", 12)):
+        target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": name}
+        spec = {"scaleTargetRef": target, "maxReplicas": replicas}
+        objects += [deployment(name=name), manifest("HorizontalPodAutoscaler", name, "autoscaling/v2", spec=spec)]
+    (tmp_path / "all.yaml").write_text(yaml.dump_all(objects))
+    text = words(podlaw("evaluate", "-f", tmp_path / "all.yaml"))
+    assert "Deployment shop/a and 1 more" in text
+    assert f"Also Deployment shop/b in {tmp_path}" in text
+    assert (text.count("a scales to 15 replicas"), text.count("b scales to 12 replicas")) == (1, 1)
+
+
+def test_skipped_files_have_a_plural(podlaw, tmp_path):
+    for name, text in (("a", "a: 1"), ("b", "b: 1"), ("app", yaml.dump(deployment()))):
+        (tmp_path / f"{name}.yaml").write_text(text)
+    assert "Skipped: 2 other files" in podlaw("evaluate", "-f", tmp_path).out

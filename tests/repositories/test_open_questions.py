@@ -213,3 +213,14 @@ def test_a_placeholder_for_sed_is_not_checked(repository, old, new, status):
     ran = repository(files | {"quota.yaml": yaml.dump(quota({"pods": "9"}))})
     assert ran.status == status
     assert status or "1 not checked" in words(ran)
+
+
+@pytest.mark.renderers
+def test_an_open_sum_is_not_put_on_a_neighbour(repository):
+    unknown = manifest("Portal", "p", "example.com/v1", spec={"web": {"requests": {"cpu": "1"}}})
+    files = {"quota.yaml": yaml.dump(quota({"pods": "9"}))}
+    for name, value in (("a", deployment()), ("b", unknown)):
+        files |= {f"{name}/kustomization.yaml": "resources: [app.yaml]", f"{name}/app.yaml": yaml.dump(value)}
+    text = words(repository(files))
+    assert ("✓ a 1 admitted" in text, "? b 1 not checked" in text, "(a)" in text) == (True, True, False), text
+    assert "? 1 not checked, 1 admitted, 1 ResourceQuota not checked" in text

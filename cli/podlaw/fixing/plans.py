@@ -25,6 +25,8 @@ from podlaw.manifests.rewriting import RewriteError
 from podlaw.manifests.subjects import Written
 from podlaw.repositories.charts import CHART
 from podlaw.repositories.drafts import Draft
+from podlaw.repositories.files import Files
+from podlaw.repositories.source_maps import location_of
 from podlaw.v1 import policy_pb2 as pb
 
 Evaluate = Callable[[Draft], Run]
@@ -173,10 +175,27 @@ class Planner:
         """Name the file in which a change belongs; "" for the line of the amount."""
         edited = sorted(_files_of([self._wanted.get(key, frozenset())]))
         if objection.home == "source":
-            return f"the source of {self._files.label(edited[0])}"
+            return self._patch_for(answer.unit) or f"the source of {self._files.label(edited[0])}"
         if objection.home == "parent":
             return next((copy.home for file in edited if (copy := copy_around(file, self._files))), "")
-        return self._own_file(answer.unit, edited) if objection.home == "unit" else ""
+        if objection.home == "unit":
+            return self._own_file(answer.unit, edited)
+        source = answer.subject.source
+        return self._lines(self._wanted.get(key, frozenset())) if source and source.guesses else ""
+
+    def _lines(self, proposal: Proposal) -> str:
+        """Name the lines of a proposal. In a chart, rendering finds lines that no field can be traced to."""
+        read, by_file = Files(), defaultdict(set)
+        for written, _ in proposal:
+            by_file[self._files.label(written.file)].add(location_of(read, written)[1])
+        return " and ".join(f"{file}:{', '.join(map(str, sorted(lines)))}" for file, lines in sorted(by_file.items()))
+
+    def _patch_for(self, unit: str) -> str:
+        """Name the kustomization of a unit as the place for a patch; "" if it has none that is written by hand."""
+        files = [job.file for job in self._draft.jobs.values() if job.unit == unit and job.file.name != CHART]
+        if not files or self._conditions().judge_place(files[:1], ()):
+            return ""
+        return self._own_file(unit, ())
 
     def _own_file(self, unit: str, edited: Iterable[Path]) -> str:
         """Name a place for an amount that only one unit gets; "" for plain files."""

@@ -16,6 +16,7 @@ from podlaw.repositories.kustomizations import Kustomizations
 
 _REFERENCES: Final = ("path", "chart")
 """The keys under which Argo CD and Flux name a folder."""
+_AMOUNTS: Final = ("requests", "limits")
 
 Difference = tuple[Key, Steps]
 """A field of an object."""
@@ -111,7 +112,36 @@ class UncheckedUsers:
         yield from (User(title, "not checked") for title in titles)
         if any(job.unit == answer.unit for job in readers):
             kind, _, name = answer.subject.object_key
-            yield from (User(file, "not checked") for file, is_about in self._patches.items() if is_about(kind, name))
+            unused = (file for file, is_about in self._patches.items() if is_about(kind, name))
+            yield from (User(file, "not checked") for file in unused if not _is_variant(real(file), edited))
+
+
+def _is_variant(unused: Path, edited: Collection[Path]) -> bool:
+    """Whether an unused Component takes the place of an edited one: it lies beside it, and sets the same fields."""
+    kustomizations = Kustomizations(Files())
+    component = kustomizations.at(unused.parent)
+    if component is None or component.file != unused:
+        return False
+    return all(
+        file.parent.parent == unused.parent.parent
+        and unused.with_name(file.name) in set(component.paths) - {unused}
+        and text_at(Files().mapping(file.with_name(unused.name)), "kind") == "Component"
+        and _outline(file) == _outline(unused.with_name(file.name))
+        for file in edited
+    )
+
+
+def _outline(file: Path) -> list[Any]:
+    """Return the documents of a patch without their amounts."""
+
+    def blank(value: Any, key: Any) -> Any:
+        if isinstance(value, list):
+            return [blank(item, key) for item in value]
+        if isinstance(value, dict):
+            return {name: None if key in _AMOUNTS else blank(inner, name) for name, inner in value.items()}
+        return value
+
+    return [blank(document.value, "") for document in Files().documents(file)]
 
 
 def _folder_names(value: Any) -> Iterator[str]:

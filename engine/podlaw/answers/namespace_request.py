@@ -7,6 +7,7 @@ from typing import Any, Final
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.state import NAMESPACE, ClusterState
 from podlaw.manifests.subjects import LIMIT_RANGE, POD, QUOTA, Subject
+from podlaw.manifests.variables import with_marked_placeholders
 from podlaw.messages.namespace_inputs import QUESTION
 from podlaw.messages.outcome import rejections_among
 from podlaw.v1 import policy_pb2 as pb
@@ -39,7 +40,7 @@ def namespace_object(
     kind: str, value: Mapping[str, Any], templates: Iterable[pb.EvaluatedTemplate] = ()
 ) -> pb.NamespaceObject:
     """Return an object of any kind without its data, so that no Secret is sent to a server."""
-    kept = {key: value[key] for key in _SENT if key in value}
+    kept = with_marked_placeholders({key: value[key] for key in _SENT if key in value})
     if isinstance(metadata := kept.get("metadata"), dict):
         kept["metadata"] = {key: _trimmed(inner) for key, inner in _trimmed(metadata).items()}
     return pb.NamespaceObject(object=pb.KubernetesObject(manifest=encode({"kind": kind, **kept})), templates=templates)

@@ -5,13 +5,18 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.json_path import Steps, changed, path_text
+from podlaw.manifests.json_path import Steps, changed, path_text, text_at
 from podlaw.manifests.subjects import LIMITING, POD, Subject
 
 HAS_VARIABLES: Final = "manifest/variable"
 VARIABLE: Final = re.compile(r"\$?\{\{[^{}]*\}\}|\$\{[^{}]+\}|\$\([\w.-]+\)|\$[A-Za-z_]\w*")
-NUMBER_VARIABLE: Final = re.compile(rf"{VARIABLE.pattern}|\b[A-Z]+(?:_[A-Z]+)+\b")
-"""In place of a number, a word such as ``NUM_NODES`` is a variable too, which `sed` replaces."""
+PLACEHOLDER: Final = re.compile(
+    r"\b(?:[A-Z][A-Z0-9]*+(?:_[A-Z0-9]++)++|__\w{1,100}__|CHANGEME|REPLACEME|PLACEHOLDER)\b|%\w++%|@\w++@"
+    r"|<(?!nil>|none>|no value>)[\w -]++>"
+)
+"""What `sed` or a person replaces, in a field where it is never valid. ``<nil>`` is the fault of a template."""
+NUMBER_VARIABLE: Final = re.compile(f"{VARIABLE.pattern}|{PLACEHOLDER.pattern}")
+"""A variable or placeholder."""
 _NOT_IN_NAMES: Final = re.compile("[^a-z0-9]+")
 
 Roles = Mapping[str, str]
@@ -31,11 +36,13 @@ def known_part(subject: Subject, roles: Roles) -> KnownPart:
     unknown: set[str] = set()
     is_hidden = False
     for path, role, text in fields:
-        if not isinstance(text, str) or not VARIABLE.search(text):
+        if not isinstance(text, str) or not (variable := NUMBER_VARIABLE.search(text)):
             continue
-        reason = f"{path_text(path)} depends on the variable {VARIABLE.findall(text)[0][:100]}"
+        reason = f"{path_text(path)} depends on the variable {variable[0][:100]}"
         if role in ("names", "classes"):
-            subject = replace(subject, value=changed(subject.value, path, VARIABLE.sub(_stand_in, text)))
+            subject = replace(subject, value=changed(subject.value, path, NUMBER_VARIABLE.sub(_stand_in, text)))
+            if _has_placeholder(text):  # it may be a slip, so the object gets no tick
+                subject = replace(subject, unchecked=subject.unchecked or f"{variable[0][:100]} is no name: replace it")
             subject = replace(subject, unknown_usage=reason) if role == "classes" else subject
             continue
         subject = replace(subject, unchecked=subject.unchecked or reason)
@@ -52,6 +59,23 @@ def known_part(subject: Subject, roles: Roles) -> KnownPart:
     value = without_resources(subject.value, unknown)
     is_enough = subject.kind == POD and any(roles.get(name) == "independent" for name in known)
     return KnownPart(replace(subject, value=value, unknown_resources=frozenset(unknown)), is_enough)
+
+
+def _has_placeholder(text: str) -> bool:
+    return bool(PLACEHOLDER.search(VARIABLE.sub("", text)))
+
+
+def with_marked_placeholders(value: Any) -> Any:
+    """Return an object whose name is a placeholder with ``${...}`` around each, which the rules take as unknown."""
+    return _marked(value) if _has_placeholder(text_at(value, "metadata", "name")) else value
+
+
+def _marked(value: Any) -> Any:
+    if isinstance(value, list):
+        return list(map(_marked, value))
+    if isinstance(value, dict):
+        return {key: _marked(inner) for key, inner in value.items()}
+    return PLACEHOLDER.sub(r"${\g<0>}", value) if isinstance(value, str) else value
 
 
 def without_resources(value: Any, resources: Collection[str]) -> Any:

@@ -89,7 +89,10 @@ def _sections(file: Path) -> dict[str, dict[str, list[_Section]]]:
     return sections
 
 
-def _location(files: Files, written: Written) -> Location:
+def location_of(files: Files, written: Written) -> Location:
+    """Return where a field is written."""
+    if written.line:
+        return files.label(written.file), written.line, 1
     data, path = Files.data(written.file), written.path
     if written.inner and (block := literal_block(data, path, FILE)):
         with suppress(ManifestError):
@@ -124,7 +127,7 @@ class _SourceMap:
     def __init__(self, files: Files) -> None:
         self._files = files
         self._sections = cache(_sections)
-        self._location = cache(partial(_location, files))
+        self._location = cache(partial(location_of, files))
 
     def _section(self, file: Path, text: bytes, name: str | None = None, kind: str = "") -> _Section | None:
         """Return the document of a file that a rendered object comes from; its name may have a prefix or suffix."""

@@ -12,11 +12,15 @@ from podlaw.v1 import policy_pb2 as pb
 
 
 class Warned(NamedTuple):
-    """An object, some of its warnings, and how many other objects have them, too."""
+    """An object, some of its warnings, and how many other objects have them, too.
+
+    ``unlike`` are those of the others whose warning about the same quota reads differently.
+    """
 
     answer: Answer
     findings: list[pb.Finding]
     others: int
+    unlike: Sequence[tuple[Answer, pb.Finding]] = ()
 
 
 def causes_of(answer: Answer) -> list[pb.Finding]:
@@ -110,5 +114,7 @@ def warning_groups(answers: Iterable[Answer]) -> list[Warned]:
     for members in by_cause.values():
         number, answer, finding = max(members, key=lambda member: size_of(member[2].explanation.at_least))
         others = sorted({member[0] for member in members} - {number})
-        groups.setdefault((number, *others), Warned(answer, [], len(others))).findings.append(finding)
+        unlike = [(one, own) for _, one, own in members if quota_of(one, own) and own.summary != finding.summary]
+        group = groups.get((number, *others), Warned(answer, [], len(others)))
+        groups[number, *others] = group._replace(findings=[*group.findings, finding], unlike=[*group.unlike, *unlike])
     return [groups[key] for key in sorted(groups)]

@@ -138,7 +138,8 @@ def _checked_against(answers: Sequence[Answer]) -> str:
     if not texts:
         return _NO_LIMITS
     bare = Tally.of((answer for answer in answers if not answer.limit_ranges and not answer.quotas), ()).objects.total()
-    return f"Checked against {' and '.join(texts)}{f'; no limits were found for {bare:,}' if bare else ''}."
+    rest = f"; no limits were found for {counted(bare, 'object')}" if bare else ""
+    return f"Checked against {' and '.join(texts)}{rest}."
 
 
 def _named(kind: str, by_place: dict[str, str]) -> str:

@@ -17,7 +17,7 @@ from podlaw.cli.output.budget import budget_lines
 from podlaw.cli.output.causes import Warned, amounts_of, causes_of, lines_of, rejection_groups, warning_groups
 from podlaw.cli.output.closing import closing_lines
 from podlaw.cli.output.conclusions import speaker
-from podlaw.cli.output.finding_table import finding_paragraph, table_paragraph
+from podlaw.cli.output.finding_table import finding_paragraph, table_paragraph, without_table
 from podlaw.cli.output.on_node import on_node_lines
 from podlaw.cli.output.orders import order_lines
 from podlaw.cli.output.origins import default_behind
@@ -42,6 +42,7 @@ _MAX_REJECTION_LINES: Final = 100
 _CLOSING: Final = 2
 """The lines below the counts."""
 _MAX_OTHERS: Final = 8
+_MAX_OTHER_NEEDS: Final = 3
 _MAX_SKIPPED: Final = 8
 _RESOURCES: Final = re.compile(r"(?P<holder>.*?)\.?resources\.(?P<list>requests|limits)\[(?P<resource>.+)\]")
 
@@ -247,6 +248,18 @@ def _warned(group: Warned, style: Style, detail: int) -> Iterator[str]:
             yield from _details(finding, style)
     yield from _place_lines(answer, group.findings, style)
     yield from order_lines(answer, style)
+    yield from _other_needs(group, style)
+
+
+def _other_needs(group: Warned, style: Style) -> Iterator[str]:
+    """Yield the objects of a group that have other amounts, without the table of the quota."""
+    texts: dict[tuple[str, str], str] = {}
+    for answer, finding in group.unlike:
+        texts.setdefault((answer.label, answer.subject.place), without_table(finding))
+    for (label, place), text in islice(texts.items(), _MAX_OTHER_NEEDS):
+        yield from style.paragraph(f"Also {label} in {place}: {text}", 2, 2)
+    if len(texts) > _MAX_OTHER_NEEDS:
+        yield f"  and {counted(len(texts) - _MAX_OTHER_NEEDS, 'more object')}: -v shows all"
 
 
 def _admitted(answers: Iterable[Answer], style: Style, sign: str) -> Iterator[str]:

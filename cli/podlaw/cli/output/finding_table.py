@@ -17,6 +17,12 @@ def finding_paragraph(text: str, finding: pb.Finding, style: Style) -> Iterator[
     return table_paragraph(text, more.get(_TABLE, ""), more.get(_REPLACED, ""), style)
 
 
+def without_table(finding: pb.Finding) -> str:
+    """Return the summary of a finding about a quota without the amounts that its table has."""
+    replaced = finding.explanation.more.get(_REPLACED)
+    return finding.summary.replace(replaced, "the quota") if replaced else finding.summary
+
+
 def table_paragraph(text: str, table: str, replaced: str, style: Style, hanging: int = 0) -> Iterator[str]:
     """Yield a text, and the table that replaces some of its words, if there is one."""
     rows = [printable(row).split(",") for row in table.split(";")]

@@ -9,6 +9,7 @@ from podlaw.answers.outcomes import input_warnings
 from podlaw.cli.output.blocks import Block, and_more, fitted
 from podlaw.cli.output.closing import Tally
 from podlaw.cli.output.style import Style
+from podlaw.cli.output.unchecked import left_open_by_neighbours
 from podlaw.cli.output.weights import sign_of
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.notices import NOT_RENDERED, Notice
@@ -25,8 +26,11 @@ def unit_lines(
     """Yield the outcomes by unit, problems first; without ``detail``, only of some. Valid limits do not count."""
     by_unit: dict[str, list[Answer]] = defaultdict(list)
     notices: dict[str, list[Notice]] = defaultdict(list)
+    answers = list(answers)
+    shared = left_open_by_neighbours(answers, documents)
     for answer in answers:
-        by_unit[answer.unit].append(answer)
+        if id(answer) not in shared:
+            by_unit[answer.unit].append(answer)
     for notice in documents.unchecked:
         if notice.name != NOT_RENDERED or notice.unit in by_unit:
             notices[notice.unit].append(notice)

@@ -1,0 +1,49 @@
+"""Placeholders that a script replaces are neither rejected nor ticked; slips stay rejections."""
+
+import pytest
+import yaml
+
+from tests.builders import claim, container, deployment, quota
+from tests.repositories.manifests import words
+
+FORMS = ["APP_SIZE_PLACEHOLDER", "__NAME__", "<your-size>", "%NAME%", "@NAME@", "CHANGE_ME", "CHANGEME"]
+OBJECTS = {
+    "name": lambda text: deployment(name=text),
+    "part of a name": lambda text: deployment(name=f"web-{text}-a"),
+    "container": lambda text: deployment(container() | {"name": text}),
+    "memory": lambda text: deployment(container(limits={"memory": text})),
+    "storage": lambda text: claim() | {"spec": claim()["spec"] | {"resources": {"requests": {"storage": text}}}},
+    "count": lambda text: deployment(replicas=text),
+}
+
+
+def evaluated(repository, *objects):
+    return repository({"all.yaml": yaml.dump_all([*objects, deployment(name="other"), quota({"pods": "9"})])})
+
+
+@pytest.mark.parametrize("build", OBJECTS.values(), ids=OBJECTS)
+def test_a_placeholder_is_not_checked(repository, build):
+    ran = evaluated(repository, *(with_suffix(build(text), number) for number, text in enumerate(FORMS)))
+    assert (ran.status, f"? {len(FORMS)} not checked, 1 admitted" in words(ran)) == (0, True), ran.out
+
+
+def with_suffix(value, number):
+    return value | {"metadata": value["metadata"] | {"name": f"{value['metadata']['name']}-{number}"}}
+
+
+@pytest.mark.parametrize(
+    ("field", "text"),
+    [("name", "My_App"), ("name", "WEB"), ("memory", "1GB"), ("memory", "1_GB"), ("memory", "<no value>")],
+)
+def test_a_slip_is_rejected(repository, field, text):
+    assert evaluated(repository, OBJECTS[field](text)).status == 1
+
+
+def test_a_placeholder_in_a_name_hides_no_other_fault(repository):
+    wrong = deployment(container(requests={"cpu": "2"}, limits={"cpu": "1"}), name="APP_NAME")
+    assert evaluated(repository, wrong).status == 1
+
+
+def test_an_unreadable_amount_is_shown(repository):
+    text = words(evaluated(repository, OBJECTS["storage"]("plenty")))
+    assert ('"plenty"' in text, "regular expression" in text) == (True, False)
