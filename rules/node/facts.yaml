@@ -57,6 +57,7 @@ notes:
   alreadyAdmitted: {type: list of text, internal: true, about: "The name of the Pod of the request, if it has statistics."}
   excesses: {type: list of Excess, internal: true, about: The resources of which the Pod is assumed to use more than the node has.}
   fates: {type: list of Fate, internal: true, about: The Pods that later cycles may evict.}
+  unobservedSignals: {type: list of text, internal: true, about: "The signals that have a threshold, but no measurement."}
   conditionsToCome: {type: list of text, internal: true, about: The conditions that only the assumed usage causes.}
   ranked: {type: list of Ranked, about: The Pods of the node in the order of eviction.}
 

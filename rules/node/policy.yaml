@@ -121,7 +121,7 @@ questions:
 - question: newPod
   internal: true
   about: Whether the conditions and taints of the Node keep the Pod of the request away. It needs no summary.
-  stages: [newPod]
+  stages: [evictionSettings, newPod]
   needs: [node, nodePods]
   answers: [obstacle, fitDoubts, notReady, conditionsOfNode]
   in reports: false

@@ -6,16 +6,22 @@ on: [CREATE]
 
 rules:
 - name: class not found
-  source: priority.admitPod
+  about: No cluster can have a class with the prefix `system-`, except the two of Kubernetes.
+  source: priority.admitPod, validation.ValidatePriorityClass
   when: >-
-    priorityClass is present and priorityClass.name is empty and priorityClass.value = 0
-    and pod.priorityClassName is not empty and not pod.hasUid
+    pod.priorityClassName is not empty and not pod.hasUid
+    and ((priorityClass is present and priorityClass.name is empty and priorityClass.value = 0)
+    or (startsWith(pod.priorityClassName, "system-") and pod.priorityByPlugin is absent))
   deny: no PriorityClass with name {pod.priorityClassName} was found
   explain: {at: '"spec.priorityClassName"'}
   examples:
   - about: an empty class says that the cluster lacks it
     given: {container: {}, pod.spec: {priorityClassName: high}, priorityClass: {}}
     denies: [no PriorityClass with name high was found]
+  - about: the prefix is reserved
+    given: {container: {}, pod.spec: {priorityClassName: system-low}}
+    denies: [no PriorityClass with name system-low was found]
+  - {about: a class of the system, given: {container: {}, pod.spec: {priorityClassName: system-node-critical}}, silent: true}
   - about: the class of another Pod says nothing about this one
     given: {container: {}, pod.spec: {priorityClassName: high}, priorityClass: {metadata: {name: low}}}
     silent: true

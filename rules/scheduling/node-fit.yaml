@@ -468,7 +468,7 @@ rules:
 
 - name: does not fit
   source: noderesources.fitsRequest
-  when: shortResources is not empty and (not pod.isFinished or pod.uid is empty)
+  when: shortResources is not empty and (not pod.isFinished or pod.uid is empty or pod.boundNode is empty)
   warn: '{join(certainReasons, ", ")}'
   explain:
     topic: '"fit"'
@@ -480,15 +480,18 @@ rules:
   examples:
   - {given: {container: {requests: {cpu: 2}}, allocatable: {pods: 9, cpu: 1}}, warns: [Insufficient cpu]}
   - about: a stored Pod that waits
-    given: {container: {requests: {cpu: 2}}, pod.metadata: {uid: u}, allocatable: {pods: 9, cpu: 1}}
+    given: {container: {requests: {cpu: 2}}, pod.metadata: {uid: u}, pod.spec: {nodeName: a}, allocatable: {pods: 9, cpu: 1}}
     warns: [Insufficient cpu]
   - about: the API server resets the status of a new Pod
-    given: {container: {requests: {cpu: 2}}, pod.status: {phase: Succeeded}, allocatable: {pods: 9, cpu: 1}}
+    given: {container: {requests: {cpu: 2}}, pod.spec: {nodeName: a}, pod.status: {phase: Succeeded}, allocatable: {pods: 9, cpu: 1}}
     warns: [Insufficient cpu]
   - {given: {container: {requests: {cpu: 2}}, allocatable: {pods: 0}}, warns: ["Too many pods, Insufficient cpu"]}
   - {given: {container: {requests: {cpu: 2}}, allocatable: {cpu: 1}}, warns: [Insufficient cpu]}
   - {given: {container: {requests: {cpu: 1}}, allocatable: {pods: 1, cpu: 1}}, silent: true}
-  - {given: {container: {}, pod.metadata: {uid: u}, pod.status: {phase: Failed}, allocatable: {pods: 0}}, silent: true}
+  - {given: {container: {}, pod.metadata: {uid: u}, pod.spec: {nodeName: a}, pod.status: {phase: Failed}, allocatable: {pods: 0}}, silent: true}
+  - about: a Pod that never had a node has not run
+    given: {container: {}, pod.metadata: {uid: u}, pod.status: {phase: Failed}, allocatable: {pods: 0}}
+    warns: [Too many pods]
   - {given: {container: {requests: {cpu: 1}}, node: {}}, silent: true}
 
 - name: incomplete Node

@@ -13,6 +13,7 @@ from tests.builders import GI, MI, container, limit_range, node, pod, quota, sum
 
 YES, NO, UNKNOWN = pb.DECISION_YES, pb.DECISION_NO, pb.DECISION_UNKNOWN
 DISK = {"fs": {"availableBytes": 60 * GI, "capacityBytes": 100 * GI, "inodesFree": 900, "inodes": 1000}}
+DISK["runtime"] = {"imageFs": DISK["fs"]}
 SETTINGS = json.dumps({"evictionHard": {"memory.available": "100Mi"}})
 USED = {"a": 600 * MI, "b": 400 * MI}
 """Of the node's 4Gi, 1000Mi are free, and 900Mi of these are above the threshold."""

@@ -12,6 +12,7 @@ from tests.builders import GI, HEALTHY, MI, container, node, pod, summary, usage
 YES, NO, UNKNOWN = pb.DECISION_YES, pb.DECISION_NO, pb.DECISION_UNKNOWN
 MEMORY = {"memory": {"availableBytes": 2 * GI, "workingSetBytes": 2 * GI}}
 DISK = {"fs": {"availableBytes": 60 * GI, "capacityBytes": 100 * GI, "inodesFree": 900, "inodes": 1000}}
+DISK["runtime"] = {"imageFs": DISK["fs"]}
 CALM = summary(usage(memory=MI), **MEMORY, **DISK)
 WHOLE_CPU = pod(container(limits={"cpu": "1", "memory": "1Gi"}))
 BURSTABLE = pod(container(requests={"memory": "1Mi"}))
@@ -185,3 +186,47 @@ def test_notes_do_not_pass_with_stored_pods_and_a_question(policy):
         return evaluate(pb.EvaluateRequest(question="ranking", node=state), policy).verdict.conclusions
 
     assert ranking(podlaw={"presence": "elsewhere"}) == ranking()
+
+
+WHOLE = {
+    **MEMORY,
+    "systemContainers": [{"name": "pods", "memory": {"availableBytes": 2 * GI, "workingSetBytes": GI}}],
+    **DISK,
+}
+
+
+@pytest.mark.parametrize("lacking", ["", "memory", "fs", "runtime"])
+def test_each_threshold_needs_its_own_figure(ask, lacking):
+    measured = summary(**{name: value for name, value in WHOLE.items() if name != lacking})
+    on_node = ask(pod(), of_cluster(**NO_CONDITIONS), summary=measured, assumed_usage={"memory": "1Mi"})
+    assert (on_node.fit.fits, on_node.eviction.evicted) == ((UNKNOWN, UNKNOWN) if lacking else (YES, NO))
+
+
+@pytest.mark.parametrize(("memory", "evicted"), [("1Gi", NO), ("1025Mi", UNKNOWN)])
+def test_the_whole_node_bounds_what_all_pods_use(ask, memory, evicted):
+    measured = summary(**{name: value for name, value in WHOLE.items() if name != "systemContainers"})
+    on_node = ask(on=node(allocatable={"memory": "3Gi"}), summary=measured, assumed_usage={"memory": memory})
+    assert on_node.eviction.evicted == evicted
+
+
+FINISHED = pod(container(requests={"cpu": "64"})) | {"status": {"phase": "Succeeded"}}
+FINISHED["metadata"]["uid"] = "1"
+NO_GRACE = {"apiVersion": "kubelet.config.k8s.io/v1beta1", "kind": "KubeletConfiguration"}
+NO_GRACE |= {"evictionSoft": {"memory.available": "1Gi"}}
+
+
+@pytest.mark.parametrize(
+    ("objects", "says"),
+    [
+        ([FINISHED], "does not fit"),
+        ([pod(nodeName="other")], ""),  # nothing is asked about that node
+        ([pod(), NO_GRACE], "grace period"),
+        ([pod(priorityClassName="system-low")], "No PriorityClass"),
+        ([pod(priorityClassName="system-node-critical")], ""),
+    ],
+)
+def test_strict_passes_no_pod_without_a_yes(podlaw, tmp_path, objects, says):
+    (tmp_path / "all.yaml").write_text("".join(f"---\n{json.dumps(value)}\n" for value in (node(), *objects)))
+    ran = podlaw("evaluate", "--strict", "-v", "-f", tmp_path / "all.yaml")
+    assert ran.status == bool(says)
+    assert says in " ".join(ran.out.split())

@@ -218,7 +218,8 @@ def test_rules_without_assumed_usage_say_so(ask, tmp_path):
     shutil.unpack_archive(ROOT / "tests" / "released" / "28000ff" / "rules.tar.xz", tmp_path, filter="data")
     old = Policy.load(tmp_path / "rules")
     verdict = ask(pod("new"), [pod("a")], summary(a=1), {"memory": 1}, rules=old)
-    assert [(one.name, one.field) for one in verdict.findings] == [("node-state/unusable", "node.assumedUsage")]
+    found = [(one.name, one.field) for one in verdict.findings]
+    assert found == [("node-state/not-checked", ""), ("node-state/unusable", "node.assumedUsage")]
 
 
 @pytest.mark.long

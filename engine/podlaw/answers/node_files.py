@@ -28,6 +28,11 @@ class NodeFiles(NamedTuple):
         """How many objects of each kind are used."""
         return Counter({_NODE: len(self.nodes), SUMMARY: len(self.summaries), CONFIGURATION: bool(self.configuration)})
 
+    @property
+    def are_named(self) -> bool:
+        """Whether a Node is in a file that somebody named, and not only found in a folder."""
+        return any(node.source is not None and not node.source.is_discovered for node in self.nodes)
+
     def add_to(self, state: pb.NodeState, name: str) -> None:
         """Add the summary of a node to its state, with the configuration; what the state has already stays."""
         if name in self.summaries and not (state.summary or state.metrics):

@@ -4,7 +4,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 from itertools import islice
 from typing import Any, Final
@@ -47,17 +47,24 @@ def with_nodes(  # noqa: PLR0913, PLR0917 - the first five were released
     context = pb.EvaluateRequest(kubernetes=wanted.kubernetes, time=wanted.time)
     if wanted.HasField("user"):
         context.user.CopyFrom(wanted.user)
+    named: _Nodes | None = None  # the plain files come first; Nodes in named ones are for all units without their own
     for unit in documents.parts:
         answers = list(islice(remaining, len(unit.subjects)))
         files = node_files(unit)
         documents.remarks += [remark for remark in files.remarks if remark not in documents.remarks]
-        pods = list(filter(_is_placed, answers)) if files.nodes or files.summaries or state is not None else []
-        if not pods:
+        pods = list(filter(_is_placed, answers))
+        is_for_all = (
+            files.are_named and unit is documents.parts[0] and any(one.kind == POD for one in documents.subjects)
+        )
+        if not (pods or is_for_all) or not (files.nodes or files.summaries or named or state is not None):
             yield from answers
             continue
-        documents.skipped -= files.kinds
-        placer = _Placer(unit, pods, ask, context)
-        placer.add_nodes(files, state or pb.NodeState(), pb.NodeReport() if report is None else report)
+        nodes = named if named and not files.nodes else _Nodes()
+        placer = _Placer(unit, pods, ask, context, nodes)
+        if nodes is not named:
+            documents.skipped -= files.kinds
+            placer.add_nodes(files, state or pb.NodeState(), pb.NodeReport() if report is None else report)
+        named = nodes if is_for_all else named
         yield from (placer.placed(answer) if _is_placed(answer) else answer for answer in answers)
 
 
@@ -69,42 +76,52 @@ def _node_name(subject: Subject) -> str:
     return text_at(subject.value, "spec", "nodeName")
 
 
+@dataclass(slots=True)
+class _Nodes:
+    """The nodes by name, the Pods that run on them, and the findings about them that were passed on."""
+
+    states: dict[str, pb.NodeState] = field(default_factory=dict)
+    residents: dict[str, Residents] = field(default_factory=dict)
+    running: set[tuple[str, str]] = field(default_factory=set)
+    reported: set[tuple[str, str]] = field(default_factory=set)
+    are_among_files: bool = False
+    have_files: bool = False
+    """Whether Nodes or summaries are among the files."""
+
+
 class _Placer:
     """Asks about the Pods of one unit on its nodes."""
 
-    def __init__(self, unit: Documents, pods: Sequence[Answer], ask: Ask, context: pb.EvaluateRequest) -> None:
-        self._unit, self._ask, self._context = unit, ask, context
+    def __init__(
+        self, unit: Documents, pods: Sequence[Answer], ask: Ask, context: pb.EvaluateRequest, nodes: _Nodes
+    ) -> None:
+        self._unit, self._ask, self._context, self._nodes = unit, ask, context, nodes
         self._bound: dict[str, list[Answer]] = defaultdict(list)
         for answer in pods:
             if _is_stored(answer.subject) or all(finding.rule.house for finding in answer.refusals):
                 self._bound["" if answer.subject.owner else _node_name(answer.subject)].append(answer)
         self._names = {(pod.subject.namespace, pod.subject.name) for pod in pods if pod.subject.owner is None}
-        self._states: dict[str, pb.NodeState] = {}
-        self._residents: dict[str, Residents] = {}
-        self._has_nodes = self._has_files = False
         self._room = SharedRoom()
-        self._running: set[tuple[str, str]] = set()
-        self._reported: set[tuple[str, str]] = set()
 
     def add_nodes(self, files: NodeFiles, given: pb.NodeState, report: pb.NodeReport) -> None:
         """Make the state of each node. Of several Nodes, the first gets the Pods and the summary of the request."""
         nodes = files.nodes
-        self._has_nodes, self._has_files = bool(nodes), bool(nodes or files.summaries)
+        self._nodes.are_among_files, self._nodes.have_files = bool(nodes), bool(nodes or files.summaries)
         by_name: dict[str, Subject | None] = {node.name: node for node in nodes}
         for name, node in (by_name or {text_at(first_node(self._unit, given), "metadata", "name"): None}).items():
             state = pb.NodeState(kubelet_config=given.kubelet_config, assumed_usage=given.assumed_usage)
-            if not self._states:
+            if not self._nodes.states:
                 state.CopyFrom(given)
             files.add_to(state, name if nodes else "")
-            self._states[name] = state
-            for field in ("only_pod", "stored", "unbound_pods"):  # a caller's own settings do not apply here
-                state.ClearField(field)
+            self._nodes.states[name] = state
+            for setting in ("only_pod", "stored", "unbound_pods"):  # a caller's own settings do not apply here
+                state.ClearField(setting)
             if node is not None:
                 state.node.manifest = encode(node.value)
-            self._running.update(_identity(read(pod, "", POD, [])) for pod in state.pods)
+            self._nodes.running.update(_identity(read(pod, "", POD, [])) for pod in state.pods)
             bound = [self._stored(answer) for answer in self._bound[name]] if name else []
-            state.pods.extend(_sent(pod) for pod in bound if _identity(pod) not in self._running)
-            self._running.update(map(_identity, bound))
+            state.pods.extend(_sent(pod) for pod in bound if _identity(pod) not in self._nodes.running)
+            self._nodes.running.update(map(_identity, bound))
             if state.summary or state.metrics:
                 unbound = self._bound[""] if name else [pod for pods in self._bound.values() for pod in pods]
                 self._add_measured(state, unbound, pb.NodeReport() if report.pods else report)
@@ -115,7 +132,7 @@ class _Placer:
         request = pb.EvaluateRequest(kubernetes=self._context.kubernetes, node=state, facets=[NODE_REPORT])
         request.node.ClearField("assumed_usage")
         with suppress(RefusedQuestion):  # the answer about each Pod has the same error
-            self._residents[name] = Residents(self._ask(request).node_report)
+            self._nodes.residents[name] = Residents(self._ask(request).node_report)
 
     def _add_measured(self, state: pb.NodeState, unbound: Sequence[Answer], report: pb.NodeReport) -> None:
         """Report on a node with Pods that name none, and leave those on it that have statistics."""
@@ -170,19 +187,19 @@ class _Placer:
         findings = []
         for finding in on_node.findings:
             key = on_node.node_name, finding.summary
-            is_new = finding.root != "node" or (self._has_files and key not in self._reported)
-            self._reported.add(key)
+            is_new = finding.root != "node" or (self._nodes.have_files and key not in self._nodes.reported)
+            self._nodes.reported.add(key)
             if is_new and finding.name not in self._unit.ignored:
                 findings.append(finding)
         answer = answer.with_findings(findings)
-        if self._has_nodes or on_node.node_name:
+        if self._nodes.are_among_files or on_node.node_name:
             answer = replace(answer, gap=answer.gap or subject.unknown_usage)
         if answer.verdict is not None:
             answer.verdict.on_node.CopyFrom(on_node)
         return answer
 
     def _is_running(self, subject: Subject) -> bool:
-        return subject.owner is None and _identity(self._identified(subject.value, subject)) in self._running
+        return subject.owner is None and _identity(self._identified(subject.value, subject)) in self._nodes.running
 
     def _on_node(self, subject: Subject, count: int = 0, *, is_as_written: bool = False) -> pb.PodOnNode:
         """Return what happens on the first node with room; ``count`` new Pods take their room, node by node."""
@@ -199,8 +216,8 @@ class _Placer:
             text = f"the Pod {self._room.shortage(best, placed, count)}"
             if subject.owner is not None and _node_name(subject):
                 text += _PINNED
-            elif len(self._states) > 1:
-                text += f". The {len(self._states)} nodes were filled in order; the scheduler may pack them differently"
+            elif (nodes := len(self._nodes.states)) > 1:
+                text += f". The {nodes} nodes were filled in order; the scheduler may pack them differently"
             best.findings.add(
                 name=TOGETHER, severity=pb.SEVERITY_WARNING, root="pod", object=best.object, message=text, summary=text
             )
@@ -211,13 +228,13 @@ class _Placer:
 
     def _attempts(self, subject: Subject, *, is_as_written: bool) -> Iterator[pb.PodOnNode]:
         """Yield what happens to a Pod on its own: on the node that it names, or else on each."""
-        name = _node_name(subject) if self._has_nodes else ""
-        if name and name not in self._states:
-            yield _unknown("node.node", f"is missing: the Pod is bound to node {name}")
+        name = _node_name(subject) if self._nodes.are_among_files else ""
+        if name and name not in self._nodes.states:
+            yield _unknown("node.node", f"is missing: the Pod is bound to node {name}", warns=False)
             return
         pod = replace(subject, value=self._identified(subject.value, subject))
-        for node in [name] if name else self._states:
-            state, residents = self._states[node], self._residents.get(node)
+        for node in [name] if name else self._nodes.states:
+            state, residents = self._nodes.states[node], self._nodes.residents.get(node)
             keeps_usage = bool(state.assumed_usage) and not self._is_running(subject)
             ask = partial(self._beside_others, pod, state, keeps_usage=keeps_usage)
             is_reported = (
@@ -234,9 +251,7 @@ class _Placer:
         try:
             return self._ask(request).verdict.on_node
         except RefusedQuestion as error:
-            on_node = _unknown("node", f"cannot be used: {error}")
-            on_node.findings.extend(doubt_finding(gap, on_node) for gap in on_node.unknown if gap.part == "fit")
-            return on_node
+            return _unknown("node", f"cannot be used: {error}", warns=True)
 
 
 def _identity(pod: Any) -> tuple[str, str]:
@@ -251,8 +266,10 @@ def _sent(value: Any) -> pb.KubernetesObject:
     return pb.KubernetesObject(manifest=encode(value))
 
 
-def _unknown(field: str, reason: str) -> pb.PodOnNode:
+def _unknown(path: str, reason: str, *, warns: bool) -> pb.PodOnNode:
     from podlaw.messages.node_report import PARTS
 
-    unknown = [pb.Unknown(part=part, input=field, reason=reason) for parts in PARTS.values() for part in parts]
-    return pb.PodOnNode(fit={"fits": pb.DECISION_UNKNOWN}, eviction={"evicted": pb.DECISION_UNKNOWN}, unknown=unknown)
+    unknown = [pb.Unknown(part=part, input=path, reason=reason) for parts in PARTS.values() for part in parts]
+    pod = pb.PodOnNode(fit={"fits": pb.DECISION_UNKNOWN}, eviction={"evicted": pb.DECISION_UNKNOWN}, unknown=unknown)
+    pod.findings.extend(doubt_finding(gap, pod) for gap in unknown if warns and gap.part == "fit")
+    return pod

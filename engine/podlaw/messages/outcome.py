@@ -80,7 +80,7 @@ def doubt_on_node(pod: pb.PodOnNode, *, has_assumed_usage: bool) -> pb.Unknown |
 
 def cause_of(gap: pb.Unknown) -> str:
     """Return why a question is open, for people: the path starts within the state of the node."""
-    step = "; add the kubelet's /stats/summary" if gap.input == "node.summary.node" else ""
+    step = "; add the kubelet's whole /stats/summary" if gap.input == "node.summary.node" else ""
     return f"{gap.input.removeprefix('node.')} {gap.reason}{step}"
 
 

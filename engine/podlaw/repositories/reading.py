@@ -14,13 +14,16 @@ from podlaw.repositories.settings import Settings
 from podlaw.repositories.shared_limits import Shared
 
 
-def read(names: Iterable[str], namespace: str = "", settings: Settings | None = None) -> Documents:
+def read(
+    names: Iterable[str], namespace: str = "", settings: Settings | None = None, default_kind: str = ""
+) -> Documents:
     """Read files and folders in order; objects without a namespace belong to ``namespace``.
 
     Charts and kustomizations are rendered, and the LimitRanges of the settings are added.
     """
     settings = settings or Settings()
-    documents = Assembly(list(names), namespace, settings, partial(Reader, kinds=settings.kinds)).documents()
+    reader = partial(Reader, kinds=settings.kinds, default_kind=default_kind)
+    documents = Assembly(list(names), namespace, settings, reader).documents()
     documents.warnings += settings.warnings
     documents.kubernetes = settings.kubernetes
     for part in documents.parts:

@@ -32,6 +32,9 @@ rules:
   - about: the request of another container covers the excess
     given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 260Mi, request is 0. ', app: {}, second: {resources: {requests: {memory: 20Mi}}}, capacity: {memory: 1100Mi}}
     concludes: {role: unknown}
+  - about: so does a request of the whole Pod, but not its limit
+    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 260Mi, request is 0. ', spec: {resources: {requests: {memory: 20Mi}}, containers: [{name: app}]}, capacity: {memory: 1100Mi}}
+    concludes: {role: unknown}
   - about: half of the room, whatever the request
     given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 500Mi, request is 499Mi. ', resources: {requests: {memory: 499Mi}}, capacity: {memory: 1100Mi}}
     concludes: {role: culprit}

@@ -38,7 +38,7 @@ rules:
     question: outlook
     given:
       at: 0s
-      settings: {evictionHard: {memory.available: "1", nodefs.available: "1"}}
+      settings: {evictionHard: {memory.available: "1", nodefs.available: "1"}, enforceNodeAllocatable: [none]}
       first: {podlaw: {presence: new}}
       node: {metadata: {uid: a}}
       measured: {memory: {availableBytes: 1, workingSetBytes: 1}}
@@ -49,7 +49,7 @@ rules:
     silent: true
   - about: the node is measured
     question: outlook
-    given: {at: 0s, settings: {evictionHard: {memory.available: "1"}}, first: {podlaw: {presence: new}}, node: {}, measured: {memory: {availableBytes: 1, workingSetBytes: 1}}}
+    given: {at: 0s, settings: {evictionHard: {memory.available: "1"}, enforceNodeAllocatable: [none]}, first: {podlaw: {presence: new}}, node: {}, measured: {memory: {availableBytes: 1, workingSetBytes: 1}}}
     silent: true
   - about: the Pod is kept away anyway
     question: newPod
@@ -85,6 +85,10 @@ rules:
       first: {podlaw: {presence: new}, spec: {priority: 2000000000, tolerations: [{key: gpu, value: a}, {key: cpu, operator: Equal}, {operator: Exists, effect: NoSchedule}]}}
       node.spec: {taints: [{key: gpu, value: a, effect: NoExecute}, {key: cpu, effect: NoExecute}, {key: any, value: x, effect: NoSchedule}]}
     silent: true
+  - about: a kubelet that does not start runs nothing
+    question: newPod
+    given: {first: {podlaw: {presence: new}, spec: {priority: 2000000000}}, node: {}, settings: {evictionSoft: {memory.available: 1Gi}}}
+    concludes: {fitDoubts: [{part: fit, input: kubeletConfig, reason: "keeps the kubelet from starting: grace period must be specified for the soft eviction threshold memory.available"}]}
   - about: a Node that is not ready starts nothing
     question: newPod
     given: {first: {podlaw: {presence: new}, spec: {priority: 2000000000, nodeName: a}}, node.status: {conditions: [{type: Ready, status: Unknown}]}}
@@ -97,16 +101,15 @@ rules:
 internal: true
 define:
   isRuledOutByUsage:
-    about: Whether the node is measured, and so is the resource of a condition if a threshold guards it.
+    about: Whether the node is measured, with all signals of a condition that have a threshold.
     given: {name: text}
-    is: >-
-      keys of observations is not empty and ((any signal in keys of observations where conditionOf[resourceOf[signal]] = name)
-      or (no threshold in inForce where conditionOf[resourceOf[threshold.signal]] = name))
+    is: keys of observations is not empty and (no signal in unobservedSignals where conditionOf[resourceOf[signal]] = name)
   closures:
     about: What may keep a Pod off a node, apart from room and pressure. The scheduler has no say about a Pod that is bound.
     given: {pod: Pod}
     is: >-
-      (if notReady is present then [Unknown(part: "fit", input: "node.status.conditions[Ready]", reason: "is not True; repair the node, or use another one")] else [])
+      (if refusals is empty then [] else [Unknown(part: "fit", input: "kubeletConfig", reason: "keeps the kubelet from starting: " + join(refusals, "; "))])
+      + (if notReady is present then [Unknown(part: "fit", input: "node.status.conditions[Ready]", reason: "is not True; repair the node, or use another one")] else [])
       + (if pod.boundNode is empty and (node.isCordoned otherwise false) and not tolerates(pod, "node.kubernetes.io/unschedulable")
       then [Unknown(part: "fit", input: "node.spec.unschedulable", reason: "is true; uncordon the node, or use another one")] else [])
       + (list of Unknown(part: "fit", input: "node.spec.taints", reason: message "has {taint.key}:{taint.effect}; tolerate it, or use another node")

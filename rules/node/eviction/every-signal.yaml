@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: every-signal
-version: 0.2.0
+version: 0.3.0
 about: Without a signal in the request, Pods are ranked for all. Signals that measure the same share one ranking.
 rules:
 - name: signals to rank for
@@ -29,8 +29,53 @@ rules:
     given: {at: 0s, settings: {evictionHard: {pid.available: "5"}}, measured: {rlimit: {maxpid: 9, curproc: 8}}, first: {}}
     silent: true
 
+- name: signals without a figure
+  about: >-
+    The kubelet would skip their thresholds, but real summaries have all figures. All Pods together use no more than the whole
+    node, which rules out their threshold if that is within the allocatable memory.
+  source: podlaw
+  for each: {threshold: configured}
+  when: >-
+    (no seen in observationsIn(summary) where seen.signal = threshold.signal)
+    and not (isWindows and resourceOf[threshold.signal] = "memory") and not startsWith(threshold.signal, "containerfs")
+    and not (threshold.signal = "allocatableMemory.available" and isWithinAllocatable)
+  choose: threshold.signal
+  into: unobservedSignals
+  examples:
+  - about: one figure of the disk does not stand for another
+    question: outlook
+    given: {first: {}, settings: {evictionHard: {imagefs.available: "1"}}, measured: {fs: {availableBytes: 9, capacityBytes: 9}}}
+    concludes: {}
+  - about: the kubelet ignores a configured threshold for containers
+    question: outlook
+    given: {first: {}, settings: {evictionHard: {nodefs.available: "1", containerfs.available: "1"}}, measured: {fs: {availableBytes: 9, capacityBytes: 9}}}
+    silent: true
+  - about: the node uses what is allocatable
+    question: outlook
+    given: {first: {}, settings: {evictionHard: {memory.available: "1"}}, node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}, measured: {memory: {availableBytes: 40, workingSetBytes: 60}}}
+    silent: true
+  - about: it uses more
+    question: outlook
+    given: {first: {}, settings: {evictionHard: {memory.available: "1"}}, node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}, measured: {memory: {availableBytes: 39, workingSetBytes: 61}}}
+    concludes: {}
+  - about: that says nothing about other signals
+    question: outlook
+    given: {first: {}, settings: {evictionHard: {pid.available: "1"}}, node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}, measured: {memory: {availableBytes: 40, workingSetBytes: 60}}}
+    concludes: {}
+  - about: without a Node, there is no such bound
+    question: outlook
+    given: {first: {}, settings: {evictionHard: {memory.available: "1"}}, measured: {memory: {availableBytes: 40, workingSetBytes: 60}}}
+    concludes: {}
+  - about: on Windows, the memory is not missing, but not modelled
+    question: outlook
+    given: {first: {}, settings: {evictionHard: {memory.available: "1"}}, node.status: {capacity: {memory: 1Gi}, nodeInfo: {operatingSystem: windows}}, summary: {}}
+    silent: true
+
 internal: true
 define:
+  isWithinAllocatable:
+    about: Whether the whole node is known to use no more memory than is allocatable.
+    is: memoryBeyondAllocatable is present and memoryBeyondAllocatable <= 0
   askedSignals:
     about: The signal of the request, or else all.
     is: if signal is present then [signal] else keys of resourceOf

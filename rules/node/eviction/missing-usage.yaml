@@ -23,11 +23,11 @@ rules:
 
 - name: node
   source: podlaw
-  when: unobservedResources is not empty and pressureDoubts is empty and not pod.isProtected
+  when: unobservedSignals is not empty and pressureDoubts is empty and not pod.isProtected
   conclude:
     missingUsage: >-
       UnknownOfPod(index: pod.position, unknown: [Unknown(part: "nodePressure", input: "summary.node",
-      reason: "has no measurements of " + join(unobservedResources, ", "))])
+      reason: "has no measurements of " + join(sorted(distinct(unobservedSignals)), ", "))])
   keep: each
   examples:
   - about: on Windows, the memory is not missing, but not modelled
@@ -39,17 +39,17 @@ rules:
       measured: {fs: {availableBytes: 9, capacityBytes: 9}}
       statistics: {memory: {workingSetBytes: 0}, ephemeral-storage: {usedBytes: 0}}
       signal: memory.available
-    concludes: {missingUsage: [{index: 0, unknown: [{part: nodePressure, input: summary.node, reason: has no measurements of inodes}]}]}
+    concludes: {missingUsage: [{index: 0, unknown: [{part: nodePressure, input: summary.node, reason: "has no measurements of imagefs.available, imagefs.inodesFree, nodefs.inodesFree"}]}]}
   - question: outlook
     given:
-      fillIn: true
+      settings: {evictionHard: {pid.available: "1"}, evictionSoft: {pid.available: "2"}, evictionSoftGracePeriod: {pid.available: 1s}}
       measured: {memory: {availableBytes: 1, workingSetBytes: 1}}
       first: {}
       second: {spec: {priority: 2000000000}}
       statistics: {memory: {workingSetBytes: 0}, ephemeral-storage: {usedBytes: 0}}
       signal: memory.available
-    concludes: {missingUsage: [{index: 0, unknown: [{part: nodePressure, input: summary.node, reason: "has no measurements of ephemeral-storage, inodes"}]}]}
-  - {question: outlook, given: {settings: {evictionHard: {memory.available: 1Ki}}, measured: {memory: {availableBytes: 1, workingSetBytes: 1}}, first: {}}, silent: true}
+    concludes: {missingUsage: [{index: 0, unknown: [{part: nodePressure, input: summary.node, reason: has no measurements of pid.available}]}]}
+  - {question: outlook, given: {settings: {evictionHard: {pid.available: "1"}}, measured: {rlimit: {maxpid: 9, curproc: 1}}, first: {}}, silent: true}
   - {question: outlook, given: {fillIn: true, first: {}, summary: {}}, silent: true}
 
 - name: all Pods together
@@ -242,11 +242,6 @@ define:
     is: >-
       list of name for name in keys of figureOf
       where (no pod in activePods where hasFigure(pod.statistics, name) and (not pod.hasAssumedUsage or size(activePods) = 1))
-  unobservedResources:
-    about: The resources that have a threshold, but no measurement of the node.
-    is: >-
-      list of name for name in keys of figureOf where (any threshold in configured where resourceOf[threshold.signal] = name)
-      and (no observation in observationsIn(summary) where resourceOf[observation.signal] = name) and not (isWindows and name = "memory")
   mayExceedAllocatable:
     about: Whether running Pods that the metrics leave out could take all Pods above the allocatable memory.
     is: >-

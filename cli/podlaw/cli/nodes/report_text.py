@@ -103,7 +103,7 @@ def _doubts(report: pb.NodeReport, parts: Collection[str]) -> Iterator[str]:
     """Yield what is unknown about Pods. The result of deleting images is no input that could be added."""
     is_reclaiming = any(pressure.state == RECLAIMING for pressure in report.pressures)
     doubts = (
-        (doubt.part, f"{doubt.input} {doubt.reason}")
+        (doubt.part, f"{doubt.input.replace('node.node', 'node')} {doubt.reason}")
         for pod in report.pods
         for doubt in pod.unknown
         if doubt.part in parts and not (is_reclaiming and doubt.input == "node.summaryAfterReclaim")

@@ -21,6 +21,8 @@ def on_node_lines(answers: Iterable[Answer], style: Style, detail: int) -> Itera
     ]
     if any(pod.eviction.has_assumed_thresholds for _, pod in placed):
         yield from style.paragraph("Assumed: the default eviction thresholds. Add the kubelet's configuration.", 0, 2)
+    if sum(new_pod_count(answer.subject) for answer, pod in placed if pod.eviction.is_assumed) > 1:
+        yield from style.paragraph("Assumed: the usage of one new Pod at a time, not of all together.", 0, 2)
     if not detail:
         for fit, count in Counter(_fit(answer, pod) for answer, pod in placed).items():
             yield from style.paragraph(f"{counted(count, 'Pod')}: {fit}", 0, 2)
