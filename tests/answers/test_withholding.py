@@ -81,6 +81,9 @@ def withheld(given, random):
     for name in (*IN_EVERY_CLUSTER, *NAMED_BY_THE_POD):
         if name in given:
             yield f"no {name}", name, {key: value for key, value in given.items() if key != name}
+    for part in ("memory", "fs", "runtime") if "summary" in given else ():
+        measured = {key: value for key, value in given["summary"]["node"].items() if key != part}
+        yield f"no {part} in the summary", "summary", given | {"summary": given["summary"] | {"node": measured}}
     for name in (name for name in given if name not in NO_FILES):
         text = json.dumps(given[name])
         what, content = random.choice([*OTHER_CONTENTS.items(), ("cut off", text[: random.randrange(1, len(text))])])

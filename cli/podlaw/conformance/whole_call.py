@@ -9,12 +9,11 @@ from typing import Any, Final
 
 from google.protobuf.json_format import ParseError
 
-from podlaw.answers.node_room import has_room
 from podlaw.conformance.request_messages import request_message
 from podlaw.engine import FieldViolation, Policy, Request, RequestError
 from podlaw.messages.evaluation import evaluate
 from podlaw.messages.facets import NODE_REPORT, ON_NODE, WHOLE_VERDICT
-from podlaw.messages.outcome import is_rejected
+from podlaw.messages.outcome import has_room, is_rejected
 from podlaw.messages.request import admission_inputs
 from podlaw.v1 import policy_pb2 as pb
 
