@@ -41,3 +41,8 @@ define:
     about: The limit of a container. 0 means none.
     given: {pod: Pod, name: text}
     is: containerLimit(pod, name) otherwise 0
+  unobservedResources:
+    about: The resources that have a threshold, but no measurement of the node.
+    is: >-
+      list of name for name in keys of figureOf where (any threshold in configured where resourceOf[threshold.signal] = name)
+      and (no observation in observationsIn(summary) where resourceOf[observation.signal] = name)

@@ -22,8 +22,9 @@ MODES = {"shop": "", "strict": "deny", "quiet": "off"}
 
 
 def deployment(name: str, cpu: str = "700m", namespace: str = "shop") -> dict[str, Any]:
-    """A Deployment that requests some cpu."""
-    return builders.within(namespace, builders.deployment(builders.container(requests={"cpu": cpu}), name=name))
+    """A Deployment that requests some cpu, with an image that has no tag."""
+    container = builders.container(image="a", requests={"cpu": cpu})
+    return builders.within(namespace, builders.deployment(container, name=name))
 
 
 class Cluster:
