@@ -28,7 +28,7 @@ conclusions:
   objections: {type: list of text, about: Why an edit is left to people.}
   homes:
     type: list of text
-    about: "Where the amount belongs instead: in the `source` of the file, the values of the `parent` chart, or a file of the `unit` alone."
+    about: "Where the amount belongs instead: in the `source` of the file, the values of the `parent` chart, the `next` version of its chart, or a file of the `unit` alone."
   effects: {type: list of Effect, about: What else the changes of an edit move.}
 
 kinds:
@@ -146,6 +146,7 @@ kinds:
       attributes: {type: list of text, path: attributes, about: The attributes that .gitattributes sets for it.}
       above: {type: list of text, path: above, about: "The names in its folder, and in those above it up to the top of the input."}
       upstream: {type: text, path: upstream, about: The repository from which its chart was copied.}
+      release: {type: text, path: release, about: "The version of its chart, if its package lies beside it or its folder is named after that version."}
   User:
     about: "An object, unit or file that uses a changed line, and is not rejected for it."
     fields:

@@ -163,6 +163,22 @@ rules:
     given: {edit: {files: [{name: a.yaml, inInput: vendor-api/a.yaml}]}}
     silent: true
 
+- name: released chart
+  about: A published version must stay equal to its package.
+  for each: {file: edit.files}
+  when: file.release is not empty
+  conclude: {objections: 'message "{file.name} belongs to the released version {file.release}"', homes: '"next"'}
+  keep: each
+  examples:
+  - about: two files of a release
+    given: {edit: {files: [{name: a.yaml, release: 2.0.0}, {name: b.yaml, release: 2.0.0}]}}
+    concludes:
+      objections: [a.yaml belongs to the released version 2.0.0, b.yaml belongs to the released version 2.0.0]
+      homes: [next, next]
+  - about: a chart that is being worked on
+    given: {edit: {files: [{name: a.yaml}]}}
+    silent: true
+
 - name: generated file
   about: Jsonnet, CUE and cdk8s leave no mark. Their output has no comments, and lies below the file of their project.
   for each: {file: edit.files}

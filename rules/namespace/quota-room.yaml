@@ -315,12 +315,14 @@ define:
       + (if amountOf(peakNeed, key) > amountOf(need, key) then message " ({toWrite(peakNeed, key)} covers all updates and scaling)" else "")
       for key in short, " and ")
   quotaTable:
-    about: The same as a table, if there are several keys.
+    about: The same as a table, if there are several keys. It also has the other keys that updates and scaling exceed.
     given: {short: list of text, need: quantities}
     is: >-
-      if size(short) = 1 then absent else "quota,key,now,needed,with updates and scaling;"
-      + join(list of message "{quotaOf(key)},{resourceOf(key)},{amountOf(hard, key)},{toWrite(need, key)},"
-      + toWrite(larger(need, peakNeed), key) for key in short, ";")
+      if size(short) < 2 then absent else "quota,key,now,needed,with updates and scaling;"
+      + join(list of message "{quotaOf(key)},{resourceOf(key)},{amountOf(hard, key)},"
+      + (if amountOf(need, key) > amountOf(hard, key) then toWrite(need, key) else "-") + "," + toWrite(larger(need, peakNeed), key)
+      for key in short + (list of other for other in keys of hard
+      where other not in short and amountOf(peakNeed, other) > amountOf(hard, other)), ";")
   toWrite:
     about: An amount for a quota. The sum of decimal and binary units is a long number of bytes, so it is rounded up.
     given: {need: quantities, key: text}

@@ -234,6 +234,25 @@ def test_a_copy_of_a_chart_stays(repository, origin, written):
 
 
 @pytest.mark.parametrize(
+    ("folder", "package", "is_released"),
+    [
+        ("web", "web-0.1.0.tgz", True),
+        ("web", "web/web-0.1.0.tgz", True),
+        ("v0.1.0/web", "", True),
+        ("web/0.1.0", "", True),
+        ("web-0.1.0", "", True),
+        ("web", "web-0.0.9.tgz", False),
+        ("v1/web", "v1/db-0.1.0.tgz", False),
+    ],
+)
+def test_a_released_chart_stays(repository, folder, package, is_released):
+    given = {name.replace("web", folder, 1): text for name, text in WEB.items()} | ({package: ""} if package else {})
+    ran, files = changed(repository, given)
+    assert list(files) == ([] if is_released else [f"{folder}/values.yaml"])
+    assert ("64Mi in the next version of the chart" in words(ran)) == is_released
+
+
+@pytest.mark.parametrize(
     ("file", "text", "reason"),
     [
         ("web/ci/small.yaml", "resources: {limits: {memory: 32Mi}}", "(web with web/ci/small.yaml) would be rejected"),

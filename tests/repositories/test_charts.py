@@ -109,3 +109,18 @@ def test_the_generator_of_charts(repository, release, text):
 )
 def test_ranges_of_versions(version, inside, outside):
     assert [wanted for wanted in inside + outside if is_in_range(version, wanted)] == inside
+
+
+@renderers
+@pytest.mark.parametrize(
+    ("template", "cause"),
+    [('{{ fail "no image" }}', "nothing that creates Pods was checked"), ("", "the rendering of web is empty")],
+)
+def test_an_empty_rendering_is_not_blamed_for_one_that_fails(repository, template, cause):
+    charts = {
+        "web/Chart.yaml": CHART,
+        "web/templates/web.yaml": "",
+        "worker/Chart.yaml": CHART.replace("web", "worker"),
+    }
+    ran = repository(charts | {"worker/templates/worker.yaml": template, "limits.yaml": limit_range()})
+    assert (ran.status, ran.err) == (2, f"podlaw: nothing to evaluate: {cause}\n")

@@ -94,6 +94,30 @@ def test_a_default_of_a_limit_range_is_one_warning(repository):
     ranges = limit_range("one", default={"cpu": 1}), limit_range("two", default={"cpu": 2})
     text = words(repository({"all.yaml": yaml.dump_all([*objects, *ranges])}))
     assert (text.count("chooses at random"), "Deployment shop/a and 2 more" in text) == (1, True)
+    assert "random order" not in text
+
+
+@pytest.mark.parametrize("memory", ["1Gi", "1073741824"])
+def test_an_order_that_changes_only_the_annotation_is_no_warning(repository, memory):
+    """In limitranger.mergePodResourceRequirements, the last range that sets something overwrites the annotation."""
+    ranges = limit_range("one", default={"memory": memory}), limit_range("two", default={"memory": "1Gi", "cpu": 1})
+    ran = repository({"all.yaml": yaml.dump_all([pod(), *ranges])}, "--strict")
+    assert (ran.status, "random" in ran.out) == (0, False)
+
+
+def test_an_order_that_changes_an_amount_names_it(repository):
+    ranges = [limit_range(f"r{size}", default={"cpu": 1}, defaultRequest={"cpu": f"{size}m"}) for size in (500, 600)]
+    text = words(repository({"all.yaml": yaml.dump_all([pod(), *ranges])}))
+    assert "random order, so requests.cpu of container app is 500m or 600m. Set it in the container" in text
+
+
+def test_the_table_of_a_quota_has_the_keys_that_only_an_update_exceeds(repository):
+    """Two replicas have one extra Pod in an update."""
+    web = deployment(container(requests={"cpu": 1, "memory": "1Gi"}, limits={"cpu": 1}), replicas=2)
+    hard = {"requests.cpu": 1, "requests.memory": "1Gi", "pods": 2, "limits.cpu": 3}
+    text = words(repository({"all.yaml": yaml.dump_all([web, quota(hard)])}))
+    assert "compute requests.cpu 1 2 3 compute requests.memory 1Gi 2Gi 3Gi compute pods 2 - 3" in text
+    assert "limits.cpu" not in text
 
 
 @pytest.mark.parametrize(

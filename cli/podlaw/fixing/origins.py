@@ -1,4 +1,4 @@
-"""Collects what tells whether a file is written by hand, generated, or a copy of someone else's chart."""
+"""Collects what tells whether a file is written by hand, generated, released, or a copy of someone else's chart."""
 
 import os
 import re
@@ -43,7 +43,21 @@ def file_facts(file: Path, files: WritableFiles) -> dict[str, Any]:
         "attributes": [name for folder in folders for name in _attributes(folder, file)],
         "above": [entry.name for folder in folders if os.access(folder, os.R_OK) for entry in sorted(folder.iterdir())],
         "upstream": copy.upstream if copy else "",
+        "release": next(filter(None, map(_release, folders)), ""),
     }
+
+
+def _release(folder: Path) -> str:
+    """Return the version of the chart in a folder, if it is packaged or kept in a folder of that version; else ""."""
+    if not Files.data(folder / CHART):
+        return ""
+    chart = Files().mapping(folder / CHART)
+    name, version = text_at(chart, "name"), str(chart.get("version") or "")
+    number = version.removeprefix("v")
+    places = folder, folder.parent
+    is_packaged = any(os.path.isfile(place / f"{name}-{version}.tgz") for place in places)  # noqa: PTH113
+    is_kept = any(place.name.removeprefix(f"{name}-").removeprefix("v") == number for place in places)
+    return version if is_packaged or is_kept else ""
 
 
 def _attributes(folder: Path, file: Path) -> Iterator[str]:

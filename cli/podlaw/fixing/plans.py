@@ -178,6 +178,8 @@ class Planner:
             return self._patch_for(answer.unit) or f"the source of {self._files.label(edited[0])}"
         if objection.home == "parent":
             return next((copy.home for file in edited if (copy := copy_around(file, self._files))), "")
+        if objection.home == "next":
+            return "the next version of the chart"
         if objection.home == "unit":
             return self._own_file(answer.unit, edited)
         source = answer.subject.source

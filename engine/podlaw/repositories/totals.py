@@ -67,8 +67,11 @@ def emptiness(documents: Documents, plain: Sequence[Source]) -> str:
     """Return why input without Pods and claims is not a check of limits alone; "" if it is one, or has some."""
     if documents.used_namespaces or not documents.subjects:
         return ""
-    if documents.emptiness or documents.unchecked:
-        return documents.emptiness or "nothing that creates Pods was checked"
+    # What is not checked comes first: beside it, a rendering may be meant to be empty, like a chart with only values.
+    if documents.unchecked:
+        return "nothing that creates Pods was checked"
+    if documents.emptiness:
+        return documents.emptiness
     objects = (subject for part in documents.parts for subject in part.state.objects)
     filled = {subject.source.label for subject in objects if subject.source and subject.kind}
     for source in plain:
