@@ -177,3 +177,9 @@ def test_the_limits_of_the_settings_apply_in_every_namespace_of_a_cluster(saved)
     settings = Settings(limit_ranges=(str(saved("limits.yaml", limits)),))
     documents = read_sources([Source("cluster", json.dumps(pod(HALF)).encode(), is_live=True)], "", settings)
     assert [len(documents.around(subject)) for subject in documents.subjects if subject.kind == "Pod"] == [1]
+
+
+def test_node_says_what_it_skips(podlaw, saved):
+    on, new, other = saved("node.yaml", node()), saved("new.yaml", pod()), saved("map.yaml", manifest("ConfigMap", "a"))
+    assert "skipped: 1 ConfigMap" in podlaw("node", "--node", on, "--pod", new, "--pod", other).err
+    assert not podlaw("node", "--node", on, "--pod", new).err
