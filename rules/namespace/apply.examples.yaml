@@ -340,7 +340,7 @@ examples of:
     - >-
       exceeded quota: q, requested: count/policies.kyverno.io=1, used: count/policies.kyverno.io=0, limited:
       count/policies.kyverno.io=0
-  - about: a stored object needs no room again
+  - about: a stored object is not counted again
     given: {hard: {secrets: 1}, used: {secrets: 2}, object: {kind: Secret, metadata: {name: web, uid: a}}}
     silent: true
   - given: {hard: {count/secrets: 0}, resourceQuotas.0.spec: {scopes: [PriorityClass]}, object: {kind: Secret}}
@@ -360,7 +360,7 @@ examples of:
       object: {kind: PersistentVolumeClaim, metadata: {name: a}, templates: [{object: {kind: PersistentVolumeClaim}, quotaUsage: {q/requests.storage: 5Gi}}]}
       objects.0.stored: {kind: PersistentVolumeClaim, metadata: {name: a}, templates: [{object: {kind: PersistentVolumeClaim}, quotaUsage: {q/requests.storage: 3Gi}}]}
     denies: ["exceeded quota: q, requested: requests.storage=2Gi, used: requests.storage=3Gi, limited: requests.storage=4Gi"]
-  - about: running Pods keep their room
+  - about: running Pods still count
     given:
       hard: {cpu: 2}
       template: {copies: 2}

@@ -74,7 +74,7 @@ rules:
     besideTable: besideTable(demand.exceededAtOnce, cause + ". " + setOrRaise(object, demand.exceededAtOnce), "")
     forUpdates: peakAbove(demand.exceededAtOnce, need)
   examples:
-  - about: a rejected object leaves room for the next
+  - about: a rejected object leaves its quota to the next
     given:
       hard: {requests.storage: 10Gi}
       object: {kind: PersistentVolumeClaim, metadata: {name: a}, templates: [{object: {kind: PersistentVolumeClaim}, quotaUsage: {q/requests.storage: 6Gi}}]}

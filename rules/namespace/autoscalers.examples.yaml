@@ -8,11 +8,11 @@ examples of:
       objects.3: {kind: HorizontalPodAutoscaler, metadata: {name: db}, spec: {scaleTargetRef: {kind: StatefulSet, name: third}, maxReplicas: 3}}
     warns:
     - >-
-      HorizontalPodAutoscaler second scales to 2 replicas, but ResourceQuota q has no room for that if the other autoscalers scale
+      HorizontalPodAutoscaler second scales to 2 replicas, but ResourceQuota q does not allow that if the other autoscalers scale
       up, too. Raise cpu of quota q to 6 (with updates and scaling)
     - >-
-      HorizontalPodAutoscaler db scales to 3 replicas, but ResourceQuota q has room for 2. Raise cpu of quota q to 6 (with updates and scaling)
-  - about: the second quota has less room
+      HorizontalPodAutoscaler db scales to 3 replicas, but ResourceQuota q allows only 2. Raise cpu of quota q to 6 (with updates and scaling)
+  - about: the second quota has less left
     given:
       hard: {cpu: 3}
       resourceQuotas.1: {metadata: {name: small}, spec: {hard: {cpu: 2}}}
@@ -20,7 +20,7 @@ examples of:
       autoscaler: {maxReplicas: 4}
     warns:
     - >-
-      HorizontalPodAutoscaler second scales to 4 replicas, but ResourceQuota small has room for 2. Raise cpu of quota q to 5 and
+      HorizontalPodAutoscaler second scales to 4 replicas, but ResourceQuota small allows only 2. Raise cpu of quota q to 5 and
       cpu of quota small to 5 (with updates and scaling)
 
   update at full scale:
@@ -38,7 +38,7 @@ examples of:
     - >-
       with the autoscalers at their maximum, a rolling update will be slow: it needs 5 cpu, but ResourceQuota q allows 4. Raise cpu
       of quota q to 5
-  - about: another workload takes the room
+  - about: another workload takes what is left
     given:
       hard: {cpu: 3}
       template: {}

@@ -12,7 +12,7 @@ rules:
     short: exceededBy(demand.scaling, usedAtFullScale)
     room: roomIn(demand.perReplica, usedAtRest, demand.replicas)
     tightest: tightestKey(short, demand.perReplica, usedAtRest)
-    limit: if room < object.mostReplicas then message "has room for {room}" else "has no room for that if the other autoscalers scale up, too"
+    limit: if room < object.mostReplicas then message "allows only {room}" else "does not allow that if the other autoscalers scale up, too"
     cause: message "{object.autoscalerTitle} scales to {object.mostReplicas} replicas, but ResourceQuota {scopedQuota(tightest)} {limit}"
   when: demand.hasAllPods and short is not empty
   warn: "{cause}. {raiseQuota(short, scaleNeed)}{demand.lowerMaximum}"
@@ -31,7 +31,7 @@ rules:
   - given: {hard: {cpu: 5}, template: {}, autoscaler: {maxReplicas: 10}}
     warns:
     - >-
-      HorizontalPodAutoscaler second scales to 10 replicas, but ResourceQuota q has room for 5. Raise cpu of quota q to 13 (with updates and scaling),
+      HorizontalPodAutoscaler second scales to 10 replicas, but ResourceQuota q allows only 5. Raise cpu of quota q to 13 (with updates and scaling),
       or lower the maximum to 4
   - given: {hard: {cpu: 5}, template: {}, autoscaler: {maxReplicas: 5}}
     silent: true
@@ -70,11 +70,11 @@ rules:
   about: This is about a RayCluster that autoscales under a quota.
   let: {key: "first name in keys of hard where amountOf(demand.perReplica, name) > 0"}
   when: demand.hasAllPods and key is present and object.rayScales
-  warn: "it scales itself, and whether ResourceQuota {quotaOf(key)} has room for that was not checked"
+  warn: "it scales itself, and whether ResourceQuota {quotaOf(key)} allows that was not checked"
   explain: {shownAs: '"open"'}
   examples:
   - given: {hard: {cpu: 5}, object: {kind: RayCluster, byKind: {RayCluster: {spec: {enableInTreeAutoscaling: true}}}}, template: {}}
-    warns: ["it scales itself, and whether ResourceQuota q has room for that was not checked"]
+    warns: ["it scales itself, and whether ResourceQuota q allows that was not checked"]
   - given: {hard: {cpu: 5}, object: {kind: RayCluster}, template: {}}
     silent: true
 

@@ -58,11 +58,11 @@ examples of:
   replicas:
   - about: a long number of bytes is rounded up
     given: {hard: {memory: 2Gi}, template: {copies: 3, quotaUsage: {q/memory: 1000000001}}, spec: {strategy: {type: Recreate}}}
-    warns: ["ResourceQuota q has room for 2 of 3 replicas. Raise memory of quota q to 2.8Gi, or run 2 replicas"]
+    warns: ["ResourceQuota q allows 2 of 3 replicas. Raise memory of quota q to 2.8Gi, or run 2 replicas"]
   - given: {hard: {cpu: 1}, template: {copies: 2}}
-    warns: ["ResourceQuota q has room for 1 of 2 replicas. Raise cpu of quota q to 3 (with updates and scaling)"]
+    warns: ["ResourceQuota q allows 1 of 2 replicas. Raise cpu of quota q to 3 (with updates and scaling)"]
   - given: {hard: {cpu: 2, pods: 1}, object: {kind: StatefulSet}, template: {copies: 3, quotaUsage: {q/cpu: 1, q/pods: 1}}}
-    warns: ["ResourceQuota q has room for 1 of 3 replicas. Raise cpu of quota q to 3 and pods of quota q to 3, or run 1 replica"]
+    warns: ["ResourceQuota q allows 1 of 3 replicas. Raise cpu of quota q to 3 and pods of quota q to 3, or run 1 replica"]
   - given:
       hard: {requests.storage: 1Gi}
       object: {kind: StatefulSet, metadata: {name: web, uid: a}}
@@ -70,14 +70,14 @@ examples of:
       objects.0.templates.1: {copies: 2, object: {kind: PersistentVolumeClaim}, quotaUsage: {q/requests.storage: 1Gi}}
     warns:
     - >-
-      ResourceQuota q has room for 1 of 2 replicas, if their claims do not exist yet. Raise requests.storage of quota q to 2Gi, or run 1
+      ResourceQuota q allows 1 of 2 replicas, if their claims do not exist yet. Raise requests.storage of quota q to 2Gi, or run 1
       replica
   - given: {hard: {cpu: 3}, used: {cpu: 3}, object: {metadata: {name: web, uid: a}}, template: {copies: 3}, status: {replicas: 3}}
     silent: true
   - given: {hard: {cpu: 1000}, template: {copies: 1001}, rollingUpdate: {maxSurge: 100%}}
     warns:
     - >-
-      ResourceQuota q has room for 1000 of 1001 replicas. Raise cpu of quota q to 2002 (with updates and scaling), or run 500
+      ResourceQuota q allows 1000 of 1001 replicas. Raise cpu of quota q to 2002 (with updates and scaling), or run 500
       replicas
 
   together:

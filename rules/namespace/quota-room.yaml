@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-room
 version: 0.4.0
-about: Whether the ResourceQuotas have room for all replicas, and for all objects together.
+about: Whether the ResourceQuotas allow all replicas, and all objects together.
 for each: {object: objects, demand: demands where demand.object = object}
 explain:
   topic: '"room"'
@@ -56,13 +56,13 @@ rules:
       otherwise ""
     otherWay: demand.fewerReplicas
     cause: >-
-      message "ResourceQuota {scopedQuota(tightest)} has room for {demand.roomAlone} of {demand.replicas} replicas{demand.unlessClaimsExist}"
+      message "ResourceQuota {scopedQuota(tightest)} allows {demand.roomAlone} of {demand.replicas} replicas{demand.unlessClaimsExist}"
   when: demand.isRunning and demand.isShortAlone and tightest is not empty
   warn: "{cause}. {makeRoom(object, short, need)}{otherWay}"
   explain: {shortage: cause, topic: '"replicas"'}
   examples:
   - given: {hard: {cpu: 5}, template: {copies: 6}}
-    warns: ["ResourceQuota q has room for 5 of 6 replicas. Raise cpu of quota q to 8 (with updates and scaling), or run 4 replicas"]
+    warns: ["ResourceQuota q allows 5 of 6 replicas. Raise cpu of quota q to 8 (with updates and scaling), or run 4 replicas"]
   - given: {hard: {cpu: 3}, template: {copies: 3}}
     silent: true
 
@@ -117,7 +117,7 @@ rules:
   let:
     room: roomIn(demand.perReplica, usedAtRest, 1)
     short: exceededBy(demand.perReplica, usedAtRest + multipliedBy(demand.perReplica, room))
-    cause: 'message "ResourceQuota {scopedQuota(firstOf(short))} has room for its Pods on " + numberOf(room, "node")'
+    cause: 'message "ResourceQuota {scopedQuota(firstOf(short))} allows its Pods on " + numberOf(room, "node")'
   when: object.kind = "DaemonSet" and object.nodes is absent and demand.hasAllPods and short is not empty and room < 3
   warn: "{cause}, and the number of nodes is not known. `podlaw quota --nodes N` shows what N nodes need"
   explain: {shownAs: '"open"', besideTable: '""'}
@@ -127,7 +127,7 @@ rules:
   - given: {hard: {cpu: 2}, object: {kind: DaemonSet}, template: {}}
     warns:
     - >-
-      ResourceQuota q has room for its Pods on 2 nodes, and the number of nodes is not known. `podlaw quota --nodes N` shows what N
+      ResourceQuota q allows its Pods on 2 nodes, and the number of nodes is not known. `podlaw quota --nodes N` shows what N
       nodes need
 
 internal: true
@@ -171,7 +171,7 @@ define:
     given: {replica: quantities, total: quantities, number: int64}
     is: copiesWithin(replica, leftOf(minus(total, multipliedBy(replica, number)))) otherwise number
   tightestKey:
-    about: The first of some keys whose quota has the least room for replicas.
+    about: The first of some keys whose quota allows the fewest replicas.
     given: {names: list of text, replica: quantities, total: quantities}
     is: >-
       (first key in names where roomIn(replica, total, 0)
@@ -181,7 +181,7 @@ define:
     given: {demand: Demand}
     is: roomIn(only(demand.perReplica, exceededBy(demand.growth, usedAtRest)), usedNow + demand.growth, demand.replicas)
   isShortAlone:
-    about: Whether a workload with one kind of Pod lacks room even then.
+    about: Whether a workload with one kind of Pod exceeds a quota even then.
     given: {demand: Demand}
     is: >-
       demand.roomAlone < demand.replicas
@@ -282,7 +282,7 @@ define:
     given: {short: list of text, need: quantities}
     is: item(list of amountOf(peakNeed, key) for key in short where amountOf(peakNeed, key) > amountOf(need, key), 0)
   updatable:
-    about: A number of replicas that fits into some room together with the extra Pods of an update.
+    about: A number of replicas that fits into a number of Pods together with the extra Pods of an update.
     given: {object: Object, room: int64}
     is: >-
       if endsWith(object.maxSurge, "%") then (room * 100 div (100 + surgeOf(object, 100))) otherwise room

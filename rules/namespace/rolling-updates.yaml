@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: rolling-updates
 version: 0.3.0
-about: Whether a rolling update has room for its extra Pods. Recreate and StatefulSets delete a Pod before they replace it.
+about: Whether the ResourceQuotas allow the extra Pods of a rolling update. Recreate and StatefulSets delete a Pod before they replace it.
 for each: {object: objects, demand: demands where demand.object = object}
 explain:
   topic: '"update"'
@@ -31,7 +31,7 @@ rules:
   when: demand.hasAllPods and short is not empty and isStuck
   let:
     cause: >-
-      message "a rolling update gets stuck{whileJobsRun(demand, start)}: ResourceQuota {scopedQuota(tightest)} has no room for another Pod,
+      message "a rolling update gets stuck{whileJobsRun(demand, start)}: ResourceQuota {scopedQuota(tightest)} allows no extra Pod,
       and maxUnavailable comes to 0"
   warn: "{cause}. {raiseQuota(short, need)}{otherWay}"
   explain: {topic: '"stuckUpdate"', shownAs: 'if whileJobsRun(demand, start) is empty then absent else "minor"'}
@@ -39,7 +39,7 @@ rules:
   - given: {hard: {cpu: 3}, template: {copies: 3}}
     warns:
     - >-
-      a rolling update gets stuck: ResourceQuota q has no room for another Pod, and maxUnavailable comes to 0. Raise cpu of quota q
+      a rolling update gets stuck: ResourceQuota q allows no extra Pod, and maxUnavailable comes to 0. Raise cpu of quota q
       to 4, or set maxSurge: 0 and maxUnavailable: 1, which stops one Pod first
   - given: {hard: {cpu: 4}, template: {copies: 3}}
     silent: true
@@ -50,15 +50,15 @@ rules:
   when: demand.hasAllPods and short is not empty and not isStuck and canFinish
   let:
     cause: >-
-      message "a rolling update will be slow: ResourceQuota {scopedQuota(tightest)} has "
-      + (if room = 0 then "no room for another Pod" else message "room for {room} of {surgeOf(object, demand.replicas)} extra Pods")
+      message "a rolling update will be slow: ResourceQuota {scopedQuota(tightest)} allows "
+      + (if room = 0 then "no extra Pod" else message "{room} of {surgeOf(object, demand.replicas)} extra Pods")
   warn: "{cause}. {raiseQuota(short, need)}{otherWay}"
   explain: {shownAs: '"minor"'}
   examples:
   - given: {hard: {cpu: 4}, template: {copies: 4}}
     warns:
     - >-
-      a rolling update will be slow: ResourceQuota q has no room for another Pod. Raise cpu of quota q to 5, or set maxSurge: 0 and
+      a rolling update will be slow: ResourceQuota q allows no extra Pod. Raise cpu of quota q to 5, or set maxSurge: 0 and
       maxUnavailable: 1, which stops one Pod first
   - given: {hard: {cpu: 3}, template: {copies: 3}, rollingUpdate: {maxUnavailable: 33%}}
     silent: true
@@ -72,7 +72,7 @@ rules:
     short: exceededBy(demand.perReplica, start + multipliedBy(demand.perReplica, demand.replicas))
     tightest: tightestKey(short, demand.perReplica, start)
     cause: >-
-      message "its update strategy was not checked, and ResourceQuota {scopedQuota(tightest)} has room for only {room} of up to "
+      message "its update strategy was not checked, and ResourceQuota {scopedQuota(tightest)} allows only {room} of up to "
       + numberOf(demand.replicas, "extra Pod")
     otherWay: '" to be safe"'
   when: >-
@@ -84,7 +84,7 @@ rules:
   - given: {hard: {cpu: 3}, object: {kind: Rollout}, template: {copies: 2}}
     warns:
     - >-
-      its update strategy was not checked, and ResourceQuota q has room for only 1 of up to 2 extra Pods. Raise cpu of quota q to 4 to be
+      its update strategy was not checked, and ResourceQuota q allows only 1 of up to 2 extra Pods. Raise cpu of quota q to 4 to be
       safe
   - given: {hard: {cpu: 4}, object: {kind: Rollout}, template: {copies: 2}}
     silent: true
@@ -122,7 +122,7 @@ define:
     about: What Jobs and CronJobs use while they run.
     is: sum of demand.atRest for demand in demands where demand.isRunning and demand.object.kind in ["Job", "CronJob"]
   whileJobsRun:
-    about: Says so if there is room once the Jobs have ended.
+    about: Says so if an extra Pod fits once the Jobs have ended.
     given: {demand: Demand, total: quantities}
     is: if roomIn(demand.perReplica, minus(total, usedByJobs), 0) > 0 then " while Jobs run" else ""
   otherStrategy:

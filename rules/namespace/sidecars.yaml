@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: sidecars
-version: 0.2.1
+version: 0.2.2
 about: Webhooks add containers that no manifest shows. Their resources depend on the installation.
 
 rules:
@@ -19,7 +19,7 @@ rules:
     risk: >-
       if key is present then message "ResourceQuota {quotaOf(key)} may reject the Pod"
       else if range is present then message "LimitRange {range.name} may reject the Pod"
-      else if pod.resources.requests + pod.resources.limits is not empty then "the pod-level resources may have no room for it"
+      else if pod.resources.requests + pod.resources.limits is not empty then "the pod-level resources may be too small for it"
       else if injector in ["Linkerd", "Dapr", "Consul", "OpenTelemetry"] and (any metric in object.utilizations where metric.container is empty)
       then message "{object.autoscalerTitle} cannot scale unless it has requests" else ""
   when: risk is not empty and (no container in pod.containers + pod.initContainers where container.name = sidecarOf[injector])
@@ -43,13 +43,13 @@ rules:
   - given: {template: {quotaUsage: {}}, podMetadata: {annotations: {linkerd.io/inject: enabled}}, podSpec: {resources: {limits: {cpu: 1}}}}
     warns:
     - >-
-      Linkerd will add a container that was not checked, and the pod-level resources may have no room for it. `podlaw why --dry-run`
+      Linkerd will add a container that was not checked, and the pod-level resources may be too small for it. `podlaw why --dry-run`
       asks the cluster
   - about: pod-level requests must cover those of all containers
     given: {template: {quotaUsage: {}}, podMetadata: {annotations: {linkerd.io/inject: enabled}}, podSpec: {resources: {requests: {cpu: 1}}}}
     warns:
     - >-
-      Linkerd will add a container that was not checked, and the pod-level resources may have no room for it. `podlaw why --dry-run`
+      Linkerd will add a container that was not checked, and the pod-level resources may be too small for it. `podlaw why --dry-run`
       asks the cluster
   - given: {template: {quotaUsage: {}}, podMetadata: {annotations: {dapr.io/enabled: "true"}}, autoscaler: {}}
     warns:

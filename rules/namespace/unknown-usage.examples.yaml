@@ -55,7 +55,7 @@ examples of:
       template: {}
       second: {kind: HelmRelease, unknownUsage: true}
     warns: ["HelmRelease second takes an unknown share of it, so its sum is open"]
-  - about: a running workload needs room to replace its Pods
+  - about: a running workload needs quota to replace its Pods
     given:
       hard: {cpu: 9}
       object: {metadata: {uid: a}}

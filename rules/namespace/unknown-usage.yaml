@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: unknown-usage
 version: 0.3.0
-about: Objects whose room depends on Pods or containers that no manifest shows. They count as not checked.
+about: Objects whose quota usage depends on Pods or containers that no manifest shows. They count as not checked.
 for each: {object: objects}
 
 rules:
@@ -96,12 +96,12 @@ define:
     given: {bounds: LimitRangeItem, resource: text, wanted: quantity}
     is: wanted < (bounds.least[resource] otherwise wanted) or wanted > (bounds.most[resource] otherwise wanted)
   limitedKey:
-    about: The first key under which the Pods or claims of an object need room, now or to be replaced.
+    about: The first key under which the Pods or claims of an object need quota, now or to be replaced.
     given: {object: Object}
     is: >-
       first key in keys of hard where needsRoom(object, key)
   needsRoom:
-    about: Whether they need room under a key.
+    about: Whether they need quota under a key.
     given: {object: Object, key: text}
     is: >-
       any template in object.templates

@@ -121,7 +121,7 @@ def test_the_quota_with_the_least_room_is_named(run):
     spec = {"scaleTargetRef": {"kind": "Deployment", "name": "web"}, "maxReplicas": 9}
     scaler = manifest("HorizontalPodAutoscaler", "web", "autoscaling/v2", spec=spec)
     quotas = quota({"pods": "8"}, name="a"), quota({"pods": "7"}, name="b")
-    assert "ResourceQuota b has room for 7" in words(run(web(APP), scaler, *quotas))
+    assert "ResourceQuota b allows only 7" in words(run(web(APP), scaler, *quotas))
     surging = deployment(APP, replicas=6)
     surging["spec"]["strategy"] = {"rollingUpdate": {"maxSurge": 3}}
-    assert "ResourceQuota b has room for 1 of" in words(run(surging, *quotas))
+    assert "ResourceQuota b allows 1 of" in words(run(surging, *quotas))

@@ -37,7 +37,7 @@ def evaluate(podlaw, tmp_path):
 def test_a_quota_without_a_status_is_unused(evaluate, status):
     ran = evaluate(QUOTA.replace("---", f"{status}---") + DEPLOYMENT)
     assert ran.status == 0
-    assert "  ResourceQuota team has room for 4 of 6 replicas. Raise" in ran.out
+    assert "  ResourceQuota team allows 4 of 6 replicas. Raise" in ran.out
 
 
 def test_the_room_in_a_quota_is_a_conclusion(evaluate):
@@ -48,7 +48,7 @@ def test_the_room_in_a_quota_is_a_conclusion(evaluate):
 def test_replicas_that_exist_are_already_counted(evaluate):
     """Of the 3500m in use, 500m belong to other Pods."""
     running = DEPLOYMENT + "  strategy: {type: Recreate}\nstatus: {replicas: 3}\n"
-    assert "has room for 5 of 6 replicas" in evaluate(USED.replace("cpu: 4", "cpu: 6") + running).out
+    assert "allows 5 of 6 replicas" in evaluate(USED.replace("cpu: 4", "cpu: 6") + running).out
     assert (
         "ResourceQuota"
         not in evaluate(USED.replace("cpu: 4", "cpu: 6500m") + running).out.partition("Checked against")[0]
@@ -62,7 +62,7 @@ def test_the_claims_of_a_stateful_set_need_room(evaluate):
     ran = evaluate(QUOTA.replace("requests.cpu: 4", "requests.storage: 25Gi") + stateful_set + claims)
     assert ran.status == 0
     assert "! StatefulSet default/web" in ran.out
-    assert "  ResourceQuota team has room for 2 of 5 replicas. Raise requests.storage" in ran.out
+    assert "  ResourceQuota team allows 2 of 5 replicas. Raise requests.storage" in ran.out
 
 
 def test_an_exceeded_quota_shrinks_no_pod(evaluate):
@@ -142,7 +142,7 @@ def test_claims_of_a_stateful_set_can_exist_before_its_pods(evaluate):
     full = FULL.replace("requests.cpu: 4", "requests.storage: 60Gi")
     ran = evaluate(full + stateful_set + claims)
     assert ran.status == 0
-    assert "ResourceQuota team has room for 0 of 6 replicas, if their claims do not exist\n  yet." in ran.out
+    assert "ResourceQuota team allows 0 of 6 replicas, if their claims do not exist yet." in ran.out
 
 
 def test_all_missing_amounts_are_named(evaluate):
@@ -169,4 +169,4 @@ def test_claims_of_a_stateful_set_that_fit_only_alone(evaluate):
     templates = ", ".join(f"{{metadata: {{name: {name}}}, {spec}}}" for name in ("data", "log"))
     claims = f"  volumeClaimTemplates: [{templates}]\n"
     ran = evaluate(QUOTA.replace("requests.cpu: 4", "requests.storage: 20Gi") + stateful_set + claims)
-    assert "room for 2 of 3 replicas. Raise requests.storage of quota team to 30Gi" in " ".join(ran.out.split())
+    assert "allows 2 of 3 replicas. Raise requests.storage of quota team to 30Gi" in " ".join(ran.out.split())

@@ -141,7 +141,7 @@ def test_a_quota_rejects_the_pod(why):
     assert ran.status == 1
     assert "✗ Deployment batch/report" in ran.out
     assert "exceeded quota: compute" in " ".join(ran.out.split())
-    assert "Left in ResourceQuotas\n    compute: room for 0 such Pods\n" in ran.out
+    assert "Left in ResourceQuotas\n    compute allows 0 such Pods\n" in ran.out
 
 
 def test_the_status_of_a_workload_is_a_cause(why):

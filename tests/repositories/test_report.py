@@ -57,7 +57,7 @@ HOOK = annotated(ONCE, **{"helm.sh/hook": "test"})
 EQUAL = {"cpu": 1, "memory": "1Gi"}
 SHOWN = {
     "if the other autoscalers scale up": ([*scaled("a", 3), *scaled("b", 3), quota({"cpu": 5})], True),
-    "has room for 5": ([*scaled("a", 6), quota({"cpu": 5})], True),
+    "allows only 5": ([*scaled("a", 6), quota({"cpu": 5})], True),
     "with the autoscalers at their maximum": ([*scaled("a", 5), quota({"cpu": 5})], False),
     "update will be slow": ([deployment(ONE, replicas=4), quota({"cpu": 4})], False),
     "update gets stuck:": ([deployment(ONE), quota({"cpu": 1})], True),

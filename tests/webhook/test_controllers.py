@@ -103,7 +103,7 @@ class TestShippedRules:
         name, web = kind.lower(), workload(kind=kind, replicas=2)
         cluster.namespace(name, quota({"pods": 5}), web)
         replies = [cluster.patch(name, web, {"spec": {"replicas": count}}, "/scale") for count in (10, 5, 0)]
-        assert "room for 5 of 10 replicas" in replies[0].warnings
+        assert "allows 5 of 10 replicas" in replies[0].warnings
         assert replies[1][:2] == replies[2][:2] == QUIET
 
     def test_a_default_class(self, cluster):
@@ -345,7 +345,7 @@ def test_the_role_of_the_first_release(cluster):
             cluster.namespace("old", quota({"limits.cpu": 4}), web)
             denial = cluster.create("old", workload(container(cpu=5))).denial
             assert (DENIED in denial, "cannot read mutatingwebhookconfigurations" in denial) == (True, True)
-            assert "room for 4 of 9" in cluster.patch("old", web, {"spec": {"replicas": 9}}, "/scale").warnings
+            assert "allows 4 of 9" in cluster.patch("old", web, {"spec": {"replicas": 9}}, "/scale").warnings
             assert "cannot read mutatingwebhookconfigurations" in cluster.create("old", workload()).warnings
             cluster.namespace("old-classes", quota({"pods": 0}, scopeSelector=scope("NotIn")))
             assert "cannot list and watch priorityclasses" in cluster.create("old-classes", workload()).warnings

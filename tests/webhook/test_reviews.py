@@ -161,8 +161,8 @@ def test_a_quota_that_is_used_up(webhook, cluster):
     assert heading == "Pods of Deployment web will be rejected:"
     assert warning.endswith("but ResourceQuota compute has only 200m left")
     three = changed("Deployment web", namespace="full", spec__replicas=3, **LARGER)
-    room = "ResourceQuota compute has room for 2 of 3 replicas"
-    assert webhook.review(three)["warnings"] == [f"Pods of Deployment web: {room}"]
+    shortage = "ResourceQuota compute allows 2 of 3 replicas"
+    assert webhook.review(three)["warnings"] == [f"Pods of Deployment web: {shortage}"]
     old = changed("Deployment web", namespace="full", status={"replicas": 1})
     new = {"spec__template__spec__containers__0__image": "b", "status": {"replicas": 1}}
     assert "gets stuck" in webhook.warnings("Deployment web", namespace="full", old=old, **new)[1]

@@ -2124,7 +2124,7 @@ type ObjectAnswer struct {
 	Edits []*TextEdit `protobuf:"bytes,7,rep,name=edits,proto3" json:"edits,omitempty"`
 	// The answers to the questions of the request.
 	Answers []*Answer `protobuf:"bytes,8,rep,name=answers,proto3" json:"answers,omitempty"`
-	// The ResourceQuotas that have no room for all replicas.
+	// The ResourceQuotas that do not allow all replicas.
 	Shortages []string `protobuf:"bytes,9,rep,name=shortages,proto3" json:"shortages,omitempty"`
 	// What differs in the version that compare_with names.
 	Comparison *VersionComparison `protobuf:"bytes,10,opt,name=comparison,proto3" json:"comparison,omitempty"`

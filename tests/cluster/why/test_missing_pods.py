@@ -90,7 +90,7 @@ def test_an_injected_sidecar(namespace, twin):
         text = namespace.failure(*words)
         assert "must specify limits.cpu for: proxy" in text
         assert "the cluster wins" in text
-        assert "room for" not in text
+        assert "such Pod" not in text
         twin.assert_quiet(*words)
     assert "already exists" in twin.output
 
@@ -129,7 +129,7 @@ def test_parallel_pods_and_an_event_that_is_over(namespace):
     namespace.pods(2)
     namespace.event("FailedCreate")
     namespace.wait_for(job, '"active": 2')
-    assert "room for 2 of 5" in namespace.failure("job/web")
+    assert "allows 2 of 5" in namespace.failure("job/web")
     namespace.patch(job, {"spec": {"parallelism": 2}})
     namespace.assert_quiet("job/web")
 

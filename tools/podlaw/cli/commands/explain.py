@@ -151,7 +151,7 @@ def _room(answer: Answer) -> Lines:
     what = "such Pod" if answer.subject.kind == POD else "such claim"
     conclusions = answer.verdict.conclusions.more if answer.verdict is not None else {}
     for name, room in sorted(conclusions["quotaRoom"].entries.items()) if "quotaRoom" in conclusions else ():
-        yield 0, f"{name}: room for {counted(int(room), what)}"
+        yield 0, f"{name} allows {counted(int(room), what)}"
 
 
 def section(title: str, lines: Lines, style: Style) -> Iterator[str]:
