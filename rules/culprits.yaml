@@ -19,10 +19,3 @@ define:
     about: The same for a quarter.
     given: {usage: int64, usable: int64}
     is: 4 * usage >= usable
-  hostPathHint:
-    about: The sentence about hostPath volumes, each as "PATH of Pod NAME". Empty if there is none.
-    given: {volumes: list of text}
-    is: >-
-      if volumes is empty then ""
-      else " No limit covers what Pods write to a hostPath, "
-      + (if size(volumes) > 3 then message "and {size(volumes)} such volumes are mounted for writing." else "such as " + join(volumes, ", ") + ".")

@@ -148,7 +148,6 @@ kinds:
       newBudget: {type: optional quantity, path: templateStorage.budget, about: That of the template.}
       ranges: {type: list of Range, path: limitRanges, about: The LimitRanges of the namespace.}
       nodeEvents: {type: list of PastEvent, path: nodeEvents, about: The warnings about the node.}
-      neighbors: {type: list of DeadPod, path: neighbors, about: The Pods on the node.}
       users: {type: list of User, path: measured.users, about: "The workloads that now use what ran short, the largest first."}
       replicaUsage: {type: list of User, path: measured.replicas, about: The Pods of its own workload among them.}
       available: {type: optional int64, path: measured.available, about: What is left of it now.}
@@ -189,12 +188,9 @@ kinds:
     about: A Pod or a template.
     fields:
       name: {type: text, path: metadata.name, about: Its name.}
-      namespace: {type: text, path: metadata.namespace, about: Its namespace.}
-      created: {type: text, path: metadata.creationTimestamp, about: When it was created.}
       generation: {type: optional int64, path: metadata.generation, about: Grows with each change of its spec.}
       annotations: {type: map of text, path: metadata.annotations, about: Its annotations.}
       writes: {type: list of Write, path: metadata.managedFields, about: Who changed it last.}
-      priority: {type: optional int64, path: spec.priority, about: Its priority.}
       requests: {type: quantities, path: spec.resources.requests, about: Its pod-level requests.}
       limits: {type: quantities, path: spec.resources.limits, about: Its pod-level limits.}
       appContainers: {type: list of DeadContainer, path: spec.containers, about: Its containers.}
@@ -202,7 +198,6 @@ kinds:
       volumes: {type: list of PodVolume, path: spec.volumes, about: Its volumes.}
       phase: {type: text, path: status.phase, about: Its phase.}
       class: {type: text, path: status.qosClass, about: Its QoS class.}
-      conditions: {type: list of Transition, path: status.conditions, about: Its conditions.}
       appStatuses: {type: list of LastStatus, path: status.containerStatuses, about: The statuses of its containers.}
       initStatuses: {type: list of LastStatus, path: status.initContainerStatuses, about: Those of its init containers.}
   Write:
@@ -210,11 +205,6 @@ kinds:
     fields:
       subresource: {type: text, path: subresource, about: The subresource that was written.}
       at: {type: text, path: time, about: When.}
-  Transition:
-    about: A condition of a Pod.
-    fields:
-      type: {type: text, path: type, about: Its type.}
-      at: {type: text, path: lastTransitionTime, about: When it changed.}
   DeadContainer:
     about: A container.
     fields:
@@ -234,7 +224,6 @@ kinds:
     fields:
       name: {type: text, path: name, about: Its name.}
       emptyDir: {type: optional Scratch, path: emptyDir, about: Absent for other sources.}
-      hostFolder: {type: text, path: hostPath.path, about: The folder of a hostPath volume.}
   Scratch:
     about: An emptyDir.
     fields:

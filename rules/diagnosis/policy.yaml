@@ -7,7 +7,7 @@ internal: true
 kubernetes: ["1.35"]
 operations: [CREATE]
 
-shares: [fillsNode, takesHalf, takesQuarter, hostPathHint]
+shares: [fillsNode, takesHalf, takesQuarter]
 
 questions:
 - question: failureState

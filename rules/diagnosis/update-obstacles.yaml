@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: update-obstacles
-version: 0.1.0
+version: 0.1.1
 about: Why an update does not get past a failing Pod.
 
 rules:
@@ -44,13 +44,13 @@ rules:
   when: unfinishedUpdate.strategy = "RollingUpdate" and unfinishedUpdate.topic = "scheduling"
   conclude:
     updateAdvice: >-
-      "Old Pods keep their room until new ones are ready.
+      "Old Pods keep what they request until new ones are ready.
       If they hold what is short, a higher maxUnavailable frees it, but leaves fewer Pods to serve."
   examples:
   - given: {unfinishedUpdate: {workload: {spec: {strategy: {type: RollingUpdate}}}, topic: scheduling}}
     concludes:
       updateAdvice: >-
-        Old Pods keep their room until new ones are ready.
+        Old Pods keep what they request until new ones are ready.
         If they hold what is short, a higher maxUnavailable frees it, but leaves fewer Pods to serve.
   - given: {unfinishedUpdate: {workload: {spec: {strategy: {type: Recreate}}}, topic: scheduling}}
     silent: true

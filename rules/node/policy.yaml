@@ -31,7 +31,6 @@ shares:
 - fillsNode
 - takesHalf
 - takesQuarter
-- hostPathHint
 # Only folders that were written for an earlier release use these.
 - classOfLists
 - classRequests

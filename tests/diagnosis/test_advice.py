@@ -48,7 +48,6 @@ def test_present_usage_is_a_fact_that_does_not_change_the_step(replay):
     asked = objects("host-path"), "deploy/web", "-n", "plain"
     symptom, unmeasured = (symptoms(replay(*asked, "-o", "json", kubelet=name))[0] for name in ("host-path", None))
     assert "691.5Mi outside Pods" in symptom["causes"][-1]
-    assert "/var/backup of Pod plain/backup" in symptom["causes"][-1]
     assert symptom["advice"] == unmeasured["advice"]
 
 
@@ -253,8 +252,10 @@ RESERVED = changed(builders.node("reserved"), ("spec", "taints"), [{"key": "gpu"
         (
             [SMALL, builders.node()],
             "100Gi",
-            "requests 100Gi. The largest request that the closest node has room for is 4Gi (node node-1,",
+            "requests 100Gi. The largest request that fits on the closest node is 4Gi (node node-1,",
         ),
+        ([builders.node("odd", {"memory": "3986431Ki"})], "4Gi", "is 3892Mi (node odd, 3892Mi allocatable)"),
+        ([builders.node("even", {"memory": "3893Mi"})], "4Gi", "is 3893Mi (node even, 3893Mi allocatable)"),
         ([SMALL, RESERVED], "4Gi", "(node small,"),
         ([], "100Gi", ""),
     ],

@@ -179,7 +179,7 @@ def test_the_room_for_a_resize_is_that_of_the_kubelet(why, resource, is_short):
     waits = [{"type": "PodResizePending", "status": "True", "reason": "Deferred"}]
     idle = changed(changed(idle, ("status", "conditions"), waits), ("metadata", "namespace"), "own")
     out = why([idle, *pods, capture("resize")["node"]], "-n", "own").out
-    assert ("room for is 59m" in out, "podlaw finds room" in out) == (is_short, not is_short)
+    assert ("its node is 59m" in out, "but the cluster wins" in out) == (is_short, not is_short)
 
 
 def test_an_owner_that_is_not_the_controller_is_not_patched(why):

@@ -60,7 +60,7 @@ def why(podlaw, tmp_path, monkeypatch):
         (evicted("The node was low on resource: ephemeral-storage. "), "✗", "low on ephemeral-storage"),
         (evicted("The node was low on resource: memory. "), "✗", "ran low on memory"),
         ({"phase": "Failed", "reason": "OutOfcpu"}, "✗", "OutOfcpu"),
-        (PENDING, "✗", "podlaw finds room on node free, but the cluster wins"),
+        (PENDING, "✗", "Its requests fit on node free, but the cluster wins"),
     ],
 )
 def test_the_status_of_a_pod(why, status, sign, text):

@@ -276,7 +276,8 @@ class TestHostPath:
         hog = pod("hog", program(run="fallocate -l 750M /out/f", mounts=["out"]))
         hog["spec"]["volumes"] = [{"name": "out", "hostPath": {"path": "/var/out", "type": "DirectoryOrCreate"}}]
         try:
-            answers = exhaust(guest, hog, "disk-pressure")
+            about_pod, about_node = exhaust(guest, hog, "disk-pressure")
         finally:
             guest.shell("rm -r /var/out")
-        assert all("/var/out of Pod default/hog" in answer for answer in answers)
+        assert "outside Pods" in about_pod
+        assert "/var/out of Pod default/hog" in about_node

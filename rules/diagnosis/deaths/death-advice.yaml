@@ -117,12 +117,12 @@ rules:
       or (death.isTooLarge and (killed is absent or mayWait is absent))
   when: excessive is present
   conclude:
-    otherStep: message "make it use less, or add a larger node. None has room for the {excessive.new} that {excessive.holder} would get."
+    otherStep: message "make it use less, or add a larger node. None can supply the {excessive.new} that {excessive.holder} would get."
   examples:
   - about: a limit above the largest node
     given: {message: 'Container app exceeded its local ephemeral storage limit "1Gi". ', app: {}, death.nodes: [{allocatable: {ephemeral-storage: 2047Mi}}]}
     concludes:
-      otherStep: make it use less, or add a larger node. None has room for the 2Gi that container app would get.
+      otherStep: make it use less, or add a larger node. None can supply the 2Gi that container app would get.
   - about: one node is large enough
     given:
       message: 'Container app exceeded its local ephemeral storage limit "1Gi". '
@@ -279,15 +279,6 @@ define:
     about: A request or limit with its origin.
     given: {container: DeadContainer, side: text, resource: text}
     is: message "{orZero(declared(container, side, resource))} ({origin(container, side, resource)})"
-  bounds:
-    about: What the namespace allows, for an amount that the reader has to choose.
-    given: {resource: text}
-    is: >-
-      list of message "LimitRange {range.name} allows {allowed(range, resource)}." for range in death.ranges where allowed(range, resource) is not empty
-  allowed:
-    about: The maxima of a LimitRange for a resource.
-    given: {range: Range, resource: text}
-    is: join(list of message "at most {entry.max[resource]} per {entry.type}" for entry in range.items where entry.max[resource] is present, ", and ")
 
   sizeOrZero:
     about: The sizeLimit of a volume; 0 means none.

@@ -42,7 +42,6 @@ examples of:
     concludes:
       fixSteps:
       - request at least what it uses now.
-      - The scheduler then sets that memory aside, and a full node is less likely to kill it.
       - This may leave a replica waiting for a node.
   - about: no node is larger than the limit of the Pod, whose request is not that of one container
     given:

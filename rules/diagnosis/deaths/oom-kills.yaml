@@ -15,15 +15,14 @@ rules:
     isAtMost: death.isTooLarge or (limit is present and memorySupply is present and memorySupply <= limit)
     start: >-
       if cause = "node" then "" else if death.isTooLarge then "no node has enough unrequested memory for a higher limit, so "
-      else "the node has no room for a higher limit, so "
+      else "the node cannot supply a higher limit, so "
     atLimit: if cause = "node" then [] else ["A request cannot prevent a kill at the limit. For that, make it use less, or raise the limit on a larger node."]
-    effect: '"The scheduler then sets that memory aside, and a full node is less likely to kill it."'
   when: container is present and (cause = "node" or (cause in ["limit", "podLimit"] and isAtMost))
   first:
   - when: usedNow > value(orZero(container.requests["memory"])) and death.pod.requests["memory"] is absent
     conclude:
       mayWait: 'true'
-      fixSteps: '[start + "request at least what it uses now.", effect, waitWarning] + atLimit'
+      fixSteps: '[start + "request at least what it uses now.", waitWarning] + atLimit'
       proposals: '[propose("need", container, "requests", "memory", capped(roundAmount(usedNow), limitInEffect))]'
   - conclude:
       fixSteps: '[]'
@@ -40,8 +39,7 @@ rules:
       mayWait: true
       checkSteps: null
       fixSteps:
-      - the node has no room for a higher limit, so request at least what it uses now.
-      - The scheduler then sets that memory aside, and a full node is less likely to kill it.
+      - the node cannot supply a higher limit, so request at least what it uses now.
       - This may leave a replica waiting for a node.
       - A request cannot prevent a kill at the limit. For that, make it use less, or raise the limit on a larger node.
       proposals: [{purpose: need, holder: container app, field: requests.memory, at: '', old: 1Mi, new: 16Mi}]
@@ -291,7 +289,9 @@ define:
     given: {trial: quantity, limit: quantity}
     is: >-
       if trial > limit then [message "try a limit of {trial}; the real need is unknown. On a full node, raise its request instead."]
-      else ["make it use less: no higher limit is allowed."] + bounds("memory")
+      else ["make it use less: no higher limit is allowed."]
+      + (list of message "LimitRange {range.name} allows at most " + text(entry.max["memory"]) + message " per {entry.type}."
+      for range in death.ranges for entry in range.items where entry.max["memory"] is present)
   higherLimit:
     about: The proposals for a higher memory limit. The request grows by as much if the class or a ratio depends on it.
     given: {purpose: text, container: DeadContainer, new: quantity}

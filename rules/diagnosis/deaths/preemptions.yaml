@@ -4,46 +4,36 @@ version: 0.3.0
 about: Why the kubelet ended a Pod to admit a critical one, and what prevents it.
 
 rules:
-- name: room for a critical Pod
-  source: preemption.getPodsToPreempt, types.IsCriticalPod
+- name: critical Pod
+  source: preemption.getPodsToPreempt
   let:
-    endedAt: (first condition in death.pod.conditions where condition.type = "DisruptionTarget").at otherwise ""
-    arrivals: >-
-      list of other.namespace + "/" + other.name for other in death.neighbors where isNear(other.created, endedAt, 120)
-      and ((other.priority is present and other.priority >= 2000000000) or other.annotations["kubernetes.io/config.mirror"] is present)
     isLimited: every container in death.pod.containers where container.limits["cpu"] is present and container.limits["memory"] is present
     isGuaranteed: death.pod.class = "Guaranteed"
-    room: '"Critical Pods cause this only if they skip the scheduler, as static Pods and Pods with a nodeName do: drain the node before you add one."'
+    prevention: '"Critical Pods cause this only if they skip the scheduler, as static Pods and Pods with a nodeName do: drain the node before you add one."'
   when: death.reason = "Preempting"
   conclude:
     causeOfDeath: '"preemption"'
     mayWait: 'true'
     explanation: >-
-      [message "{theNode} had no room for the requests of a critical Pod"
-      + (if arrivals is empty then "" else " (" + join(arrivals, ", ") + ")") + ", so the kubelet ended this one. Usage played no part.",
+      [message "{theNode} had too little free for the requests of a critical Pod, so the kubelet ended this one. Usage played no part.",
       message "It takes BestEffort Pods first, then Burstable, then Guaranteed ones, each by how well their requests fill the gap.
       This Pod is {death.pod.class}. A priority below the critical ones does not protect it."]
     fixSteps: >-
-      if isGuaranteed then ["leave room on the node. " + room]
-      else if isLimited then ["make it Guaranteed, so that the kubelet takes other Pods first. " + room]
-      else ["measure its peak cpu and memory, and set both as request and limit: a Guaranteed Pod is taken last. " + room]
+      if isGuaranteed then ["keep a part of the node unrequested. " + prevention]
+      else if isLimited then ["make it Guaranteed, so that the kubelet takes other Pods first. " + prevention]
+      else ["measure its peak cpu and memory, and set both as request and limit: a Guaranteed Pod is taken last. " + prevention]
     proposals: >-
       shortOfLimit("cpu", isLimited) + shortOfLimit("memory", isLimited)
   examples:
   - given:
       death: {reason: Preempting}
       resources: {limits: {cpu: '1', memory: 64Mi}, requests: {cpu: '1', memory: 32Mi}}
-      status: {qosClass: Burstable, conditions: [{type: Ready}, {type: DisruptionTarget, lastTransitionTime: '2027-01-01T00:03:00Z'}]}
-      death.neighbors:
-      - {metadata: {namespace: a, name: critical, creationTimestamp: '2027-01-01T00:01:00Z'}, spec: {priority: 2000000000}}
-      - {metadata: {namespace: a, name: static, creationTimestamp: '2027-01-01T00:03:01Z', annotations: {kubernetes.io/config.mirror: x}}}
-      - {metadata: {creationTimestamp: '2027-01-01T00:00:59Z'}, spec: {priority: 2000000000}}
-      - {metadata: {creationTimestamp: '2027-01-01T00:03:00Z'}, spec: {priority: 1999999999}}
+      status: {qosClass: Burstable}
     concludes:
       causeOfDeath: preemption
       mayWait: true
       explanation:
-      - Node n1 had no room for the requests of a critical Pod (a/critical, a/static), so the kubelet ended this one. Usage played no part.
+      - Node n1 had too little free for the requests of a critical Pod, so the kubelet ended this one. Usage played no part.
       - >-
         It takes BestEffort Pods first, then Burstable, then Guaranteed ones, each by how well their requests fill the gap. This Pod is
         Burstable. A priority below the critical ones does not protect it.
@@ -58,11 +48,6 @@ rules:
       second: {resources: {limits: {memory: 1Gi}}}
       status: {qosClass: Burstable}
     concludes:
-      explanation:
-      - Node n1 had no room for the requests of a critical Pod, so the kubelet ended this one. Usage played no part.
-      - >-
-        It takes BestEffort Pods first, then Burstable, then Guaranteed ones, each by how well their requests fill the gap. This Pod is
-        Burstable. A priority below the critical ones does not protect it.
       fixSteps:
       - >-
         measure its peak cpu and memory, and set both as request and limit: a Guaranteed Pod is taken last. Critical Pods cause this only if they
@@ -75,7 +60,7 @@ rules:
     concludes:
       fixSteps:
       - >-
-        leave room on the node. Critical Pods cause this only if they skip the scheduler, as static Pods and Pods with a nodeName do: drain the
+        keep a part of the node unrequested. Critical Pods cause this only if they skip the scheduler, as static Pods and Pods with a nodeName do: drain the
         node before you add one.
   - given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". '}
     silent: true

@@ -187,50 +187,6 @@ examples of:
       measured: {replicas: [{usage: 1}, {usage: 500}]}
     concludes: {proposals: null}
 
-  usage now:
-  - about: three hostPath volumes are named
-    given:
-      message: 'The node was low on resource: inodes. '
-      measured: {available: 5}
-      death.neighbors:
-      - {metadata: {namespace: a, name: b}, spec: {volumes: [{name: v, hostPath: {path: /v}}], containers: [{volumeMounts: [{name: v, mountPath: /v}]}]}}
-      - {metadata: {namespace: a, name: c}, spec: {volumes: [{name: v, hostPath: {path: /v}}], containers: [{volumeMounts: [{name: v, mountPath: /v}]}]}}
-      - {metadata: {namespace: a, name: d}, spec: {volumes: [{name: v, hostPath: {path: /v}}], containers: [{volumeMounts: [{name: v, mountPath: /v}]}]}}
-    concludes:
-      usageNow: Now the node has 5 left. No limit covers what Pods write to a hostPath, such as /v of Pod a/b, /v of Pod a/c, /v of Pod a/d.
-  - about: four are only counted
-    given:
-      message: 'The node was low on resource: inodes. '
-      measured: {available: 5}
-      death.neighbors:
-      - {metadata: {namespace: a, name: b}, spec: {volumes: [{name: v, hostPath: {path: /v}}], containers: [{volumeMounts: [{name: v, mountPath: /v}]}]}}
-      - {metadata: {namespace: a, name: c}, spec: {volumes: [{name: v, hostPath: {path: /v}}], containers: [{volumeMounts: [{name: v, mountPath: /v}]}]}}
-      - {metadata: {namespace: a, name: d}, spec: {volumes: [{name: v, hostPath: {path: /v}}], containers: [{volumeMounts: [{name: v, mountPath: /v}]}]}}
-      - {metadata: {namespace: a, name: e}, spec: {volumes: [{name: v, hostPath: {path: /v}}], containers: [{volumeMounts: [{name: v, mountPath: /v}]}]}}
-    concludes:
-      usageNow: Now the node has 5 left. No limit covers what Pods write to a hostPath, and 4 such volumes are mounted for writing.
-  - about: only a hostPath that can be written is named
-    given:
-      message: 'The node was low on resource: ephemeral-storage. '
-      measured: {available: 5}
-      death.neighbors: [{metadata: {namespace: a, name: backup}, spec: {volumes: [{name: out, hostPath: {path: /var/out}}, {name: etc, hostPath: {path: /etc}}, {name: tmp}], containers: [{volumeMounts: [{name: out, mountPath: /o}, {name: tmp, mountPath: /t}]}]}}]
-    concludes:
-      usageNow: Now the node has 5 bytes left. No limit covers what Pods write to a hostPath, such as /var/out of Pod a/backup.
-  - about: it also uses inodes
-    given:
-      message: 'The node was low on resource: inodes. '
-      measured: {available: 5}
-      death.neighbors: [{metadata: {namespace: a, name: backup}, spec: {volumes: [{name: out, hostPath: {path: /var/out}}, {name: etc, hostPath: {path: /etc}}, {name: tmp}], containers: [{volumeMounts: [{name: out, mountPath: /o}, {name: tmp, mountPath: /t}]}]}}]
-    concludes:
-      usageNow: Now the node has 5 left. No limit covers what Pods write to a hostPath, such as /var/out of Pod a/backup.
-  - about: but no process IDs
-    given:
-      message: 'The node was low on resource: pids. '
-      measured: {available: 5}
-      death.neighbors: [{metadata: {namespace: a, name: backup}, spec: {volumes: [{name: out, hostPath: {path: /var/out}}, {name: etc, hostPath: {path: /etc}}, {name: tmp}], containers: [{volumeMounts: [{name: out, mountPath: /o}, {name: tmp, mountPath: /t}]}]}}]
-    concludes:
-      usageNow: Now the node has 5 left.
-
   rejected on arrival:
   - about: the words of an older kubelet
     given: {message: 'The node was low on resource: [DiskPressure]. '}

@@ -185,7 +185,7 @@ rules:
   when: death.available is present
   conclude:
     usageNow: >-
-      message "Now the node has {left(death.available, false)} left." + (if users is empty then "" else " Largest users now: " + join(users, ", ") + ".") + hostPaths
+      message "Now the node has {left(death.available, false)} left." + (if users is empty then "" else " Largest users now: " + join(users, ", ") + ".")
   examples:
   - about: the three largest
     given:
@@ -231,12 +231,6 @@ define:
     about: The words about a limit. That of a Pod that is gone is not known.
     given: {limit: optional quantity}
     is: if death.isGone then "" else if limit is present then message " and a limit of {limit}" else " and no limit"
-  hostPaths:
-    about: The sentence about the folders of the node that its Pods can write to, if the disk ran short.
-    is: >-
-      hostPathHint(list of message "{volume.hostFolder} of Pod {other.namespace}/{other.name}" for other in death.neighbors for volume in other.volumes
-      where lowResource in ["ephemeral-storage", "inodes"] and volume.hostFolder is not empty
-      and (any container in other.containers where folderOf(container, volume) is not empty))
   neededBy:
     about: The request that covers the usage of a container and the volumes whose first writer it is. It never exceeds the limit.
     given: {container: DeadContainer}

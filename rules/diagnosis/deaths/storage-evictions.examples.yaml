@@ -27,7 +27,7 @@ examples of:
         Volume data, an emptyDir in memory, was full. The kernel rounds its size up to whole pages, so it held slightly more than its
         sizeLimit of 5M, and the kubelet evicted the Pod.
       fixSteps:
-      - give the sizeLimit in whole Mi. A full volume then only fails writes; if the files need more room, raise it further.
+      - give the sizeLimit in whole Mi. A full volume then only fails writes; if the files need more space, raise it further.
       proposals:
       - {purpose: need, holder: volume data, field: sizeLimit, at: 'template.spec.volumes[0].emptyDir.sizeLimit', old: 5M, new: 5Mi}
   - given:

@@ -26,7 +26,7 @@ rules:
         [message "Volume {quotedPart}, an emptyDir in memory, was full. The kernel rounds its size up to whole pages, so it held slightly
         more than its sizeLimit of {limit}, and the kubelet evicted the Pod."]
       fixSteps: >-
-        ["give the sizeLimit in whole Mi. A full volume then only fails writes; if the files need more room, raise it further."]
+        ["give the sizeLimit in whole Mi. A full volume then only fails writes; if the files need more space, raise it further."]
       proposals: list of proposeSize("need", volume, binaryQuantity(roundedUp(value(size), 1Mi))) for volume in volumes
   - conclude:
       causeOfDeath: '"volume-size"'

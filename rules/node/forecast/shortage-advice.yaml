@@ -26,7 +26,10 @@ define:
       then [signalAmount(tally.forecast.gauge, tally.unassigned) + (if resource = "memory" then " are" else " can be")
       + " in Pods whose statistics are older or missing. Ask again in a minute."]
       else if tally.isComplete and tally.outside >= tally.inPods
-      then ["At least half is used outside Pods. " + searchOutside[resource] + (if resource in ["memory", "pids"] then "" else hostPathsOnNode)]
+      then ["At least half is used outside Pods. " + searchOutside[resource]
+      + (if resource in ["memory", "pids"] or hostPathsOnNode is empty then "" else " No limit covers what Pods write to a hostPath, "
+      + (if size(hostPathsOnNode) > 3 then message "and {size(hostPathsOnNode)} such volumes are mounted for writing."
+      else "such as " + join(hostPathsOnNode, ", ") + "."))]
       else if tally.outside > tally.inPods then ["The measured Pods use less than half: the rest is outside Pods, or in Pods without statistics."]
       else [])
       + (list of capAdvice(place) for place in tally.places where fillsNode(roundUp(place.usage), place.requested, tally.usable))
@@ -69,8 +72,8 @@ define:
     given: {place: Ranked}
     is: larger(roundUp(place.usage), place.requested) - place.requested
   hostPathsOnNode:
-    about: The sentence about the folders of the node that its Pods can write to.
+    about: The folders of the node that its Pods can write to.
     is: >-
-      hostPathHint(list of message "{volume.hostFolder} of Pod {pod.qualifiedName}" for pod in nodePods for volume in pod.volumes
+      list of message "{volume.hostFolder} of Pod {pod.qualifiedName}" for pod in nodePods for volume in pod.volumes
       where volume.hostFolder is not empty
-      and (any container in pod.containers where any mount in container.mounts where mount.name = volume.name and not mount.isReadOnly))
+      and (any container in pod.containers where any mount in container.mounts where mount.name = volume.name and not mount.isReadOnly)

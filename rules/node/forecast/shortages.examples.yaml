@@ -89,7 +89,11 @@ examples of:
       at: 0s
       settings: {evictionSoft: {nodefs.available: 2Ki}, evictionSoftGracePeriod: {nodefs.available: 90s}}
       measured: {fs: {availableBytes: 1024, capacityBytes: 5124}, runtime: {imageFs: {usedBytes: 20}}}
-      first: {spec: {priority: 2000000000}}
+      first:
+        spec:
+          priority: 2000000000
+          volumes: [{name: a, hostPath: {path: /a}}, {name: b, hostPath: {path: /b}}, {name: c, hostPath: {path: /c}}, {name: d, hostPath: {path: /d}}]
+          containers: [{name: app, volumeMounts: [{name: a}, {name: b}, {name: c}, {name: d}]}]
       second: {spec: {containers: [{name: app, resources: {requests: {ephemeral-storage: 1Mi}}}], volumes: [{name: data, emptyDir: {}}]}}
       statistics: {containers: [{name: app, rootfs: {usedBytes: 2044}}]}
       secondStatistics: {containers: [{name: app, rootfs: {usedBytes: 1}, logs: {usedBytes: 2}}], volume: [{name: data, usedBytes: 3}]}
@@ -121,7 +125,7 @@ examples of:
         advice:
         - >-
           At least half is used outside Pods. Find it with `du -x -d 3 /` on the node (images, system logs, hostPath volumes), or enlarge
-          the disk.
+          the disk. No limit covers what Pods write to a hostPath, and 4 such volumes are mounted for writing.
   - about: inodes of a separate image file system; the kubelet deletes images first
     question: outlook
     given:
@@ -525,7 +529,10 @@ examples of:
       at: 0s
       settings: {evictionHard: {nodefs.available: "100"}}
       measured: {fs: {availableBytes: 90, capacityBytes: 1100}, systemContainers: [{name: pods, memory: {workingSetBytes: 900}}]}
-      first: {spec: {volumes: [{name: out, hostPath: {path: /out}}, {name: etc, hostPath: {path: /etc}}, {name: tmp}], containers: [{name: app, volumeMounts: [{name: out}, {name: tmp}, {name: etc, readOnly: true}]}]}}
+      first:
+        spec:
+          volumes: [{name: a, hostPath: {path: /a}}, {name: b, hostPath: {path: /b}}, {name: c, hostPath: {path: /c}}, {name: etc, hostPath: {path: /etc}}, {name: tmp}]
+          containers: [{name: app, volumeMounts: [{name: a}, {name: b}, {name: c}, {name: tmp}, {name: etc, readOnly: true}]}]
       statistics: {containers: [{name: app, rootfs: {usedBytes: 1}}]}
     concludes:
       shortages:
@@ -546,7 +553,7 @@ examples of:
         advice:
         - >-
           At least half is used outside Pods. Find it with `du -x -d 3 /` on the node (images, system logs, hostPath volumes), or enlarge
-          the disk. No limit covers what Pods write to a hostPath, such as /out of Pod web.
+          the disk. No limit covers what Pods write to a hostPath, such as /a of Pod web, /b of Pod web, /c of Pod web.
   - about: what the disk has lost since an emptyDir was measured; other volumes say nothing about it
     question: outlook
     given:

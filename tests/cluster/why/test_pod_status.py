@@ -20,7 +20,7 @@ def test_the_largest_request_is_the_one_that_the_scheduler_takes(cluster, namesp
     namespace.wait_for(above, "Unschedulable")
     namespace.wait_for(workload("Deployment"), '"replicas": 1')
     text = namespace.failure()
-    assert "Short of cpu: the Pod requests 3. The largest request that a node has room for is 1500m (node two" in text
+    assert "Short of cpu: the Pod requests 3. The largest request that fits on a node is 1500m (node two" in text
     assert f"✗ Pod {namespace.name}/above" in text
     twin.create(requesting("1500m", "web"))
     twin.pods(2)

@@ -58,7 +58,7 @@ class Causes:
                 yield from self.room.causes(pod)
             case Topic.RESIZE:
                 is_deferred = symptom.reason == "Deferred"
-                yield "The resize waits for room." if is_deferred else "The resize cannot happen on this node."
+                yield "The resize does not fit yet." if is_deferred else "The resize cannot happen on this node."
                 for status in container_statuses(pod):
                     if requests := at(status, _REQUESTS):
                         yield f"Container {status['name']} still runs with requests {amounts(requests)}."

@@ -36,8 +36,7 @@ class NodeEvidence:
         if death.topic is not Topic.EVICTION:
             events = self._inventory.warning_events(_NODE_EVENTS).where(("involvedObject", "name"), death.node)
             return sizes | {"nodeEvents": events, "statistics": self._statistics(node, death.value)}
-        settings = at(self._kubelet(node, "configz"), ("kubeletconfig",))
-        return sizes | {"neighbors": self._pods_on(death), "kubelet": settings}
+        return sizes | {"kubelet": at(self._kubelet(node, "configz"), ("kubeletconfig",))}
 
     def usage(self, signal: str, death: Symptom) -> dict[str, Any] | None:
         """Return who uses a resource now, from the report that ``podlaw node`` prints."""

@@ -25,7 +25,7 @@ def with_node_size(answer: Answer, unit: Documents, inventory: Inventory, empty_
     if inventory.listing(NODES).error and _UNCHECKED not in unit.remarks:
         unit.remarks.append(_UNCHECKED)
     try:
-        shortages = " ".join(empty_nodes.shortages_after(decode(verdict.pod.manifest)))
+        shortages = " ".join(shortage.text() for shortage in empty_nodes.shortages_after(decode(verdict.pod.manifest)))
     except RefusedQuestion as error:
         return replace(answer, gap=f"the size of the nodes cannot be read: {error}")
     if not shortages:

@@ -1,7 +1,7 @@
 """Asks the rules how much room the nodes of a cluster have for a Pod."""
 
 from collections.abc import Container, Iterator
-from typing import Any, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from podlaw.answers.answer import Ask
 from podlaw.answers.node_room import replicas_in
@@ -16,8 +16,12 @@ from podlaw.messages.facets import WHOLE_VERDICT
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
+_MEBI: Final = 2**20
 
-class _Shortage(NamedTuple):
+
+class Shortage(NamedTuple):
+    """A resource of which a node has less free than a Pod requests."""
+
     node: str
     resource: str
     requested: str
@@ -27,15 +31,17 @@ class _Shortage(NamedTuple):
 
     @property
     def share(self) -> float:
+        """The part of the request that is free."""
         return float(parse(self.free).exact / parse(self.requested).exact)
 
-    def text(self, holder: str) -> str:
+    def text(self, holder: str = "the closest node") -> str:
+        """Return it as sentences."""
         if self.resource == PODS.plural:
             return f"Node {self.node} has reached its maximum number of Pods, {self.allocatable}."
         return (
             f"Short of {self.resource}: the Pod requests {self.requested}{self.largest_share}. The largest request"
-            f" that {holder} has room for is {self.free if self.share > 0 else 0}"
-            f" (node {self.node}, {self.allocatable} allocatable)."
+            f" that fits on {holder} is {_rounded_down(self.free) if self.share > 0 else 0}"
+            f" (node {self.node}, {_rounded_down(self.allocatable)} allocatable)."
         )
 
 
@@ -50,7 +56,7 @@ class NodeRoom:
         """Yield which resources are short on the node of a Pod, or on all that it may use."""
         listing, bound = self._inventory.listing(NODES), text_at(pod, "spec", "nodeName")
         if error := listing.error or self._inventory.listing(PODS).error:
-            yield f"The room on the nodes was not checked: {error}"
+            yield f"Whether it fits on a node was not checked: {error}"
             return
         nodes = [node for node in listing.items if _may_use(pod, node)]
         if not nodes:
@@ -58,15 +64,15 @@ class NodeRoom:
             return
         requested = {room.resource: room.requested for room in self._fit(pod, nodes[0], [])}
         if not requested:
-            yield "The room on the nodes was not checked: the rules have no answer for this Pod."
+            yield "Whether it fits on a node was not checked: the rules have no answer for this Pod."
             return
         shortages = {name_of(node): self._shortages(pod, node, requested) for node in nodes}
         closest = min(shortages, key=lambda name: _distance(shortages[name]))
         is_pinned = bound or any(owner["kind"] == "DaemonSet" for owner in items_at(pod, "metadata", "ownerReferences"))
         if not shortages[closest]:
             yield (
-                f"podlaw finds room on node {closest}, but the cluster wins: the room may be new, or something else"
-                " keeps the Pod away, such as a volume, a port or Pod affinity."
+                f"Its requests fit on node {closest}, but the cluster wins: other Pods may just have ended, or"
+                " something else keeps the Pod away, such as a volume, a port or Pod affinity."
             )
         elif is_pinned or len(shortages[closest]) > 1:
             yield from (
@@ -82,14 +88,14 @@ class NodeRoom:
         found = next(((name, text) for name, text in advice if text), None)
         return [found[1], f"`kubectl podlaw node {found[0]}` shows what fills it."] if found else []
 
-    def shortages_after(self, new: Any, old: Any = None, only: Container[str] | None = None) -> Iterator[str]:
-        """Yield what the closest node lacks for a Pod, which may replace another; nothing if that cannot be told.
+    def shortages_after(self, new: Any, old: Any = None, only: Container[str] | None = None) -> list[Shortage]:
+        """Return what the closest node lacks for a Pod, which may replace another; nothing if that cannot be told.
 
         ``only`` names the resources that count; by default, all do.
         """
         listing = self._inventory.listing(NODES)
         if not self._are_empty and self._inventory.listing(PODS).error:
-            return
+            return []
         own = text_at(old, "spec", "nodeName")  # its taint ends with the pressure
         nodes = [node for node in listing.items if name_of(node) == own or _may_use(new, node)]
         requested = {room.resource: room.requested for room in self._fit(new, nodes[0], [])} if nodes else {}
@@ -98,17 +104,17 @@ class NodeRoom:
             shortages = self._shortages(new, node, requested, uid_of(old))
             found.append([one for one in shortages if only is None or one.resource in only])
             if not found[-1]:
-                return
-        yield from (shortage.text("the closest node") for shortage in min(found, key=_distance, default=[]))
+                break
+        return min(found, key=_distance, default=[])
 
-    def _shortages(self, pod: Any, node: Any, requested: dict[str, str], replaced: str = "") -> list[_Shortage]:
+    def _shortages(self, pod: Any, node: Any, requested: dict[str, str], replaced: str = "") -> list[Shortage]:
         name, gone = name_of(node), replaced or (text_at(pod, "spec", "nodeName") and uid_of(pod))
         key = name, gone, *requested
         if key not in self._rooms:
             on_node = () if self._are_empty else self._inventory.listing(PODS).where(("spec", "nodeName"), name)
             self._rooms[key] = self._fit(pod, node, [other for other in on_node if uid_of(other) != gone])
         return [
-            _Shortage(
+            Shortage(
                 name,
                 room.resource,
                 requested[room.resource],
@@ -129,6 +135,12 @@ class NodeRoom:
         return list(self._ask(request_with({"pod": {**pod, "status": {}}}, wanted)).verdict.on_node.fit.resources)
 
 
+def _rounded_down(amount: str) -> str:
+    """Return a size in whole Mi, as people write requests; Nodes report Ki or bytes."""
+    mebibytes = parse(amount).exact // _MEBI
+    return parse(f"{mebibytes}Mi").canonical if mebibytes else amount
+
+
 def _largest_share(pod: Any, resource: str) -> str:
     """Return which of several containers requests the most of a resource."""
     requests = {one["name"]: at(one, ("resources", "requests", resource)) for one in containers(pod).values()}
@@ -136,7 +148,7 @@ def _largest_share(pod: Any, resource: str) -> str:
     return f" (container {name} requests {requests[name]})" if name and len(requests) > 1 else ""
 
 
-def _distance(shortages: list[_Shortage]) -> tuple[int, float]:
+def _distance(shortages: list[Shortage]) -> tuple[int, float]:
     return len(shortages), -sum(shortage.share for shortage in shortages)
 
 

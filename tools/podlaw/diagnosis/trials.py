@@ -20,7 +20,6 @@ from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
 _NO_ROOM: Final = (FindingTopic.STUCK_UPDATE, FindingTopic.REPLICAS, FindingTopic.ROOM)
-_NO_NODE: Final = "The new Pod fits on no node until other Pods request less, or you add a node."
 _LIMITS: Final = ".limits["
 _REQUESTS: Final = ".requests["
 
@@ -52,10 +51,10 @@ class Trials:
         successor, notes = _successor(pod, answer, advice.proposals), tuple(_side_effects(pod, answer))
         resources = {proposal.field.partition(".")[2] for proposal in advice.proposals}
         room = self._empty_nodes if advice.may_wait else self._room
-        if any(room.shortages_after(successor, pod, resources)):
+        if room.shortages_after(successor, pod, resources):
             return None
-        if any(self._room.shortages_after(successor, pod)):
-            notes = (_NO_NODE, *notes)
+        if short := " and ".join(shortage.resource for shortage in self._room.shortages_after(successor, pod)):
+            notes = (f"The new Pod waits until a node has more {short} free, or you add one.", *notes)
         return replace(advice, template=origin.template, notes=notes)
 
     def _trial(self, proposals: Sequence[Proposal], origin: Origin, unit: Documents) -> Answer | None:
