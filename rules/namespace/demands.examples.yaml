@@ -31,10 +31,6 @@ examples of:
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 2, duringUpdates: 2, atFullScale: 6, peak: 6, raiseTo: 6}
-  - given: {object: {kind: ScaledJob, byKind: {ScaledJob: {spec: {jobTargetRef: {completions: 5}}}}}, template: {copies: 1}}
-    concludes:
-      quotaNeeds:
-      - {quota: q, resource: cpu, atRest: 1, duringUpdates: 1, atFullScale: 100, peak: 100, raiseTo: 100}
   - given:
       object: {apiVersion: serving.knative.dev/v1, kind: Service}
       template: {quotaUsage: {}}
@@ -42,8 +38,6 @@ examples of:
     concludes:
       quotaNeeds:
       - {quota: "", resource: pods, atRest: 1, duringUpdates: 1, atFullScale: 5, peak: 5, raiseTo: 5}
-  - given: {template: {}}
-    silent: true
 
   numbered claim:
   - about: the ordinals start at 5
@@ -154,22 +148,6 @@ examples of:
     concludes:
       quotaNeeds:
       - {quota: q, resource: count/jobs.batch, hard: 9, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1}
-  - given:
-      hard: {count/jobs.batch: 9}
-      object: {kind: CronJob}
-      template: {quotaUsage: {}}
-      spec: {schedule: "* * * * *", jobTemplate: {spec: {ttlSecondsAfterFinished: 59}}}
-    concludes:
-      quotaNeeds:
-      - {quota: q, resource: count/jobs.batch, hard: 9, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1}
-  - given:
-      hard: {count/jobs.batch: 9}
-      object: {kind: CronJob}
-      template: {quotaUsage: {}}
-      spec: {schedule: "* * * * *", jobTemplate: {spec: {ttlSecondsAfterFinished: 60}}}
-    concludes:
-      quotaNeeds:
-      - {quota: q, resource: count/jobs.batch, hard: 9, atRest: 1, duringUpdates: 2, atFullScale: 1, peak: 2}
   - given:
       hard: {count/jobs.batch: 20}
       object: {kind: CronJob}

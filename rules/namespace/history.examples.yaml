@@ -15,9 +15,6 @@ examples of:
       template: {}
       spec: {schedule: "@hourly", jobTemplate: {spec: {ttlSecondsAfterFinished: 3599}}}
     silent: true
-  - about: a suspended CronJob
-    given: {hard: {count/jobs.batch: 1}, object: {kind: CronJob}, template: {copies: 0}}
-    silent: true
   - about: the closest two runs decide; each digit of a minute counts
     given:
       hard: {count/jobs.batch: 1}

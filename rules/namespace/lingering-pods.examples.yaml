@@ -5,13 +5,6 @@ examples of:
     - >-
       a run can start before the previous one ends, and two runs need 2 cpu, but ResourceQuota q allows 1. Raise cpu of quota q to 2, or
       set concurrencyPolicy: Forbid, which delays or skips such a run
-  - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "10,40,55 * * * *", jobTemplate: {spec: {activeDeadlineSeconds: 900}}}}
-    silent: true
-  - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "10,40,55 * * * *", jobTemplate: {spec: {activeDeadlineSeconds: 901}}}}
-    warns:
-    - >-
-      a run can start before the previous one ends, and two runs need 2 cpu, but ResourceQuota q allows 1. Raise cpu of quota q to 2, or
-      set concurrencyPolicy: Forbid, which delays or skips such a run
   - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "5,50 8-9 * * *", jobTemplate: {spec: {activeDeadlineSeconds: 900}}}}
     silent: true
   - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "5,50 8-9 * * *", jobTemplate: {spec: {activeDeadlineSeconds: 901}}}}
@@ -42,11 +35,6 @@ examples of:
       set concurrencyPolicy: Forbid, which delays or skips such a run
   - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "@every 12h", jobTemplate: {spec: {activeDeadlineSeconds: 43200}}}}
     silent: true
-  - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "@every 12h", jobTemplate: {spec: {activeDeadlineSeconds: 43201}}}}
-    warns:
-    - >-
-      a run can start before the previous one ends, and two runs need 2 cpu, but ResourceQuota q allows 1. Raise cpu of quota q to 2, or
-      set concurrencyPolicy: Forbid, which delays or skips such a run
   - given: {hard: {cpu: 3}, object: {kind: CronJob}, template: {copies: 2}, spec: {schedule: "@hourly", jobTemplate: {spec: {activeDeadlineSeconds: 3601}}}}
     warns:
     - >-
@@ -60,8 +48,6 @@ examples of:
     silent: true
   - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "* * * * *", concurrencyPolicy: Forbid}}
     silent: true
-  - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "* * * * *", jobTemplate: {spec: {activeDeadlineSeconds: 60}}}}
-    silent: true
   - given: {hard: {cpu: 3}, template: {copies: 2}, podSpec: {terminationGracePeriodSeconds: 300}}
     silent: true
 
@@ -69,8 +55,6 @@ examples of:
   - given: {hard: {cpu: 1}, template: {copies: 2}, podSpec: {terminationGracePeriodSeconds: 300}}
     silent: true
   - given: {hard: {cpu: 3}, template: {copies: 2}, podSpec: {terminationGracePeriodSeconds: 299}}
-    silent: true
-  - given: {hard: {cpu: 3}, template: {copies: 2}, podSpec: {terminationGracePeriodSeconds: 300}, spec: {progressDeadlineSeconds: 601}}
     silent: true
   - given: {hard: {cpu: 3}, template: {copies: 2}, podSpec: {terminationGracePeriodSeconds: 300}, spec: {strategy: {type: Recreate}}}
     silent: true

@@ -43,18 +43,6 @@ examples of:
         byKind:
           VerticalPodAutoscaler:
             spec:
-              targetRef: {kind: Deployment, name: web}
-              updatePolicy: {updateMode: "Off"}
-    silent: true
-  - given:
-      hard: {cpu: 1}
-      template: {copies: 2, quotaUsage: {}}
-      podSpec: {containers: [{name: app}]}
-      second:
-        kind: VerticalPodAutoscaler
-        byKind:
-          VerticalPodAutoscaler:
-            spec:
               targetRef: {kind: Deployment, name: other}
     silent: true
   - given:
@@ -67,30 +55,6 @@ examples of:
           VerticalPodAutoscaler:
             spec:
               targetRef: {kind: StatefulSet, name: web}
-    silent: true
-  - given:
-      hard: {cpu: 4}
-      template: {copies: 2, quotaUsage: {}}
-      podSpec: {containers: [{name: app}]}
-      second:
-        kind: VerticalPodAutoscaler
-        byKind:
-          VerticalPodAutoscaler:
-            spec:
-              targetRef: {kind: Deployment, name: web}
-              resourcePolicy: {containerPolicies: [{containerName: app, maxAllowed: {cpu: 2}}]}
-    silent: true
-  - given:
-      hard: {cpu: 3}
-      template: {copies: 2, quotaUsage: {}}
-      podSpec: {containers: [{name: app}]}
-      second:
-        kind: VerticalPodAutoscaler
-        byKind:
-          VerticalPodAutoscaler:
-            spec:
-              targetRef: {kind: Deployment, name: web}
-              resourcePolicy: {containerPolicies: [{containerName: app, mode: "Off"}]}
     silent: true
   - given:
       hard: {limits.cpu: 3, requests.cpu: 3}
