@@ -21,7 +21,7 @@ def note_quota_needs(
     ``fixes`` has the namespace, the first finding with changes and the key of its note, by the position of the subject.
     What the fixes do to other objects is noted with the first one of the namespace.
     """
-    known = {(member.subject.title, finding.summary) for member in before for finding in member.findings}
+    known = {_need(member, finding) for member in before for finding in member.findings}
     firsts = {namespace: position for position, (namespace, *_) in reversed(list(fixes.items()))}
     own: dict[int, list[tuple[str, pb.Finding]]] = defaultdict(list)
     others: dict[int | None, dict[str, tuple[str, pb.Finding]]] = defaultdict(dict)
@@ -31,7 +31,7 @@ def note_quota_needs(
         for need in (finding for finding in member.findings if finding.explanation.at_least):
             if position is not None:
                 own[position].append(("", need))
-            elif (subject.title, need.summary) not in known:
+            elif _need(member, need) not in known:
                 about = f"for {subject.kind} {subject.name}, "
                 others[firsts.get(subject.namespace)].setdefault(need.summary, (about, need))
     for position, (_, finding, key) in fixes.items():
@@ -43,6 +43,13 @@ def note_quota_needs(
                 notes.update({key + TABLE: first["table"], key + IN_TABLE: first.get("inTable", "")})
                 texts = (about + beside_table(need) for about, need in needs)
                 notes[key + BESIDE_TABLE] = f"after the {change}, {'; '.join(texts)}"
+
+
+def _need(member: Member, finding: pb.Finding) -> tuple[str | None, ...]:
+    """Return which object lacks how much of which quota."""
+    about = finding.explanation
+    amounts = about.at_least, about.more.get("forUpdates"), about.more.get("table")
+    return member.subject.title, finding.name, about.subject, about.resource, *amounts
 
 
 def drop_repeated_need(findings: Iterable[pb.Finding], member: Member) -> None:
