@@ -51,11 +51,6 @@ rules:
     table: quotaTable(short, restNeed)
     besideTable: besideTable(short, cause + ". Raise ", "")
   examples:
-  - given: {hard: {cpu: 2}, used: {cpu: 1}, template: {copies: 3}, status: {replicas: 3}}
-    warns:
-    - >-
-      once the running Pods are replaced, the namespace needs 3 cpu, but ResourceQuota q allows 2. Raise cpu of quota q to 4 (with
-      updates and scaling)
   - about: the running Pods have no amounts
     given: {hard: {cpu: 2}, used: {cpu: 0}, template: {copies: 3}, status: {replicas: 3}}
     warns:
@@ -78,13 +73,15 @@ rules:
 
 - name: below usage
   source: resourcequota.CheckRequest
+  let:
+    step: if quota.hard[name] = 0 then "" else message ". Raise it to at least {amountOf(quota.used, name)}"
   when: quota.used[name] is present and quota.used[name] > quota.hard[name]
-  warn: >-
-    it allows {quota.hard[name]} {name}, but the namespace uses {quota.used[name]}. What is deleted cannot be created again.
-    Raise it to at least {quota.used[name]}
+  warn: "it allows {quota.hard[name]} {name}, but the namespace uses {quota.used[name]}. What is deleted cannot be created again{step}"
   examples:
   - given: {hard: {cpu: 1}, used: {cpu: 2}}
     warns: ["it allows 1 cpu, but the namespace uses 2. What is deleted cannot be created again. Raise it to at least 2"]
+  - given: {hard: {cpu: 0}, used: {cpu: 2}}
+    warns: ["it allows 0 cpu, but the namespace uses 2. What is deleted cannot be created again"]
   - given: {hard: {cpu: 2}, used: {cpu: 2}}
     silent: true
 

@@ -85,17 +85,25 @@ define:
     is: >-
       replaced(heldByInput + counted(["configmaps", "count/configmaps", "count/serviceaccounts"], 1),
       map of key: reportedUsage[key] for key in keys of reportedUsage where reportedUsage[key] > 0)
-  usedOnceReplaced:
-    about: The usage once the running Pods are replaced. They then get today's templates and defaults, which can be larger.
-    is: larger(larger(usedNow, heldByInput), sum of prefixed(quota.name + "/", quota.usedByReplacements) for quota in resourceQuotas)
+  containerKeys:
+    about: The keys for the amounts that a LimitRange or a new template can change. Claims keep their size.
+    is: list of key for key in keys of hard where matches(key, ".*(cpu|memory|ephemeral-storage)")
+  previewedUsage:
+    about: What the running Pods would use with the defaults of new LimitRanges.
+    is: sum of prefixed(quota.name + "/", quota.usedByReplacements) for quota in resourceQuotas
+  usedByNewPods:
+    about: >-
+      What the running Pods use once they are replaced, with today's templates and defaults. Nothing replaces a Pod by itself or that
+      of a Job, and a VerticalPodAutoscaler overrides the template.
+    is: >-
+      larger(previewedUsage, sum of only(demand.current, containerKeys) for demand in demands where demand.object.existing is present
+      and demand.object.kind not in ["Pod", "Job"] and (no scaler in objects where resizes(scaler, demand.object)))
   outgrownKeys:
     about: The keys that this growth takes above their limits. Running Pods without requests and limits have a usage of 0.
-    is: >-
-      exceededBy(minus(usedOnceReplaced, replaced(usedNow,
-      map of key: reportedUsage[key] for key in keys of reportedUsage where matches(key, ".*(cpu|memory|ephemeral-storage)"))), usedAtRest)
+    is: exceededBy(minus(usedByNewPods, replaced(usedNow, only(reportedUsage, containerKeys))), usedAtRest)
   usedByOthers:
     about: The usage of objects that are not in the input.
-    is: minus(usedOnceReplaced, heldByInput)
+    is: minus(larger(larger(usedNow, heldByInput), previewedUsage), heldByInput)
   phases:
     about: The phases in which a Helm hook exists. Empty for other objects, and for hooks that stay after the installation.
     given: {object: Object}

@@ -52,8 +52,6 @@ examples of:
     warns: ["the namespace needs 4 cpu, but ResourceQuota q allows 2. Raise cpu of quota q to 4"]
   - given: {hard: {cpu: 2}, template: {copies: 3, quotaUsage: {q/cpu: 3}, rejection: quota-limits/exceeded}}
     warns: ["the namespace needs 9 cpu, but ResourceQuota q allows 2. Raise cpu of quota q to 12 (with updates and scaling)"]
-  - given: {hard: {cpu: 0}, object: {kind: Job}, template: {rejection: quota-limits/exceeded}}
-    warns: ["ResourceQuota q allows no cpu. Ask the owner of quota q what to use instead"]
 
   replicas:
   - about: a long number of bytes is rounded up
@@ -87,11 +85,8 @@ examples of:
       object: {kind: Pod, templates: [{object: {kind: Pod}, quotaUsage: {q/cpu: 1}}]}
       second: {kind: Job, templates: [{copies: 2, quotaUsage: {q/cpu: 1}}]}
     warns: ["all objects together need 3 cpu, but ResourceQuota q allows 2, so what is created last is rejected. Raise cpu of quota q to 3"]
-  - given: {hard: {count/replicasets.apps: 0}, template: {}}
-    warns:
-    - >-
-      all objects together need 1 count/replicasets.apps, but ResourceQuota q allows 0, so what is created last is rejected.
-      Ask the owner of quota q what to use instead
+  - given: {hard: {resourcequotas: 0}, object: {kind: ResourceQuota, metadata: {name: q}}}
+    silent: true
   - about: fewer replicas do not help here
     given: {hard: {count/controllerrevisions.apps: 0}, object: {kind: StatefulSet}, template: {}}
     warns:

@@ -67,11 +67,12 @@ rules:
     silent: true
 
 - name: together
-  about: Controllers compete for what is left, also with the objects that are applied after their workloads.
+  about: Controllers compete for what is left, also with the objects that are applied after their workloads. No quota rejects itself.
   let:
     short: >-
       list of key for key in exceededBy(demand.growth, usedAtRest)
-      where object.kind = "ResourceQuota" or decimalQuantity(demand.position) >= (firstToCreate[key] otherwise decimalQuantity(size(demands)))
+      where (if object.kind = "ResourceQuota" then quotaOf(key) != object.name
+      else decimalQuantity(demand.position) >= (firstToCreate[key] otherwise decimalQuantity(size(demands))))
     cause: message "all objects together need {shortage(short, need)}, so what is created last is rejected"
     otherWay: demand.fewerReplicas
   when: demand.isRunning and not demand.isShortAlone and short is not empty
@@ -152,7 +153,7 @@ define:
       and demand.exceededAtOnce is empty
   usedAtRest:
     about: The usage if all objects that are not rejected get what they need.
-    is: usedOnceReplaced + (sum of demand.growth for demand in demands where demand.isRunning)
+    is: larger(usedNow, usedByNewPods) + (sum of demand.growth for demand in demands where demand.isRunning)
   hasAllPods:
     about: Whether a workload gets all its Pods.
     given: {demand: Demand}

@@ -12,6 +12,7 @@ from podlaw.messages.topics import TOPIC
 from podlaw.v1 import policy_pb2 as pb
 
 _SMALLEST: Final = "smallestPods"
+_LOWER_BOUND: Final = ". A lower maxAllowed helps, too"
 _LARGEST: Final = "largestPods"
 """The conclusions of the rules about namespaces."""
 TOO_LARGE: Final = "vertical-autoscalers/above-maximum"
@@ -66,16 +67,21 @@ class Resize:
 
     def short(self, shortage: pb.Finding) -> pb.Finding:
         """Return the warning about a finding that the namespace gets with this Pod."""
-        warning = self._warning(TOO_LARGE, f"{shortage.summary}. A lower maxAllowed helps, too", "")
+        warning = self._warning(TOO_LARGE, shortage.summary + _LOWER_BOUND, "")
         warning.stage = shortage.stage
         warning.explanation.CopyFrom(shortage.explanation)
         for key in ("shortage", TOPIC):  # today's replicas have room
             warning.explanation.more.pop(key, None)
+        if beside_table := shortage.explanation.more.get("besideTable"):
+            warning.explanation.more["besideTable"] = self._at_bound(beside_table + _LOWER_BOUND)
         return warning
 
-    def _warning(self, name: str, text: str, resource: str) -> pb.Finding:
+    def _at_bound(self, text: str) -> str:
         bound = "largest" if self.is_largest else "smallest"
-        summary = f"at the {bound} size that VerticalPodAutoscaler {self.scaler} can set, {text}"
+        return f"at the {bound} size that VerticalPodAutoscaler {self.scaler} can set, {text}"
+
+    def _warning(self, name: str, text: str, resource: str) -> pb.Finding:
+        summary = self._at_bound(text)
         warning = pb.Finding(name=name, severity=pb.SEVERITY_WARNING, summary=summary, message=summary)
         warning.explanation.resource = resource
         return warning

@@ -67,7 +67,7 @@ def _lines(namespaces: Sequence[NamespaceNeeds], notices: Sequence[Notice], styl
         yield from _tables(namespace.needs, style)
         yield ""
     yield from notice_lines("warning", notices, style, 1)
-    yield from style.paragraph('"both" is an update at full scale. -o yaml prints ResourceQuotas that allow it.', 0)
+    yield from style.paragraph('"both" is an update at full scale. -o yaml prints ResourceQuotas based on it.', 0)
 
 
 def _tables(needs: Sequence[dict[str, str]], style: Style) -> Iterator[str]:
