@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
+from itertools import count
 from typing import Any, Final
 
 from podlaw.authoring.reducing import reduced
@@ -31,11 +32,13 @@ def reduced_differences(found: Mapping[str, Found], ask: Ask) -> Iterator[Differ
     If even the smallest case of a kind shows an earlier kind, too, it is a consequence of that one, and not yielded.
     """
     shown: set[str] = set()
+    numbers = count(1)
     for kind, one in sorted(found.items(), key=lambda item: (-item[1].count, item[0])):
         if kind in shown:
             continue
         case, comparison = _reduced(kind, one.case, ask)
         if not comparison.kinds & shown:
+            case["id"] += f"/{next(numbers)}"  # one request can show several differences
             yield Difference((kind, *sorted(comparison.kinds - {kind})), one.count, case)
         shown |= comparison.kinds
 
