@@ -139,7 +139,7 @@ kinds:
       priorityClass: {type: text, path: spec.priorityClassName, about: The name of the priority class.}
       containers: {type: list of Container, path: spec.containers, about: The regular containers.}
       initContainers: {type: list of Container, path: spec.initContainers, about: "The init containers, including sidecars."}
-      resources: {type: optional Resources, path: spec.resources, since: "1.34", about: The pod-level resources. An empty block is present.}
+      resources: {type: optional Resources, path: spec.resources, since: "1.34", gated: true, about: The pod-level resources. An empty block is present.}
       overhead: {type: quantities, path: spec.overhead, about: The overhead of the runtime class.}
       volumes: {type: list of Volume, path: spec.volumes, about: Its volumes.}
       qosClass: {type: text, path: status.qosClass, about: The QoS class in the status. Empty if there is none.}

@@ -5,12 +5,15 @@ import json
 import pytest
 
 from podlaw.engine import Policy, Request
+from podlaw.engine.errors import RequestError
+from podlaw.engine.runtime.fact_reader import WARM_UP
 from podlaw.messages.evaluation import evaluate
 from podlaw.messages.nearest_version import nearest_version
 from podlaw.messages.response_cache import ResponseCache
 from podlaw.v1 import policy_pb2 as pb
-from tests.builders import container, pod
+from tests.builders import container, deployment, node, pod
 from tests.places import ROOT
+from tests.server.asking import manifest_object, typed_object
 
 FOLDER = {
     "policy.yaml": "policy: own\nversion: 1.0.0\nextends: kubernetes-resources\n",
@@ -46,6 +49,7 @@ rules:
   examples:
   - {given: {container: {}}, kubernetes: "1.36", warns: [the cap is 6]}
 """
+MALFORMED = {"limits": {"memory": "1GB"}}
 
 
 @pytest.mark.parametrize("command", ["evaluate", "evaluate -vv", "evaluate --diff", "cases record", "rules exceptions"])
@@ -76,6 +80,41 @@ def test_the_response_cache_drops_them_too(policy, facets):
         given["spec"] |= more
         request = pb.EvaluateRequest(pod={"text": json.dumps(given)}, kubernetes="1.33", facets=facets)
         assert evaluate(request, policy, None, cache) == evaluate(request, policy)
+
+
+@pytest.mark.parametrize("form", [manifest_object, typed_object])
+@pytest.mark.parametrize("subresource", [None, "", "resize", "status"])
+def test_pod_level_resources_are_decoded_before_they_are_dropped(policy, form, subresource):
+    cache = ResponseCache(1 << 20)
+    update = {"operation": pb.OPERATION_UPDATE, "subresource": subresource, "old_object": form("pod", pod())}
+    for resources in [{"limits": {"memory": "1Gi"}}, MALFORMED] * WARM_UP:
+        given = {"pod": form("pod", pod(resources=resources)), **({} if subresource is None else update)}
+        verdict = evaluate(pb.EvaluateRequest(kubernetes="1.33", **given), policy, None, cache).verdict
+        assert (verdict.allowed, verdict.code) == ((False, 400) if resources is MALFORMED else (True, 0))
+
+
+def test_so_are_those_of_a_template(podlaw, tmp_path):
+    (file := tmp_path / "web.json").write_text(json.dumps(deployment(resources=MALFORMED)), "utf-8")
+    assert podlaw("evaluate", "--kubernetes", "1.33", "-f", file).status == 1
+
+
+@pytest.mark.parametrize("resources", ["1Gi", {"limits": []}, {"limits": {"cpu": True}}, {"claims": [{"name": 1}]}])
+def test_dropped_resources_must_have_their_types(policy, resources):
+    with pytest.raises(RequestError, match=r"pod\.spec\.resources"):
+        policy.evaluate(Request({"pod": pod(resources=resources)}, "1.33"))
+
+
+def test_a_stored_pod_has_no_malformed_resources(policy):
+    stored = pod(resources=MALFORMED)
+    assert policy.evaluate(Request({"pod": pod(), "oldPod": stored}, "1.33", operation="UPDATE")).code == 400
+    with pytest.raises(RequestError, match=r"nodePods\[0\]\.spec\.resources"):
+        policy.parts["node"].evaluate(Request({"node": node(), "nodePods": [stored]}, "1.33"))
+
+
+@pytest.mark.parametrize(("minor", "is_known"), [("1.33", False), ("1.34", False), ("1.35", True)])
+@pytest.mark.parametrize("status", [{"resources": MALFORMED}, {"allocatedResources": MALFORMED["limits"]}])
+def test_a_field_that_a_version_does_not_know_is_not_decoded(policy, minor, is_known, status):
+    assert policy.evaluate(Request({"pod": pod() | {"status": status}}, minor)).allowed is not is_known
 
 
 @pytest.mark.long

@@ -87,13 +87,14 @@ class GeneratedReaders:
 
     def _generated(self, kind: str) -> Read:
         fields = self._kinds[kind].fields.values()
-        known = [one for one in fields if one.path and covers(one.since, "", self._minor) and not is_own_names(one)]
+        later = [one for one in fields if not covers(one.since, "", self._minor)]
+        known = [one for one in fields if one.path and (one.is_gated or one not in later) and not is_own_names(one)]
         lines = [
             "def read(v0, root, path, position, outer):",
             "if type(v0) is not dict: raise Unusual",
             "top = outer or Top(Kind.kind, v0, False)",
-            *(self._absent(field) for field in fields if field not in known),
             *self._within(known, 0),
+            *(self._absent(field) for field in fields if field in later or field not in known),
             f"fact = Kind(root, path, position, v0, top, {', '.join(f'f_{field.name}' for field in fields)})",
             "if outer is None: top.title = fact.title",
             "return fact",
