@@ -37,6 +37,14 @@ examples of:
     denies: [only cpu and memory resources are mutable]
 
   init container:
+  - about: before 1.34, new device claims are dropped
+    kubernetes: "1.33"
+    given:
+      container: {}
+      oldContainer: {}
+      pod.spec.initContainers: [{name: a, image: b, resources: {claims: [{name: gpu}]}}]
+      oldPod.spec.initContainers: [{name: a, image: b}]
+    silent: true
   - about: up to 1.35, an unchanged plain init container with device claims does not differ
     kubernetes: "1.35"
     given:

@@ -92,7 +92,7 @@ rules:
   - when: container.sidecar and differsBeyondCpuAndMemory(container, old)
     until: "1.36"
     deny: {field: spec, type: FieldValueForbidden, detail: only cpu and memory resources for sidecar containers are mutable}
-  - when: not container.sidecar and differs(container, old, [])
+  - when: not container.sidecar and differs(container, old, if dropsDeviceClaims then ["resources.claims"] else [])
     until: "1.36"
     deny: {field: spec, type: FieldValueForbidden, detail: resources for non-sidecar init containers are immutable}
   - when: differsBeyondCpuAndMemory(container, old)

@@ -3,11 +3,11 @@ ruleset: container-claims
 version: 0.3.0
 about: >-
   API validation of device claims. A container can claim a device as a whole or by its requests, but not both, and
-  only devices that the Pod lists. Before 1.34, the API server drops all claims.
+  only devices that the Pod lists. Before 1.34, the API server drops all claims, unless the stored Pod lists some.
 on: [CREATE, UPDATE, UPDATE/resize]
 
 for each:
-  claimant: pod.claimants
+  claimant: pod.claimants where not dropsDeviceClaims
   claim: claimant.claims
 let:
   wholeBefore: any other in before(claimant.claims, claim) where other.name = claim.name and other.request = ""
@@ -17,11 +17,11 @@ let:
 rules:
 - name: claim without a name
   source: validation.validateResourceClaimNames
-  since: "1.34"
   when: claim.name is empty
   deny: {field: "{claim.path}", type: FieldValueRequired, detail: ""}
   examples:
-  - given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{}]}}
+  - kubernetes: "1.34"
+    given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{}]}}
     denies: [""]
   - given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu, request: a}]}}
     silent: true
@@ -30,13 +30,9 @@ rules:
     denies: [""]
   - given: {container: {}, pod.spec.os: {name: windows}, podLevel: {claims: [{}]}}
     silent: true
-  - kubernetes: "1.33"
-    given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{}]}}
-    silent: true
 
 - name: request that is not a label
   source: validation.validateResourceClaimNames
-  since: "1.34"
   when: >-
     claim.name is not empty and not wholeBefore and claim.request is not empty
     and not matches(claim.request, "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
@@ -46,7 +42,8 @@ rules:
     detail: "{error}"
   each: {error: labelErrors(claim.request)}
   examples:
-  - given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu, request: A}]}}
+  - kubernetes: "1.34"
+    given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu, request: A}]}}
     denies:
     - >-
       a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with
@@ -55,53 +52,45 @@ rules:
   - given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu, request: a}]}}
     silent: true
   - about: another claim before it does not matter
+    kubernetes: "1.34"
     given: {pod.spec.resourceClaims: [{name: nic}, {name: gpu}], container: {claims: [{name: nic}, {name: gpu, request: A}]}}
     denies:
     - >-
       a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with
       an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is
       '[a-z0-9]([-a-z0-9]*[a-z0-9])?')
-  - kubernetes: "1.33"
-    given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu, request: A}]}}
-    silent: true
 
 - name: claimed before
   source: validation.validateResourceClaimNames
-  since: "1.34"
   when: claim.name is not empty and (wholeBefore or sameBefore)
   deny: {field: "{claim.path}", type: FieldValueDuplicate, detail: ""}
   examples:
-  - given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu}, {name: gpu}]}}
+  - kubernetes: "1.34"
+    given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu}, {name: gpu}]}}
     denies: [""]
   - given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu, request: a}]}}
     silent: true
   - about: another claim, or another request of the same claim, is not a duplicate
     given: {pod.spec.resourceClaims: [{name: nic}, {name: gpu}], container: {claims: [{name: nic, request: a}, {name: gpu, request: a}, {name: gpu, request: b}]}}
     silent: true
-  - given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu, request: a}, {name: gpu, request: a}]}}
+  - kubernetes: "1.34"
+    given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu, request: a}, {name: gpu, request: a}]}}
     denies: [""]
-  - kubernetes: "1.33"
-    given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu}, {name: gpu}]}}
-    silent: true
 
 - name: claimed whole after one of its requests
   source: validation.validateResourceClaimNames
-  since: "1.34"
   when: claim.name is not empty and claim.request is empty and not wholeBefore
   deny: {field: "{claim.path}", type: FieldValueDuplicate, detail: ""}
   each: {request: 'distinct(list of other.request for other in before(claimant.claims, claim) where other.name = claim.name and other.request is not empty)'}
   examples:
-  - given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu, request: a}, {name: gpu}]}}
+  - kubernetes: "1.34"
+    given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu, request: a}, {name: gpu}]}}
     denies: [""]
   - given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu, request: a}]}}
-    silent: true
-  - kubernetes: "1.33"
-    given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu, request: a}, {name: gpu}]}}
     silent: true
 
 - name: claim that the Pod does not list
   source: validation.validateResourceClaimNames
-  since: "1.34"
   when: claim.name is not empty and (no listed in pod.resourceClaims where listed.name = claim.name)
   first:
   - when: pod.resourceClaims is empty
@@ -114,14 +103,25 @@ rules:
       type: FieldValueNotFound
       detail: 'must be one of the names in pod.spec.resourceClaims: {join(sorted(list of listed.name for listed in pod.resourceClaims), ", ")}'
   examples:
-  - given: {container: {claims: [{name: gpu}]}}
+  - kubernetes: "1.34"
+    given: {container: {claims: [{name: gpu}]}}
     denies: [must be one of the names in pod.spec.resourceClaims which is empty]
-  - given: {pod.spec.resourceClaims: [{name: b}, {name: a}], container: {claims: [{name: gpu}]}}
+  - kubernetes: "1.34"
+    given: {pod.spec.resourceClaims: [{name: b}, {name: a}], container: {claims: [{name: gpu}]}}
     denies: ["must be one of the names in pod.spec.resourceClaims: a, b"]
   - given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu, request: a}]}}
     silent: true
   - kubernetes: "1.33"
     given: {container: {claims: [{name: gpu}]}}
+    silent: true
+  - about: before 1.34, claims stay if the stored Pod lists some
+    kubernetes: "1.33"
+    on: UPDATE
+    given: {container: {claims: [{name: gpu}]}, oldContainer: {}, oldPod.spec.resourceClaims: [{name: gpu}]}
+    denies: [must be one of the names in pod.spec.resourceClaims which is empty]
+  - kubernetes: "1.33"
+    on: UPDATE
+    given: {container: {claims: [{name: gpu}]}, oldContainer: {}, pod.spec.resourceClaims: [{name: nic}]}
     silent: true
 
 internal: true
@@ -133,3 +133,10 @@ define:
       (list of Claimant(claims: container.claims) for container in pod.everyContainer)
       + (if pod.resources is present and pod.osName != "windows"
       then [Claimant(claims: pod.resources.claims)] else [])
+  dropsDeviceClaims:
+    about: >-
+      Whether the API server drops the device claims of the request. Before 1.34, it always drops those of a new Pod:
+      rules that use this then do not apply, because there is no stored Pod.
+    versions:
+    - {until: "1.34", is: oldPod.resourceClaims is empty}
+    - {since: "1.34", is: "false"}

@@ -12,6 +12,15 @@ examples of:
     silent: true
 
   resources in an update:
+  - about: before 1.34, new device claims are dropped
+    kubernetes: "1.33"
+    given: {container: {claims: [{name: gpu}]}, sidecar: {claims: [{name: gpu}]}, oldContainer: {}, oldSidecar: {}, pod.spec.resourceClaims: [{name: gpu}]}
+    silent: true
+  - kubernetes: "1.34"
+    given: {container: {claims: [{name: gpu}]}, oldContainer: {}, pod.spec.resourceClaims: [{name: gpu}], oldPod.spec.resourceClaims: [{name: gpu}]}
+    denies:
+    - >-
+      pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)
   - about: a default is not a difference
     given: {container: {limits: {cpu: 1}}, oldContainer: {limits: {cpu: 1}, requests: {cpu: 1}}}
     silent: true

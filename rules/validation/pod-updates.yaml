@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: pod-updates
-version: 0.2.0
+version: 0.3.0
 about: An update of a Pod cannot change its resources. An update of its status cannot change its QoS class.
 
 rules:
@@ -97,9 +97,13 @@ define:
   resourceFields:
     about: The field paths of all resources in a Pod.
     is: >-
-      ["spec.containers[*].name", "spec.containers[*].resources", "spec.containers[*].resizePolicy",
-      "spec.initContainers[*].name", "spec.initContainers[*].restartPolicy", "spec.initContainers[*].resources", "spec.initContainers[*].resizePolicy",
+      ["spec.containers[*].name", "spec.containers[*].resizePolicy",
+      "spec.initContainers[*].name", "spec.initContainers[*].restartPolicy", "spec.initContainers[*].resizePolicy",
       "spec.resources", "spec.overhead"]
+      + (if dropsDeviceClaims
+      then ["spec.containers[*].resources.requests", "spec.containers[*].resources.limits",
+      "spec.initContainers[*].resources.requests", "spec.initContainers[*].resources.limits"]
+      else ["spec.containers[*].resources", "spec.initContainers[*].resources"])
   resizesVolumes:
     about: Whether an update gives a volume of the stored Pod another size.
     given: {pod: Pod}
