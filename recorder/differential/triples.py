@@ -140,7 +140,11 @@ def _eviction(kubernetes: Kubernetes, given: Object, answer: pb.PodOnNode) -> It
         evictions = (eviction for eviction in cycle["evictions"].values() if eviction["pods"] == ["subject"])
         messages = [message for eviction in evictions for message in eviction["messages"]]
         check = "nodePressure" if messages else ""
-        is_victim_unknown = any(cycle["evictions"].get(signal, {}).get("pods") for signal in unranked)
+        is_victim_unknown = any(
+            signal in unranked or _are_tied(kubernetes, given | {"signal": signal}, victim)
+            for signal, eviction in cycle["evictions"].items()
+            for victim in eviction["pods"]
+        )
     is_budget_unchecked = not check and answer.storage.budget and "ephemeral-storage" not in entries[-1]
     is_unknown = (is_victim_unknown or is_budget_unchecked) and given["nodePods"][-1]["spec"]["priority"] < _CRITICAL
     yield "evicted", None if is_unknown else bool(check), _decided(answer.eviction.first_cycle)
@@ -151,6 +155,11 @@ def _eviction(kubernetes: Kubernetes, given: Object, answer: pb.PodOnNode) -> It
             answer.eviction.message if answer.eviction.message in messages else messages,
             answer.eviction.message,
         )
+
+
+def _are_tied(kubernetes: Kubernetes, given: Object, victim: str) -> bool:
+    """Whether the Pod and a victim have the same rank, so that the kubelet may take either."""
+    return any({"subject", victim} <= {*tie} for tie in kubernetes(given, "rankingTies")["rankingTies"])
 
 
 def _decided(decision: pb.Decision) -> bool | None:
