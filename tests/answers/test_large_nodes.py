@@ -71,3 +71,9 @@ def test_pinned_replicas_name_their_field(policy, memory, spec):
     (answer,), _ = evaluated(policy, deployment(container(requests={"memory": memory}), replicas=2, **spec), node())
     (warning,) = answer.warnings
     assert ("spec.nodeName" in warning.summary) == bool(spec)
+
+
+def test_a_pinned_pod_has_no_controller_to_repeat_it(policy):
+    (answer,), _ = evaluated(policy, pod(container(requests={"memory": "5Gi"}), nodeName="node-1"), node())
+    (warning,) = answer.warnings
+    assert "spec.nodeName" not in warning.summary

@@ -68,7 +68,21 @@ def _copy_fit(source: pb.PodOnNode, pod: pb.PodOnNode) -> None:
             row.used, row.free = parse(row.used).subtract(more).canonical, parse(row.free).add(more).canonical
     pod.unknown.extend(gap for gap in source.unknown if gap.part == "fit")
     for finding in source.findings:
-        if finding.stage == "fit" or finding.name == NOT_CHECKED_ON_NODE:
+        if topic_of(finding) == FindingTopic.FIT and pod.fit != source.fit:  # it names the other Pod's amounts
+            _warn_of_fit(pod, finding)
+        elif finding.stage == "fit" or finding.name == NOT_CHECKED_ON_NODE:
             pod.findings.append(finding)
-            if topic_of(finding) == FindingTopic.FIT and pod.fit != source.fit:  # it names the other Pod's amounts
-                pod.findings[-1].summary = f"the Pod does not fit on node {pod.node_name}: {finding.message}"
+
+
+def _warn_of_fit(pod: pb.PodOnNode, other: pb.Finding) -> None:
+    """Give a Pod a warning with the reasons of its fit, under the rule that warned about another Pod."""
+    reasons = ", ".join(pod.fit.reasons)
+    pod.findings.add(
+        name=other.name,
+        severity=other.severity,
+        stage=other.stage,
+        rule=other.rule,
+        explanation=other.explanation,
+        message=reasons,
+        summary=f"the Pod does not fit on node {pod.node_name}: {reasons}",
+    )

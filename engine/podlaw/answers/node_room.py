@@ -11,6 +11,10 @@ from podlaw.messages.outcome import has_room
 from podlaw.v1 import policy_pb2 as pb
 
 TOGETHER: Final = "node-room/together"
+_PINNED: Final = (
+    ". With spec.nodeName there is no scheduler: the kubelet fails each Pod that does not fit, and its controller "
+    "makes another. Use a nodeSelector instead"
+)
 
 
 def new_pod_count(subject: Subject) -> int:
@@ -41,13 +45,17 @@ class SharedRoom:
             self._taken[pod.node_name, row.resource] += placed * parse(row.requested).exact
         return placed
 
-    def shortage(self, pod: pb.PodOnNode, placed: int, count: int) -> str:
-        """Return what is lacking for a Pod that fits on its own."""
+    def shortage(self, pod: pb.PodOnNode, placed: int, count: int, nodes: int, *, is_pinned: bool) -> pb.Finding:
+        """Return the warning about a Pod that fits on its own; ``is_pinned`` if its workload names the node."""
         lacking = ", ".join(row.resource for row in pod.fit.resources if not self._replicas(pod, row))
         which = f"{count - placed} of its {count} replicas" if count > 1 else "it"
-        return (
-            f"the Pod fits only on its own: with all new Pods, there is no room for {which}; "
-            f"node {pod.node_name} runs out of {lacking}"
+        packing = f". The {nodes} nodes were filled in order; the scheduler may pack them differently"
+        text = (
+            f"the Pod fits only on its own: with all new Pods, {which} would not fit; "
+            f"node {pod.node_name} runs out of {lacking}{_PINNED if is_pinned else packing if nodes > 1 else ''}"
+        )
+        return pb.Finding(
+            name=TOGETHER, severity=pb.SEVERITY_WARNING, root="pod", object=pod.object, message=text, summary=text
         )
 
     def _replicas(self, pod: pb.PodOnNode, row: pb.ResourceFit) -> int:

@@ -12,7 +12,7 @@ from typing import Any, Final
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion, with_changes
 from podlaw.answers.large_nodes import MAX_SINGLY, Residents
 from podlaw.answers.node_files import NodeFiles, first_node, node_files
-from podlaw.answers.node_room import TOGETHER, SharedRoom, new_pod_count
+from podlaw.answers.node_room import SharedRoom, new_pod_count
 from podlaw.manifests.decoder import decode, encode
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
@@ -23,10 +23,6 @@ from podlaw.messages.outcome import doubt_finding, has_room
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
-_PINNED: Final = (
-    ". With spec.nodeName there is no scheduler: the kubelet fails each Pod that has no room, and its controller "
-    "makes another. Use a nodeSelector instead"
-)
 _STATISTICS: Final = "node.summary.pods"
 """The input that ``unknown`` names for a Pod without statistics."""
 
@@ -83,7 +79,7 @@ class _Nodes:
     states: dict[str, pb.NodeState] = field(default_factory=dict)
     residents: dict[str, Residents] = field(default_factory=dict)
     running: set[tuple[str, str]] = field(default_factory=set)
-    reported: set[tuple[str, str]] = field(default_factory=set)
+    reported: set[bytes] = field(default_factory=set)
     are_among_files: bool = False
     have_files: bool = False
     """Whether Nodes or summaries are among the files."""
@@ -186,7 +182,7 @@ class _Placer:
             on_node.after_fix.CopyFrom(self._on_node(fixed))
         findings = []
         for finding in on_node.findings:
-            key = on_node.node_name, finding.summary
+            key = finding.SerializeToString(deterministic=True)
             is_new = finding.root != "node" or (self._nodes.have_files and key not in self._nodes.reported)
             self._nodes.reported.add(key)
             if is_new and finding.name not in self._unit.ignored:
@@ -213,17 +209,8 @@ class _Placer:
                 break
         best = min(hosts or tried, key=lambda pod: (not has_room(pod), pod.fit.fits == pb.DECISION_NO))
         if placed < count and has_room(best):
-            text = self._room.shortage(best, placed, count)
-            if subject.owner is not None and _node_name(subject):
-                text += _PINNED
-            elif (nodes := len(self._nodes.states)) > 1:
-                text += f". The {nodes} nodes were filled in order; the scheduler may pack them differently"
-            best.findings.add(
-                name=TOGETHER, severity=pb.SEVERITY_WARNING, root="pod", object=best.object, message=text, summary=text
-            )
-        elif best.fit.fits == pb.DECISION_NO and subject.owner is not None and _node_name(subject):
-            for finding in (finding for finding in best.findings if finding.stage == "fit"):
-                finding.summary += _PINNED
+            is_pinned = subject.owner is not None and bool(_node_name(subject))
+            best.findings.append(self._room.shortage(best, placed, count, len(self._nodes.states), is_pinned=is_pinned))
         return best
 
     def _attempts(self, subject: Subject, *, is_as_written: bool) -> Iterator[pb.PodOnNode]:

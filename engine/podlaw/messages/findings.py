@@ -35,6 +35,11 @@ def beside_table(finding: pb.Finding) -> str:
     return labelled(pb.Finding(summary=short, rule=finding.rule) if short else finding)
 
 
+def contradiction(finding: pb.Finding) -> str:
+    """Return why a finding has no fix, unless that would print its summary a second time."""
+    return "" if finding.no_fix == finding.summary else finding.no_fix
+
+
 def name_objects(response: pb.EvaluateResponse, inputs: Mapping[str, Any]) -> None:
     """Add to each finding the name of the object that it is about."""
     objects: dict[str, ObjectName] = {}
@@ -60,8 +65,8 @@ def add_changes(findings: Sequence[pb.Finding], fix: "Fix") -> None:
         own.get((_holder(change.path), resource), refused[0]).changes.append(message)
     add_notes(next((finding for finding in refused if finding.changes), refused[0]), fix)
     if not fix.changes:
-        reason = "; ".join(dict.fromkeys(one.summary for one in fix.conflict))
-        next((one for one in refused if one.summary == reason), refused[0]).no_fix = reason
+        reported = [one for one in refused if one.reported and len(fix.conflict) == 1]  # a lone cause is the first
+        (reported or refused)[0].no_fix = "; ".join(dict.fromkeys(one.summary for one in fix.conflict))
 
 
 def _holder(path: str) -> str:

@@ -18,7 +18,7 @@ from podlaw.cli.output.unchecked import notice_lines, unchecked_lines
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.names import counted
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, POD
-from podlaw.messages.findings import labelled
+from podlaw.messages.findings import contradiction, labelled
 from podlaw.messages.fix_notes import fix_advice, own_changes
 from podlaw.v1 import policy_pb2 as pb
 
@@ -211,8 +211,8 @@ def _findings(findings: Iterable[pb.Finding], everything: Sequence[pb.Finding]) 
             for change in other.changes
         )
         yield from ((1, f"{line.label.lower()}: {line.text}") for line in fix_advice(changes, [finding]))
-        if finding.no_fix and finding.no_fix != finding.summary:
-            yield 1, f"no request or limit can satisfy both: {finding.no_fix}"
+        if both := contradiction(finding):
+            yield 1, f"no request or limit can satisfy both: {both}"
         if finding.rule.file:
             yield 1, _rule(finding.rule)
 

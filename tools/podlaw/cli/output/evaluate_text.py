@@ -29,7 +29,7 @@ from podlaw.manifests.documents import Documents
 from podlaw.manifests.names import counted, listed
 from podlaw.manifests.notices import NOT_RENDERED
 from podlaw.manifests.subjects import LIMITING, POD, container_names
-from podlaw.messages.findings import beside_table, labelled
+from podlaw.messages.findings import beside_table, contradiction, labelled
 from podlaw.messages.fix_notes import QUOTA, Advice, fix_advice
 from podlaw.v1 import policy_pb2 as pb
 
@@ -308,9 +308,8 @@ def _details(finding: pb.Finding, style: Style) -> Iterator[str]:
 def _fix(answer: Answer, style: Style, told: set[str]) -> Iterator[str]:
     """Yield the changes that make an object admitted, or why there are none."""
     yield from _advice_lines(fix_advice(fix_text(answer, answer.findings), answer.findings), style, told)
-    for finding in answer.findings:
-        if finding.no_fix and finding.no_fix != finding.summary:
-            yield from style.paragraph(f"No request or limit can satisfy both: {finding.no_fix}", 2)
+    for both in filter(None, map(contradiction, answer.findings)):
+        yield from style.paragraph(f"No request or limit can satisfy both: {both}", 2)
 
 
 def _advice_lines(advice: Iterable[Advice], style: Style, told: set[str]) -> Iterator[str]:
