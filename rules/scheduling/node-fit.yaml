@@ -2,7 +2,7 @@
 ruleset: node-fit
 version: 0.6.1
 about: >-
-  Whether a node has room for a Pod. Only resources count, not taints, ports, affinity or device claims. Every missing
+  Whether a Pod fits on a node. Only resources count, not taints, ports, affinity or device claims. Every missing
   resource is reported.
 on: [CREATE, UPDATE, UPDATE/resize, UPDATE/status]
 
@@ -79,8 +79,8 @@ rules:
     summary: >-
       "the Pod does not fit on " + (if node.nodeName is empty then "the node" else "node " + node.nodeName) + ": "
       + join(list of (if name = "pods" then message "the node allows {roomOf(name).allocatable} Pods and has {roomOf(name).used}"
-      else message "it requests {roomOf(name).requested} {name}{largestShare(name)}, but the node has {larger(roomOf(name).free, 0)}"
-      + (if roomOf(name).used > 0 then message " of {roomOf(name).allocatable} free" else ""))
+      else message "it requests {roomOf(name).requested} {name}{largestShare(name)}, but the node has {shownAmount(name, larger(roomOf(name).free, 0))}"
+      + (if roomOf(name).used > 0 then message " of {shownAmount(name, roomOf(name).allocatable)} free" else ""))
       for name in shortResources, "; ")
       + (if owner is absent or pod.boundNode is empty or pod.uid is not empty then ""
       else ". With spec.nodeName there is no scheduler: the kubelet fails each Pod that does not fit, and its controller "
@@ -110,9 +110,9 @@ rules:
     and pod.uid is empty
   conclude:
     missingForFit: '"runtimeClass"'
-    whyMissingForFit: 'message "is missing: RuntimeClass {pod.runtimeClassName} was not found, and its overhead needs room"'
+    whyMissingForFit: 'message "is missing: RuntimeClass {pod.runtimeClassName} was not found, and its overhead adds to the requests"'
   examples:
-  - {given: {container: {}, pod.spec: {runtimeClassName: kata}, allocatable: {pods: 9}}, concludes: {missingForFit: runtimeClass, whyMissingForFit: "is missing: RuntimeClass kata was not found, and its overhead needs room"}}
+  - {given: {container: {}, pod.spec: {runtimeClassName: kata}, allocatable: {pods: 9}}, concludes: {missingForFit: runtimeClass, whyMissingForFit: "is missing: RuntimeClass kata was not found, and its overhead adds to the requests"}}
   - {given: {container: {}, allocatable: {pods: 9}}, silent: true}
 
 - name: empty node
@@ -150,6 +150,10 @@ define:
       for most in [(max of inNumbers(one.requests, name) for one in pod.allContainers) otherwise 0]
       for container in pod.allContainers where inNumbers(container.requests, name) = most and most > 0 and size(pod.allContainers) > 1, 0)
       otherwise ""
+  shownAmount:
+    about: An amount of the node for people. A Node reports its sizes in Ki or bytes.
+    given: {name: text, share: quantity}
+    is: if name in ["memory", "ephemeral-storage"] then message "{share as bytes rounded down}" else message "{share}"
   certainReasons:
     about: The same in the scheduler's words.
     is: list of shortageOf(name) for name in shortResources
@@ -293,6 +297,6 @@ define:
       else decimalQuantity(number)
   isFinished:
     internal: false
-    about: Whether the Pod has finished. It then needs no room, and the kubelet neither ranks nor evicts it.
+    about: Whether the Pod has finished. Its requests then no longer count, and the kubelet neither ranks nor evicts it.
     given: {pod: Pod}
     is: pod.phase in ["Succeeded", "Failed"]

@@ -45,7 +45,7 @@ function fitOf({ fits, reasons, resources, isNodeEmpty }, nodeName, title) {
   const rows = resources.map((row) => [row.resource, FIT_COLUMNS.map((column) => amountOf(row, column))]);
   return [
     h("p", {}, `${answer} Only requests count, not limits or the class.`),
-    table(`Room for ${title}`, ["", ...FIT_COLUMNS], namedRows(rows)),
+    table(`Requests of ${title}, and what is free`, ["", ...FIT_COLUMNS], namedRows(rows)),
   ];
 }
 

@@ -54,7 +54,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 COMMAND: Final = Command(
     "node",
-    "report on a node: pressure, evictions, room",
+    "report on a node: pressure, evictions, what fits",
     add_arguments,
     (
         "podlaw node --node node.json --pods pods.json --summary summary.json",

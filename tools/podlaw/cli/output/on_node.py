@@ -74,9 +74,9 @@ def _fit(answer: Answer, pod: pb.PodOnNode) -> str:
 
 def _room(answer: Answer, pod: pb.PodOnNode) -> str:
     if not has_room(pod):
-        return f"no room on node {pod.node_name}"
+        return f"would not fit on node {pod.node_name}"
     if any(finding.name == TOGETHER for finding in pod.findings):
-        return f"room on node {pod.node_name}, but not for all new Pods"
+        return f"would fit on node {pod.node_name}, but not with all new Pods"
     if new_pod_count(answer.subject) > 1:
-        return f"room for all replicas, the first on node {pod.node_name}"
-    return f"room on node {pod.node_name}"
+        return f"all replicas would fit, the first on node {pod.node_name}"
+    return f"would fit on node {pod.node_name}"
