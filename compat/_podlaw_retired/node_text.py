@@ -6,6 +6,7 @@ from typing import Any
 from podlaw.analysis.node_report import QuestionResult
 from podlaw.answers.node_overview import build_overview
 from podlaw.answers.old_node_rules import report_from
+from podlaw.cli.nodes.details import Details
 from podlaw.cli.nodes.new_pods import NewPod
 from podlaw.cli.nodes.report_text import report_text
 from podlaw.cli.output.style import Style
@@ -25,4 +26,4 @@ def overview_text(found: Mapping[str, Any], style: Style) -> str:
         outcome = "fits" if fit.get("fits") else f"does not fit: {', '.join(fit.get('fitReasons', ()))}"
         on_node = pb.PodOnNode(fit={"resources": fit.get("fitResources", ())})
         new_pods.append(NewPod("Pod", outcome, int(not fit.get("fits")), (), on_node))
-    return report_text(found, report_from(found), new_pods, style)
+    return report_text(Details.of(found), report_from(found), new_pods, style, inputs={})

@@ -16,6 +16,7 @@ from podlaw.answers.node_overview import build_overview
 from podlaw.answers.old_node_rules import report_from
 from podlaw.answers.pipeline import answers as answers_about
 from podlaw.cli.cluster_version import covered_version
+from podlaw.cli.nodes.details import Details
 from podlaw.cli.nodes.files import NodeFiles, NodeFilesError, NodeSources
 from podlaw.cli.nodes.new_pods import new_pod
 from podlaw.cli.nodes.outcomes import EVICTING
@@ -127,22 +128,22 @@ def _report(
     new_pods = [new_pod(answer, has_assumed_usage=bool(assumed)) for answer in pods]
     response = _ask_about_node(policy, pb.EvaluateRequest(kubernetes=minor, node=state), pods, workloads)
     report, whole = response.node_report, build_overview(inputs, response.answers, minor)
-    for entry, pod in zip(whole["pods"], inputs["nodePods"], strict=True):
-        entry.update(workload=workload_of(pod), oomKills=oom_kills(pod))
-    shown = report if receiver(policy) else report_from(whole)
+    details, shown = Details.of(whole), report if receiver(policy) else report_from(whole)
     typed = {
         "nodeReport": MessageToDict(report, always_print_fields_with_no_presence=True),
         "newPods": [pod.as_json() for pod in new_pods],
     }
     if options.output == "json":
+        for entry, pod in zip(whole["pods"], inputs["nodePods"], strict=True):
+            entry.update(workload=workload_of(pod), oomKills=oom_kills(pod))
         text = _json(whole | {"policyVersion": policy.version, "policyDigest": policy.digest} | typed)
     elif options.output == "html":
         from podlaw.page.report import node_page
 
-        text = node_page(typed | {"notes": [*forecast(report), status_line(whole), *remarks(whole, report)]})
+        text = node_page(typed | {"notes": [*forecast(report), status_line(details, shown), *remarks(details, report)]})
     else:
-        signal, is_verbose = inputs.get("signal", ""), getattr(options, "verbose", False)
-        text = report_text(whole, shown, new_pods, Style.of(sys.stdout), signal=signal, is_verbose=is_verbose)
+        is_verbose = getattr(options, "verbose", False)
+        text = report_text(details, shown, new_pods, Style.of(sys.stdout), inputs=inputs, is_verbose=is_verbose)
     sys.stdout.write(text)
     others = [answer for answer in found if answer.subject.kind != POD and answer.outcome is not Outcome.ADMITTED]
     write_errors(f"{one.title}: {one.outcome}: {one.reason or labelled(one.refusals[0])}" for one in others)

@@ -3,11 +3,14 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Final
 
+from podlaw.answers.node_overview import name_of
+from podlaw.cli.nodes.details import Details
 from podlaw.cli.nodes.outcomes import NO_PRESSURE, TIE_NOTE, Place, by_urgency, order_of, outcome
 from podlaw.cli.nodes.text import IN_BYTES, pod_name, size, size_in_bytes
 from podlaw.cli.output.pod_totals import explain_replaced_budget
 from podlaw.cli.output.style import Style
-from podlaw.diagnosis.usage import largest_users
+from podlaw.diagnosis.symptoms import oom_kills
+from podlaw.diagnosis.usage import largest_users, workload_of
 from podlaw.manifests.names import counted
 from podlaw.v1 import policy_pb2 as pb
 
@@ -23,22 +26,21 @@ _SMALL: Final = 100
 
 
 class Causes:
-    """The paragraphs about a node that has measurements. ``signal`` is the one that was asked about, if any."""
+    """The paragraphs about a node that has measurements."""
 
-    def __init__(self, overview: Mapping[str, Any], report: pb.NodeReport, signal: str, style: Style) -> None:
-        """Choose the signal to explain: the one asked about, else the most urgent."""
+    def __init__(self, details: Details, report: pb.NodeReport, inputs: Mapping[str, Any], style: Style) -> None:
+        """Choose the signal to explain: the one that the inputs of the request ask about, else the most urgent."""
+        signal, pods = inputs.get("signal", ""), inputs.get("nodePods", ())
         self._report, self._style, self._asked = report, style, signal
-        self._node = f"Node {overview['node']}" if overview["node"] else "The node"
+        self._node = f"Node {report.name}" if report.name else "The node"
         pressures = by_urgency(report)
         self._short = [pressure for pressure in pressures if pressure.state != NO_PRESSURE]
         self._pressure = next((each for each in pressures if not signal or signal in each.signals), None)
         self._order = order_of(report.pods, signal or pressures[0].signal)
         self._over_limit = [(pod, check) for pod in report.pods if (check := _exceeded(pod))]
-        self._earlier = [(pod["name"], pod["evictedWith"]) for pod in overview["pods"] if "evictedWith" in pod]
-        self._workloads = {pod["name"]: pod["workload"] for pod in overview["pods"] if "workload" in pod}
-        self._kills = sorted(
-            (time, pod["name"], name) for pod in overview["pods"] for name, time in pod.get("oomKills", {}).items()
-        )
+        self._earlier = list(details.evicted.items())
+        self._workloads = {name_of(pod): workload_of(pod) for pod in pods}
+        self._kills = sorted((time, name_of(pod), name) for pod in pods for name, time in oom_kills(pod).items())
 
     @property
     def is_calm(self) -> bool:

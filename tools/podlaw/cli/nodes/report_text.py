@@ -5,9 +5,10 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, Final
 
 from podlaw.cli.nodes.cause_text import Causes
+from podlaw.cli.nodes.details import Details
 from podlaw.cli.nodes.new_pods import NewPod
 from podlaw.cli.nodes.outcomes import RECLAIMING, TIE_NOTE, order_of, outcome
-from podlaw.cli.nodes.text import IN_BYTES, eviction_text, pod_name, size, table, wrapped
+from podlaw.cli.nodes.text import IN_BYTES, pod_name, size, table, wrapped
 from podlaw.cli.output.style import Style
 from podlaw.manifests.names import counted
 from podlaw.messages.findings import labelled
@@ -29,66 +30,67 @@ _OPTIONAL_FILES: Final = {
 }
 
 
-def report_text(  # noqa: PLR0913 - the first four were released
-    overview: Mapping[str, Any],
+def report_text(  # noqa: PLR0913
+    details: Details,
     report: pb.NodeReport,
     new_pods: Sequence[NewPod],
     style: Style,
     *,
-    signal: str = "",
+    inputs: Mapping[str, Any],
     is_verbose: bool = True,
 ) -> str:
     """Return the report as paragraphs: the cause first, and the next step last.
 
     The tables of all Pods are left out unless ``is_verbose``, or the node has no measurements that could name a cause.
+    ``inputs`` are those of the request.
     """
+    signal = inputs.get("signal", "")
     arrivals = [_new_pod(pod, style) for pod in new_pods]
     if not report.pressures:
-        first = next(iter(overview["rankings"]), "")
-        paragraphs = [_reported(overview), *arrivals, *_tables(overview, report, first, style), _measure(overview)]
+        tables = _tables(details, report, next(iter(details.signals), ""), style)
+        paragraphs = [_reported(details, report), *arrivals, *tables, _measure(details)]
     else:
-        causes = Causes(overview, report, signal, style)
+        causes = Causes(details, report, inputs, style)
         is_about_new_pods = bool(new_pods) and causes.is_calm and not signal
-        details = _tables(overview, report, "", style) if is_verbose else [_notes(overview, report, causes)]
+        tables = _tables(details, report, "", style) if is_verbose else [_notes(details, report, causes)]
         order = [] if is_about_new_pods else [causes.order()]
         steps = [] if is_about_new_pods else [causes.next_steps()]
-        paragraphs = [*causes.causes(), *order, *details, *arrivals, *steps]
-    not_ready = filter(None, [overview.get("notReady")])
+        paragraphs = [*causes.causes(), *order, *tables, *arrivals, *steps]
+    not_ready = filter(None, [details.not_ready])
     return "\n".join(filter(None, (wrapped(lines, style) for lines in (not_ready, forecast(report), *paragraphs))))
 
 
-def remarks(overview: Mapping[str, Any], report: pb.NodeReport) -> Iterator[str]:
+def remarks(details: Details, report: pb.NodeReport) -> Iterator[str]:
     """Yield what there is to say about the node as a whole, and about the input."""
-    yield from filter(None, [overview.get("notReady")])
-    if overview.get("configError"):
-        yield f"the kubelet does not start with these settings: {overview['configError']}"
-    for eviction in overview.get("evictions", ()):
-        yield f"may be evicted for {eviction_text(eviction)}"
+    yield from filter(None, [details.not_ready])
+    if details.config_error:
+        yield f"the kubelet does not start with these settings: {details.config_error}"
+    for eviction in details.possible_evictions:
+        yield f"may be evicted for {eviction}"
     for finding in report.findings:
         yield f"warning: {finding.summary}"
     yield from _house_warnings_about_pods(report)
     yield from _doubts(report, _PARTS)
-    yield from _unanswered(overview)
+    yield from details.unanswered
 
 
-def status_line(overview: Mapping[str, Any]) -> str:
+def status_line(details: Details, report: pb.NodeReport) -> str:
     """Return the Kubernetes version and the conditions of the node."""
-    conditions = sorted({*overview.get("nodeConditions", ()), *overview.get("conditionsOfNode", ())})
-    none = "none" if "nodeConditions" in overview else "unknown"
-    return f"Kubernetes {overview['kubernetes']}; conditions: {', '.join(conditions) or none}"
+    conditions = sorted({*report.conditions, *details.reported_conditions})
+    none = "none" if details.has_conditions else "unknown"
+    return f"Kubernetes {details.kubernetes}; conditions: {', '.join(conditions) or none}"
 
 
-def _tables(overview: Mapping[str, Any], report: pb.NodeReport, signal: str, style: Style) -> list[Iterator[str]]:
+def _tables(details: Details, report: pb.NodeReport, signal: str, style: Style) -> list[Iterator[str]]:
     """Return the paragraphs about all Pods; they explain the order for ``signal``, if there is one."""
-    ended = {pod["name"]: pod.get("evictedWith") for pod in overview["pods"] if pod.get("isFinished")}
-    running = [pod for pod in report.pods if pod_name(pod) not in ended]
+    running = [pod for pod in report.pods if pod_name(pod) not in details.finished]
     return [
-        _heading(overview, report),
-        _pods(report, ended, style),
-        (f"  {name} was evicted: {message}" for name, message in ended.items() if message is not None),
+        _heading(details, report),
+        _pods(report, details, style),
+        (f"  {name} was evicted: {message}" for name, message in details.evicted.items() if name in details.finished),
         _containers(running, style),
         (f"  {pod_name(pod)}: {remark.text}" for pod in running for remark in pod.remarks),
-        _ranks(running, overview["rankings"], style),
+        _ranks(running, details.signals, style),
         _reasons(running, signal),
         *(_storage(pod) for pod in running),
     ]
@@ -112,13 +114,7 @@ def _doubts(report: pb.NodeReport, parts: Collection[str]) -> Iterator[str]:
         yield f"{_PARTS[part]} is unknown for {counted(count, 'Pod')}: {cause}"
 
 
-def _unanswered(overview: Mapping[str, Any]) -> Iterator[str]:
-    for gap in overview["refused"]:
-        about = f" of {gap['about']}" if gap["about"] else ""
-        yield f"not answered: {gap['question']}{about}: {'; '.join(gap['because'])}"
-
-
-def _notes(overview: Mapping[str, Any], report: pb.NodeReport, causes: Causes) -> Iterator[str]:
+def _notes(details: Details, report: pb.NodeReport, causes: Causes) -> Iterator[str]:
     """Yield what the cause rests on, all warnings of house rules, and the first gaps in the input."""
     assumed = any(pressure.is_assumed for pressure in report.pressures)
     if assumed:
@@ -136,10 +132,10 @@ def _notes(overview: Mapping[str, Any], report: pb.NodeReport, causes: Causes) -
     yield from _house_warnings_about_pods(report)
     shipped = (finding for finding in report.findings if not finding.rule.house)
     warnings = (f"warning: {one.summary}" for one in shipped if topic_of(one) != FindingTopic.MISSING_STATISTICS)
-    gaps = [*_unanswered(overview), *_doubts(report, parts), *warnings]
+    gaps = [*details.unanswered, *_doubts(report, parts), *warnings]
     yield from gaps[:_NOTES]
     more = f"{counted(len(gaps) - _NOTES, 'more warning')} and " if len(gaps) > _NOTES else ""
-    yield f"{status_line(overview)}. -v shows {more}all Pods."
+    yield f"{status_line(details, report)}. -v shows {more}all Pods."
 
 
 def forecast(report: pb.NodeReport) -> Iterator[str]:
@@ -148,33 +144,33 @@ def forecast(report: pb.NodeReport) -> Iterator[str]:
         yield "A forecast, with the new Pod and its assumed usage."
 
 
-def _reported(overview: Mapping[str, Any]) -> Iterator[str]:
-    if conditions := overview.get("conditionsOfNode"):
-        yield f"Node {overview['node']} reports {' and '.join(conditions)}."
+def _reported(details: Details, report: pb.NodeReport) -> Iterator[str]:
+    if details.reported_conditions:
+        yield f"Node {report.name} reports {' and '.join(details.reported_conditions)}."
 
 
-def _measure(overview: Mapping[str, Any]) -> Iterator[str]:
-    if overview.get("conditionsOfNode") and not (overview.get("configError") or overview["refused"]):
+def _measure(details: Details) -> Iterator[str]:
+    if details.reported_conditions and not (details.config_error or details.unanswered):
         yield "Next: To see who uses the node, pass the kubelet's /stats/summary with --summary."
 
 
-def _heading(overview: Mapping[str, Any], report: pb.NodeReport) -> Iterator[str]:
-    yield f"node {overview['node'] or '(without a name)'}, {status_line(overview)}"
-    if overview.get("filledIn") and report.pressures:  # without measurements, no threshold plays a part
-        yield f"  assumed settings, the defaults of the kubelet: {_amounts(overview['filledIn'])}"
-    yield from (f"  {remark}" for remark in remarks(overview, report))
+def _heading(details: Details, report: pb.NodeReport) -> Iterator[str]:
+    yield f"node {report.name or '(without a name)'}, {status_line(details, report)}"
+    if details.default_settings and report.pressures:  # without measurements, no threshold plays a part
+        yield f"  assumed settings, the defaults of the kubelet: {_amounts(details.default_settings)}"
+    yield from (f"  {remark}" for remark in remarks(details, report))
 
 
 def _amounts(amounts: Mapping[str, str]) -> str:
     return ", ".join(f"{name} {amount}" for name, amount in sorted(amounts.items())) or "-"
 
 
-def _pods(report: pb.NodeReport, ended: Mapping[str, str | None], style: Style) -> Iterator[str]:
+def _pods(report: pb.NodeReport, details: Details, style: Style) -> Iterator[str]:
     rows = [("pod", "outcome", "QoS class", "requests", "local storage")]
     for pod in report.pods:
         name = pod_name(pod)
-        if name in ended:
-            state, storage = "finished" if ended[name] is None else "was evicted", "-"
+        if name in details.finished:
+            state, storage = "was evicted" if name in details.evicted else "finished", "-"
         else:
             budget = f" of {pod.storage.budget}" if pod.storage.budget else ", no limit"
             state, storage = outcome(pod, report), f"{size(pod.storage.used) if pod.storage.used else '?'}{budget}"
@@ -206,23 +202,23 @@ def _containers(pods: Sequence[pb.PodOnNode], style: Style, *, name_pods: bool =
         yield from table(rows, style)
 
 
-def _ranks(pods: Sequence[pb.PodOnNode], rankings: Mapping[str, Any], style: Style) -> Iterator[str]:
+def _ranks(pods: Sequence[pb.PodOnNode], ranked: Sequence[str], style: Style) -> Iterator[str]:
     """Yield the ranks of Pods by signal; signals with the same ranking share a column."""
     if not any(pod.ranks for pod in pods):
         return
-    orders = {signal: order for signal in rankings if (order := order_of(pods, signal))}
+    orders = {signal: order for signal in ranked if (order := order_of(pods, signal))}
     columns: dict[tuple[str, ...], list[str]] = {}
     for signal, order in orders.items():
         labels = {place.pod.about: place.cell for place in order}
         columns.setdefault(tuple(labels.get(pod.about, "-") for pod in pods), []).append(signal)
     marks = [f"[{number + 1}]" for number in range(len(columns))]
     yield from table([("eviction rank", *marks), *zip(map(pod_name, pods), *columns, strict=True)], style)
+    names = Counter(pod.object.name for pod in pods)
     for mark, signals in zip(marks, columns.values(), strict=True):
-        first = rankings[signals[0]].get("evicted") or "none"
         evictable = [place for place in orders[signals[0]] if not place.pod.eviction.is_protected]
-        if len(tied := [place.pod.object.name for place in evictable if place.number == evictable[0].number]) > 1:
-            first = f"one of {', '.join(tied)}"
-        yield f"  {mark} {', '.join(signals)}; evicted first: {first}"
+        first = [place.pod for place in evictable if place.number == evictable[0].number]
+        named = ", ".join(pod_name(pod) if names[pod.object.name] > 1 else pod.object.name for pod in first)
+        yield f"  {mark} {', '.join(signals)}; evicted first: {'one of ' if first[1:] else ''}{named or 'none'}"
     if any(place.is_tied for order in orders.values() for place in order):
         yield f"  {TIE_NOTE}"
 
