@@ -45,7 +45,8 @@ def test_one_screen_from_cause_to_next_step(node, capture, start):
     ran = node(capture)
     lines = ran.out.splitlines()
     assert words(ran).startswith(start)
-    assert ran.out.split("\n\n")[-1].startswith("Next: ")
+    assert ran.out.split("\n\n")[-1].startswith("Next: ") == ("crosses no" not in start)
+    assert "podlaw why" not in words(ran)
     assert len(lines) <= SCREEN
     assert max(map(len, lines)) <= PIPED_WIDTH
     assert ("oom_score_adj" in ran.out, "assumed" in ran.out.lower()) == (False, False)
@@ -109,7 +110,7 @@ def test_a_pod_that_was_evicted_earlier(node):
     pod["status"] |= {"phase": "Failed", "reason": "Evicted", "message": "Too much. "}
     text = words(node("storage", pods={"items": [pod]}))
     assert text.startswith("default/volume was evicted: Too much. Node guest crosses no eviction threshold now.")
-    assert text.endswith("Next: `podlaw why -n default` says what to change.")
+    assert text.endswith("Next: Compare the requests and limits of default/volume with its eviction message.")
 
 
 def test_the_condition_of_the_node_counts_if_the_settings_are_unknown(node):

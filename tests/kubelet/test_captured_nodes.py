@@ -86,8 +86,25 @@ def test_a_node_that_is_not_ready_comes_first(node, status, more):
 
 
 def test_a_kill_is_mentioned(node):
-    assert "of default/api-7b5698fb85-dkh66 was OOMKilled at 2026-12-27T08:15:55Z" in node("kill-below-limit")
+    out = node("kill-below-limit")
+    assert "of default/api-7b5698fb85-dkh66 was OOMKilled at 2026-12-27T08:15:55Z" in out
+    assert "Next: Check the memory request and limit of container app of default/api-7b5698fb85-dkh66." in out
     assert "OOMKilled" not in node("qos-abc")  # its evicted Pod has the exit code 137 too
+
+
+@pytest.mark.parametrize(
+    ("measured", "text"),
+    [
+        ("2026-12-27T08:21:00Z", "08:15:55Z, 5 minutes before the statistics."),
+        ("2026-12-28T08:15:00Z", "08:15:55Z, 23 hours before the statistics."),
+        ("2026-12-27T08:15:00Z", "08:15:55Z."),
+        (None, "08:15:55Z."),
+        ("2026-12-28T08:16:00Z", ""),
+    ],
+)
+def test_only_kills_of_the_last_day_are_mentioned(node, measured, text):
+    out = node("kill-below-limit", {("summary", "node", "memory", "time"): measured})
+    assert (text in out, "OOMKilled" in out, "Next:" in out) == (True, bool(text), bool(text))
 
 
 def test_replicas_are_one_user(node):

@@ -1,6 +1,7 @@
 """Formats what is wrong on a node: the cause, who uses the resource, who goes first, and what to do."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from datetime import datetime, timedelta
 from typing import Any, Final
 
 from podlaw.answers.node_overview import name_of
@@ -11,6 +12,7 @@ from podlaw.cli.output.pod_totals import explain_replaced_budget
 from podlaw.cli.output.style import Style
 from podlaw.diagnosis.symptoms import oom_kills
 from podlaw.diagnosis.usage import largest_users, workload_of
+from podlaw.manifests.json_path import text_at
 from podlaw.manifests.names import counted
 from podlaw.v1 import policy_pb2 as pb
 
@@ -20,6 +22,9 @@ _OUTCOME: Final = "outcome"
 _PLACES: Final = 4
 _EVICTIONS: Final = 4
 _EARLIER: Final = 2
+_HOUR: Final = 60
+_RECENT: Final = 24 * _HOUR
+"""For how many minutes an OOM kill is mentioned."""
 _PENDING: Final = "pendingResize"
 _SMALL: Final = 100
 """An amount is too small to show beside one that is this many times as large."""
@@ -40,7 +45,10 @@ class Causes:
         self._over_limit = [(pod, check) for pod in report.pods if (check := _exceeded(pod))]
         self._earlier = list(details.evicted.items())
         self._workloads = {name_of(pod): workload_of(pod) for pod in pods}
-        self._kills = sorted((time, name_of(pod), name) for pod in pods for name, time in oom_kills(pod).items())
+        times = [text_at(item, "timestamp") for item in inputs.get("metrics", ())]
+        self._measured = text_at(inputs, "summary", "node", "memory", "time") or max(times, default="")
+        kills = ((time, name_of(pod), name) for pod in pods for name, time in oom_kills(pod).items())
+        self._kills = sorted(kill for kill in kills if _minutes(kill[0], self._measured) < _RECENT)
 
     @property
     def is_calm(self) -> bool:
@@ -81,17 +89,21 @@ class Causes:
             yield "  * what the kubelet has allocated; a resize of the Pod has not finished"
 
     def next_steps(self) -> Iterator[str]:
-        """Yield what to do."""
+        """Yield what to do, if anything is short or has ended."""
         steps = [advice for pressure in self._short[:1] for advice in pressure.advice]
         if self._short and not steps:
             steps.append("To see who uses it, the summary needs the statistics of all Pods of the node.")
         for pod, check in self._over_limit[:_EVICTIONS]:
             steps.append(f"In {pod_name(pod)}, {check.part} needs {check.to_change}.")
-        ended = [*(pod for _, pod, _ in self._kills), *(pod for pod, _ in self._earlier)]
-        if ended and not steps:
-            namespace = ended[-1].rpartition("/")[0]
-            steps.append(f"`podlaw why{f' -n {namespace}' if namespace else ''}` says what to change.")
-        for number, step in enumerate(steps or ["If a Pod was evicted or killed earlier, run `podlaw why pod/NAME`."]):
+        if self._kills and not steps:
+            _, name, container = self._kills[-1]
+            steps.append(
+                f"Check the memory request and limit of container {container} of {name}. "
+                "The kernel kills at a limit, or when the node is full."
+            )
+        if self._earlier and not steps:
+            steps.append(f"Compare the requests and limits of {self._earlier[-1][0]} with its eviction message.")
+        for number, step in enumerate(steps):
             yield f"{'Also' if number else 'Next'}: {step}"
 
     @property
@@ -181,9 +193,20 @@ class Causes:
         if others := len(self._earlier) - len(shown):
             yield f"The kubelet has already evicted {counted(others, 'other Pod' if shown else 'Pod')}; -v lists them."
         for time, pod, container in self._kills[-_EARLIER:]:
-            yield f"Container {container} of {pod} was OOMKilled{f' at {time}' if time else ''}."
+            minutes = _minutes(time, self._measured)
+            age = counted(minutes // _HOUR, "hour") if minutes >= _HOUR else counted(minutes, "minute")
+            when = (f" at {time}" if time else "") + (f", {age} before the statistics" if minutes > 0 else "")
+            yield f"Container {container} of {pod} was OOMKilled{when}."
         if older := self._kills[:-_EARLIER]:
             yield f"The kernel has also killed {counted(len(older), 'other container')}."
+
+
+def _minutes(start: str, end: str) -> int:
+    """Return the whole minutes between two times; 0 if one is unknown."""
+    try:
+        return (datetime.fromisoformat(end) - datetime.fromisoformat(start)) // timedelta(minutes=1)
+    except (TypeError, ValueError):
+        return 0
 
 
 def _user(workload: pb.Consumer) -> tuple[str, int, list[pb.Consumer]]:
