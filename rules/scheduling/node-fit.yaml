@@ -82,9 +82,6 @@ rules:
       else message "it requests {roomOf(name).requested} {name}{largestShare(name)}, but the node has {shownAmount(name, larger(roomOf(name).free, 0))}"
       + (if roomOf(name).used > 0 then message " of {shownAmount(name, roomOf(name).allocatable)} free" else ""))
       for name in shortResources, "; ")
-      + (if owner is absent or pod.boundNode is empty or pod.uid is not empty then ""
-      else ". With spec.nodeName there is no scheduler: the kubelet fails each Pod that does not fit, and its controller "
-      + "makes another. Use a nodeSelector instead")
   examples:
   - {given: {container: {requests: {cpu: 2}}, allocatable: {pods: 9, cpu: 1}}, warns: [Insufficient cpu]}
   - {given: {container: {requests: {cpu: 1}}, allocatable: {pods: 1, cpu: 1}}, silent: true}

@@ -11,7 +11,7 @@ from podlaw.messages.outcome import has_room
 from podlaw.v1 import policy_pb2 as pb
 
 TOGETHER: Final = "node-room/together"
-_PINNED: Final = (
+PINNED: Final = (
     ". With spec.nodeName there is no scheduler: the kubelet fails each Pod that does not fit, and its controller "
     "makes another. Use a nodeSelector instead"
 )
@@ -52,7 +52,7 @@ class SharedRoom:
         packing = f". The {nodes} nodes were filled in order; the scheduler may pack them differently"
         text = (
             f"the Pod fits only on its own: with all new Pods, {which} would not fit; "
-            f"node {pod.node_name} runs out of {lacking}{_PINNED if is_pinned else packing if nodes > 1 else ''}"
+            f"node {pod.node_name} runs out of {lacking}{PINNED if is_pinned else packing if nodes > 1 else ''}"
         )
         return pb.Finding(
             name=TOGETHER, severity=pb.SEVERITY_WARNING, root="pod", object=pod.object, message=text, summary=text

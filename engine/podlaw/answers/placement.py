@@ -12,7 +12,7 @@ from typing import Any, Final
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion, with_changes
 from podlaw.answers.large_nodes import MAX_SINGLY, Residents
 from podlaw.answers.node_files import NodeFiles, first_node, node_files
-from podlaw.answers.node_room import SharedRoom, new_pod_count
+from podlaw.answers.node_room import PINNED, SharedRoom, new_pod_count
 from podlaw.manifests.decoder import decode, encode
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
@@ -208,9 +208,12 @@ class _Placer:
             if placed == count and has_room(on_node):
                 break
         best = min(hosts or tried, key=lambda pod: (not has_room(pod), pod.fit.fits == pb.DECISION_NO))
+        is_pinned = subject.owner is not None and bool(_node_name(subject))
         if placed < count and has_room(best):
-            is_pinned = subject.owner is not None and bool(_node_name(subject))
             best.findings.append(self._room.shortage(best, placed, count, len(self._nodes.states), is_pinned=is_pinned))
+        elif best.fit.fits == pb.DECISION_NO and is_pinned:
+            for finding in (finding for finding in best.findings if finding.stage == "fit"):
+                finding.summary += PINNED
         return best
 
     def _attempts(self, subject: Subject, *, is_as_written: bool) -> Iterator[pb.PodOnNode]:
