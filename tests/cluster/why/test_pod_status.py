@@ -76,4 +76,5 @@ def test_a_pending_resize(cluster, namespace, reason, cpu):
     pending = {"type": "PodResizePending", "status": "True", "reason": reason}
     namespace.patch(web, {"status": {"conditions": [pending]}}, "/status")
     text = namespace.failure("pod/web")
-    assert all(part in text for part in (reason, "requests cpu 500m", f"requests {cpu}.", "fits on its node is 1 (node"))
+    assert all(part in text for part in (reason, "requests cpu 500m", f"requests {cpu}."))
+    assert "fits on its node is 1 (node" in text
