@@ -184,7 +184,8 @@ export function viewButtons({ names, view }, rules, changed) {
 
 /** Returns the card of an object: its verdict, findings and fix, and the chosen view. */
 export function card(object, view, tools) {
-  const { verdict, errors, title, reason } = object;
+  const { verdict, errors, title, shortages, reason } = object;
+  const unnamed = shortages.filter((text) => !verdict.findings.some(({ summary }) => summary.includes(text)));
   const state = stateOf(object);
   const head = [
     h("span", { class: "sign" }, SIGNS[state]),
@@ -202,6 +203,7 @@ export function card(object, view, tools) {
     element.append(
       ...errors.map((text) => h("p", { class: "finding refusal" }, sentence(text))),
       ...(verdict && reason ? [h("p", { class: "finding warning" }, sentence(reason))] : []),
+      ...unnamed.map((text) => h("p", { class: "finding warning" }, text)),
       ...(verdict
         ? [...findings(object, tools), content(object, view, tools), tools.rules?.(), result(verdict, tools)]
         : []
