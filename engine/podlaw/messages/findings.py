@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from podlaw.engine.verdict import Comparison, Finding, RuleReference
 from podlaw.manifests.names import ObjectName, object_name
-from podlaw.messages.fix_notes import add_notes
+from podlaw.messages.fix_notes import CONTRADICTION, add_notes
 from podlaw.messages.outcome import rejections_among
 from podlaw.v1 import policy_pb2 as pb
 
@@ -36,8 +36,8 @@ def beside_table(finding: pb.Finding) -> str:
 
 
 def contradiction(finding: pb.Finding) -> str:
-    """Return why a finding has no fix, unless that would print its summary a second time."""
-    return "" if finding.no_fix == finding.summary else finding.no_fix
+    """Return the two requirements that leave a finding without a fix; "" if it has a fix, or a lone cause."""
+    return finding.explanation.more.get(CONTRADICTION, "")
 
 
 def name_objects(response: pb.EvaluateResponse, inputs: Mapping[str, Any]) -> None:
@@ -63,10 +63,12 @@ def add_changes(findings: Sequence[pb.Finding], fix: "Fix") -> None:
         message = pb.Change(path=change.path, before=change.before, after=change.after)
         resource = change.path.partition(".resources.")[2].partition("[")[2].removesuffix("]")
         own.get((_holder(change.path), resource), refused[0]).changes.append(message)
-    add_notes(next((finding for finding in refused if finding.changes), refused[0]), fix)
+    # Without changes, there is a contradiction or else a lone cause, which is the first that Kubernetes reports.
+    reported = [finding for finding in refused if finding.reported] if len(fix.conflict) == 1 else []
+    carrier = ([finding for finding in refused if finding.changes] or reported or refused)[0]
+    add_notes(carrier, fix)
     if not fix.changes:
-        reported = [one for one in refused if one.reported and len(fix.conflict) == 1]  # a lone cause is the first
-        (reported or refused)[0].no_fix = "; ".join(dict.fromkeys(one.summary for one in fix.conflict))
+        carrier.no_fix = "; ".join(dict.fromkeys(finding.summary for finding in fix.conflict))
 
 
 def _holder(path: str) -> str:

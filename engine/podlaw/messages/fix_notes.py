@@ -10,6 +10,7 @@ if TYPE_CHECKING:
 
 QUOTA_NEEDED: Final = "quotaNeeded"
 ALTERNATIVE_QUOTA_NEEDED: Final = "alternativeQuotaNeeded"
+CONTRADICTION: Final = "contradiction"
 RISK: Final = "risk"
 """The keys of the notes in ``Explanation.more``."""
 TABLE: Final = "Table"
@@ -40,6 +41,7 @@ def add_notes(finding: pb.Finding, fix: "Fix") -> None:
     """Add the notes on a fix to a finding."""
     notes = {
         _CAUSE: "; ".join(fix.causes),
+        CONTRADICTION: "; ".join(one.summary for one in fix.conflict) if len(fix.conflict) > 1 else "",
         RISK: "; ".join(fix.risks),
         _ALTERNATIVE: ", and ".join(fix.alternatives),
         _ALTERNATIVE_RISK: "; ".join(fix.alternative_risks),

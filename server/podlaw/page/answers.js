@@ -42,8 +42,6 @@ export function summary(objects, { errors = [], notChecked = [] } = {}) {
 }
 
 function named({ kind, title }) {
-  const [workload, claim] = title.split(", ");
-  if (claim) return `${claim} of ${workload}`;
   return kind === "Pod" && !title.startsWith(kind) ? `the Pods of ${title}` : title;
 }
 

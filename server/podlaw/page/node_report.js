@@ -9,24 +9,28 @@ import { storageOf } from "./storage.js";
 const find = (name) => document.getElementById(name);
 const { nodeReport, newPods, notes } = await unpacked(find("data").textContent);
 
-function podCard({ title, outcome, status, remarks, onNode }) {
+function podCard({ title, state = "", problem, status, remarks, onNode }) {
   const isFailure = status > 0;
-  const head = [h("span", { class: "title" }, title), h("span", { class: "state" }, outcome.split(":")[0])];
+  const head = [h("span", { class: "title" }, title), h("span", { class: "state" }, state)];
   return h(
     "details",
     { class: isFailure ? "card refused" : "card", "data-title": title, open: isFailure },
     h("summary", {}, head),
-    outcome.includes(":") && h("p", { class: "finding refusal" }, `The new Pod ${outcome}`),
+    problem && h("p", { class: "finding refusal" }, problem),
     remarks.map((text) => h("p", { class: "finding" }, sentence(text))),
     onNode && h("div", { class: "view node" }, placementOf(onNode, title)),
     onNode && h("div", { class: "view storage" }, storageOf(onNode, title)),
   );
 }
 
+function newPod({ outcome, ...pod }) {
+  return pod.status ? { ...pod, problem: `The new Pod ${outcome}` } : { ...pod, state: outcome };
+}
+
 function runningPod(pod) {
   return {
     title: podName(pod),
-    outcome: { DECISION_YES: "evicted", DECISION_NO: "not evicted" }[pod.eviction?.evicted] ?? "eviction unknown",
+    state: { DECISION_YES: "evicted", DECISION_NO: "not evicted" }[pod.eviction?.evicted] ?? "eviction unknown",
     status: Number(isEvicted(pod)),
     remarks: pod.findings.map((finding) => finding.summary),
     onNode: pod,
@@ -44,7 +48,7 @@ find("summary").textContent = `${name ? `Node ${name}` : "Node"}: ${eviction}${c
 find("notes").append(...notes.map((text) => h("li", {}, sentence(text))));
 find("filter").remove();
 find("objects").append(
-  ...newPods.map(podCard),
+  ...newPods.map(newPod).map(podCard),
   h(
     "section",
     { id: "eviction" },

@@ -184,8 +184,7 @@ export function viewButtons({ names, view }, rules, changed) {
 
 /** Returns the card of an object: its verdict, findings and fix, and the chosen view. */
 export function card(object, view, tools) {
-  const { verdict, errors, title, shortages, reason } = object;
-  const unnamed = shortages.filter((text) => !verdict.findings.some(({ summary }) => summary.includes(text)));
+  const { verdict, errors, title, reason } = object;
   const state = stateOf(object);
   const head = [
     h("span", { class: "sign" }, SIGNS[state]),
@@ -203,7 +202,6 @@ export function card(object, view, tools) {
     element.append(
       ...errors.map((text) => h("p", { class: "finding refusal" }, sentence(text))),
       ...(verdict && reason ? [h("p", { class: "finding warning" }, sentence(reason))] : []),
-      ...unnamed.map((text) => h("p", { class: "finding warning" }, text)),
       ...(verdict
         ? [...findings(object, tools), content(object, view, tools), tools.rules?.(), result(verdict, tools)]
         : []
@@ -288,9 +286,8 @@ function fixNote(label, text) {
 function fix(object, tools) {
   const { findings: all } = object.verdict;
   const changes = all.flatMap((one) => one.changes);
-  const conflict = all.find((one) => one.noFix && one.noFix !== one.summary);
-  if (conflict) return h("p", { class: "fix" }, `No request or limit can satisfy this: ${conflict.noFix}`);
-  const { risk, alternative, alternativeQuotaNeeded, quotaNeeded } = fixNotes(object.verdict);
+  const { contradiction, risk, alternative, alternativeQuotaNeeded, quotaNeeded } = fixNotes(object.verdict);
+  if (contradiction) return h("p", { class: "fix" }, `No request or limit can satisfy this: ${contradiction}`);
   if (!changes.length) return quotaNeeded ? h("div", { class: "fix" }, fixNote("Quota", quotaNeeded)) : null;
   const names = new Map(object.verdict.values.map((one) => [one.path.split(".resources.")[0], one.subject]));
   const texts = changes.map(({ path, before, after }) => {
