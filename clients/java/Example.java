@@ -34,6 +34,7 @@ class Example {
     verdict.getFindingsList().forEach(finding -> System.out.println(finding.getName() + ": " + finding.getSummary()));
     if (verdict.hasOnNode()) {
       var onNode = verdict.getOnNode();
+      System.out.printf("fits: %s, evicted: %s%n", onNode.getFit().getFits(), onNode.getEviction().getEvicted());
       System.out.printf("QoS class %s: %s%n", onNode.getQos().getQosClass(), onNode.getQos().getReason());
       for (var container : onNode.getContainersList()) {
         if (!container.hasOomScoreAdj()) continue;

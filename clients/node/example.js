@@ -19,7 +19,8 @@ client.evaluate(request, (error, response) => {
   if (response.reason) console.log(response.reason)
   for (const finding of response.verdict.findings) console.log(`${finding.name}: ${finding.summary}`)
   if (response.verdict.onNode) {
-    const { qos, containers, ranks } = response.verdict.onNode
+    const { fit, eviction, qos, containers, ranks } = response.verdict.onNode
+    console.log(`fits: ${fit?.fits}, evicted: ${eviction?.evicted}`)
     if (qos) console.log(`QoS class ${qos.qosClass}: ${qos.reason}`)
     for (const { name, oomScoreAdj, cgroup } of containers) {
       if (oomScoreAdj != null) console.log(`container ${name}: oom_score_adj ${oomScoreAdj}, memory.max ${cgroup?.memoryMax}`)

@@ -31,6 +31,8 @@ if response.reason:
 for finding in verdict.findings:
     print(f"{finding.name}: {finding.summary}")
 if verdict.HasField("on_node"):
+    fits, evicted = verdict.on_node.fit.fits, verdict.on_node.eviction.evicted
+    print(f"fits: {pb.Decision.Name(fits)}, evicted: {pb.Decision.Name(evicted)}")
     print(f"QoS class {verdict.on_node.qos.qos_class}: {verdict.on_node.qos.reason}")
     for container in verdict.on_node.containers:
         if container.HasField("oom_score_adj"):

@@ -44,6 +44,7 @@ func main() {
 		fmt.Printf("%s: %s\n", finding.Name, finding.Summary)
 	}
 	if onNode := response.Verdict.OnNode; onNode != nil {
+		fmt.Printf("fits: %s, evicted: %s\n", onNode.Fit.GetFits(), onNode.Eviction.GetEvicted())
 		fmt.Printf("QoS class %s: %s\n", onNode.Qos.GetQosClass(), onNode.Qos.GetReason())
 		for _, container := range onNode.Containers {
 			if container.OomScoreAdj != nil {
