@@ -47,7 +47,8 @@ def test_out_of_memory(namespace, limits, cause):
     namespace.patch(running, {"status": {"containerStatuses": [status]}}, "/status")
     assert cause in namespace.failure()
     text = namespace.failure("pod/web-0", "-v")
-    assert ("In the stored Pod" in text, "Set by a LimitRange" in text) == (bool(limits), not limits)
+    assert "In the stored Pod" in text
+    assert ("Set by a LimitRange" in text) == (not limits)
 
 
 def test_evicted(namespace):

@@ -53,25 +53,21 @@ class Listing:
 
     items: list[Any] = field(default_factory=list)
     error: str = ""
-    _indexes: dict[tuple[str, ...], dict[str, list[Any]]] = field(default_factory=dict)
-    _groups: dict[object, dict[object, list[Any]]] = field(default_factory=dict)
+    _indexes: dict[object, dict[object, list[Any]]] = field(default_factory=dict)
 
-    def by(self, keys_of: Callable[[Any], Iterable[object]]) -> dict[object, list[Any]]:
-        """Return the objects by each key that a function gives them."""
-        if keys_of not in self._groups:
-            groups = self._groups[keys_of] = {}
+    def by(self, keys_of: Callable[[Any], Iterable[object]], name: object = None) -> dict[object, list[Any]]:
+        """Return the objects by each key that a function gives them. The index is kept under its name or function."""
+        name = name or keys_of
+        if name not in self._indexes:
+            index = self._indexes[name] = {}
             for item in self.items:
                 for key in keys_of(item):
-                    groups.setdefault(key, []).append(item)
-        return self._groups[keys_of]
+                    index.setdefault(key, []).append(item)
+        return self._indexes[name]
 
     def where(self, path: tuple[str, ...], text: str) -> list[Any]:
         """Return the objects with a text at a path."""
-        if path not in self._indexes:
-            self._indexes[path] = defaultdict(list)
-            for item in self.items:
-                self._indexes[path][text_at(item, *path)].append(item)
-        return self._indexes[path].get(text, []) if text else []
+        return self.by(lambda item: [text_at(item, *path)], path).get(text, []) if text else []
 
     @cached_property
     def by_controller(self) -> dict[str, list[Any]]:

@@ -8,6 +8,7 @@ from typing import Any, Final
 from podlaw.answers.answer import Answer
 from podlaw.engine.values.quantity import QuantityError, parse
 from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.names import amounts
 from podlaw.manifests.subjects import POD, Subject, containers
 
 _METADATA: Final = ("labels", "annotations")
@@ -48,8 +49,8 @@ def changes(answer: Answer) -> Iterator[str]:
         if name not in stored:
             yield f"removes {name}"
         elif expected.get(name) != stored[name]:
-            amounts = f" with {stored[name]}" if stored[name] else ""
-            yield f"{'changes' if name in expected else 'adds'} {name}{amounts}"
+            details = f" with {stored[name]}" if stored[name] else ""
+            yield f"{'changes' if name in expected else 'adds'} {name}{details}"
 
 
 def _parts(pod: Mapping[str, Any]) -> dict[str, str]:
@@ -57,13 +58,10 @@ def _parts(pod: Mapping[str, Any]) -> dict[str, str]:
     found = {f"{kind.removesuffix('s')} {name}": "" for kind in _METADATA for name in at(pod, ("metadata", kind)) or {}}
     for container in containers(pod).values():
         lists = at(container, ("resources",)) or {}
-        texts = [f"{kind} {_amounts(lists[kind])}" for kind in sorted(lists) if isinstance(lists[kind], Mapping)]
+        sides = ((side, own) for side, own in sorted(lists.items()) if isinstance(own, Mapping))
+        texts = [f"{side} {amounts({name: _amount(own[name]) for name in own})}" for side, own in sides]
         found[f"container {text_at(container, 'name')}"] = "; ".join(texts)
     return found
-
-
-def _amounts(amounts: Mapping[str, Any]) -> str:
-    return ", ".join(f"{resource} {_amount(amounts[resource])}" for resource in sorted(amounts))
 
 
 def _amount(value: Any) -> str:

@@ -20,8 +20,8 @@ def origin_text(origin: pb.Origin) -> str:
             text = f"removed by rule `{origin.rule.rule}`"
         case _:
             return "declared"
-    if origin.HasField("earlier") and origin.earlier.source:
-        text += f", which was {_earlier(origin.earlier)}"
+    while (origin := origin.earlier).source:
+        text += f", which was set from {_field(origin.source)} when it was stored"
     return text
 
 
@@ -39,14 +39,6 @@ def default_behind(finding: pb.Finding, verdict: pb.Verdict | None) -> list[str]
         if (value.path == about.at or (value.list, value.resource) in summed)
         and value.origin.source.startswith("limitRanges[")
     ]
-
-
-def _earlier(origin: pb.Origin) -> str:
-    """Say where a source field got its value when its object was stored."""
-    text = f"set from {_field(origin.source)} when it was stored"
-    if origin.HasField("earlier") and origin.earlier.source:
-        text += f", which was {_earlier(origin.earlier)}"
-    return text
 
 
 def _object(origin: pb.Origin) -> str:

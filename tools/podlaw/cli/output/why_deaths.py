@@ -26,8 +26,8 @@ def death_lines(symptom: Symptom, namespace: str, style: Style, detail: int, opt
     yield from (line for cause in symptom.causes for line in style.paragraph(cause, 2))
     if advice := symptom.advice:
         yield from _step_lines(advice, style)
-        yield from _commands("To apply the fix", patch_commands(advice, options), style)
-        yield from _commands("To measure in a running Pod", measuring_commands(advice, namespace, options), style)
+        yield from command_lines("To apply the fix", patch_commands(advice, options), style)
+        yield from command_lines("To measure in a running Pod", measuring_commands(advice, namespace, options), style)
 
 
 def _on_nodes(nodes: Sequence[str]) -> str:
@@ -45,7 +45,8 @@ def _step_lines(advice: Advice, style: Style) -> Iterator[str]:
     yield from style.paragraph(" ".join(advice.notes), 2)
 
 
-def _commands(heading: str, commands: Iterable[str], style: Style) -> Iterator[str]:
-    if lines := [f"    {printable(command)}" for command in commands]:  # never wrapped: people copy them
+def command_lines(heading: str, commands: Iterable[str], style: Style) -> Iterator[str]:
+    """Yield commands under a heading. They are never wrapped, because people copy them."""
+    if lines := [f"    {printable(command)}" for command in commands]:
         yield f"  {style.painted(heading, 'bold')}"
         yield from lines

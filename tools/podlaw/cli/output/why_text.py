@@ -1,10 +1,9 @@
 """What ``podlaw why`` prints: what the cluster reports, what the rules foresee, the fix, then the steps."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from copy import deepcopy
 from dataclasses import replace
-from itertools import groupby
 from typing import Any
 
 from podlaw.answers.answer import Outcome
@@ -14,7 +13,7 @@ from podlaw.cli.output.evaluate_text import finding_lines, screen
 from podlaw.cli.output.results import is_clean
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.why_commands import rejection_commands
-from podlaw.cli.output.why_deaths import affected, death_lines
+from podlaw.cli.output.why_deaths import affected, command_lines, death_lines
 from podlaw.diagnosis.diagnoses import Diagnosis
 from podlaw.diagnosis.inventory import created_at
 from podlaw.diagnosis.symptoms import Symptom, Topic, condition, container_statuses
@@ -67,9 +66,8 @@ def why_lines(
 def _command_lines(diagnoses: Sequence[Diagnosis], style: Style, cluster_options: str) -> Iterator[str]:
     for heading, has_risk in (("To apply the fix", False), ("To cut, if you accept the risk", True)):
         fixable = (diagnosis for diagnosis in diagnoses if is_risky(diagnosis.answer.findings) == has_risk)
-        if commands := [command for item in fixable for command in rejection_commands(item, cluster_options)]:
-            yield f"  {style.painted(heading, 'bold')}"
-            yield from (f"    {command}" for command in commands)  # never wrapped: people copy it
+        commands = (command for item in fixable for command in rejection_commands(item, cluster_options))
+        yield from command_lines(heading, commands, style)
 
 
 def _health(diagnoses: Sequence[Diagnosis]) -> str:
@@ -128,7 +126,7 @@ def _symptom_lines(symptoms: Sequence[Symptom], style: Style, detail: int) -> It
 
 
 def _steps(diagnosis: Diagnosis, style: Style) -> Iterator[str]:
-    """Yield the steps, without room that the cluster disproves, and with the defaults of a stored Pod apart."""
+    """Yield the steps, without room that the cluster disproves. A stored Pod takes the place of its manifest."""
     answer, verdict = diagnosis.answer, deepcopy(diagnosis.answer.verdict)
     if verdict is None:
         return
@@ -143,13 +141,10 @@ def _steps(diagnosis: Diagnosis, style: Style) -> Iterator[str]:
     for finding in list(verdict.findings):
         if any(finding.message in symptom.message for symptom in diagnosis.symptoms):
             verdict.findings.remove(finding)
-    stored = answer.subject.kind == POD and answer.subject.owner is None and answer.subject.source is None
-    values = [value for value in verdict.values if stored and value.origin.kind == pb.ORIGIN_KIND_DECLARED]
-    for value in values:
-        verdict.values.remove(value)
-    defaults = [value for value in values if (value.subject, value.list, value.resource) in diagnosis.defaults]
-    yield from section("In the stored Pod", _amounts([value for value in values if value not in defaults]), style)
-    yield from section("Set by a LimitRange when the Pod was created", _amounts(defaults), style)
+    if answer.subject.kind == POD and answer.subject.owner is None and answer.subject.source is None:
+        yield from _pod_lines(answer.subject.value, style, diagnosis.defaults)
+        for value in [value for value in verdict.values if value.origin.kind == pb.ORIGIN_KIND_DECLARED]:
+            verdict.values.remove(value)
     yield from steps(replace(answer, verdict=verdict), style)
 
 
@@ -160,7 +155,7 @@ def _stored_pod(diagnosis: Diagnosis) -> Any:
     return max(troubled or pods, key=created_at, default={})
 
 
-def _pod_lines(pod: Any, style: Style) -> Iterator[str]:
+def _pod_lines(pod: Any, style: Style, defaults: Iterable[tuple[str, str, str]] = ()) -> Iterator[str]:
     """Yield the amounts of a stored Pod. Unlike its template, it has the containers that webhooks add."""
     holders = {container["name"]: container for container in containers(pod).values()}
     if at(pod, ("spec", "resources")):
@@ -171,10 +166,7 @@ def _pod_lines(pod: Any, style: Style) -> Iterator[str]:
             f"{side} {amounts(own)}" for side in ("requests", "limits") if (own := at(holder, ("resources", side)))
         )
         lines.append((0, f"{name}: {'; '.join(sides) or 'no requests or limits'}"))
+    if named := ", ".join(f"{name} {side}.{resource}" for name, side, resource in sorted(defaults)):
+        lines.append((0, f"Set by a LimitRange when the Pod was created: {named}"))
     qos = text_at(pod, "status", "qosClass")
     yield from section(f"In the stored Pod{qos and f', which is {qos}'}", iter(lines), style)
-
-
-def _amounts(values: Sequence[pb.Value]) -> Iterator[tuple[int, str]]:
-    for (subject, side), group in groupby(values, lambda value: (value.subject, value.list)):
-        yield 0, f"{subject}: {side} {', '.join(f'{value.resource} {value.value}' for value in group)}"
