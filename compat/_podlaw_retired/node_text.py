@@ -26,4 +26,4 @@ def overview_text(found: Mapping[str, Any], style: Style) -> str:
         outcome = "fits" if fit.get("fits") else f"does not fit: {', '.join(fit.get('fitReasons', ()))}"
         on_node = pb.PodOnNode(fit={"resources": fit.get("fitResources", ())})
         new_pods.append(NewPod("Pod", outcome, int(not fit.get("fits")), (), on_node))
-    return report_text(Details.of(found), report_from(found), new_pods, style, inputs={})
+    return report_text(Details.of(found, {}), report_from(found), new_pods, style)

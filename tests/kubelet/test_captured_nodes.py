@@ -92,6 +92,16 @@ def test_a_kill_is_mentioned(node):
     assert "OOMKilled" not in node("qos-abc")  # its evicted Pod has the exit code 137 too
 
 
+def test_after_a_kill_the_report_is_about_memory_although_the_disk_is_closer(node):
+    nearly_full = {("summary", "node", "fs", "availableBytes"): 22 * 2**30}
+    out = node("kill-below-limit", nearly_full)
+    assert "emory.available is" in out
+    assert "Closest" not in out
+    assert "Closest: nodefs" in node(
+        "kill-below-limit", nearly_full | {("summary", "node", "memory", "time"): "2027-01-01T00:00:00Z"}
+    )
+
+
 @pytest.mark.parametrize(
     ("measured", "text"),
     [

@@ -128,7 +128,7 @@ def _report(
     new_pods = [new_pod(answer, has_assumed_usage=bool(assumed)) for answer in pods]
     response = _ask_about_node(policy, pb.EvaluateRequest(kubernetes=minor, node=state), pods, workloads)
     report, whole = response.node_report, build_overview(inputs, response.answers, minor)
-    details, shown = Details.of(whole), report if receiver(policy) else report_from(whole)
+    details, shown = Details.of(whole, inputs), report if receiver(policy) else report_from(whole)
     typed = {
         "nodeReport": MessageToDict(report, always_print_fields_with_no_presence=True),
         "newPods": [pod.as_json() for pod in new_pods],
@@ -143,7 +143,7 @@ def _report(
         text = node_page(typed | {"notes": [*forecast(report), status_line(details, shown), *remarks(details, report)]})
     else:
         is_verbose = getattr(options, "verbose", False)
-        text = report_text(details, shown, new_pods, Style.of(sys.stdout), inputs=inputs, is_verbose=is_verbose)
+        text = report_text(details, shown, new_pods, Style.of(sys.stdout), is_verbose=is_verbose)
     sys.stdout.write(text)
     others = [answer for answer in found if answer.subject.kind != POD and answer.outcome is not Outcome.ADMITTED]
     write_errors(f"{one.title}: {one.outcome}: {one.reason or labelled(one.refusals[0])}" for one in others)

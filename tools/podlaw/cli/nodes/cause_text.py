@@ -1,18 +1,15 @@
 """Formats what is wrong on a node: the cause, who uses the resource, who goes first, and what to do."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
-from typing import Any, Final
+from typing import Final
 
-from podlaw.answers.node_overview import name_of
 from podlaw.cli.nodes.details import Details
 from podlaw.cli.nodes.outcomes import NO_PRESSURE, TIE_NOTE, Place, by_urgency, order_of, outcome
 from podlaw.cli.nodes.text import IN_BYTES, pod_name, size, size_in_bytes
 from podlaw.cli.output.pod_totals import explain_replaced_budget
 from podlaw.cli.output.style import Style
-from podlaw.diagnosis.symptoms import oom_kills
-from podlaw.diagnosis.usage import largest_users, workload_of
-from podlaw.manifests.json_path import text_at
+from podlaw.diagnosis.usage import largest_users
 from podlaw.manifests.names import counted
 from podlaw.v1 import policy_pb2 as pb
 
@@ -33,22 +30,20 @@ _SMALL: Final = 100
 class Causes:
     """The paragraphs about a node that has measurements."""
 
-    def __init__(self, details: Details, report: pb.NodeReport, inputs: Mapping[str, Any], style: Style) -> None:
-        """Choose the signal to explain: the one that the inputs of the request ask about, else the most urgent."""
-        signal, pods = inputs.get("signal", ""), inputs.get("nodePods", ())
+    def __init__(self, details: Details, report: pb.NodeReport, style: Style) -> None:
+        """Choose the signal to explain: the one asked about, else the most urgent, or memory after an OOM kill."""
+        signal, pressures = details.asked_signal, by_urgency(report)
         self._report, self._style, self._asked = report, style, signal
         self._node = f"Node {report.name}" if report.name else "The node"
-        pressures = by_urgency(report)
         self._short = [pressure for pressure in pressures if pressure.state != NO_PRESSURE]
+        self._workloads, self._measured = details.workloads, details.measured_at
+        self._kills = [kill for kill in details.kills if _minutes(kill[0], self._measured) < _RECENT]
+        if self._kills and not self._short:
+            pressures.sort(key=lambda pressure: pressure.resource != "memory")
         self._pressure = next((each for each in pressures if not signal or signal in each.signals), None)
         self._order = order_of(report.pods, signal or pressures[0].signal)
         self._over_limit = [(pod, check) for pod in report.pods if (check := _exceeded(pod))]
         self._earlier = list(details.evicted.items())
-        self._workloads = {name_of(pod): workload_of(pod) for pod in pods}
-        times = [text_at(item, "timestamp") for item in inputs.get("metrics", ())]
-        self._measured = text_at(inputs, "summary", "node", "memory", "time") or max(times, default="")
-        kills = ((time, name_of(pod), name) for pod in pods for name, time in oom_kills(pod).items())
-        self._kills = sorted(kill for kill in kills if _minutes(kill[0], self._measured) < _RECENT)
 
     @property
     def is_calm(self) -> bool:
@@ -121,7 +116,7 @@ class Causes:
             extent = " that podlaw could check" if has_doubts else ""
             yield f"{self._node} crosses no eviction threshold{extent}{' now' if self._earlier or self._kills else ''}."
         if self._pressure is not None and self._is_plenty and (self._asked or not self._over_limit):
-            yield f"  {'' if self._asked else 'Closest: '}{self._pressure.summary}"
+            yield f"  {'' if self._asked or self._kills else 'Closest: '}{self._pressure.summary}"
 
     def _users(self) -> Iterator[str]:
         pressure = self._pressure

@@ -4,7 +4,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Self
 
+from podlaw.answers.node_overview import name_of
 from podlaw.cli.nodes.text import eviction_text
+from podlaw.diagnosis.symptoms import oom_kills
+from podlaw.diagnosis.usage import workload_of
+from podlaw.manifests.json_path import text_at
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,10 +30,16 @@ class Details:
     finished: frozenset[str]
     evicted: Mapping[str, str]
     """The kubelet's message, for each Pod that it has evicted."""
+    workloads: Mapping[str, str]
+    kills: Sequence[tuple[str, str, str]]
+    """The time, the Pod and the container of each OOM kill, the latest last."""
+    measured_at: str
+    asked_signal: str
 
     @classmethod
-    def of(cls, overview: Mapping[str, Any]) -> Self:
-        """Read the result of ``build_overview``."""
+    def of(cls, overview: Mapping[str, Any], inputs: Mapping[str, Any]) -> Self:
+        """Read the result of ``build_overview``, and the inputs of its request."""
+        pods, times = inputs.get("nodePods", ()), [text_at(item, "timestamp") for item in inputs.get("metrics", ())]
         return cls(
             kubernetes=overview["kubernetes"],
             has_conditions="nodeConditions" in overview,
@@ -42,6 +52,10 @@ class Details:
             unanswered=list(map(_unanswered, overview["refused"])),
             finished=frozenset(pod["name"] for pod in overview["pods"] if pod.get("isFinished")),
             evicted={pod["name"]: pod["evictedWith"] for pod in overview["pods"] if "evictedWith" in pod},
+            workloads={name_of(pod): workload_of(pod) for pod in pods},
+            kills=sorted((time, name_of(pod), name) for pod in pods for name, time in oom_kills(pod).items()),
+            measured_at=text_at(inputs, "summary", "node", "memory", "time") or max(times, default=""),
+            asked_signal=inputs.get("signal", ""),
         )
 
 

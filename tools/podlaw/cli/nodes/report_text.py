@@ -1,8 +1,8 @@
 """Formats the report on a node as text."""
 
 from collections import Counter
-from collections.abc import Collection, Iterator, Mapping, Sequence
-from typing import Any, Final
+from collections.abc import Collection, Iterator, Sequence
+from typing import Final
 
 from podlaw.cli.nodes.cause_text import Causes
 from podlaw.cli.nodes.details import Details
@@ -10,7 +10,7 @@ from podlaw.cli.nodes.new_pods import NewPod
 from podlaw.cli.nodes.outcomes import RECLAIMING, TIE_NOTE, order_of, outcome
 from podlaw.cli.nodes.text import IN_BYTES, pod_name, size, table, wrapped
 from podlaw.cli.output.style import Style
-from podlaw.manifests.names import counted
+from podlaw.manifests.names import amounts, counted
 from podlaw.messages.findings import labelled
 from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
@@ -30,28 +30,20 @@ _OPTIONAL_FILES: Final = {
 }
 
 
-def report_text(  # noqa: PLR0913
-    details: Details,
-    report: pb.NodeReport,
-    new_pods: Sequence[NewPod],
-    style: Style,
-    *,
-    inputs: Mapping[str, Any],
-    is_verbose: bool = True,
+def report_text(
+    details: Details, report: pb.NodeReport, new_pods: Sequence[NewPod], style: Style, *, is_verbose: bool = True
 ) -> str:
     """Return the report as paragraphs: the cause first, and the next step last.
 
     The tables of all Pods are left out unless ``is_verbose``, or the node has no measurements that could name a cause.
-    ``inputs`` are those of the request.
     """
-    signal = inputs.get("signal", "")
     arrivals = [_new_pod(pod, style) for pod in new_pods]
     if not report.pressures:
         tables = _tables(details, report, next(iter(details.signals), ""), style)
         paragraphs = [_reported(details, report), *arrivals, *tables, _measure(details)]
     else:
-        causes = Causes(details, report, inputs, style)
-        is_about_new_pods = bool(new_pods) and causes.is_calm and not signal
+        causes = Causes(details, report, style)
+        is_about_new_pods = bool(new_pods) and causes.is_calm and not details.asked_signal
         tables = _tables(details, report, "", style) if is_verbose else [_notes(details, report, causes)]
         order = [] if is_about_new_pods else [causes.order()]
         steps = [] if is_about_new_pods else [causes.next_steps()]
@@ -157,12 +149,8 @@ def _measure(details: Details) -> Iterator[str]:
 def _heading(details: Details, report: pb.NodeReport) -> Iterator[str]:
     yield f"node {report.name or '(without a name)'}, {status_line(details, report)}"
     if details.default_settings and report.pressures:  # without measurements, no threshold plays a part
-        yield f"  assumed settings, the defaults of the kubelet: {_amounts(details.default_settings)}"
+        yield f"  assumed settings, the defaults of the kubelet: {amounts(details.default_settings)}"
     yield from (f"  {remark}" for remark in remarks(details, report))
-
-
-def _amounts(amounts: Mapping[str, str]) -> str:
-    return ", ".join(f"{name} {amount}" for name, amount in sorted(amounts.items())) or "-"
 
 
 def _pods(report: pb.NodeReport, details: Details, style: Style) -> Iterator[str]:
@@ -174,7 +162,7 @@ def _pods(report: pb.NodeReport, details: Details, style: Style) -> Iterator[str
         else:
             budget = f" of {pod.storage.budget}" if pod.storage.budget else ", no limit"
             state, storage = outcome(pod, report), f"{size(pod.storage.used) if pod.storage.used else '?'}{budget}"
-        rows.append((name, state, pod.qos.qos_class or "-", _amounts(pod.requests), storage))
+        rows.append((name, state, pod.qos.qos_class or "-", amounts(pod.requests) or "-", storage))
     if report.pods:
         yield from table(rows, style)
 
@@ -250,8 +238,8 @@ def _terms(terms: Sequence[pb.StorageTerm]) -> Iterator[str]:
 
 
 def _room(row: pb.ResourceFit) -> list[str]:
-    amounts = (row.requested, row.used, row.allocatable, row.free)
-    return [row.resource, *(map(size, amounts) if row.resource in IN_BYTES else amounts)]
+    cells = (row.requested, row.used, row.allocatable, row.free)
+    return [row.resource, *(map(size, cells) if row.resource in IN_BYTES else cells)]
 
 
 def _new_pod(new_pod: NewPod, style: Style) -> Iterator[str]:
