@@ -19,7 +19,9 @@ rules:
   explain:
     summary: >-
       if (leftOf(usage.quota, firstName(exceeded)) otherwise 0) <= 0
-      then message "ResourceQuota {quotaTitle} has no {firstName(exceeded)} left, and {usage.title} needs {usage.added[firstName(exceeded)] otherwise 0}"
+      then message "ResourceQuota {quotaTitle} "
+      + (if (usage.quota.hard[firstName(exceeded)] otherwise 0) = 0 then "allows 0 " + firstName(exceeded) else message "has no {firstName(exceeded)} left")
+      + message ", and {usage.title} needs {usage.added[firstName(exceeded)] otherwise 0}"
       else message "{usage.title} needs {usage.added[firstName(exceeded)] otherwise 0} of {firstName(exceeded)}, but ResourceQuota "
       + message "{quotaTitle} has only {leftOf(usage.quota, firstName(exceeded)) otherwise 0} left"
     resource: resourceOf(firstName(exceeded))

@@ -148,9 +148,12 @@ define:
       for container in pod.allContainers where inNumbers(container.requests, name) = most and most > 0 and size(pod.allContainers) > 1, 0)
       otherwise ""
   shownAmount:
-    about: An amount of the node for people. A Node reports its sizes in Ki or bytes.
+    about: An amount of the node for people, in Mi if the request is. A Node reports its sizes in Ki or bytes.
     given: {name: text, share: quantity}
-    is: if name in ["memory", "ephemeral-storage"] then message "{share as bytes rounded down}" else message "{share}"
+    is: >-
+      if name not in ["memory", "ephemeral-storage"] then text(share)
+      else if endsWith(text(roomOf(name).requested), "Mi") then message "{value(share) div 1048576}Mi"
+      else message "{share as bytes rounded down}"
   certainReasons:
     about: The same in the scheduler's words.
     is: list of shortageOf(name) for name in shortResources

@@ -73,11 +73,12 @@ def test_pinned_replicas_name_their_field(policy, memory, spec):
     assert ("spec.nodeName" in warning.summary) == bool(spec)
 
 
-def test_the_sizes_of_a_node_are_readable(policy):
+@pytest.mark.parametrize(("wanted", "sizes"), [("3000Mi", "2790Mi of 3814Mi"), ("3Gi", "2.7Gi of 3.7Gi")])
+def test_the_sizes_of_a_node_have_the_unit_of_the_request(policy, wanted, sizes):
     neighbour = pod(container(requests={"memory": "1Gi"}), name="other", nodeName="node-1")
     small = node(allocatable={"memory": "3906252Ki", "pods": "9"})
-    (_, answer), _ = evaluated(policy, neighbour, pod(container(requests={"memory": "3000Mi"})), small)
-    assert answer.warnings[0].summary.endswith("it requests 3000Mi memory, but the node has 2.7Gi of 3.7Gi free")
+    (_, answer), _ = evaluated(policy, neighbour, pod(container(requests={"memory": wanted})), small)
+    assert answer.warnings[0].summary.endswith(f"it requests {wanted} memory, but the node has {sizes} free")
 
 
 def test_a_pinned_pod_has_no_controller_to_repeat_it(policy):

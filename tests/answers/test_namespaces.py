@@ -79,6 +79,12 @@ def test_apply_validates_a_template_without_defaults(run, resources, default, is
     assert (ran.status, "will accept" in ran.out, "itself rejects" in ran.out) == (1, is_stored, not is_stored)
 
 
+def test_apply_accepts_the_other_workloads_if_it_rejects_a_service(run):
+    service = named("Service", "front", {"ports": [{"port": 80}]})
+    ran = run("evaluate", quota({"pods": 0, "services": 0}), service, deployment({}))
+    assert "`kubectl apply` will accept the other workloads" in ran.out
+
+
 def test_a_malformed_object_does_not_hide_the_others(run):
     custom = named("Widget", "w", {"ports": 80, "type": [], "strategy": "fast"}, "example.com/v1")
     ran = run("evaluate", quota({"pods": 1}), named("Service", "front", {"ports": 80}), custom, deployment({}))

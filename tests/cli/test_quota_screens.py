@@ -36,6 +36,7 @@ def test_a_ban_is_explained_and_not_lifted(podlaw, file, build):
     ban = changed(quota({"pods": "0"}), ("spec", "scopes"), ["BestEffort"])
     text = words(podlaw("evaluate", "-f", file(ban, build())))
     assert ("scope BestEffort" in text, "Set a cpu or memory request" in text, "aise" in text) == (True, True, False)
+    assert "left" not in text  # deleting Pods would not help
     assert podlaw("evaluate", "--strict", "-f", file(ban, build(container(requests={"cpu": "10m"})))).status == 0
 
 

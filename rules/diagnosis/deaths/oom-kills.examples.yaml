@@ -110,6 +110,13 @@ examples of:
       proposals: []
 
   limit of the container:
+  - about: the machine has more free than Pods may request
+    given:
+      death: {reason: OOMKilled, container: app, nodes: [{allocatable: {memory: 7Gi}}]}
+      resources: {limits: {memory: 4Gi}}
+      statistics: {node: {memory: {availableBytes: 8000000000}}}
+    concludes:
+      proposals: [{purpose: trial, holder: container app, field: limits.memory, at: '', old: 4Gi, new: 7Gi}]
   - about: a tiny limit gets a usable one; the limit in effect counts, and the main process may end by itself
     given:
       death: {reason: OOMKilled, container: app}

@@ -274,8 +274,10 @@ define:
     about: The memory that Pods can still take on the node.
     is: smaller(death.freeOnNode, (first entry in death.systemContainers where entry.name = "pods").free otherwise death.freeOnNode)
   memorySupply:
-    about: The highest memory limit that its node can supply now. Without statistics, it is the size of the largest node.
-    is: binaryQuantity(((usedNow + freeNow) otherwise value(largestNode("memory"))) div 16777216 * 16777216)
+    about: The highest memory limit that its node can supply now. It is at most what the largest node has for Pods.
+    is: >-
+      binaryQuantity((smaller(usedNow + freeNow, value(largestNode("memory")) otherwise (usedNow + freeNow))
+      otherwise value(largestNode("memory"))) div 16777216 * 16777216)
   peakOf:
     about: How to read the peak of a container's present run.
     given: {container: DeadContainer}

@@ -1,5 +1,16 @@
 examples of:
   what ran low:
+  - about: only a sidecar is above its request, and the rank goes by the whole Pod
+    given:
+      message: 'The node was low on resource: memory. Container second was using 1056Mi, request is 32Mi. '
+      resources: {requests: {memory: 1Gi}}
+      second: {resources: {requests: {memory: 32Mi}}}
+    concludes:
+      explanation:
+      - Node n1 ran low on memory.
+      - >-
+        Container second used 1.1Gi, with a request of 32Mi (set in its spec) and no limit. The whole Pod requests 1056Mi, and may have
+        stayed within that.
   - about: the request is a default
     given:
       message: 'The node was low on resource: memory. Threshold quantity: 1048577, available: 1Mi. Container app was using 1025Mi, request is 512Mi, has larger consumption of memory. '
@@ -73,6 +84,16 @@ examples of:
   - {about: inodes, given: {message: 'The node was low on resource: inodes. '}, concludes: {causeOfDeath: inode-pressure}}
 
   cap:
+  - about: it has a limit already
+    given:
+      message: 'The node was low on resource: memory. Container app was using 650Mi, request is 64Mi. '
+      resources: {requests: {memory: 64Mi}, limits: {memory: 1Gi}}
+      allocatable: {memory: 1300Mi}
+    concludes:
+      fixSteps:
+      - >-
+        lower its limit, because it alone took half of what the node has for Pods. It is then stopped at that limit, so find its leak, or
+        give it a larger node if it needs that much. A higher request would only have its neighbours evicted first.
   - about: the largest need not be the first
     given:
       message: 'The node was low on resource: memory. Container app was using 1Mi, request is 0. Container second was using 640Mi, request is 0. '

@@ -33,6 +33,8 @@ rules:
       [message "{theNode} ran low on {lowResource}" + (if figure("available: ") is absent then "."
       else ": " + left(value(figure("available: ")), false) + " left; the eviction threshold is " + left(value(thresholdIn(death.words)), true) + "."),
       join(used + (if unlistedVolumes is not empty then ["The message leaves out " + named(unlistedVolumes) + ", which counts too."] else [])
+      + (if over is not empty and usedByPod <= requestedByPod and unlistedVolumes is empty
+      then [message "The whole Pod requests {binaryQuantity(requestedByPod)}, and may have stayed within that."] else [])
       + (if inMemory is empty then [] else ["Files in " + named(inMemory) + " count as memory."]), " ")]
   examples:
   - about: usage is rounded up, and what is left down
@@ -71,8 +73,9 @@ rules:
     role: '"culprit"'
     mayWait: 'true'
     fixSteps: >-
-      ["cap it with a limit, because it alone took half of what the node has for Pods. Then find its leak, or give it a larger node.
-      A higher request would only have its neighbours evicted first."]
+      [(if item(caps, 0).old is present then "lower its limit" else "cap it with a limit")
+      + ", because it alone took half of what the node has for Pods. It is then stopped at that limit, so find its leak, or give it a larger
+      node if it needs that much. A higher request would only have its neighbours evicted first."]
     proposals: caps
   examples:
   - about: the largest container gets the cap
@@ -87,8 +90,8 @@ rules:
       mayWait: true
       fixSteps:
       - >-
-        cap it with a limit, because it alone took half of what the node has for Pods. Then find its leak, or give it a larger node.
-        A higher request would only have its neighbours evicted first.
+        cap it with a limit, because it alone took half of what the node has for Pods. It is then stopped at that limit, so find its leak, or
+        give it a larger node if it needs that much. A higher request would only have its neighbours evicted first.
       proposals:
       - {purpose: cap, holder: container app, field: limits.memory, at: 'template.spec.containers[0].resources.limits[memory]', new: 576Mi}
   - {about: less than half, given: {message: 'The node was low on resource: memory. Container app was using 499, request is 0. ', allocatable: {memory: 1k}}, silent: true}

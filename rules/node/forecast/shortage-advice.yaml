@@ -17,7 +17,7 @@ define:
   shortageSteps:
     about: The steps for the largest users if any stand out, and otherwise the plain step.
     given: {tally: Tally, resource: text}
-    is: if largeUserSteps(tally, resource) is empty then [plainStep(tally.furthestAbove, tally.state, resource)] else largeUserSteps(tally, resource)
+    is: if largeUserSteps(tally, resource) is empty then [plainStep(tally, tally.furthestAbove, resource)] else largeUserSteps(tally, resource)
   largeUserSteps:
     about: The steps for much usage that belongs to no known Pod, and for a Pod that fills the node.
     given: {tally: Tally, resource: text}
@@ -60,13 +60,15 @@ define:
     is: sum of plain(entry.logsBytes) for entry in containersOf(pod.statistics)
   plainStep:
     about: A request for what a Pod uses, if one is above its request.
-    given: {place: optional Ranked, state: text, resource: text}
+    given: {tally: Tally, place: optional Ranked, resource: text}
     is: >-
       if place is absent
-      then (if state = "reported" then "Ask again later: by default, a condition outlasts its pressure by five minutes." else "Move some Pods to another node.")
+      then (if tally.state = "reported" then "Ask again later: by default, a condition outlasts its pressure by five minutes."
+      else "Move some Pods to another node" + (if tally.forecast.gauge.seen.signal = "memory.available"
+      then ", and reserve what is used outside Pods with the kubelet's systemReserved." else "."))
       else if countRemedy[resource] is present then message "Of all Pods, {place.name} uses most. {countRemedy[resource]}"
-      else message "Let Pod {place.name} request the {place.usage as bytes rounded up} that it uses, and likewise the other Pods above their
-      requests. This may leave a replica waiting for a node."
+      else message "In its manifest, let Pod {place.name} request the {place.usage as bytes rounded up} of {resource} that it uses, and likewise
+      the other Pods above their requests. This may leave a replica waiting for a node."
   overuse:
     about: What a Pod uses beyond its request.
     given: {place: Ranked}

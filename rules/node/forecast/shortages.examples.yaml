@@ -689,7 +689,7 @@ examples of:
         outsidePods: {name: outside Pods, usage: 262, parts: []}
         advice:
         - >-
-          Let Pod api request the 249 bytes that it uses, and likewise the other Pods above their requests. This may leave a replica waiting
+          In its manifest, let Pod api request the 249 bytes of memory that it uses, and likewise the other Pods above their requests. This may leave a replica waiting
           for a node.
   - about: requests cannot end this shortage; the cgroup of all Pods does not show what is outside it
     question: outlook
@@ -705,6 +705,21 @@ examples of:
          available: 90, capacity: 990, threshold: 100, isAssumed: false, pods: [{name: web, pod: web, usage: 900, parts: [], isNeeded: true}],
          summary: "allocatableMemory.available is 90 bytes of 990 bytes, below the hard threshold of 100 bytes. Pods are evicted to free 10 bytes.",
          outsidePods: {name: outside Pods, usage: 50, parts: []}, advice: ["Move some Pods to another node."]}
+  - about: the Pods are within their requests, so the system uses more than is reserved
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "100"}}
+      measured: {memory: {availableBytes: 90, workingSetBytes: 900}}
+      first: {spec: {containers: [{name: app, resources: {requests: {memory: "700"}}}]}}
+      statistics: {memory: {workingSetBytes: 600}}
+    concludes:
+      shortages:
+      - {signal: memory.available, signals: [memory.available, allocatableMemory.available], resource: memory, title: memory, state: evicting,
+         available: 90, capacity: 990, threshold: 100, isAssumed: false, pods: [{name: web, pod: web, usage: 600, parts: [], isNeeded: true}],
+         summary: "memory.available is 90 bytes of 990 bytes, below the hard threshold of 100 bytes. Pods are evicted to free 10 bytes.",
+         outsidePods: {name: outside Pods, usage: 300, parts: []},
+         advice: ["Move some Pods to another node, and reserve what is used outside Pods with the kubelet's systemReserved."]}
   - about: the excess is as large as the shortage
     question: outlook
     given:
@@ -719,7 +734,7 @@ examples of:
          available: 99, capacity: 999, threshold: 100, isAssumed: false, pods: [{name: web, pod: web, usage: 900, parts: [], isNeeded: true}],
          summary: "allocatableMemory.available is 99 bytes of 999 bytes, below the hard threshold of 100 bytes. Pods are evicted to free 1 byte.",
          outsidePods: {name: outside Pods, usage: 50, parts: []},
-         advice: ["Let Pod web request the 900 bytes that it uses, and likewise the other Pods above their requests. This may leave a replica waiting for a node."]}
+         advice: ["In its manifest, let Pod web request the 900 bytes of memory that it uses, and likewise the other Pods above their requests. This may leave a replica waiting for a node."]}
   - about: a Pod within its request is not blamed
     question: outlook
     given:

@@ -129,7 +129,7 @@ def _rejections(answers: Sequence[Answer], style: Style, detail: int, printed: s
 def _accepted_by_apply(rejected: Sequence[Answer], style: Style) -> Iterator[str]:
     """Yield a note if a workload is stored although its Pods or claims are rejected, and one about house rules."""
     workloads = [answer for answer in rejected if answer.subject.owner and answer.subject.source]
-    at_once = {answer.subject.place for answer in workloads if any(item.stage == APPLY for item in answer.refusals)}
+    at_once = {answer.subject.place for answer in rejected if any(item.stage == APPLY for item in answer.refusals)}
     of_house = [answer for answer in rejected if all(finding.rule.house for finding in answer.refusals)]
     notes = []
     if any(answer.subject.place not in at_once and answer not in of_house for answer in workloads):
