@@ -56,10 +56,10 @@ rules:
 - name: node without memory
   source: qos.GetContainerOOMScoreAdjust
   when: node is present and value(node.capacity["memory"] otherwise 0) = 0
-  refuse: {field: node.status.capacity.memory, detail: must not be 0}
+  refuse: {field: node.status.capacity.memory, detail: "is missing or 0: add it to get OOM scores and cgroup values"}
   examples:
   - given: {container: {}, node: {}}
-    refuses: ["node.status.capacity.memory: must not be 0"]
+    refuses: ["node.status.capacity.memory: is missing or 0: add it to get OOM scores and cgroup values"]
   - given: {container: {}, node.status: {capacity: {memory: 1m}}}
     silent: true
 

@@ -7,7 +7,7 @@ examples of:
   - about: the capacity counts, not the allocatable memory
     question: oomScore
     given: {container: {requests: {memory: 1Gi}}, node: {status: {allocatable: {memory: 1Gi}}}}
-    refuses: ["node.status.capacity.memory: must not be 0"]
+    refuses: ["node.status.capacity.memory: is missing or 0: add it to get OOM scores and cgroup values"]
 
   score:
   - about: BestEffort

@@ -42,12 +42,12 @@ rules:
   when: >-
     node is present and not pod.isNodeCritical and not pod.class in ["Guaranteed", "BestEffort"]
     and value(node.capacity["memory"] otherwise 0) = 0
-  refuse: {field: node.status.capacity.memory, detail: must not be 0}
+  refuse: {field: node.status.capacity.memory, detail: "is missing or 0: add it to get OOM scores and cgroup values"}
   examples:
   - about: the kubelet would divide by zero
     question: oomScore
     given: {container: {requests: {memory: 1Gi}}, node: {status: {capacity: {memory: 0}}}}
-    refuses: ["node.status.capacity.memory: must not be 0"]
+    refuses: ["node.status.capacity.memory: is missing or 0: add it to get OOM scores and cgroup values"]
   - question: oomScore
     given: {container: {requests: {memory: 1}}, node: {status: {capacity: {memory: 1}}}}
     silent: true
