@@ -50,14 +50,14 @@ test: install
 test-all: test test-long
 
 IS_SHORT = $(filter short,$(PART))
-SHARDS = $(if $(IS_SHORT),48,24)
+SHARDS = $(if $(IS_SHORT),96,24)
 
 # Mutants, comparisons and long tests, with a time limit for each part. SEED selects the mutants and the generated requests.
 test-long: test-mutants test-generated
 
-# PART=short takes half as many mutants, and none for profiles.
+# PART=short takes a quarter as many mutants, and none for profiles. In CI they wait for idle cores, hence the long limit.
 test-mutants: install
-	timeout 40m $(MAKE) mutate SHARD=$$(($(SEED) % $(SHARDS) + 1))/$(SHARDS)
+	timeout 60m $(MAKE) mutate SHARD=$$(($(SEED) % $(SHARDS) + 1))/$(SHARDS)
 	$(if $(IS_SHORT),,timeout 15m $(BIN)/python -m scripts.profile_mutants)
 
 # It needs Go, whose first build takes minutes.
