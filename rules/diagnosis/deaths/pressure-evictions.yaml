@@ -98,13 +98,19 @@ rules:
 
 - name: request
   about: >-
-    The scheduler places Pods by their requests, and the kubelet first evicts those above them. Nothing says what a volume without a
-    sizeLimit held, so the amount for it is what the replicas on the node use now. A single one may only just have started.
+    The scheduler places Pods by their requests, and the kubelet first evicts those above them. The message says nothing about a
+    volume without a sizeLimit or a Pod without statistics, so then the amount is what the replicas on the node use now. A single one
+    may only just have started. The rank goes by the whole Pod, so any of its containers can take the request.
   source: eviction.rankMemoryPressure, eviction.rankDiskPressureFunc
   let:
     unsized: list of volume for volume in unlistedVolumes where not volume.isSized
     ofReplica: max of replica.used for replica in death.replicaUsage where size(death.replicaUsage) > 1
-    writer: item(list of container for volume in unsized for container in volume.writers, 0)
+    unmeasured: >-
+      if unsized is not empty then (list of container for volume in unsized for container in volume.writers)
+      else list of container for container in running where usedByPod = 0 and death.pod.requests[lowResource] is absent
+    likeReplica: >-
+      first proposal in (list of propose("need", container, "requests", lowResource, capped(roundAmount((ofReplica otherwise 0) - requestedByPod
+      + value(container.decisiveRequest)), container.limits[lowResource])) for container in unmeasured) where proposal.new > orZero(proposal.old)
     requests: >-
       if podUsage is present
       then (if value(podUsage) > requestedByPod then [proposeForPod("need", "requests", capped(roundAmount(value(podUsage)), sharedLimit))] else [])
@@ -115,12 +121,12 @@ rules:
   - when: remedies[lowResource] is present
     conclude: {checkSteps: '[remedies[lowResource]]'}
   - when: >-
-      writer is present and ofReplica is present and ofReplica > larger(requestedByPod, usedByPod)
+      likeReplica is present and ofReplica is present and ofReplica > larger(requestedByPod, usedByPod)
       and usable is present and not fillsNode(ofReplica, requestedByPod, usable)
     conclude:
       mayWait: 'true'
       fixSteps: '["request what its largest replica uses now.", waitWarning]'
-      proposals: '[propose("need", writer, "requests", lowResource, capped(roundAmount(ofReplica), writer.limits[lowResource]))]'
+      proposals: '[likeReplica]'
   - when: unsized is not empty
     conclude:
       checkSteps: '["measure the volume, give it that sizeLimit, and request as much ephemeral-storage.", waitWarning]'
