@@ -2,12 +2,12 @@
 ruleset: apply
 version: 0.4.0
 about: What the API server rejects when the objects are applied in order.
+for each: {object: objects}
 
 rules:
 - name: invalid template
   about: The API server validates a template as it is written. LimitRanges apply only to the Pods.
   source: validation.ValidatePodTemplateSpec, apps/validation.validateVolumeClaimTemplates
-  for each: {object: objects}
   let: {error: "item(object.templateErrors, 0)"}
   when: error is present
   deny: "{error}"
@@ -23,7 +23,6 @@ rules:
 
 - name: no progress
   source: apps/validation.ValidateRollingUpdateDeployment
-  for each: {object: objects}
   when: object.cannotProgress
   deny: may not be 0 when `maxSurge` is 0
   explain:
@@ -37,7 +36,6 @@ rules:
 - name: invalid setting
   about: podlaw validates only the fields that it reads.
   source: apps/validation.ValidateDeploymentSpec, ValidateDaemonSetSpec, batch/validation.validateJobSpec, autoscaling/validation
-  for each: {object: objects}
   when: object.settingError is not empty
   deny: "{object.settingError}"
   explain:

@@ -2,11 +2,11 @@
 ruleset: demands
 version: 0.2.0
 about: What each object needs of the ResourceQuotas, with all that its controller creates.
+for each: {object: objects}
 
 rules:
 - name: HorizontalPodAutoscaler
   source: podautoscaler.reconcileAutoscaler
-  for each: {object: objects}
   when: object.kind = "HorizontalPodAutoscaler"
   note:
     autoscalers:
@@ -25,7 +25,6 @@ rules:
 
 - name: ScaledObject
   source: KEDA, ScaledObject specification
-  for each: {object: objects}
   when: object.keda is present
   note:
     autoscalers:
@@ -44,7 +43,6 @@ rules:
 
 - name: own maximum
   source: KEDA, ScaledJob.MaxReplicaCount; Knative, scale bounds
-  for each: {object: objects}
   let:
     most: if object.scaledJob is present then (object.scaledJob.maxJobs otherwise 100) * object.podsPerJob else object.maxScale
   when: most > 0
@@ -60,7 +58,6 @@ rules:
 
 - name: numbered claim
   source: statefulset.createPersistentVolumeClaims
-  for each: {object: objects}
   let: {ordinal: value(quantity(lastPart(object.name)))}
   when: object.kind = "PersistentVolumeClaim" and ordinal is present
   note:
@@ -78,7 +75,6 @@ rules:
     silent: true
 
 - name: demand
-  for each: {object: objects}
   when: object.isLastOfItsName and not object.isCountedByOwner
   note:
     demands:

@@ -7,11 +7,11 @@ about: >-
 on: [CREATE, UPDATE, UPDATE/resize, UPDATE/status]
 stop after: usage
 explain: {topic: '"quotaRequirement"'}
+for each: {usage: usages}
 
 rules:
 - name: required amounts
   source: core.podEvaluator.Constraints
-  for each: {usage: usages}
   when: usage.missing is not empty
   deny: 'failed quota: {usage.quota.name}: must specify {join(list of one + " for: " + join(containersWithout(pod, one), ",") for one in usage.missing, "; ")}'
   explain:
@@ -28,7 +28,6 @@ rules:
 
 - name: unknown usage
   source: resourcequota.hasUsageStats
-  for each: {usage: usages}
   when: usage.missing is empty and any name in usage.names where usage.quota.used[name] is absent
   deny: 'status unknown for quota: {usage.quota.name}, resources: {join(usage.names, ",")}'
   explain:
