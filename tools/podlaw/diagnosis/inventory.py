@@ -17,7 +17,7 @@ from podlaw.manifests.kubelet_files import SUMMARY
 
 BUILT_IN: Final = {resource.singular: resource for resource in NAMED}
 _EVENTS: Final = Resource("", "v1", "events")
-_SECONDS: Final = len("2000-01-01T00:00:00")
+SECONDS: Final = len("2000-01-01T00:00:00")
 
 
 def uid_of(value: Any) -> str:
@@ -38,7 +38,7 @@ def created_at(value: Any) -> str:
 def last_seen(event: Any) -> str:
     """Return when an event last happened, in UTC and to the second, as a text that sorts by time."""
     times = text_at(event, "series", "lastObservedTime"), text_at(event, "lastTimestamp"), text_at(event, "eventTime")
-    return (max(times) or created_at(event))[:_SECONDS]
+    return (max(times) or created_at(event))[:SECONDS]
 
 
 def controller_of(value: Any) -> str:

@@ -4,6 +4,7 @@ from contextlib import suppress
 from typing import Any, Final
 
 from podlaw.answers.answer import Ask, RefusedQuestion
+from podlaw.answers.node_overview import name_of as full_name
 from podlaw.cluster.resources import NODES, PODS
 from podlaw.diagnosis.inventory import Inventory, name_of, uid_of
 from podlaw.diagnosis.observation import Observation
@@ -46,9 +47,9 @@ class NodeEvidence:
             return None
         if self._scope(death):  # the largest users may be in other namespaces
             return {"available": pressure.available}
-        users = largest_users(pressure, {_full_name(pod): workload_of(pod) for pod in pods})
+        users = largest_users(pressure, {full_name(pod): workload_of(pod) for pod in pods})
         replicas = (pod for user in users if user.name == workload_of(death.value) for pod in user.parts)
-        is_complete = {_full_name(pod) for pod in pods if condition(pod, "Ready")} <= {pod.pod for pod in pressure.pods}
+        is_complete = {full_name(pod) for pod in pods if condition(pod, "Ready")} <= {pod.pod for pod in pressure.pods}
         return {
             "available": pressure.available,
             "users": [{"name": user.name, "usage": user.usage, "pods": len(user.parts)} for user in users],
@@ -70,7 +71,7 @@ class NodeEvidence:
 
     def _victim(self, death: Symptom) -> dict[str, Any]:
         host = at(self._node(death), ("status",))
-        return {"pod": _full_name(death.value), "message": death.message, "time": death.moment, "host": host}
+        return {"pod": full_name(death.value), "message": death.message, "time": death.moment, "host": host}
 
     def _scope(self, death: Symptom) -> str:
         """Return "" if the Pods of all namespaces can be read, else the namespace of the Pod."""
@@ -86,8 +87,8 @@ class NodeEvidence:
     def _statistics(self, node: Any, pod: Any) -> dict[str, Any]:
         """Return what the summary has about the node, and about the containers of a Pod."""
         summary = self._kubelet(node, "stats/summary")
-        own = (entry for entry in items_at(summary, "pods") if _full_name(entry, "podRef") == _full_name(pod))
-        return {"node": at(summary, ("node",)), "containers": items_at(next(own, None), "containers")}
+        pods = {full_name({"metadata": at(entry, ("podRef",))}): entry for entry in items_at(summary, "pods")}
+        return {"node": at(summary, ("node",)), "containers": items_at(pods.get(full_name(pod)), "containers")}
 
     def _report(self, node: Any, signal: str, death: Symptom) -> pb.NodeReport:
         key = death.node, signal
@@ -100,7 +101,3 @@ class NodeEvidence:
                     wanted = pb.EvaluateRequest(kubernetes=self._kubernetes, node=state)
                     self._reports[key] = self._ask(wanted).node_report
         return self._reports[key]
-
-
-def _full_name(pod: Any, part: str = "metadata") -> str:
-    return f"{text_at(pod, part, 'namespace')}/{text_at(pod, part, 'name')}"

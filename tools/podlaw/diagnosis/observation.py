@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from podlaw.cluster.resources import NODES
 from podlaw.diagnosis.death_list import DeathList
-from podlaw.diagnosis.inventory import BUILT_IN, Inventory, created_at, last_seen, name_of, uid_of
+from podlaw.diagnosis.inventory import BUILT_IN, SECONDS, Inventory, created_at, last_seen, name_of, uid_of
 from podlaw.diagnosis.questions import death_sign, failure_topic
 from podlaw.diagnosis.symptoms import (
     Symptom,
@@ -27,7 +27,6 @@ from podlaw.manifests.subjects import CLAIM, POD, Subject
 from podlaw.manifests.workloads import subjects_of
 
 _CHILDREN: Final = {"Deployment": "replicaset", "CronJob": "job"}
-_SECONDS: Final = len("2000-01-01T00:00:00")
 
 
 class Observation:
@@ -63,7 +62,7 @@ class Observation:
             is_waiting = text_at(value, "status", "phase") != "Bound"
         else:
             return self._of_complete(value) if condition(value, "Complete") else self._of_workload(value)
-        if is_waiting and not _has_failure(symptoms):
+        if is_waiting and not any(symptom.is_failure for symptom in symptoms):
             symptoms += self._waiting(value)
         if is_waiting and not text_at(value, "spec", "nodeName"):
             symptoms += self._of_claims(value)
@@ -88,7 +87,7 @@ class Observation:
         if lost := self._lost_node(value):
             return [lost]
         starts = (text_at(status, "state", "running", "startedAt") for status in container_statuses(value))
-        since = max(starts, default="")[:_SECONDS]
+        since = max(starts, default="")[:SECONDS]
         recent = (event for event in self._deaths.events(value) if last_seen(event) >= since)
         events = [event for event in recent if event.get("reason") != "FailedScheduling"]
         if events:
@@ -163,7 +162,7 @@ class Observation:
 
     def _failed_creation(self, value: Any, children: list[Any]) -> list[Symptom]:
         """Return the latest failure to create a child, unless one was created since: events outlive their cause."""
-        since = max([text_at(value, "status", "lastScheduleTime"), *map(created_at, children)])[:_SECONDS]
+        since = max([text_at(value, "status", "lastScheduleTime"), *map(created_at, children)])[:SECONDS]
         recent = (reported(event, value) for event in self._deaths.events(value) if last_seen(event) >= since)
         return [symptom for symptom in recent if symptom.topic is Topic.CREATION][:1]
 
@@ -189,10 +188,6 @@ def _wanted(workload: Any) -> int:
 
 def _has_ended(job: Any) -> bool:
     return is_stopped(shipped_kinds().built_in[job["kind"]].entry, job)
-
-
-def _has_failure(symptoms: list[Symptom]) -> bool:
-    return any(symptom.is_failure for symptom in symptoms)
 
 
 def grouped(symptoms: list[Symptom]) -> list[Symptom]:

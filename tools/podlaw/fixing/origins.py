@@ -11,10 +11,10 @@ from podlaw.fixing.files import WritableFiles
 from podlaw.manifests.decoder import text_of
 from podlaw.manifests.documents import FILE
 from podlaw.manifests.file_types import TEMPLATE_SUFFIXES
-from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.repositories.charts import CHART, dependencies
 from podlaw.repositories.checkout import address, remotes, working_tree
-from podlaw.repositories.files import Files, listed, real
+from podlaw.repositories.files import Files, real
 from podlaw.repositories.kustomizations import Kustomizations
 
 _HEADER: Final = re.compile(r"(?:(?:---|#.*+|[ \t]*+)\r?\n){0,30}")
@@ -66,7 +66,7 @@ def _names(folder: Path) -> list[str]:
 def _sources(folder: Path) -> list[str]:
     """Return the addresses that a chart names as its sources and its home."""
     chart = Files().mapping(folder / CHART)
-    return [address(url) for url in (*listed(chart.get("sources")), chart.get("home")) if isinstance(url, str)]
+    return [address(url) for url in (*items_at(chart, "sources"), chart.get("home")) if isinstance(url, str)]
 
 
 def _marks(file: Path) -> Iterator[dict[str, Any]]:

@@ -15,7 +15,6 @@ from podlaw.fleet.question import Question, Side
 from podlaw.manifests.creators import creator_of
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
 from podlaw.manifests.kinds import kinds_of
-from podlaw.manifests.state import EVERYWHERE
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.findings import labelled
 from podlaw.messages.outcome import is_own, outcome_of
@@ -147,7 +146,10 @@ class Answers:
 
     def _request(self, side: Side, request: Request, namespace: str) -> Request:
         policy = self.policies[side.rules]
-        inputs = {**request.inputs, **_limit_ranges(request.inputs.get(_LIMIT_RANGES, ()), side, namespace)}
+        inputs = dict(request.inputs)
+        if new := side.ranges_in(namespace):
+            stored = {text_at(one, "metadata", "name"): one for one in inputs.get(_LIMIT_RANGES, ())}
+            inputs[_LIMIT_RANGES] = list((stored | new).values())
         if _POD in inputs:
             inputs[_POD] = without_defaults(inputs[_POD], policy, request.kubernetes)
         return replace(request, inputs=inputs)
@@ -159,12 +161,6 @@ def _with_values(inputs: Mapping[str, Any]) -> dict[str, Any]:
 
 def _digest(value: Any) -> bytes:
     return hashlib.sha256(encoded(value)).digest()
-
-
-def _limit_ranges(stored: Iterable[Any], side: Side, namespace: str) -> dict[str, Any]:
-    """Return the input for the LimitRanges of a namespace if the side has other ones."""
-    new = {**side.limit_ranges.get(EVERYWHERE, {}), **side.limit_ranges.get(namespace, {})}
-    return {_LIMIT_RANGES: [*({text_at(one, "metadata", "name"): one for one in stored} | new).values()]} if new else {}
 
 
 def without_defaults(pod: Any, policy: Policy, kubernetes: str) -> Any:

@@ -17,15 +17,14 @@ from podlaw.answers.pipeline import namespaces_of, single_answers
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
 from podlaw.fleet.counting import PLANNED, Fact, LimitTitle, ObjectTitle, Tally
 from podlaw.fleet.files import Part, records
-from podlaw.fleet.objects import Found, decoded, found, items
+from podlaw.fleet.objects import Found, found, objects_in
 from podlaw.fleet.question import Place, Question, Side
 from podlaw.fleet.replacements import preview_replacements
-from podlaw.manifests.decoder import ManifestError
 from podlaw.manifests.documents import Documents, Reader
 from podlaw.manifests.documents import Place as Origin
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.kinds import Kinds, kinds_of
-from podlaw.manifests.state import EVERYWHERE, SURROUNDINGS, ClusterState
+from podlaw.manifests.state import SURROUNDINGS, ClusterState
 from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, POD, Source, Subject
 from podlaw.messages.findings import labelled
 from podlaw.messages.namespace_inputs import has_namespace_rules
@@ -64,11 +63,10 @@ def _members(part: Part, *, with_running: bool) -> Iterator[tuple[dict[str, Any]
         is_owned = not with_running and b"ownerReferences" in record.data
         if is_owned and _POD.search(record.data) and not _LIST.search(record.data):
             continue  # most records are such Pods, and decoding takes far longer
-        with suppress(ManifestError):  # counting the part has reported it
-            for value, kind in (item for document in decoded(record, part) for item in items(document)):
-                is_covered = not with_running and _is_running(value, kind)
-                if kind and isinstance(value, dict) and kind not in SURROUNDINGS and not is_covered:
-                    yield {key: inner for key, inner in value.items() if key not in ("data", "stringData")}, kind
+        for value, kind in objects_in(record, part):
+            is_covered = not with_running and _is_running(value, kind)
+            if kind and isinstance(value, dict) and kind not in SURROUNDINGS and not is_covered:
+                yield {key: inner for key, inner in value.items() if key not in ("data", "stringData")}, kind
 
 
 def _is_running(value: Any, kind: str) -> bool:
@@ -142,11 +140,10 @@ def _documents(objects: _Objects, cluster: ClusterState, namespace: str, side: S
     documents = reader.documents
     documents.limit_ranges.clear()  # they are validated, but those of the side apply
     documents.surroundings = cluster.surroundings
-    changes = {**side.limit_ranges.get(EVERYWHERE, {}), **side.limit_ranges.get(namespace, {})}
     for kind in LIMITING:
         limits = {limit.name: limit.value for limit in cluster.limits_in(namespace, kind)}
         own = {limit.name for limit in documents.state.limits_in(namespace, kind)}
-        for name, value in (limits | changes if kind == LIMIT_RANGE else limits).items():
+        for name, value in (limits | side.ranges_in(namespace) if kind == LIMIT_RANGE else limits).items():
             if name not in own:
                 documents.state.add_stored(Subject(kind, value, "", namespace))
     return documents

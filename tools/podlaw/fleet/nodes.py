@@ -14,9 +14,9 @@ from podlaw.engine import Policy, RequestError
 from podlaw.engine.values.quantity import parse
 from podlaw.fleet.counting import Fact, Tally
 from podlaw.fleet.files import Part, records
-from podlaw.fleet.objects import JSON, decoded, items
+from podlaw.fleet.objects import JSON, objects_in
 from podlaw.fleet.question import Question
-from podlaw.manifests.decoder import ManifestError, decode_file, encode
+from podlaw.manifests.decoder import decode_file, encode
 from podlaw.manifests.documents import FILE
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.subjects import POD
@@ -77,7 +77,8 @@ def _sort(parts: Iterable[Part], summaries: Container[Node], folder: Path) -> di
     nodes = {}
     with ExitStack() as stack:
         files: dict[int, IO[bytes]] = {}
-        for cluster, value, kind in _objects(parts):
+        objects = ((part.cluster, *one) for part in parts for held in records(part) for one in objects_in(held, part))
+        for cluster, value, kind in objects:
             if kind == "Node" and (node := (cluster, text_at(value, "metadata", "name"))) in summaries:
                 nodes[node] = value
             elif kind == POD and (node := (cluster, text_at(value, "spec", "nodeName"))) in summaries:
@@ -86,16 +87,6 @@ def _sort(parts: Iterable[Part], summaries: Container[Node], folder: Path) -> di
                     files[group] = stack.enter_context((folder / f"{group}.pods").open("wb"))
                 files[group].write(encode({"cluster": cluster, "pod": value}) + b"\n")
     return nodes
-
-
-def _objects(parts: Iterable[Part]) -> Iterator[tuple[str, Any, str]]:
-    for part in parts:
-        for record in records(part):
-            try:
-                for value in decoded(record, part):
-                    yield from ((part.cluster, one, kind) for one, kind in items(value))
-            except ManifestError:
-                continue  # the audit itself has reported it
 
 
 def _facts(node: Node, inputs: Mapping[str, Any], policy: Policy, version: str) -> Iterator[Fact]:

@@ -121,6 +121,12 @@ def _plain_json(data: bytes, part: Part, duplicates: list[DuplicateKey] | None) 
         yield {"kind": "List", "items": [], "metadata": {"continue": token[1]}}
 
 
+def objects_in(record: Record, part: Part) -> Iterator[tuple[Any, str]]:
+    """Yield the objects of a record with their kinds, up to an error: counting the part has reported that."""
+    with suppress(ManifestError):
+        yield from (item for document in decoded(record, part) for item in items(document))
+
+
 def items(value: Any, kind: str = "") -> Iterator[tuple[Any, str]]:
     """Yield an object, or the items of a list, each with its kind; ``kind`` is that of objects that do not name it."""
     kind = text_at(value, "kind") or kind

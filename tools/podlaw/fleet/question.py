@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from podlaw.manifests.classes import PRIORITY_CLASS
-from podlaw.manifests.state import NAMESPACE, ClusterState
+from podlaw.manifests.state import EVERYWHERE, NAMESPACE, ClusterState
 from podlaw.manifests.subjects import LIMIT_RANGE, QUOTA
 
 Place = tuple[str, str]
@@ -24,6 +24,10 @@ class Side:
     rules: Path
     kubernetes: str = ""
     limit_ranges: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
+
+    def ranges_in(self, namespace: str) -> dict[str, Any]:
+        """Return those for a namespace, by name."""
+        return {**self.limit_ranges.get(EVERYWHERE, {}), **self.limit_ranges.get(namespace, {})}
 
 
 @dataclass(frozen=True, slots=True)

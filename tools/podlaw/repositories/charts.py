@@ -8,10 +8,10 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any, Final
 
-from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.repositories.capabilities import Capabilities
 from podlaw.repositories.chart_versions import is_in_range
-from podlaw.repositories.files import Files, listed, real
+from podlaw.repositories.files import Files, real
 from podlaw.repositories.programs import RenderError, Runner, installed
 from podlaw.repositories.settings import UnitSettings
 
@@ -25,7 +25,7 @@ _SKIP_SCHEMA: Final = "--skip-schema-validation"
 
 def dependencies(chart: Path, files: Files) -> list[dict[str, Any]]:
     """Return the dependencies that a chart declares."""
-    declared = (listed(files.mapping(chart / name).get("dependencies")) for name in (CHART, "requirements.yaml"))
+    declared = (items_at(files.mapping(chart / name), "dependencies") for name in (CHART, "requirements.yaml"))
     return [entry for entries in declared for entry in entries if isinstance(entry, dict)]
 
 
@@ -36,7 +36,7 @@ def local_folder(chart: Path, dependency: dict[str, Any], files: Files) -> Path 
         return real(chart / repository.removeprefix(_LOCAL))
     if dependency not in _missing(chart, files):
         return None
-    locked = [entry for lock in _LOCKS for entry in listed(files.mapping(chart / lock).get("dependencies"))]
+    locked = [entry for lock in _LOCKS for entry in items_at(files.mapping(chart / lock), "dependencies")]
     wanted = [at(entry, ("version",)) for entry in (dependency, *locked) if text_at(entry, "name") == name]
     folders = [
         folder

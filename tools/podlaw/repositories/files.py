@@ -19,11 +19,6 @@ def real(path: Path | str) -> Path:
         return Path(ascii(str(path))).absolute()
 
 
-def listed(value: Any) -> list[Any]:
-    """Return a list as it is, and an empty one for any other value."""
-    return value if isinstance(value, list) else []
-
-
 def documents_in(data: bytes) -> list[Document]:
     """Return the documents of a text; none if it is broken."""
     try:

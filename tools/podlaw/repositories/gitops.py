@@ -6,11 +6,10 @@ from pathlib import Path, PurePosixPath
 from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.documents import Documents
-from podlaw.manifests.json_path import at, other_settings, text_at
+from podlaw.manifests.json_path import at, items_at, other_settings, text_at
 from podlaw.manifests.kinds import group_of
 from podlaw.manifests.subjects import Subject
 from podlaw.repositories.clusters import LOCAL, cluster_name
-from podlaw.repositories.files import listed
 from podlaw.repositories.settings import UnitSettings
 
 _KINDS: Final = {
@@ -87,7 +86,7 @@ def targets(deployer: Subject, repositories: Mapping[tuple[str, str], Sequence[A
     if deployer.kind == "Application":
         return list(_of_application(deployer.value, {}, ()))
     if deployer.kind == "ApplicationSet":
-        groups = [_parameters(generator, folders) for generator in listed(at(spec, ("generators",)))]
+        groups = [_parameters(generator, folders) for generator in items_at(spec, "generators")]
         template, unapplied = at(spec, ("template",)), _unapplied(spec, deployer.kind)
         parameters = [values for group in groups for values in group] if all(groups) else []
         return [target for values in parameters for target in _of_application(template, values, unapplied)]
@@ -129,13 +128,13 @@ def _of_application(application: Any, parameters: Any, of_set: tuple[str, ...]) 
         return filled(source, "repoURL"), filled(source, "targetRevision")
 
     spec = at(application, ("spec",))
-    sources = listed(at(spec, ("sources",))) or [at(spec, ("source",))]
+    sources = items_at(spec, "sources") or [at(spec, ("source",))]
     deploying = [source for source in sources if text_at(source, "path") or _keys(source) - _REFERENCE] or sources
     for source in deploying:
         unapplied = of_set + _unapplied(spec, "Application") + _unapplied(source, "source")
         unapplied += ("plugin",) if at(source, ("plugin",)) == {} else ()
         own = [f"${text_at(other, 'ref')}/" for other in sources if origin(other) == origin(source)]
-        names = map(filled, listed(at(source, ("helm", "valueFiles"))))
+        names = map(filled, items_at(source, "helm", "valueFiles"))
         values = tuple("/" + name.partition("/")[2] if name.startswith(tuple(own)) else name for name in names)
         yield Target(
             *origin(source),
@@ -152,13 +151,13 @@ def _of_application(application: Any, parameters: Any, of_set: tuple[str, ...]) 
 def _parameters(generator: Any, folders: Folders) -> list[Any]:
     """Return the parameters of each Application of a list or directory generator; nothing for other generators."""
     if _keys(at(generator, ("list",))) == {"elements"}:
-        return listed(generator["list"]["elements"])
+        return items_at(generator, "list", "elements")
     git = at(generator, ("git",))
     if _keys(git) - {"repoURL", "revision", "requeueAfterSeconds"} != {"directories"}:
         return []
     included: set[str] = set()
     excluded: set[str] = set()
-    for entry in listed(git["directories"]):
+    for entry in items_at(git, "directories"):
         paths = folders(text_at(git, "repoURL"), text_at(git, "revision"), text_at(entry, "path"))
         (excluded if at(entry, ("exclude",)) else included).update(paths)
     return [

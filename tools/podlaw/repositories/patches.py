@@ -4,9 +4,10 @@ import os
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from podlaw.manifests.decoder import ManifestError, decode_file
-from podlaw.manifests.documents import FILE, KUSTOMIZATIONS
+from podlaw.manifests.json_path import items_at, text_at
 from podlaw.manifests.subjects import Source
+from podlaw.repositories.files import Files
+from podlaw.repositories.kustomizations import PATCH_LISTS, Kustomizations
 
 
 def full_path(file: Path) -> str:
@@ -20,21 +21,9 @@ def patch_files(sources: Iterable[Source]) -> Iterator[str]:
     The kustomizations are looked for in the folders of the sources and above: a commit hook names only changed files.
     """
     folders = {folder for source in sources if not source.error for folder in Path(source.label).absolute().parents}
-    for folder in folders:
-        for name in KUSTOMIZATIONS:
-            for patch in _patches(folder / name):
-                yield full_path(folder / patch)
-
-
-def _patches(file: Path) -> Iterator[str]:
-    """Yield the patch files that a kustomization names; none if it cannot be read."""
-    try:
-        kustomization = decode_file(file.read_bytes(), FILE) if file.is_file() else {}
-    except (OSError, ManifestError):
-        return  # if it is among the sources, the error is reported there
-    for key in ("patches", "patchesStrategicMerge", "patchesJson6902"):
-        entries = kustomization.get(key)
-        for one in entries if isinstance(entries, list) else ():
-            name = one.get("path") if isinstance(one, dict) else one
-            if isinstance(name, str) and "\n" not in name:
-                yield name
+    kustomizations = Kustomizations(Files())
+    for part in filter(None, map(kustomizations.at, folders)):
+        for entry in (entry for key in PATCH_LISTS for entry in items_at(part.fields, key.casefold())):
+            name = entry if isinstance(entry, str) else text_at(entry, "path")
+            if name and "\n" not in name:
+                yield full_path(part.file.parent / name)

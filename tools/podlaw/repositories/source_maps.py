@@ -11,13 +11,13 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.decoder import ManifestError, manifest_errors, text_of
 from podlaw.manifests.documents import FILE
-from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.positions import FieldPath, literal_block, locate
 from podlaw.manifests.subjects import Source, Written
 from podlaw.repositories.chart_values import ChartValues, ValuesFile
 from podlaw.repositories.charts import CHART, dependencies, local_folder
-from podlaw.repositories.files import Files, documents_in, listed, real
-from podlaw.repositories.kustomizations import Kustomization
+from podlaw.repositories.files import Files, documents_in, real
+from podlaw.repositories.kustomizations import PATCH_LISTS, Kustomization
 from podlaw.repositories.overlays import Overlays
 from podlaw.repositories.template_literals import literal_lines
 
@@ -220,7 +220,7 @@ class ChartMap(_SourceMap):
                 continue
             hits = [index for index, (_, column, key) in enumerate(keys) if key == step and column == keys[0][1]]
             if isinstance(item := path[length - 1], int) and length > 1:
-                items = listed(at(_value(text), path[1 : length - 1]))
+                items = items_at(at(_value(text), path[1 : length - 1]))
                 having = [index for index, other in enumerate(items) if isinstance(other, dict) and step in other]
                 hits = [hits[having.index(item)]] if len(hits) == len(having) and item in having else []
             if len(hits) != 1:
@@ -248,7 +248,7 @@ class _Patch(NamedTuple):
 
     def text_for(self, *keys: str) -> str:
         """Return the text that it gives to a field; "" if it has none."""
-        operations = (step for step in listed(self.value) if text_at(step, "path") == f"/{'/'.join(keys)}")
+        operations = (step for step in items_at(self.value) if text_at(step, "path") == f"/{'/'.join(keys)}")
         return next((text_at(step, "value") for step in operations), "") or text_at(self.value, *keys)
 
     def written(self, rendered: Any, path: FieldPath) -> Written | None:
@@ -292,8 +292,8 @@ class KustomizationMap(_SourceMap):
         return cache(Overlays(self._parts, new_names).bypassed)
 
     def _patches_of(self, part: Kustomization) -> Iterator[_Patch]:
-        for key in ("patchesStrategicMerge", "patches", "patchesJson6902"):
-            for index, entry in enumerate(listed(part.fields.get(key.casefold()))):
+        for key in PATCH_LISTS:
+            for index, entry in enumerate(items_at(part.fields, key.casefold())):
                 written = entry if isinstance(entry, str) else text_at(entry, "path") or text_at(entry, "patch")
                 file = real(part.file.parent / written)
                 in_file = self._files.documents(file)
@@ -377,7 +377,7 @@ def _translated(path: FieldPath, rendered: Any, written: Any) -> FieldPath:
     steps: list[str | int] = []
     for step in path:
         rendered = at(rendered, (step,))
-        names = [text_at(item, "name") for item in listed(written)]
+        names = [text_at(item, "name") for item in items_at(written)]
         if isinstance(step, int) and (name := text_at(rendered, "name")):
             if name not in names:
                 break
@@ -394,7 +394,7 @@ def _setting(patch: Any, rendered: Any, path: FieldPath) -> FieldPath:
     if wanted is None:
         return ()
     pointer = [str(step).replace("~", "~0").replace("/", "~1") for step in path]
-    for index, operation in enumerate(listed(patch)):
+    for index, operation in enumerate(items_at(patch)):
         target = text_at(operation, "path").split("/")[1:]
         steps: FieldPath = (index, "value", *path[len(target) :])
         is_above = len(target) <= len(pointer) and all(a in (b, "-") for a, b in zip(target, pointer, strict=False))

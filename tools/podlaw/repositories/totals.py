@@ -8,12 +8,11 @@ from itertools import chain, islice
 from typing import Final
 
 from podlaw.manifests.documents import Documents, SharedNamespace
-from podlaw.manifests.names import counted
+from podlaw.manifests.names import counted, listed
 from podlaw.manifests.subjects import LIMITING, Source, Subject
 from podlaw.repositories.clusters import are_apart
 from podlaw.repositories.sources import STANDARD_INPUT
 
-_MAX_NAMES: Final = 3
 _CONTENT: Final = re.compile(rb"^[^#\n]*:", re.MULTILINE)
 
 
@@ -36,9 +35,7 @@ def total(parts: list[Documents], shared: Sequence[SharedNamespace] = (), common
 def _sharing(shared: Sequence[SharedNamespace]) -> Iterator[str]:
     names = list(dict.fromkeys(namespace.name for namespace in shared))
     if len(shared) == 1:
-        units = [unit.unit for unit in shared[0].units]
-        listed = ", ".join(units) if len(units) <= _MAX_NAMES else counted(len(units), "unit")
-        yield f"The quota of namespace {names[0]} is shared by {listed}."
+        yield f"The quota of namespace {names[0]} is shared by {listed([unit.unit for unit in shared[0].units])}."
     elif shared:
         where = f"namespace {names[0]}" if len(names) == 1 else f"{len(names)} namespaces"
         yield f"The quotas of {where} are shared by several units."

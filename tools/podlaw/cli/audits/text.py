@@ -4,8 +4,8 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
+from podlaw.cli.nodes.text import size
 from podlaw.cli.output.style import Style
-from podlaw.engine.values.quantity.syntax import BINARY_SUFFIXES
 from podlaw.fleet.counting import LimitTitle, ObjectTitle, Tally
 from podlaw.fleet.summary import Finding, facts, findings, is_complete, number, pod_count, reserved
 from podlaw.manifests.names import counted
@@ -21,6 +21,11 @@ _CHANGES: Final = {
     "refused": "that {are} admitted now would be rejected",
     "admitted": "that {are} rejected now would be admitted",
     "changed": "would be different",
+}
+_SINGLE: Final = {
+    "failed": ("error", "object", " without an answer"),
+    "unchecked": ("error", "object", " not checked"),
+    "warning": ("warning", "warning", ""),
 }
 
 Units = Mapping[str, str]
@@ -41,21 +46,12 @@ def summary(tally: Tally, style: Style, units: Units, sides: int) -> Iterator[st
     for text in (*requests(tally, units, sides), *classes(tally)):
         yield from style.paragraph(text, 0, 2)
     yield from _nodes(tally, style)
-    errors = facts(tally, "failed")
-    if errors:
-        place, title, reason = errors[0]
-        yield style.heading(
-            "error", f"{counted(number(tally, 'failed'), 'object')} without an answer: -o jsonl lists all"
-        )
-        yield from style.paragraph(f"{place}: {f'{title}: ' if title else ''}{reason}", 2, 2)
-    if unchecked := facts(tally, "unchecked"):
-        yield style.heading("error", f"{counted(number(tally, 'unchecked'), 'object')} not checked: -o jsonl lists all")
-        yield from style.paragraph(": ".join(unchecked[0]), 2, 2)
     grouped = {(fact[1], fact[3]) for kind in (_HOUSE, f"also {_HOUSE}") for fact in facts(tally, kind)}
-    if warnings := [fact for fact in facts(tally, "warning") if fact not in grouped]:
-        count = sum(tally["warning", *fact] for fact in warnings)
-        yield style.heading("warning", f"{counted(count, 'warning')}: -o jsonl lists all")
-        yield from style.paragraph(": ".join(warnings[0]), 2, 2)
+    for kind, (sign, noun, words) in _SINGLE.items():
+        if others := [fact for fact in facts(tally, kind) if kind != "warning" or fact not in grouped]:
+            count = sum(tally[kind, *fact] for fact in others)
+            yield style.heading(sign, f"{counted(count, noun)}{words}: -o jsonl lists all")
+            yield from style.paragraph(": ".join(filter(None, others[0])), 2, 2)
     left = [f"{count:,} {fact[1]}" for fact, count in sorted(tally.items()) if fact[0] == "left"]
     if left:
         yield from style.paragraph(f"Skipped: {', '.join(left)}", 0, 2)
@@ -125,13 +121,12 @@ def _signed(resource: str, amount: int, units: Units) -> str:
 
 def _amount(resource: str, thousandths: int, units: Units) -> str:
     """Return a rounded amount with at least two digits."""
-    amount, power = thousandths / _THOUSAND, 0
+    amount = thousandths / _THOUSAND
     if 0 < amount < 1:
         return f"{thousandths}m"
     if units.get(resource) == "bytes":
-        while amount >= _THOUSAND and power < len(BINARY_SUFFIXES) - 1:
-            amount, power = amount / 1024, power + 1
-    return f"{amount:,.{0 if amount >= _SMALL or amount == int(amount) else 1}f}{BINARY_SUFFIXES[power]}"
+        return size(int(amount))
+    return f"{amount:,.{0 if amount >= _SMALL or amount == int(amount) else 1}f}"
 
 
 def classes(tally: Tally) -> Iterator[str]:

@@ -4,7 +4,6 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
-from itertools import islice
 from typing import Final
 
 from podlaw.answers.advice import settle_advice
@@ -242,10 +241,8 @@ def _other_lines(first: Answer, others: Sequence[Answer], style: Style) -> Itera
 
 def _other_amounts(answers: Iterable[Answer], style: Style) -> Iterator[str]:
     by_lines = {lines_of(answer): answer for answer in answers}
-    for lines, answer in islice(by_lines.items(), _MAX_OTHERS):
-        yield from style.paragraph(f"Also {answer.title}: {', '.join(amounts_of(answer))} in {', '.join(lines)}", 2, 2)
-    if len(by_lines) > _MAX_OTHERS:
-        yield f"  and {counted(len(by_lines) - _MAX_OTHERS, 'more object')}: -v shows all"
+    texts = (f"Also {one.title}: {', '.join(amounts_of(one))} in {', '.join(at)}" for at, one in by_lines.items())
+    return fitted([Block(style.paragraph(text, 2, 2)) for text in texts], 0, _MAX_OTHERS)
 
 
 def _warnings(answers: Sequence[Answer], style: Style, detail: int, printed: set[str], room: int) -> Iterator[str]:
@@ -275,14 +272,12 @@ def _warned(group: Warned, style: Style, detail: int, told: set[str]) -> Iterato
 
 
 def _other_needs(group: Warned, style: Style) -> Iterator[str]:
-    """Yield the objects of a group that have other amounts, without the table of the quota."""
+    """Return the objects of a group that have other amounts, without the table of the quota."""
     texts: dict[tuple[str, str], str] = {}
     for answer, finding in group.unlike:
         texts.setdefault((answer.label, answer.subject.place), beside_table(finding))
-    for (label, place), text in islice(texts.items(), _MAX_OTHER_NEEDS):
-        yield from style.paragraph(f"Also {label} in {place}: {text}", 2, 2)
-    if len(texts) > _MAX_OTHER_NEEDS:
-        yield f"  and {counted(len(texts) - _MAX_OTHER_NEEDS, 'more object')}: -v shows all"
+    paragraphs = (style.paragraph(f"Also {label} in {place}: {text}", 2, 2) for (label, place), text in texts.items())
+    return fitted(list(map(Block, paragraphs)), 0, _MAX_OTHER_NEEDS)
 
 
 def _admitted(answers: Iterable[Answer], style: Style, sign: str) -> Iterator[str]:

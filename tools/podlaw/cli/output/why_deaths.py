@@ -1,40 +1,33 @@
 """What ``podlaw why`` prints about evictions and kills; ``options`` select the cluster in the commands."""
 
-from collections.abc import Iterable, Iterator, Sequence
-from typing import Final
+from collections.abc import Iterable, Iterator
 
+from podlaw.cli.output.blocks import and_more
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable
 from podlaw.cli.output.why_commands import measuring_commands, patch_commands
 from podlaw.diagnosis.advice import Advice
 from podlaw.diagnosis.symptoms import Symptom, Topic
-
-_MAX_NODES: Final = 5
+from podlaw.manifests.names import listed
 
 
 def affected(symptom: Symptom) -> str:
     """Return the objects that have a symptom."""
-    more = f" and {symptom.count - 1:,} more" if symptom.count > 1 else ""
-    return symptom.title + more + (f", container {symptom.container}" if symptom.container else "")
+    container = f", container {symptom.container}" if symptom.container else ""
+    return symptom.title + and_more(symptom.count - 1) + container
 
 
 def death_lines(symptom: Symptom, namespace: str, style: Style, detail: int, options: str) -> Iterator[str]:
     """Yield what happened, and the advice. The causes repeat the message of an eviction, so it needs ``-v``."""
     is_repeated = symptom.topic is Topic.EVICTION and not detail
-    report = affected(symptom), symptom.reason + _on_nodes(symptom.nodes), "" if is_repeated else symptom.message
+    where = f" on node{'s' if symptom.nodes[1:] else ''} {listed(symptom.nodes)}" if symptom.nodes else ""
+    report = affected(symptom), symptom.reason + where, "" if is_repeated else symptom.message
     yield from style.paragraph(": ".join(filter(None, report)), 2, 2)
     yield from (line for cause in symptom.causes for line in style.paragraph(cause, 2))
     if advice := symptom.advice:
         yield from _step_lines(advice, style)
         yield from command_lines("To apply the fix", patch_commands(advice, options), style)
         yield from command_lines("To measure in a running Pod", measuring_commands(advice, namespace, options), style)
-
-
-def _on_nodes(nodes: Sequence[str]) -> str:
-    if len(nodes) < 2:  # noqa: PLR2004 - the plural
-        return "".join(f" on node {node}" for node in nodes)
-    more = f" and {len(nodes) - _MAX_NODES:,} more" if len(nodes) > _MAX_NODES else ""
-    return f" on nodes {', '.join(nodes[:_MAX_NODES])}{more}"
 
 
 def _step_lines(advice: Advice, style: Style) -> Iterator[str]:
