@@ -150,6 +150,7 @@ kinds:
       nodeEvents: {type: list of PastEvent, path: nodeEvents, about: The warnings about the node.}
       users: {type: list of User, path: measured.users, about: "The workloads that now use what ran short, the largest first."}
       replicaUsage: {type: list of User, path: measured.replicas, about: The Pods of its own workload among them.}
+      replicaContainers: {type: list of MemoryUse, path: measured.containers, about: The containers of these Pods.}
       available: {type: optional int64, path: measured.available, about: What is left of it now.}
       outside: {type: optional int64, path: measured.outside, about: What is used of it outside Pods now.}
       freeOnNode: {type: optional int64, path: statistics.node.memory.availableBytes, about: The memory that the node has left now.}

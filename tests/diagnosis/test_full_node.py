@@ -1,6 +1,7 @@
 """``podlaw why`` on the captures of a real node that reserves memory for its system."""
 
 import json
+import re
 from datetime import timedelta
 
 import pytest
@@ -41,6 +42,30 @@ def test_replicas_that_fill_the_node_together_get_requests(why, name, workload, 
     out = why(name, f"deploy/{workload}")
     assert f"Largest users now: Deployment default/{workload} " in out
     assert f"waiting for a node. container app: requests.{amount} To apply the fix" in out
+
+
+def unmeasured(**resources):
+    """The capture of replicas, as if the kubelet had evicted a Pod before it measured it; a proxy comes first."""
+    found = json.loads(re.sub(r'Container app was using [^"]*', "", json.dumps(objects("replicas-memory"))))
+    for one in found:
+        spec = one.get("spec", {})
+        if containers := spec.get("template", one).get("spec", {}).get("containers"):
+            if one["kind"] == "Deployment":
+                containers[0]["resources"] |= resources
+            containers.insert(0, {"name": "proxy", "image": "proxy", "resources": {"requests": {"memory": "16Mi"}}})
+    return found
+
+
+def test_without_a_usage_in_the_message_the_container_that_uses_the_memory_gets_the_request(replay):
+    out = replay(unmeasured(), "deploy/worker", "-n", "default", kubelet="replicas-memory", now=SOON_AFTER).out
+    assert "waiting for a node. container app: requests.memory: 272Mi To apply the fix" in out
+
+
+@pytest.mark.parametrize(("amount", "is_raised"), [("272Mi", True), ("64Mi", False)])
+def test_a_higher_request_is_noticed_without_statistics(replay, amount, is_raised):
+    out = replay(unmeasured(requests={"memory": amount}), "deploy/worker", "-n", "default", now=SOON_AFTER).out
+    assert ("The fix is in place" in out) == is_raised
+    assert ("let the other Pods" in out) != is_raised
 
 
 def test_a_kill_below_the_limit_has_two_possible_causes(why):

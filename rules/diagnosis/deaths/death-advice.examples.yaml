@@ -31,6 +31,9 @@ examples of:
       metadata: {annotations: {vpaUpdates: 'Pod resources updated by sizing: container 0: memory limit'}}
       template: {containers: [{name: app, resources: {limits: {memory: 1Gi}}}]}
     silent: true
+  - about: a higher request after a step without an amount
+    given: {message: 'The node was low on resource: memory. ', app: {}, template: {containers: [{name: app, resources: {requests: {memory: 1Mi}}}]}}
+    concludes: {outdated: 'The fix is in place: in the template, requests.memory of container app is 1Mi now.'}
   - about: a need is met
     given: {death: {reason: Preempting}, resources: {limits: {cpu: '2', memory: 1Mi}, requests: {memory: 1Mi}}, template: {containers: [{name: app, resources: {requests: {cpu: '2'}}}]}}
     concludes:

@@ -47,11 +47,14 @@ rules:
   - {about: a day, given: {death: {isOver: true, lastTime: '2027-01-01T00:00:00Z', now: '2027-01-02T00:00:00Z'}}, silent: true}
 
 - name: changed since
-  about: A failed Pod stays after its template is mended. Advice from its amounts could undo that.
+  about: A failed Pod stays after its template is mended. Advice from its amounts could undo that. Without an amount, any higher request counts.
   source: podgc.gcTerminated
   let:
+    raised: >-
+      list of propose("trial", container, "requests", lowResource, orZero(container.requests[lowResource])) for container in running
+      where checkSteps is not empty
     changed: >-
-      list of message "{proposal.field} of {proposal.holder} is {orZero(proposal.current)}" for proposal in proposals where proposal.isInPlace
+      list of message "{proposal.field} of {proposal.holder} is {orZero(proposal.current)}" for proposal in proposals + raised where proposal.isInPlace
   when: changed is not empty and not death.isCurrent and autoscaler is empty
   conclude:
     outdated: '"The fix is in place: in the template, " + join(changed, ", and ") + " now."'

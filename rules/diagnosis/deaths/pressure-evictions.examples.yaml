@@ -181,21 +181,21 @@ examples of:
       mayWait: true
       fixSteps: [request what its largest replica uses now., This may leave a replica waiting for a node.]
       proposals: [{purpose: need, holder: container app, field: requests.ephemeral-storage, at: '', old: '100', new: 1Mi}]
-  - about: they also stand in for a Pod without statistics; the first container with room below its limit gets the rest
+  - about: without a usage of memory in the message, each container gets what it uses in a replica
     given:
       message: 'The node was low on resource: memory. '
-      resources: {requests: {memory: 32Mi}, limits: {memory: 32Mi}}
-      second: {resources: {requests: {memory: 16Mi}}}
+      resources: {requests: {memory: 32Mi}}
+      second: {resources: {requests: {memory: 16Mi}, limits: {memory: 90Mi}}}
       allocatable: {memory: 1Gi}
-      measured: {replicas: [{usage: 1}, {usage: 134217728}]}
-    concludes: {proposals: [{purpose: need, holder: container second, field: requests.memory, at: '', old: 16Mi, new: 96Mi}]}
-  - about: but not for a usage in the message
-    given: {message: 'The node was low on resource: memory. Container app was using 1, request is 0. ', app: {}, allocatable: {memory: 1Gi}, measured: {replicas: [{}, {usage: 134217728}]}}
+      measured: {replicas: [{usage: 99000000}], containers: [{name: app, memory: {workingSetBytes: 33554432}}, {name: second, memory: {workingSetBytes: 1}}, {name: second, memory: {workingSetBytes: 90000000}}]}
+    concludes: {proposals: [{purpose: need, holder: container second, field: requests.memory, at: '', old: 16Mi, new: 90Mi}]}
+  - about: but not beside one
+    given: {message: 'The node was low on resource: memory. Container app was using 1, request is 0. ', app: {}, allocatable: {memory: 1Gi}, measured: {replicas: [{usage: 99000000}], containers: [{name: app, memory: {workingSetBytes: 99000000}}]}}
     concludes: {proposals: [{purpose: need, holder: container app, field: requests.memory, at: '', new: 16Mi}]}
   - about: nor under a pod-level request
-    given: {message: 'The node was low on resource: memory. ', app: {}, spec: {resources: {requests: {memory: 1Mi}}}, allocatable: {memory: 1Gi}, measured: {replicas: [{}, {usage: 134217728}]}}
+    given: {message: 'The node was low on resource: memory. ', app: {}, spec: {resources: {requests: {memory: '1'}}}, allocatable: {memory: 1k}, measured: {replicas: [{usage: 2}], containers: [{name: app, memory: {workingSetBytes: 2}}]}}
     concludes: {proposals: null}
-  - about: a single one does not
+  - about: a single replica does not show what a volume holds
     given:
       message: 'The node was low on resource: ephemeral-storage. Container app was using 101, request is 100. '
       app: {volumeMounts: [{name: free, mountPath: /free}], resources: {requests: {ephemeral-storage: '100'}, limits: {ephemeral-storage: 1Mi}}}

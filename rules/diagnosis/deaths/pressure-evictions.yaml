@@ -99,18 +99,18 @@ rules:
 - name: request
   about: >-
     The scheduler places Pods by their requests, and the kubelet first evicts those above them. The message says nothing about a
-    volume without a sizeLimit or a Pod without statistics, so then the amount is what the replicas on the node use now. A single one
-    may only just have started. The rank goes by the whole Pod, so any of its containers can take the request.
+    volume without a sizeLimit or a Pod without statistics, so then the amount is what the replicas on the node use now. The volume
+    of a single one may still be empty.
   source: eviction.rankMemoryPressure, eviction.rankDiskPressureFunc
   let:
     unsized: list of volume for volume in unlistedVolumes where not volume.isSized
-    ofReplica: max of replica.used for replica in death.replicaUsage where size(death.replicaUsage) > 1
-    unmeasured: >-
-      if unsized is not empty then (list of container for volume in unsized for container in volume.writers)
-      else list of container for container in running where usedByPod = 0 and death.pod.requests[lowResource] is absent
+    ofReplica: max of replica.used for replica in death.replicaUsage where lowResource = "memory" or size(death.replicaUsage) > 1
+    writer: item(list of container for volume in unsized for container in volume.writers, 0)
     likeReplica: >-
-      first proposal in (list of propose("need", container, "requests", lowResource, capped(roundAmount((ofReplica otherwise 0) - requestedByPod
-      + value(container.decisiveRequest)), container.limits[lowResource])) for container in unmeasured) where proposal.new > orZero(proposal.old)
+      if writer is present then [propose("need", writer, "requests", lowResource, capped(roundAmount(ofReplica otherwise 0), writer.limits[lowResource]))]
+      else list of propose("need", container, "requests", "memory", capped(roundAmount(container.inReplicas), container.limits["memory"]))
+      for container in running where lowResource = "memory" and usedByPod = 0 and death.pod.requests["memory"] is absent
+      and container.inReplicas > value(container.decisiveRequest)
     requests: >-
       if podUsage is present
       then (if value(podUsage) > requestedByPod then [proposeForPod("need", "requests", capped(roundAmount(value(podUsage)), sharedLimit))] else [])
@@ -121,12 +121,12 @@ rules:
   - when: remedies[lowResource] is present
     conclude: {checkSteps: '[remedies[lowResource]]'}
   - when: >-
-      likeReplica is present and ofReplica is present and ofReplica > larger(requestedByPod, usedByPod)
+      likeReplica is not empty and ofReplica is present and ofReplica > larger(requestedByPod, usedByPod)
       and usable is present and not fillsNode(ofReplica, requestedByPod, usable)
     conclude:
       mayWait: 'true'
       fixSteps: '["request what its largest replica uses now.", waitWarning]'
-      proposals: '[likeReplica]'
+      proposals: likeReplica
   - when: unsized is not empty
     conclude:
       checkSteps: '["measure the volume, give it that sizeLimit, and request as much ephemeral-storage.", waitWarning]'
@@ -247,6 +247,10 @@ define:
       capped(roundAmount(value(container.usage))
       + (sum of volume.sizeOrZero for volume in unlistedVolumes where (item(volume.writers, 0).name otherwise "") = container.name),
       container.limits[lowResource])
+  inReplicas:
+    about: The most memory that a container uses now in a replica on the node.
+    given: {container: DeadContainer}
+    is: (max of entry.used for entry in death.replicaContainers where entry.name = container.name and entry.used is present) otherwise 0
   roundAmount:
     about: A usage, rounded up to an amount for a manifest.
     given: {used: int64}

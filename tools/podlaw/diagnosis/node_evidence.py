@@ -1,5 +1,6 @@
 """What a cluster knows about the node on which a Pod died: its size, its settings, and its usage now."""
 
+from collections.abc import Container
 from contextlib import suppress
 from typing import Any, Final
 
@@ -36,7 +37,7 @@ class NodeEvidence:
         }
         if death.topic is not Topic.EVICTION:
             events = self._inventory.warning_events(_NODE_EVENTS).where(("involvedObject", "name"), death.node)
-            return sizes | {"nodeEvents": events, "statistics": self._statistics(node, death.value)}
+            return sizes | {"nodeEvents": events, "statistics": self._statistics(node, [full_name(death.value)])}
         return sizes | {"kubelet": at(self._kubelet(node, "configz"), ("kubeletconfig",))}
 
     def usage(self, signal: str, death: Symptom) -> dict[str, Any] | None:
@@ -48,12 +49,13 @@ class NodeEvidence:
         if self._scope(death):  # the largest users may be in other namespaces
             return {"available": pressure.available}
         users = largest_users(pressure, {full_name(pod): workload_of(pod) for pod in pods})
-        replicas = (pod for user in users if user.name == workload_of(death.value) for pod in user.parts)
+        replicas = [pod for user in users if user.name == workload_of(death.value) for pod in user.parts]
         is_complete = {full_name(pod) for pod in pods if condition(pod, "Ready")} <= {pod.pod for pod in pressure.pods}
         return {
             "available": pressure.available,
             "users": [{"name": user.name, "usage": user.usage, "pods": len(user.parts)} for user in users],
             "replicas": [{"usage": pod.usage} for pod in replicas],
+            "containers": self._statistics(self._node(death), [pod.pod for pod in replicas])["containers"],
             "outside": pressure.outside_pods.usage if is_complete and pressure.HasField("outside_pods") else None,
         }
 
@@ -84,11 +86,11 @@ class NodeEvidence:
         """Return what a kubelet answers. That of a lost node would only let the request time out."""
         return self._inventory.kubelet(name_of(node), path) if condition(node, "Ready") else None
 
-    def _statistics(self, node: Any, pod: Any) -> dict[str, Any]:
-        """Return what the summary has about the node, and about the containers of a Pod."""
+    def _statistics(self, node: Any, names: Container[str]) -> dict[str, Any]:
+        """Return what the summary has about the node, and about the containers of the Pods with these full names."""
         summary = self._kubelet(node, "stats/summary")
-        pods = {full_name({"metadata": at(entry, ("podRef",))}): entry for entry in items_at(summary, "pods")}
-        return {"node": at(summary, ("node",)), "containers": items_at(pods.get(full_name(pod)), "containers")}
+        pods = (one for one in items_at(summary, "pods") if full_name({"metadata": at(one, ("podRef",))}) in names)
+        return {"node": at(summary, ("node",)), "containers": [c for pod in pods for c in items_at(pod, "containers")]}
 
     def _report(self, node: Any, signal: str, death: Symptom) -> pb.NodeReport:
         key = death.node, signal
