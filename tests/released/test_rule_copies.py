@@ -48,6 +48,7 @@ def test_commands_answer(podlaw, copies, release):
 
 
 @pytest.mark.long
+@pytest.mark.sampled
 @each_release
 def test_check_passes(podlaw, copies, release):
     ran = podlaw("check", copies[release])
@@ -55,6 +56,7 @@ def test_check_passes(podlaw, copies, release):
 
 
 @pytest.mark.long
+@pytest.mark.sampled
 @each_release
 def test_the_service_answers_and_says_what_it_did_not_check(copies, release, monkeypatch, tmp_path):
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))  # or its code would push the shipped rules out of the cache
