@@ -36,6 +36,10 @@ class FindingTopic(StrEnum):
     """Finished Jobs or Pods fill a quota."""
 
 
+NO_ROOM: Final = (FindingTopic.REPLICAS, FindingTopic.ROOM, FindingTopic.STUCK_UPDATE)
+"""The topics of a quota that stops Pods now, or at the next update."""
+
+
 def topic_of(result: pb.Finding | pb.Check) -> str:
     """Return the topic of a finding or check; "" if it has none."""
     if TOPIC in result.explanation.more:

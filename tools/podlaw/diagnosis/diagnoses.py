@@ -19,16 +19,10 @@ from podlaw.manifests.json_path import at, changed, items_at, text_at
 from podlaw.manifests.state import Previous
 from podlaw.manifests.subjects import CLAIM, POD, DryRun, Subject
 from podlaw.manifests.workloads import subjects_of
-from podlaw.messages.topics import FindingTopic, topic_of
+from podlaw.messages.topics import NO_ROOM, FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
-_SHORTAGES: Final = (
-    FindingTopic.REPLICAS,
-    FindingTopic.ROOM,
-    FindingTopic.STUCK_UPDATE,
-    FindingTopic.UPDATE,
-    FindingTopic.LEFTOVERS,
-)
+_SHORTAGES: Final = (*NO_ROOM, FindingTopic.UPDATE, FindingTopic.LEFTOVERS)
 _OF_LIMITS: Final = ("rangeValidation", "quotaValidation", "limitRanger", "resourceQuota")
 """The stages in which LimitRanges and ResourceQuotas reject."""
 _ROOM: Final = "quotaRoom"

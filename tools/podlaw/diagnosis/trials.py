@@ -16,10 +16,9 @@ from podlaw.manifests.documents import Documents, Reader
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
 from podlaw.manifests.kinds import Kinds
 from podlaw.manifests.subjects import POD, Source, Subject
-from podlaw.messages.topics import FindingTopic, topic_of
+from podlaw.messages.topics import NO_ROOM, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
-_NO_ROOM: Final = (FindingTopic.STUCK_UPDATE, FindingTopic.REPLICAS, FindingTopic.ROOM)
 _LIMITS: Final = ".limits["
 _REQUESTS: Final = ".requests["
 
@@ -45,7 +44,7 @@ class Trials:
         if answer is None or answer.verdict is None or answer.gap:
             reason = answer.reason if answer is not None else "the workload has no Pod to evaluate"
             return replace(advice, notes=(f"This change was not checked: {reason}",))
-        against = answer.refusals or [item for item in answer.warnings if topic_of(item) in _NO_ROOM]
+        against = answer.refusals or [item for item in answer.warnings if topic_of(item) in NO_ROOM]
         if against:
             return replace(advice, notes=(f"The namespace does not allow that yet: {against[0].summary}.",))
         successor, notes = _successor(pod, answer, advice.proposals), tuple(_side_effects(pod, answer))

@@ -3,7 +3,6 @@
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cache, cached_property
-from typing import Final
 
 from podlaw.analysis.fixes.preferences import FixRules
 from podlaw.answers.advice import size_of
@@ -13,7 +12,7 @@ from podlaw.fixing.proposals import changes_of
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import steps_of
 from podlaw.manifests.subjects import CLAIM, POD, Subject
-from podlaw.messages.topics import FindingTopic, topic_of
+from podlaw.messages.topics import NO_ROOM, topic_of
 from podlaw.repositories.assembly import PLAIN
 from podlaw.v1 import policy_pb2 as pb
 
@@ -23,7 +22,6 @@ Key = tuple[str, str, str, int]
 A rendered Pod or claim has its kind as its title, because a chart can give it a random name.
 """
 Observe = Callable[[Iterable[Answer]], Iterable[Answer]]
-_NO_ROOM: Final = (FindingTopic.REPLICAS, FindingTopic.ROOM, FindingTopic.STUCK_UPDATE)
 
 
 class Run:
@@ -129,7 +127,7 @@ def _object_harms(before: Run, after: Run, rules: FixRules) -> Iterator[tuple[Ke
 
 def _takes_room(warning: pb.Finding, old: Answer) -> bool:
     """Whether an admitted neighbour runs short of quota. It had the room as long as the fixed Pods were rejected."""
-    return old.subject.kind in (POD, CLAIM) and not old.refused and topic_of(warning) in _NO_ROOM
+    return old.subject.kind in (POD, CLAIM) and not old.refused and topic_of(warning) in NO_ROOM
 
 
 def _as_meant(before: Run, after: Run, rules: FixRules) -> Iterator[tuple[Key, pb.Verdict]]:

@@ -13,6 +13,7 @@ from podlaw.manifests.json_path import Steps, at, path_text, steps_of, text_at
 from podlaw.manifests.notices import UNUSED_PATCH, in_unit
 from podlaw.manifests.subjects import LIMIT_RANGE, Subject
 from podlaw.repositories.assembly import PLAIN
+from podlaw.repositories.chart_values import all_paths
 from podlaw.repositories.charts import CHART
 from podlaw.repositories.checkout import working_tree
 from podlaw.repositories.drafts import DraftJob
@@ -168,15 +169,8 @@ def _outline(file: Path) -> list[Any]:
 
 
 def _folder_names(value: Any) -> Iterator[str]:
-    if isinstance(value, list):
-        for inner in value:
-            yield from _folder_names(inner)
-    elif isinstance(value, dict):
-        for key, inner in value.items():
-            if key in _REFERENCES and isinstance(inner, str):
-                yield inner
-            else:
-                yield from _folder_names(inner)
+    named = (at(value, path) for path in all_paths(value) if path and path[-1] in _REFERENCES)
+    return (name for name in named if isinstance(name, str))
 
 
 def _is_in(folders: Iterable[Path], name: str) -> bool:

@@ -6,7 +6,7 @@ from pathlib import Path
 from string import ascii_letters
 from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.json_path import Steps, at
+from podlaw.manifests.json_path import Steps, at, items_at
 from podlaw.manifests.subjects import Written
 from podlaw.repositories.files import Files, documents_in
 
@@ -52,7 +52,7 @@ class ChartValues:
         named = {(*reference, *path[start:]) for reference in references for start in range(depth, len(path) + 1)}
         settings = self._equal(named, wanted)
         if not settings and len(path) >= _SAME_KEYS:
-            paths = (steps for _, _, values in self._layers for steps in _paths(values, ()))
+            paths = (steps for _, _, values in self._layers for steps in all_paths(values))
             settings = self._equal({steps for steps in paths if steps[-_SAME_KEYS:] == path[-_SAME_KEYS:]}, wanted)
         return settings[0] if len(settings) == 1 else None
 
@@ -79,7 +79,7 @@ class ChartValues:
 
 def _texts(values: Any) -> Iterator[tuple[Steps, Steps, str]]:
     """Yield each scalar with its path and, if it is in a text that holds YAML, the path in there."""
-    for steps in _paths(values, ()):
+    for steps in all_paths(values):
         value = at(values, steps)
         if isinstance(value, str) and ":" in value and "\n" in value:
             inside = [document.value for document in documents_in(value.encode(errors="replace"))]
@@ -88,9 +88,8 @@ def _texts(values: Any) -> Iterator[tuple[Steps, Steps, str]]:
             yield steps, (), str(value)
 
 
-def _paths(value: Any, path: Steps) -> Iterator[Steps]:
+def all_paths(value: Any, path: Steps = ()) -> Iterator[Steps]:
+    """Yield the path of a value, and those of all that it contains."""
     yield path
-    if not isinstance(value, dict | list):
-        return
-    for step, inner in value.items() if isinstance(value, dict) else enumerate(value):
-        yield from _paths(inner, (*path, step))
+    for step, inner in value.items() if isinstance(value, dict) else enumerate(items_at(value)):
+        yield from all_paths(inner, (*path, step))
