@@ -34,6 +34,7 @@ examples of:
   - about: a higher request after a step without an amount
     given: {message: 'The node was low on resource: memory. ', app: {}, template: {containers: [{name: app, resources: {requests: {memory: 1Mi}}}]}}
     concludes: {outdated: 'The fix is in place: in the template, requests.memory of container app is 1Mi now.'}
+  - {about: the same request, given: {message: 'The node was low on resource: memory. ', resources: {requests: {memory: 1Mi}}, template: {containers: [{name: app, resources: {requests: {memory: 1Mi}}}]}}, silent: true}
   - about: a need is met
     given: {death: {reason: Preempting}, resources: {limits: {cpu: '2', memory: 1Mi}, requests: {memory: 1Mi}}, template: {containers: [{name: app, resources: {requests: {cpu: '2'}}}]}}
     concludes:

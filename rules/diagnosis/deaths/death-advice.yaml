@@ -50,11 +50,10 @@ rules:
   about: A failed Pod stays after its template is mended. Advice from its amounts could undo that. Without an amount, any higher request counts.
   source: podgc.gcTerminated
   let:
-    raised: >-
-      list of propose("trial", container, "requests", lowResource, orZero(container.requests[lowResource])) for container in running
-      where checkSteps is not empty
     changed: >-
-      list of message "{proposal.field} of {proposal.holder} is {orZero(proposal.current)}" for proposal in proposals + raised where proposal.isInPlace
+      (list of message "{proposal.field} of {proposal.holder} is {orZero(proposal.current)}" for proposal in proposals where proposal.isInPlace)
+      + (list of message "requests.{lowResource} of container {old.name} is {orZero(new.requests[lowResource])}" for old in running
+      for new in old.inTemplate where checkSteps is not empty and orZero(new.requests[lowResource]) > orZero(old.requests[lowResource]))
   when: changed is not empty and not death.isCurrent and autoscaler is empty
   conclude:
     outdated: '"The fix is in place: in the template, " + join(changed, ", and ") + " now."'

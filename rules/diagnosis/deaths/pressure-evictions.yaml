@@ -107,10 +107,11 @@ rules:
     ofReplica: max of replica.used for replica in death.replicaUsage where lowResource = "memory" or size(death.replicaUsage) > 1
     writer: item(list of container for volume in unsized for container in volume.writers, 0)
     likeReplica: >-
-      if writer is present then [propose("need", writer, "requests", lowResource, capped(roundAmount(ofReplica otherwise 0), writer.limits[lowResource]))]
+      if writer is present and ofReplica is present
+      then [propose("need", writer, "requests", lowResource, capped(roundAmount(ofReplica), writer.limits[lowResource]))]
       else list of propose("need", container, "requests", "memory", capped(roundAmount(container.inReplicas), container.limits["memory"]))
       for container in running where lowResource = "memory" and usedByPod = 0 and death.pod.requests["memory"] is absent
-      and container.inReplicas > value(container.decisiveRequest)
+      and container.inReplicas is present and container.inReplicas > value(container.decisiveRequest)
     requests: >-
       if podUsage is present
       then (if value(podUsage) > requestedByPod then [proposeForPod("need", "requests", capped(roundAmount(value(podUsage)), sharedLimit))] else [])
@@ -250,7 +251,7 @@ define:
   inReplicas:
     about: The most memory that a container uses now in a replica on the node.
     given: {container: DeadContainer}
-    is: (max of entry.used for entry in death.replicaContainers where entry.name = container.name and entry.used is present) otherwise 0
+    is: max of entry.used for entry in death.replicaContainers where entry.name = container.name and entry.used is present
   roundAmount:
     about: A usage, rounded up to an amount for a manifest.
     given: {used: int64}
