@@ -84,8 +84,7 @@ def test_long_names_stay_whole(node):
     next(pod for pod in pods["items"] if pod["metadata"]["name"] == "far-over")["metadata"]["name"] = name
     text = node("disk-ranking", pods=pods, **full_disk()).out
     assert f"10Gi  default/{name}\n             volume data 10Gi\n" in text
-    assert "Order of eviction\n    uses  request  priority  outcome\n" in text
-    assert f"  1. default/{name}\n    10Gi  -        0         likely evicted\n" in text
+    assert f"  1. default/{name}\n     uses 10Gi, request -, priority 0, likely evicted\n" in text
 
 
 def test_another_signal_does_not_hide_the_cause(node):

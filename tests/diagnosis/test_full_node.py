@@ -61,11 +61,12 @@ def test_without_a_usage_in_the_message_the_container_that_uses_the_memory_gets_
     assert "waiting for a node. container app: requests.memory: 272Mi To apply the fix" in out
 
 
-@pytest.mark.parametrize(("amount", "is_raised"), [("272Mi", True), ("64Mi", False)])
-def test_a_higher_request_is_noticed_without_statistics(replay, amount, is_raised):
-    out = replay(unmeasured(requests={"memory": amount}), "deploy/worker", "-n", "default", now=SOON_AFTER).out
-    assert ("The fix is in place" in out) == is_raised
-    assert ("let the other Pods" in out) != is_raised
+@pytest.mark.parametrize("amount", ["64Mi", "65Mi", "272Mi"])
+def test_without_statistics_no_request_is_called_the_fix(replay, amount):
+    ran = replay(unmeasured(requests={"memory": amount}), "deploy/worker", "-n", "default", now=SOON_AFTER)
+    assert ran.status == 1
+    assert "The fix is in place" not in ran.out
+    assert "let the other Pods" in ran.out
 
 
 def test_a_kill_below_the_limit_has_two_possible_causes(why):

@@ -31,10 +31,12 @@ examples of:
       metadata: {annotations: {vpaUpdates: 'Pod resources updated by sizing: container 0: memory limit'}}
       template: {containers: [{name: app, resources: {limits: {memory: 1Gi}}}]}
     silent: true
-  - about: a higher request after a step without an amount
-    given: {message: 'The node was low on resource: memory. ', app: {}, template: {containers: [{name: app, resources: {requests: {memory: 1Mi}}}]}}
-    concludes: {outdated: 'The fix is in place: in the template, requests.memory of container app is 1Mi now.'}
-  - {about: the same request, given: {message: 'The node was low on resource: memory. ', resources: {requests: {memory: 1Mi}}, template: {containers: [{name: app, resources: {requests: {memory: 1Mi}}}]}}, silent: true}
+  - about: a higher request that covers the replicas, after a step without an amount
+    given: {message: 'The node was low on resource: memory. ', resources: {requests: {memory: '1'}}, template: {containers: [{name: app, resources: {requests: {memory: 1Ki}}}]}, measured: {containers: [{name: app, memory: {workingSetBytes: 1024}}]}}
+    concludes: {outdated: 'The fix is in place: in the template, requests.memory of container app is 1Ki now.'}
+  - {about: they use more, given: {message: 'The node was low on resource: memory. ', resources: {requests: {memory: '1'}}, template: {containers: [{name: app, resources: {requests: {memory: 1Ki}}}]}, measured: {containers: [{name: app, memory: {workingSetBytes: 1025}}]}}, silent: true}
+  - {about: the same request, given: {message: 'The node was low on resource: memory. ', resources: {requests: {memory: 1Ki}}, template: {containers: [{name: app, resources: {requests: {memory: 1Ki}}}]}, measured: {containers: [{name: app, memory: {workingSetBytes: 1}}]}}, silent: true}
+  - {about: another resource ran low, given: {message: 'The node was low on resource: pids. ', resources: {requests: {memory: '1'}}, template: {containers: [{name: app, resources: {requests: {memory: 1Ki}}}]}, measured: {containers: [{name: app, memory: {workingSetBytes: 1}}]}}, silent: true}
   - about: a need is met
     given: {death: {reason: Preempting}, resources: {limits: {cpu: '2', memory: 1Mi}, requests: {memory: 1Mi}}, template: {containers: [{name: app, resources: {requests: {cpu: '2'}}}]}}
     concludes:

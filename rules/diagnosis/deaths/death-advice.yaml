@@ -47,13 +47,16 @@ rules:
   - {about: a day, given: {death: {isOver: true, lastTime: '2027-01-01T00:00:00Z', now: '2027-01-02T00:00:00Z'}}, silent: true}
 
 - name: changed since
-  about: A failed Pod stays after its template is mended. Advice from its amounts could undo that. Without an amount, any higher request counts.
+  about: >-
+    A failed Pod stays after its template is mended. Advice from its amounts could undo that. If the step has no amount, a higher
+    memory request counts only if it covers what the replicas use now.
   source: podgc.gcTerminated
   let:
     changed: >-
       (list of message "{proposal.field} of {proposal.holder} is {orZero(proposal.current)}" for proposal in proposals where proposal.isInPlace)
-      + (list of message "requests.{lowResource} of container {old.name} is {orZero(new.requests[lowResource])}" for old in running
-      for new in old.inTemplate where checkSteps is not empty and orZero(new.requests[lowResource]) > orZero(old.requests[lowResource]))
+      + (list of message "requests.memory of container {old.name} is {request}" for old in running for new in old.inTemplate
+      for request in [orZero(new.requests["memory"])] where checkSteps is not empty and lowResource = "memory"
+      and request > orZero(old.requests["memory"]) and old.inReplicas is present and old.inReplicas <= value(request))
   when: changed is not empty and not death.isCurrent and autoscaler is empty
   conclude:
     outdated: '"The fix is in place: in the template, " + join(changed, ", and ") + " now."'

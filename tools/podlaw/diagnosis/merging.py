@@ -3,7 +3,7 @@
 import json
 from typing import Any, Final
 
-from podlaw.engine.values.functions import quantity_of
+from podlaw.engine.values.quantity import QuantityError, parse
 from podlaw.manifests.json_path import at, changed, text_at
 
 _ANNOTATIONS: Final = ("metadata", "annotations")
@@ -40,8 +40,7 @@ def _merged(new: Any, stored: Any, last: Any, path: tuple[str, ...]) -> Any:
         return kept | {key: _merged(new[key], stored.get(key), at(last, (key,)), (*path, key)) for key in given}
     if isinstance(new, list) and isinstance(stored, list):
         return _merged_list(new, stored, last if isinstance(last, list) else [], path)
-    amount = quantity_of(str(new)) if _WITH_AMOUNTS.intersection(path) else None
-    return stored if amount is not None and amount.canonical == stored else new
+    return stored if _WITH_AMOUNTS.intersection(path) and _is_same_amount(new, stored) else new
 
 
 def _merged_list(new: list[Any], stored: list[Any], last: list[Any], path: tuple[str, ...]) -> list[Any]:
@@ -55,3 +54,10 @@ def _merged_list(new: list[Any], stored: list[Any], last: list[Any], path: tuple
         if name not in in_new and name not in in_last:
             merged.insert(index, item)
     return merged
+
+
+def _is_same_amount(new: Any, stored: Any) -> bool:
+    try:
+        return parse(str(new)).canonical == stored if isinstance(stored, str) else False
+    except QuantityError:
+        return False

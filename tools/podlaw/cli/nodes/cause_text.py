@@ -4,10 +4,9 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 from typing import Final
 
-from podlaw.answers.advice import size_of
 from podlaw.cli.nodes.details import Details
 from podlaw.cli.nodes.outcomes import NO_PRESSURE, TIE_NOTE, Place, by_urgency, order_of, outcome
-from podlaw.cli.nodes.text import IN_BYTES, pod_name, size, table
+from podlaw.cli.nodes.text import IN_BYTES, pod_name, size, size_in_bytes
 from podlaw.cli.output.pod_totals import explain_replaced_budget
 from podlaw.cli.output.style import Style
 from podlaw.diagnosis.usage import largest_users
@@ -16,6 +15,7 @@ from podlaw.v1 import policy_pb2 as pb
 
 _USERS: Final = 3
 _PARTS: Final = 2
+_OUTCOME: Final = "outcome"
 _PLACES: Final = 4
 _EVICTIONS: Final = 4
 _EARLIER: Final = 2
@@ -74,8 +74,8 @@ class Causes:
             return
         shown = self._order[:_PLACES]
         heading = "Order of eviction, if it runs short" if self._is_plenty else "Order of eviction"
-        rows = [(heading, "uses", "request", "priority", "outcome"), *map(self._row, shown)]
-        yield from table([row[:-1] if self._is_plenty else row for row in rows], self._style, indent="")
+        rows = [(heading, "uses", "request", "priority", _OUTCOME), *map(self._row, shown)]
+        yield from self._columns([row[:-1] if self._is_plenty else row for row in rows])
         if len(shown) < len(self._order):
             yield f"  and {len(self._order) - len(shown)} more; --signal {signal} explains each place"
         if any(place.is_tied for place in shown):
@@ -137,6 +137,20 @@ class Causes:
             else:
                 yield from filter(str.strip, (line, f"{'':13}{largest}"))
 
+    def _columns(self, rows: Sequence[Sequence[str]]) -> Iterator[str]:
+        """Yield a table under its heading; if names are too long for that, the values follow each name in words."""
+        widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+        if sum(widths) + 2 * (len(widths) - 1) <= self._style.width:
+            yield from ("  ".join(map(str.ljust, row, widths)) for row in rows)
+            return
+        (heading, *titles), *places = rows
+        yield f"{heading}:"
+        for name, *cells in places:
+            yield name
+            yield "     " + ", ".join(
+                cell if title == _OUTCOME else f"{title} {cell}" for title, cell in zip(titles, cells, strict=True)
+            )
+
     def _row(self, place: Place) -> tuple[str, ...]:
         rank = place.rank
         return (
@@ -152,13 +166,13 @@ class Causes:
 
     def _storage(self) -> Iterator[str]:
         for pod, check in self._over_limit[:_EVICTIONS]:
-            used = int(size_of(check.used))
-            shown = size(used) if -size_of(check.left) * _SMALL > used else f"{used} bytes"
+            used = size_in_bytes(check.used)
+            shown = size(used) if -size_in_bytes(check.left) * _SMALL > used else f"{used} bytes"
             what = shown if check.check == "emptyDir" else f"{shown} of local storage"
             yield f"{pod_name(pod)} is evicted: {check.part} uses {what}, above its limit of {check.limit}."
             if check.check == "pod":
                 terms = [term for term in pod.storage.usage_terms if term.is_counted]
-                if largest := _largest([(term.part, int(size_of(term.amount))) for term in terms], IN_BYTES[0]):
+                if largest := _largest([(term.part, size_in_bytes(term.amount)) for term in terms], IN_BYTES[0]):
                     yield f"  Largest parts: {largest}."
                 limits = ", ".join(f"{term.part} {term.amount}" for term in pod.storage.budget_terms)
                 reason = explain_replaced_budget(pod.storage)

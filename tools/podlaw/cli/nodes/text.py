@@ -3,9 +3,9 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Final
 
-from podlaw.answers.advice import size_of
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable
+from podlaw.engine.values.quantity import parse
 from podlaw.engine.values.wording import in_bytes
 from podlaw.manifests.names import counted
 from podlaw.v1 import policy_pb2 as pb
@@ -20,9 +20,14 @@ def pod_name(pod: pb.PodOnNode) -> str:
     return "/".join(filter(None, (pod.object.namespace, pod.object.name))) or pod.about
 
 
+def size_in_bytes(amount: str) -> int:
+    """Return the bytes of a quantity."""
+    return int(parse(amount).exact)
+
+
 def size(amount: str | int) -> str:
     """Return bytes in the largest unit that fits, with at most one decimal."""
-    count = size_of(amount) if isinstance(amount, str) else amount
+    count = size_in_bytes(amount) if isinstance(amount, str) else amount
     return in_bytes(count) if count else str(amount)
 
 
@@ -65,25 +70,28 @@ def eviction_text(one: Mapping[str, Any]) -> str:
     return f"{one['signal']}: {one['pod']}, grace {one['gracePeriodSeconds']}s: {one['message']}"
 
 
-def table(rows: Sequence[Row], style: Style, *, indent: str = "  ") -> Iterator[str]:
+def table(rows: Sequence[Row], style: Style) -> Iterator[str]:
     """Yield rows as aligned columns; the first row contains the headings.
 
     Columns that do not fit the line width follow in a further table, which repeats the first column. If that
     column takes most of the line, each of its cells gets a line of its own instead.
     """
     widths = [max(len(printable(cell)) for cell in column) for column in zip(*rows, strict=True)]
-
-    def lines(shown: Sequence[int]) -> list[str]:
-        return [indent + "  ".join(printable(row[column]).ljust(widths[column]) for column in shown) for row in rows]
-
-    if widths[0] > style.width // 2 and len(lines(range(len(widths)))[0]) > style.width:
-        for row, rest in zip(rows, lines(range(1, len(widths))), strict=True):
-            yield from (indent + printable(row[0]), f"    {rest.lstrip()}")
+    if widths[0] > style.width // 2 and sum(widths) + 2 * len(widths) > style.width:
+        for row, rest in zip(rows, _columns(rows, range(1, len(widths)), widths), strict=True):
+            yield from (f"  {printable(row[0])}", f"  {rest}")
         return
-    shown = [0]
+    shown, used = [0], 2 + widths[0]
     for column in range(1, len(widths)):
-        if shown[1:] and len(lines([*shown, column])[0]) > style.width:
-            yield from (*lines(shown), "")
-            shown = [0]
+        if len(shown) > 1 and used + 2 + widths[column] > style.width:
+            yield from _columns(rows, shown, widths)
+            yield ""
+            shown, used = [0], 2 + widths[0]
         shown.append(column)
-    yield from lines(shown)
+        used += 2 + widths[column]
+    yield from _columns(rows, shown, widths)
+
+
+def _columns(rows: Sequence[Row], shown: Sequence[int], widths: Sequence[int]) -> Iterator[str]:
+    for row in rows:
+        yield "  " + "  ".join(printable(row[column]).ljust(widths[column]) for column in shown)

@@ -6,7 +6,7 @@ from itertools import chain
 from typing import Any, Final
 
 from podlaw.answers.answer import Answer
-from podlaw.engine.values.functions import quantity_of
+from podlaw.engine.values.quantity import QuantityError, parse
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.names import amounts
 from podlaw.manifests.subjects import POD, Subject, containers
@@ -66,5 +66,7 @@ def _parts(pod: Mapping[str, Any]) -> dict[str, str]:
 
 def _amount(value: Any) -> str:
     """Return an amount in the notation of Kubernetes."""
-    amount = quantity_of(str(value))
-    return str(value) if amount is None else amount.canonical
+    try:
+        return parse(str(value)).canonical
+    except QuantityError:
+        return str(value)
