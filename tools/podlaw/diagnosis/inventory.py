@@ -1,6 +1,7 @@
 """The objects of a cluster. Each list is read at most once, however many workloads need it."""
 
 import json
+from collections import defaultdict
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -69,10 +70,13 @@ class Listing:
         return self.by(lambda item: [text_at(item, *path)], path).get(text, []) if text else []
 
     @cached_property
-    def by_controller(self) -> dict[object, list[Any]]:
+    def by_controller(self) -> dict[str, list[Any]]:
         """The objects by the UID of their controller, the newest first."""
-        newest = sorted(self.items, key=lambda item: (created_at(item), name_of(item)), reverse=True)
-        return Listing(newest).by(lambda item: filter(None, [controller_of(item)]))
+        index = defaultdict(list)
+        for item in sorted(self.items, key=lambda item: (created_at(item), name_of(item)), reverse=True):
+            if controller := controller_of(item):
+                index[controller].append(item)
+        return dict(index)
 
 
 class Inventory:

@@ -4,10 +4,11 @@ import os
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
+from podlaw.manifests.documents import KUSTOMIZATIONS
 from podlaw.manifests.json_path import items_at, text_at
 from podlaw.manifests.subjects import Source
 from podlaw.repositories.files import Files
-from podlaw.repositories.kustomizations import PATCH_LISTS, Kustomizations
+from podlaw.repositories.kustomizations import PATCH_LISTS
 
 
 def full_path(file: Path) -> str:
@@ -21,9 +22,9 @@ def patch_files(sources: Iterable[Source]) -> Iterator[str]:
     The kustomizations are looked for in the folders of the sources and above: a commit hook names only changed files.
     """
     folders = {folder for source in sources if not source.error for folder in Path(source.label).absolute().parents}
-    kustomizations = Kustomizations(Files())
-    for part in filter(None, map(kustomizations.at, folders)):
-        for entry in (entry for key in PATCH_LISTS for entry in items_at(part.fields, key.casefold())):
+    for file in (folder / name for folder in folders for name in KUSTOMIZATIONS):
+        fields = Files().mapping(file)
+        for entry in (entry for key in PATCH_LISTS for entry in items_at(fields, key)):
             name = entry if isinstance(entry, str) else text_at(entry, "path")
             if name and "\n" not in name:
-                yield full_path(part.file.parent / name)
+                yield full_path(file.parent / name)
