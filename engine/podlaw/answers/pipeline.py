@@ -191,7 +191,19 @@ def _unit_answers(
         admitted = fixed if fixed is not None and is_rejected(verdict) else verdict
         runs = subject.kind == POD and not is_rejected(admitted)
         asked = [_later(admitted, question, ask) for question in later if runs]
-        yield Answer(subject, limit_ranges, verdict, [], orders, quotas, asked, gap, documents.unit, fixed, uncut)
+        yield Answer(
+            subject,
+            limit_ranges,
+            verdict,
+            errors=[],
+            orders=orders,
+            quotas=quotas,
+            later=asked,
+            gap=gap,
+            unit=documents.unit,
+            after_changes=fixed,
+            without_cuts=uncut,
+        )
 
 
 def _drop_uncertain(response: pb.EvaluateResponse, unknown_resources: Iterable[str]) -> None:

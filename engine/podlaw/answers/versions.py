@@ -84,7 +84,15 @@ def _verdict(message: pb.Verdict) -> Verdict:
         policy_digest=message.policy_digest,
         objects={},
         trace=tuple(
-            Firing(firing.stage, _rule(firing.rule), firing.bindings, firing.effect, (), firing.target, firing.value)
+            Firing(
+                firing.stage,
+                rule=_rule(firing.rule),
+                bindings=firing.bindings,
+                effect=firing.effect,
+                comparisons=(),
+                target=firing.target,
+                value=firing.value,
+            )
             for firing in message.trace
         ),
         patches={"": json.loads(message.json_patch or "[]")},
@@ -98,4 +106,13 @@ def _finding(message: pb.Finding) -> Finding:
 
 
 def _rule(rule: pb.RuleReference) -> RuleReference:
-    return RuleReference(rule.ruleset, rule.version, rule.rule, rule.case, rule.file, rule.line, rule.since, rule.until)
+    return RuleReference(
+        ruleset=rule.ruleset,
+        version=rule.version,
+        rule=rule.rule,
+        case=rule.case,
+        file=rule.file,
+        line=rule.line,
+        since=rule.since,
+        until=rule.until,
+    )

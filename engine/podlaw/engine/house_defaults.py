@@ -21,4 +21,15 @@ def assumed_defaults(rules: Sequence[RuleReference], rejection: Finding) -> Find
     text = f"admitted only if a mutating webhook applies {names}{otherwise}{rejection.message}"
     rule = replace(ASSUMED, file=rules[0].file, line=rules[0].line)
     explanation = {HOUSE_DENIAL: rejection.message} if rejection.rule.house else {}
-    return Finding(WARNING, text, rejection.stage, text, "", "", rule, explanation, (), False)
+    return Finding(
+        WARNING,
+        text,
+        stage=rejection.stage,
+        message=text,
+        field="",
+        type="",
+        rule=rule,
+        explanation=explanation,
+        comparisons=(),
+        reported=False,
+    )

@@ -40,7 +40,20 @@ class InputAdapter:
             is_shipped = any(name in schema.inputs for schema in self._shipped)
             if is_shipped and _is_data(inputs.pop(name)) and name not in CONTEXT:
                 message = f"{name}: not checked, because these rules lack this input; the shipped rules have it"
-                warnings.append(Finding(WARNING, message, "", message, "", "", NOT_CHECKED, {}, (), False))
+                warnings.append(
+                    Finding(
+                        WARNING,
+                        message,
+                        stage="",
+                        message=message,
+                        field="",
+                        type="",
+                        rule=NOT_CHECKED,
+                        explanation={},
+                        comparisons=(),
+                        reported=False,
+                    )
+                )
         return replace(request, inputs=inputs), tuple(warnings)
 
     def _with_own(self, given: Mapping[str, Any]) -> dict[str, Any]:

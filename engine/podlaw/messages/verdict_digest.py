@@ -49,7 +49,18 @@ def canonical(verdict: Verdict) -> bytes:
         findings.append((name, finding.severity, finding.field, finding.message))
     values = dict(map(_PATH_AND_VALUE, verdict.values))
     minor, rules = verdict.kubernetes, verdict.policy_digest
-    return _encode(_Decision(verdict.allowed, verdict.code, conclusions, findings, minor, rules, verdict.stage, values))
+    return _encode(
+        _Decision(
+            verdict.allowed,
+            verdict.code,
+            conclusions,
+            findings,
+            kubernetes=minor,
+            policy_digest=rules,
+            stage=verdict.stage,
+            values=values,
+        )
+    )
 
 
 def shown(value: Any) -> Any:

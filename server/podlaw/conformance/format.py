@@ -191,7 +191,17 @@ def _case(line: bytes, file: str, number: int, errors: list[str], *, is_checked:
     inputs = evenly_masked(value["input"]) if "time" in value else value["input"]
     tags = frozenset((*value.get("tags", ()), *(() if is_checked else tags_of(inputs, value["expect"]))))
     time, note = value.get("time", ""), value.get("note", "")
-    yield Case(value["id"], value["kubernetes"], inputs, value["expect"], file, number, time, tags, note)
+    yield Case(
+        id=value["id"],
+        kubernetes=value["kubernetes"],
+        input=inputs,
+        expect=value["expect"],
+        file=file,
+        line=number,
+        time=time,
+        tags=tags,
+        note=note,
+    )
 
 
 def unknown_tag(tag: object) -> str:

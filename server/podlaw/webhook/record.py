@@ -36,7 +36,19 @@ class Record:
         self._results.labels(answer.result).inc()
         self._metrics.count_findings(answer.names)
         if self._decisions and answer.decided:
-            self._decisions(Call("BatchEvaluate", review.uid, "webhook", "OK", seconds, 0.0, {}, *answer.decided))
+            request, response = answer.decided
+            call = Call(
+                method="BatchEvaluate",
+                request_id=review.uid,
+                caller="webhook",
+                code="OK",
+                seconds=seconds,
+                waited=0.0,
+                logged={},
+                request=request,
+                response=response,
+            )
+            self._decisions(call)
         is_notable = answer.result in _NOTABLE
         if not (is_notable or answer.names):
             self._plain += 1

@@ -123,7 +123,9 @@ class _Parser(Cursor):
         depth = 1 + max(map(_DEPTH, below)) if below else 1
         if depth > MAX_DEPTH:
             raise ExpressionError(place.problem(*TOO_DEEP))
-        return _new_tree(form, word, parts, place, loops, where, written, rest.get("named"), depth)
+        return _new_tree(
+            form, word, parts, place, loops=loops, where=where, written=written, named=rest.get("named"), depth=depth
+        )
 
     def expression(self) -> Tree:
         self.depth += 1

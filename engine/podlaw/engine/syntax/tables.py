@@ -117,11 +117,29 @@ def _merged(old: Keys, new: Keys) -> Keys:
 def _table(reader: Reader, name: Text, node: Node, around: str, offered: bool) -> Table:
     top = reader.mapping(node)
     keys, given, owner = reader.texts(top.get("by")), top.get("gives"), owner_of(top, around)
-    table = Table(name.value, reader.text(top.get("about")), keys, NOTHING, {}, None, name.place, owner)
+    table = Table(
+        name=name.value,
+        about=reader.text(top.get("about")),
+        keys=keys,
+        gives=NOTHING,
+        rows={},
+        otherwise=None,
+        place=name.place,
+        internal_to=owner,
+    )
     table = replace(table, is_offered=is_offered(top, offered))
     if isinstance(given, Keys) and given.entries:
         columns = (
-            Table(f".{key.value}", "", keys, _type(reader, value), {}, None, key.place, owner)
+            Table(
+                name=f".{key.value}",
+                about="",
+                keys=keys,
+                gives=_type(reader, value),
+                rows={},
+                otherwise=None,
+                place=key.place,
+                internal_to=owner,
+            )
             for key, value in given.entries
         )
         table = replace(table, columns=tuple(columns))
