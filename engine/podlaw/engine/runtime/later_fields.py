@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from podlaw.engine.runtime.json_compare import without_field
 from podlaw.engine.syntax.facts import Kind
 from podlaw.engine.values.minors import covers
 
@@ -15,11 +16,6 @@ def later_paths(kind: Kind, minor: str) -> list[Steps]:
 
 def without_paths(value: Any, paths: list[Steps]) -> Any:
     """Return a JSON value without some paths; it is the same object if it has none of them."""
-    for first, *rest in paths:
-        if not isinstance(value, dict) or first not in value:
-            continue
-        if not rest:
-            value = {key: item for key, item in value.items() if key != first}
-        elif (inner := without_paths(value[first], [tuple(rest)])) is not value[first]:
-            value = {**value, first: inner}
+    for path in paths:
+        value = without_field(value, path)
     return value

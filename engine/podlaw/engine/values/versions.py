@@ -11,19 +11,27 @@ def version_number(version: str) -> tuple[int, ...]:
     return tuple(int(part) for part in version.split(".") if part)
 
 
-def is_in_range(version: str, text: str) -> bool:
-    """Whether a version meets all bounds of a range, such as ``>=1.2.0 <2.0.0``; false for an invalid range."""
+def is_in_range(version: str, text: str, syntax: re.Pattern[str] = _BOUND) -> bool:
+    """Whether a version meets all bounds of a range, such as ``>=1.2.0 <2.0.0``; false for an invalid range.
+
+    ``syntax`` matches one bound. Its two groups are the operator and the numbers.
+    """
     words = re.sub(r"(?<=[<>=^~]) +", "", text.replace(",", " ")).split()
-    return bool(words) and all(_meets(version_number(version), word) for word in words)
+    for word in words:
+        match = syntax.fullmatch(word)
+        if not match or not _meets(version_number(version), match[1], version_number(match[2])):
+            return False
+    return bool(words)
 
 
-def _meets(version: tuple[int, ...], word: str) -> bool:
-    if not (match := _BOUND.fullmatch(word)):
-        return False
-    sign, bound = match[1] or "=", version_number(match[2])
-    if sign in ("^", "~"):
+def _meets(version: tuple[int, ...], operator: str, bound: tuple[int, ...]) -> bool:
+    if operator in ("^", "~"):
         first_nonzero = next((index for index, part in enumerate(bound) if part), len(bound))
-        fixed = bound[: first_nonzero + 1 if sign == "^" else 2]
+        fixed = bound[: first_nonzero + 1 if operator == "^" else 2]
         return version >= bound and version[: len(fixed)] == fixed
     start = version[: len(bound)]
-    return ("=" if start == bound else "<" if start < bound else ">") in sign
+    if start < bound:
+        return operator in ("<", "<=", "!=")
+    if start > bound:
+        return operator in (">", ">=", "!=")
+    return operator in ("", "=", "<=", ">=")
