@@ -140,7 +140,7 @@ def test_metrics_of_other_nodes_and_of_an_earlier_namesake_are_ignored(on_node):
     [
         (pod(), "node.metrics[0].kind"),
         (SUMMARY, "node.metrics[0].kind"),
-        (listing("List", [pod_metrics("a", 1)]), "node.metrics[0].items[0].kind"),
+        ({"items": [{"spec": pod()["spec"]}]}, "node.metrics[0].items[0].kind"),
         (listing("PodMetricsList", [7]), "node.metrics[0].items[0].kind"),
         (POD_METRICS | {"metadata": {"continue": "more"}}, "node.metrics[0]"),
         (listing("PodMetricsList", [pod_metrics("a", "-1")]), "node.metrics[0].items[0].containers[0].usage.memory"),

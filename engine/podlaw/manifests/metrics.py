@@ -14,6 +14,7 @@ POD_METRICS: Final = "PodMetrics"
 NODE_METRICS: Final = "NodeMetrics"
 
 _KINDS: Final = (POD_METRICS, NODE_METRICS)
+_KIND_BY_FIELD: Final = {"items": "List", "containers": POD_METRICS, "usage": NODE_METRICS}
 _MAX_BYTES: Final = 2**60
 _MAX_TEXT: Final = 60
 
@@ -49,7 +50,7 @@ def _identity(value: Any) -> tuple[str, str]:
 
 def _items(value: Any, path: str, errors: list[FieldViolation]) -> Iterator[tuple[str, dict[str, Any]]]:
     """Yield the objects of a document with their paths. In a typed list, the API server leaves out their kinds."""
-    kind = text_at(value, "kind")
+    kind = text_at(value, "kind") or _implied_kind(value)
     if kind not in ("List", *(f"{one}List" for one in _KINDS)):
         found = [(path, value)]
     elif is_incomplete(value) or not isinstance(value.get("items") or [], list):
@@ -58,12 +59,17 @@ def _items(value: Any, path: str, errors: list[FieldViolation]) -> Iterator[tupl
     else:
         found = [(f"{path}.items[{index}]", item) for index, item in enumerate(value.get("items") or ())]
     for place, item in found:
-        own = text_at(item, "kind") or kind.removesuffix("List")
+        own = text_at(item, "kind") or kind.removesuffix("List") or _implied_kind(item)
         if own not in _KINDS or not isinstance(item, dict):
             text = f"is {own[:_MAX_TEXT]!r} where {POD_METRICS}, {NODE_METRICS} or a list of them is wanted"
             errors.append(FieldViolation(f"{place}.kind", text, INVALID))
         else:
             yield place, item | {"kind": own}
+
+
+def _implied_kind(value: Any) -> str:
+    """Return the kind that the fields of an object show, or "". Go's typed client clears ``kind``."""
+    return next((kind for key, kind in _KIND_BY_FIELD.items() if isinstance(value, dict) and key in value), "")
 
 
 def _of_node(item: Any, path: str, node: Any, errors: list[FieldViolation]) -> dict[str, Any]:
