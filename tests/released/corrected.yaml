@@ -24,6 +24,8 @@
   questions:
   - "example of 0.3.0: node --pods tutorial/pods.yaml --summary tutorial/low-memory.json"
   - "example of 0.3.0: node --pods tutorial/pods-fixed.yaml --summary tutorial/low-memory.json"
+  - "example of 0.5.0: node --pods tutorial/pods.yaml --summary tutorial/low-memory.json"
+  - "example of 0.5.0: node --pods tutorial/pods-fixed.yaml --summary tutorial/low-memory.json"
   because: The node has less memory available than the kubelet's default threshold of 100Mi, so a Pod is evicted.
 
 # These were wrong in some of the clusters that their input describes.

@@ -95,10 +95,12 @@ _ADDED_IN_0_4: Final = {
     "replay": "profile",
 }
 
+_ADDED_IN_0_5: Final = {"webhook": "ignore-mutator"}
+
 
 def expanded(command: str, arguments: Iterable[str]) -> Iterator[str]:
     """Yield the arguments of a command, with each prefix of exactly one released option written in full."""
-    tables = _RELEASED, _ADDED, _ADDED_LATER, _ADDED_IN_0_4
+    tables = _RELEASED, _ADDED, _ADDED_LATER, _ADDED_IN_0_4, _ADDED_IN_0_5
     releases = [[f"--{name}" for name in table.get(command, "").split()] for table in tables]
     remaining = iter(arguments)
     for argument in remaining:
