@@ -77,6 +77,19 @@ def test_one_version_can_conform(replay, cases):
     assert found["result"] == "conforms to eviction for Kubernetes 1.35"
 
 
+def test_a_list_of_versions_can_conform(replay, cases):
+    found = heading(replay("--profile", "qos", "--kubernetes", "1.35, 1.34"))
+    assert found["cases"] == f"{len(cases['qos']) * 2 // 5} of {len(cases['qos'])} ran"
+    assert found["selection"] == "--kubernetes 1.35,1.34"
+    assert found["result"] == "conforms to qos for Kubernetes 1.34, 1.35"
+
+
+def test_every_listed_version_must_run(replay):
+    ran = replay("--profile", "qos", "--kubernetes", "1.35,1.53")
+    assert (ran.status, ran.out) == (2, "")
+    assert "no cases for 1.53; choose from 1.33,1.34," in ran.err
+
+
 @pytest.mark.parametrize(
     "options", ["--shard 1/2", "--facets ranking", "--exclude-tags sidecars", "--prefix profile/eviction/order"]
 )

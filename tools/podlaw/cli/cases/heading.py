@@ -36,7 +36,8 @@ def heading(
 
 
 def _selection(options: argparse.Namespace) -> Iterator[str]:
-    named = {name: getattr(options, name) for name in ("kubernetes", "operation", "prefix", "id", "facets")}
+    named = {"kubernetes": ",".join(options.kubernetes)}
+    named |= {name: getattr(options, name) for name in ("operation", "prefix", "id", "facets")}
     named |= {"tags": ",".join(options.tags), "exclude-tags": ",".join(options.exclude_tags)}
     shard, shards = options.shard
     if shards > 1:
@@ -54,13 +55,15 @@ def _target(options: argparse.Namespace) -> str:
 
 
 def _result(offered: list[Asked], ran: list[CaseResult], minors: list[str], options: argparse.Namespace) -> str:
-    """Return what the run shows. A program can conform for one Kubernetes version, but not for any other part."""
+    """Return what the run shows. A program can conform for some Kubernetes versions, but not for any other part."""
     if wrong := sum(not outcome.agrees for outcome in ran):  # an expected failure counts, too
         return f"does not conform: {counted(wrong, 'case')} not answered as recorded"
     if options.context:
         return "incomplete: a cluster shows only a part of each answer"
     compared = {outcome.case.id: outcome.facets for outcome in ran}
-    needed = [(case, facets) for case, facets in offered if options.kubernetes in ("", case.kubernetes)]
+    needed = [
+        (case, facets) for case, facets in offered if not options.kubernetes or case.kubernetes in options.kubernetes
+    ]
     if missing := sum(compared.get(case.id) != facets for case, facets in needed):
         return f"incomplete: {counted(missing, 'case')} of the profile not compared in full"
     return f"conforms to {options.profile} for Kubernetes {', '.join(minors)}"

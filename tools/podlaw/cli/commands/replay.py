@@ -117,6 +117,8 @@ def _chosen(offered: list[Asked], options: argparse.Namespace) -> list[Asked]:
     if unknown := sorted(wanted - FACETS):
         raise CasesError([f"no facet is called {', '.join(unknown)}; facets: {', '.join(sorted(FACETS))}"])
     _check_tags([case for case, _ in offered], options)
+    if options.profile:
+        _check_minors({case.kubernetes for case, _ in offered}, options)
     found = []
     for case, facets in offered:
         if _is_chosen(case, options) and (compared := [facet for facet in facets if facet in wanted]):
@@ -135,11 +137,18 @@ def _check_tags(cases: list[Case], options: argparse.Namespace) -> None:
         raise CasesError(errors)
 
 
+def _check_minors(covered: set[str], options: argparse.Namespace) -> None:
+    """Reject a version without cases, which would otherwise drop out of the claim unnoticed."""
+    if absent := ", ".join(minor for minor in options.kubernetes if minor not in covered):
+        choice = ",".join(sorted(covered))
+        raise CasesError([f"--kubernetes: the profile has no cases for {absent}; choose from {choice}"])
+
+
 def _is_chosen(case: Case, options: argparse.Namespace) -> bool:
     return (
         case.id.startswith(options.prefix)
         and options.id in ("", case.id)
-        and options.kubernetes in ("", case.kubernetes)
+        and (not options.kubernetes or case.kubernetes in options.kubernetes)
         and options.operation in ("", case.operation)
         and not (options.tags and case.tags.isdisjoint(options.tags))
         and case.tags.isdisjoint(options.exclude_tags)

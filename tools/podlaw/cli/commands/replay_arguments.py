@@ -24,7 +24,13 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         type=options.text,
         help="the cases and facets of a profile: limit-range, qos, local-storage, eviction or all",
     )
-    options.kubernetes(parser, "only cases of this minor")
+    parser.add_argument(
+        "--kubernetes",
+        metavar="MINORS",
+        type=_listed,
+        default=[],
+        help="only cases of these Kubernetes versions, such as 1.35,1.36",
+    )
     for name, metavar, what in (
         ("operation", "OPERATION", "only cases of this operation"),
         ("prefix", "TEXT", "only cases whose id starts with TEXT"),
@@ -36,7 +42,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         ("tags", "only cases with one of these tags, separated by commas"),
         ("exclude-tags", "no cases with one of these tags"),
     ):
-        parser.add_argument(f"--{name}", metavar="TAGS", type=_tags, action="extend", default=[], help=what)
+        parser.add_argument(f"--{name}", metavar="TAGS", type=_listed, action="extend", default=[], help=what)
     options.shard(parser, "only part I of N, by the ids alone")
     parser.add_argument(
         "--show", metavar="N", type=options.whole(0), default=10, help="how many cases to show (default: %(default)d)"
@@ -65,8 +71,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     )
 
 
-def _tags(value: str) -> list[str]:
-    return [options.text(tag.strip()) for tag in value.split(",")]
+def _listed(value: str) -> list[str]:
+    return [options.text(one.strip()) for one in value.split(",")]
 
 
 def _command(value: str) -> str:
