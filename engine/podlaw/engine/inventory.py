@@ -43,7 +43,7 @@ def _unparsed_in(folder: Path, files: RuleFiles) -> list[Problem]:
 
 
 def emptied_files(before: RuleFiles, now: RuleFiles) -> Iterator[Problem]:
-    """Yield a problem for each file that gave rules, is still there, and gives none."""
+    """Yield a problem for each file that gave rules or replacements, is still there, and gives none."""
     read = {file.name: file for file in (*now.base, *now.files)}
     skipped = {f"{folder.folder}/{path}" for folder in (*now.extended, now) for path in folder.skipped}
     for old in (file for folder in (*before.extended_folders(), before) for file in folder.files):
@@ -59,5 +59,5 @@ def _has_rules(file: RuleFile) -> bool:
 
     with suppress(PolicyError):
         rule_set = parse_file(file).rule_set
-        return bool(rule_set and rule_set.rules)
+        return bool(rule_set and (rule_set.rules or rule_set.replacements))
     return False

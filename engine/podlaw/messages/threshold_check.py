@@ -9,8 +9,8 @@ from typing import Final
 
 from podlaw.analysis.handover import IsCancelled, PlacedPod, inputs_for, receiver
 from podlaw.engine import Policy, Request
-from podlaw.engine.policy import shipped_policy
 from podlaw.engine.questions import minor_of, question_of
+from podlaw.engine.shipped_record import recorded
 from podlaw.v1 import policy_pb2 as pb
 
 _HUGE: Final = 2**60
@@ -53,12 +53,10 @@ def _claims(threshold: pb.UsageThreshold) -> list[tuple[int, bool]]:
 @lru_cache(16)
 def _changed_rules(policy: Policy) -> Policy | None:
     """Return the rules about nodes if they are not the shipped ones."""
-    shipped = shipped_policy()
-    if (own := receiver(policy)) is None or (shipped is not None and shipped.digest == policy.digest):
+    if (own := receiver(policy)) is None:
         return None
-    original = shipped and receiver(shipped)
-    return None if original and _digests(original[0]) == _digests(own[0]) else own[0]
-
-
-def _digests(policy: Policy) -> list[str]:
-    return [summary.digest for summary in policy.describe()]
+    part = own[0]
+    if not policy.rules.simulations:
+        return part if part.outline.has_house_rules else None
+    shipped = tuple(entry["digest"] for entry in recorded().values())
+    return None if all(summary.digest.startswith(shipped) for summary in part.describe()) else part

@@ -68,6 +68,8 @@ def _definitions(sets: list[RuleSet]) -> Iterator[Problem]:
     for name, definitions in by_name.items():
         if name not in used:
             hint = f"use it, leave it out of `define`, {_OFFER}"
+            if name != unqualified(name):
+                hint = "leave it out of `define`: only `replace` changes the extended policy's definition"
             yield definitions[0].place.problem(f"no rule uses `{name}`", hint)
 
 

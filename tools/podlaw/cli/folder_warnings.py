@@ -10,6 +10,7 @@ from podlaw.cli.output.text import write_errors
 from podlaw.cli.rules_folder import NoRulesError, rules_folder
 from podlaw.engine import PolicyError, Problem
 from podlaw.engine.inventory import unparsed_files
+from podlaw.engine.shipped_record import is_untouched
 from podlaw.engine.syntax.rule_files import RuleFiles, rule_files, shipped_folder
 
 _UNSUPPLIED: Final = "rules find it empty, so their answers may be wrong"
@@ -22,14 +23,14 @@ def warn_of_folders(options: argparse.Namespace) -> bool:
     for option in _named_folders(options):
         with suppress(NoRulesError, PolicyError):  # the command reports these
             folder = rules_folder(option)
-            if folder == shipped_folder():
+            if folder == shipped_folder() and is_untouched(folder):
                 continue
             files = rule_files(folder)
             unparsed.update(unparsed_files(folder, files))
             if files.extends and "filename" in options:  # the command answers about manifests
                 others += _unsupplied_inputs(folder, files)
             others += _simulations(files)
-    write_errors(f"warning: {warning}" for warning in (*sorted(unparsed), *others))
+    write_errors(f"warning: {warning}" for warning in (*sorted(unparsed), *dict.fromkeys(others)))
     return bool(unparsed)
 
 
@@ -49,7 +50,7 @@ def _simulations(files: RuleFiles) -> list[str]:
     """Return a warning if a folder has other rules for what Kubernetes does."""
     from podlaw.engine import Policy
 
-    names = ", ".join(Policy.trusting(files).rules.simulations)
+    names = ", ".join(Policy.trusting(files).rules.described_simulations())
     return [f"this is a simulation: {files.folder} changes Kubernetes' rules: {names}"] if names else []
 
 

@@ -1,6 +1,6 @@
 """Merges a chain of folders into one policy: each extends the result of those before it."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
 from podlaw.engine.loading.extension import OWN, extended
@@ -28,11 +28,13 @@ class Merged:
     shadows: list[Shadows] = field(default_factory=list)
     simulates: bool = True
 
-    def add(self, own: Mapping[str, ParsedFile]) -> None:
+    def add(self, own: Mapping[str, ParsedFile], of_subpolicies: Iterable[ParsedFile] = ()) -> None:
         """Add the files of a folder, whose keys begin with ``OWN``."""
         manifest = Reader().mapping(self.files[MANIFEST].node)
         self.earlier_facts[folder_of(manifest.place.file)] = self.files[FACTS].node
-        merged, off = extended({**self.files, **own}, self.shadows, simulates=self.simulates)
+        merged, off = extended(
+            {**self.files, **own}, self.shadows, simulates=self.simulates, of_subpolicies=of_subpolicies
+        )
         self.switched_off += off
         # To the next folder, these files are part of the extended policy.
         self.files = {f"{len(self.shadows)}:{key}" if key.startswith(OWN) else key: one for key, one in merged.items()}
@@ -44,4 +46,5 @@ def add_folder(main: Merged, parts: Mapping[str, Merged], folder: Mapping[str, P
     for name, part in parts.items():
         if additions := take_additions(files, name, part.files):
             part.add(additions)
-    main.add({key: file for key, file in files.items() if key.startswith(OWN)})
+    of_parts = [file for part in parts.values() for file in part.files.values()]
+    main.add({key: file for key, file in files.items() if key.startswith(OWN)}, of_parts)

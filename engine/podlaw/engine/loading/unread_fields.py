@@ -6,7 +6,7 @@ from dataclasses import replace
 from podlaw.engine.syntax.expression_tree import Tree, expressions
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.rule_files import RuleFiles
-from podlaw.engine.syntax.rule_tree import RuleSet
+from podlaw.engine.syntax.rule_tree import Rule, RuleSet
 from podlaw.engine.syntax.types import innermost
 from podlaw.engine.values.own_names import unqualified
 
@@ -33,14 +33,25 @@ def _is_read(schema: FactSchema, kind: str, name: str, rule_sets: Collection[Rul
     mentioning = {file for file, data in texts if name.encode() in data or f"{kind}(".encode() in data}
     rules = [rule for one in rule_sets for rule in one.rules if rule.place.file in mentioning]
     definitions = [each for one in rule_sets for each in one.definitions if each.place.file in mentioning]
-    trees = expressions((*rules, *definitions, *(one.explain for one in rule_sets)), Tree, ("examples",))
     others = {word for word, declared in schema.inputs.items() if declared.type.name != kind}
-    return any(
-        (part.form == "field" and unqualified(part.word) == name and part.parts[0].written not in others)
-        or (part.form == "fact" and part.word.partition(" ")[0] == kind)
-        for tree in trees
-        for part in tree.walk()
-    )
+    scopes: list[tuple[object, set[str]]] = [(one.explain, _variables(*one.rules)) for one in rule_sets if one.explain]
+    scopes += [(rule, _variables(rule)) for rule in rules]
+    scopes += [(definition, set(dict(definition.given))) for definition in definitions]
+    for scope, variables in scopes:
+        parts = [part for tree in expressions(scope, Tree, ("examples",)) for part in tree.walk()]
+        # A variable hides the input of its name.
+        inputs = others.difference(variables, (loop.name for part in parts for loop in part.loops))
+        if any(
+            (part.form == "field" and unqualified(part.word) == name and part.parts[0].written not in inputs)
+            or (part.form == "fact" and part.word.partition(" ")[0] == kind)
+            for part in parts
+        ):
+            return True
+    return False
+
+
+def _variables(*rules: Rule) -> set[str]:
+    return {name for rule in rules for name in (*dict(rule.lets), *(binding.loop.name for binding in rule.bindings))}
 
 
 def without_fields(schema: FactSchema, fields: Fields) -> FactSchema:

@@ -3,12 +3,15 @@
 import argparse
 import re
 import sys
+from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
 from podlaw.analysis.fixes import preferences as fix_rules
 from podlaw.authoring.checks import check
 from podlaw.authoring.default_hints import default_hints
+from podlaw.authoring.ineffective_edits import edit_hints, likely_causes, staying_rules
 from podlaw.authoring.lost_findings import finding_hints, unreported_rules
 from podlaw.authoring.places import ineffective_rules, place_lines
 from podlaw.authoring.stale_reasons import stale_reason_hints
@@ -21,7 +24,9 @@ from podlaw.cli.rules_folder import rules_folder
 from podlaw.conformance.secret_fields import secrets_warning
 from podlaw.diagnosis import questions
 from podlaw.engine import Policy, PolicyError, Problem
+from podlaw.engine.simulations import edits_in_place
 from podlaw.engine.syntax.rule_files import MANIFEST, RuleFiles, rule_files, shipped_folder
+from podlaw.engine.values.own_names import unqualified
 from podlaw.engine.values.versions import version_number
 from podlaw.engine.version_lock import LOCK_FILE, Versions, read_lock, version_notes, versions_of, write_lock
 from podlaw.manifests.names import counted
@@ -40,6 +45,7 @@ def run(options: argparse.Namespace) -> int:
             sys.stdout.write(framed(hints, [folder]))
         problems = problems_of(policy)
     except PolicyError as error:
+        sys.stdout.write(framed(likely_causes(folder), [folder]))
         problems = list(error.problems)
     if problems:
         sys.stdout.write(framed(problems, [folder]))
@@ -57,13 +63,25 @@ def run(options: argparse.Namespace) -> int:
     if newer:
         sys.stdout.write(f"this is a copy of the shipped rules; podlaw has newer ones: {', '.join(newer)}\n")
         sys.stdout.write("put rules of your own into a folder that says `extends`, and they always have the newest\n")
+    sys.stdout.writelines(f"{line}\n" for line in _edited_in_place(folder))
     return 1 if problems else _check_versions(policy, folder, options)
+
+
+def _edited_in_place(folder: Path) -> Iterator[str]:
+    """Yield what was edited in the shipped rules themselves, and the ways to go on."""
+    with suppress(PolicyError):  # the files cannot be read, which is reported
+        if edits := edits_in_place(rule_files(folder)):
+            yield f"the shipped rules have been edited: {', '.join(edits)}"
+            yield "  to try a change beside the original, see docs/change-a-rule.md"
+            yield "  to make it a part of podlaw, follow step 4 of CONTRIBUTING.md"
 
 
 def hints_about(policy: Policy) -> list[Problem]:
     """Return what is probably not meant in rules without errors."""
     tree = policy.rules.tree
     hints = {*status_hints(tree), *default_hints(policy), *finding_hints(tree), *stale_reason_hints(tree)}
+    if policy.rules.files:
+        hints.update(edit_hints(tree, policy.rules.files))
     return sorted(hint for hint in hints.union(value_hints(tree), column_hints(tree)) if tree.is_own(hint.file))
 
 
@@ -130,13 +148,18 @@ def _versions(files: RuleFiles) -> tuple[str, dict[str, str]]:
 def _summary(policy: Policy) -> str:
     whole = policy.rules.tree
     trees = whole, *whole.parts.values()
-    rules = {(one.name, one.version): len(tree.own_rules(one)) for tree in trees for one in tree.own_rule_sets}
-    width = max((len(name) for name, _ in rules), default=0)
-    lines = [f"  {name:<{width}}  {version:<8}  {counted(n, 'rule')}" for (name, version), n in sorted(rules.items())]
-    total = sum(rules.values())
+    rule_sets = [one for tree in trees for one in tree.own_rule_sets]
+    rules = sorted((unqualified(one.name), one.version, len(whole.own_rules(one))) for one in rule_sets)
+    width = max((len(name) for name, _, _ in rules), default=0)
+    lines = [f"  {name:<{width}}  {version:<8}  {counted(n, 'rule')}" for name, version, n in rules]
+    total = sum(n for _, _, n in rules)
     heading = f"{counted(total, 'rule')} in {counted(len(rules), 'rule set')}: all are sound, and their examples hold"
     if whole.extends:
         extended = ", which extends ".join(dict.fromkeys((*reversed(whole.folders), whole.extends)))
         lines.append(f"added to the policy {extended}{', without' if whole.switched_off else ''}")
-    lines += [f"  {one.name}  {one.place.file}:{one.place.line}: {one.reason}" for one in whole.switched_off]
+    lines += [
+        f"  {unqualified(one.name)}  {one.place.file}:{one.place.line}: {one.reason}" for one in whole.switched_off
+    ]
+    partly_replaced = (unqualified(one.name) for one in rule_sets if staying_rules(whole, one))
+    lines += [f"the other rules of {name} stay in force" for name in partly_replaced]
     return "\n".join([heading, *lines, f"policy {policy.version} {policy.digest}", ""])

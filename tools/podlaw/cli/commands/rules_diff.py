@@ -31,6 +31,7 @@ from podlaw.cli.rules_folder import rules_folder
 from podlaw.cluster.errors import ClusterError
 from podlaw.conformance.format import CasesError
 from podlaw.engine import Policy, Request
+from podlaw.engine.simulations import edits_in_place
 from podlaw.engine.values.versions import is_in_range
 from podlaw.engine.version_lock import version_notes, versions_of
 from podlaw.manifests.decoder import encode
@@ -42,6 +43,10 @@ _MAX_NAMES: Final = 5
 """The most objects that are named for one rule."""
 _MAX_TEXTS: Final = 3
 """The most texts of an answer that are shown."""
+_GET_ORIGINAL: Final = """Compare with a copy of the original. In a checkout, run:
+  git archive --prefix=build/original/ HEAD rules | tar -x
+  podlaw rules diff build/original/rules rules
+"""
 
 
 @dataclass(slots=True)
@@ -67,6 +72,13 @@ class Found:
 def run(options: argparse.Namespace) -> int:
     """Print what differs; return 0 if nothing does, 1 if something does, 2 if a request could not be compared."""
     old, new = (Policy.load(rules_folder(folder)) for folder in (options.old, options.new))
+    if options.old.resolve() == options.new.resolve():
+        write_errors([f"warning: both sides are the same folder, {options.new}"])
+        files = new.rules.files
+        if files and files.is_shipped and (edits := edits_in_place(files)):
+            write_errors([f"the shipped rules have been edited, so their original is missing: {', '.join(edits)}"])
+            sys.stderr.write(_GET_ORIGINAL)
+            return 2
     try:
         requests = supplied(options, new, old)
     except (CasesError, ClusterError) as error:

@@ -1,0 +1,64 @@
+"""The record of the rules that this release ships, which shows whether someone has edited them in place.
+
+Checksums tell that nothing was touched without parsing a file. Only the touched files are compared by their meaning.
+"""
+
+import json
+import os
+import zlib
+from collections.abc import Iterable
+from functools import cache
+from pathlib import Path
+from typing import Final, TypedDict
+
+from podlaw.engine.syntax.rule_files import RuleFile
+
+RECORD: Final = Path(__file__).parents[1] / "shipped_rules.json"
+"""``python -m scripts.rule_versions`` writes it. Within this package, each new record would empty the whole cache."""
+
+
+class Entry(TypedDict):
+    """One file. ``name`` is that of its rule set, or else its path. ``decides`` is false if its rules only warn."""
+
+    name: str
+    checksum: int
+    digest: str
+    decides: bool
+
+
+@cache
+def recorded() -> dict[str, Entry]:
+    """Return the entries by their paths."""
+    entries: dict[str, Entry] = json.loads(RECORD.read_bytes())
+    return entries
+
+
+def is_recorded(files: Iterable[RuleFile]) -> bool:
+    """Whether these are the shipped files, byte for byte. Tests and files of examples do not count."""
+    checksums = {file.path: checksum(file) for file in files if is_covered(file.path)}
+    return checksums == {path: entry["checksum"] for path, entry in recorded().items()}
+
+
+def is_untouched(folder: Path) -> bool:
+    """Like :func:`is_recorded`, in a fraction of the time that it takes to read a folder as rules."""
+    files = []
+    for parent, _, names in os.walk(folder):
+        for name in names:
+            path = f"{parent}/{name}"[len(str(folder)) + 1 :].replace(os.sep, "/")
+            if is_covered(path):
+                try:
+                    with open(f"{parent}/{name}", "rb", buffering=0) as file:  # noqa: PTH123 - pathlib is slower
+                        files.append(RuleFile(path, name, file.read()))
+                except OSError:  # loading the folder reports it
+                    return False
+    return is_recorded(files)
+
+
+def is_covered(path: str) -> bool:
+    """Whether a file of the rules folder can affect an answer."""
+    return path.endswith((".yaml", ".yml")) and not path.endswith(".examples.yaml") and not path.startswith("tests/")
+
+
+def checksum(file: RuleFile) -> int:
+    """Return the checksum of the bytes of a file."""
+    return zlib.crc32(file.data) if isinstance(file.data, bytes) else 0

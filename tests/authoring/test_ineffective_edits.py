@@ -1,0 +1,205 @@
+"""An edit takes effect, or `rules check` says at its line why it does not."""
+
+import pytest
+import yaml
+
+from podlaw.authoring.ineffective_edits import edit_hints
+from podlaw.engine import Policy, PolicyError, Request
+from podlaw.engine.inventory import emptied_files
+from podlaw.engine.loading.loader import load
+from podlaw.engine.syntax.rule_files import rule_files
+from tests.builders import container, limit_range, pod
+from tests.edits.edits import FOLDERS
+from tests.places import ROOT, RULES
+from tests.rule_folders import edit, write
+
+MANIFEST = "policy: mine\nversion: 1.0.0\nextends: kubernetes-resources\n"
+CLASS = (ROOT / "examples/qos-by-memory/class.yaml").read_text()
+BOUNDS = "limit-range/limit-range.yaml"
+RATIO = "limit-range/limit-to-request-ratio"
+
+
+@pytest.fixture
+def mine(tmp_path):
+    return write(tmp_path / "mine", {"policy.yaml": MANIFEST})
+
+
+def hints(folder):
+    return sorted(edit_hints(load(folder), rule_files(folder)))
+
+
+def copy(folder, path, old="", new=""):
+    write(folder, {path: (RULES / path).read_text()})
+    edit(folder / path, old, new)
+    return folder / path
+
+
+def bounds():
+    """Return the top of the file about bounds, and its rules."""
+    content = yaml.safe_load((RULES / BOUNDS).read_text().replace("\non:", '\n"on":'))
+    return content, content.pop("rules")
+
+
+def write_bounds(folder, top, *rules):
+    write(folder, {"a.yaml": yaml.safe_dump({**top, "rules": [dict(rule) for rule in rules]}, sort_keys=False)})
+
+
+def changed(rule):
+    return yaml.safe_load(yaml.safe_dump({**rule, "when": f'{rule["when"]} and resource = "cpu"'}, sort_keys=False))
+
+
+@pytest.mark.parametrize(
+    ("path", "change", "name", "step"),
+    [
+        ("pod/storage-budget.yaml", ("!= 0", "> 1Gi"), "storageBudget", "under `replace`, alone in a file"),
+        ("node/pods.yaml", ("2000000000", "1000"), "isProtected", "under `replace`, alone in a file in node/"),
+        ("qos/qos-class.yaml", ('["cpu", "memory"]', '["memory"]'), "classResources", "`qosClassOf` or"),
+        ("node/eviction/ranking.yaml", (": pids", ": memory"), "resourceOf", "A copy of all"),
+    ],
+)
+@pytest.mark.long
+def test_an_edited_declaration_in_a_copied_file(mine, path, change, name, step):
+    file = copy(mine, path)
+    assert hints(mine) == []
+    edit(file, *change)
+    (hint,) = hints(mine)
+    assert file.read_text().splitlines()[hint.line - 1] == f"  {name}:"
+    assert step in hint.hint
+
+
+@pytest.mark.long
+def test_following_the_hint_changes_the_budget(podlaw, mine):
+    file = copy(mine, "pod/storage-budget.yaml")
+    file.write_text(file.read_text().partition("    is:")[0] + "    is: 2Gi\n")
+    ran = podlaw("rules", "check", mine)
+    assert (ran.status, "`replace`" in ran.out) == (0, True)
+    edit(file, "define:", "replace:")
+    ran = podlaw("rules", "check", mine)
+    assert (ran.status, "hint" in ran.out, "own__" in ran.out) == (0, False, False), ran.out
+    verdict = Policy.load(mine).evaluate(Request({"pod": pod(container())}, question="localStorageBudget"))
+    assert verdict.conclusions["localStorageBudget"]["budget"] == "2Gi"
+
+
+@pytest.mark.long
+def test_the_hint_comes_before_the_errors_that_a_copy_causes(podlaw, mine):
+    copy(mine, "node/pods.yaml", "2000000000", "1000")
+    ran = podlaw("rules", "check", mine)
+    assert (ran.status, "`isProtected`" in ran.out.splitlines()[0], "own__" in ran.out) == (1, True, False)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("top", "status"), [("define:", 1), ("internal: false\ndefine:", 0)])
+def test_define_in_place_of_replace(podlaw, mine, top, status):
+    ran = podlaw("rules", "check", write(mine, {"a.yaml": CLASS.replace("replace:", top)}))
+    assert (ran.status, "`replace`" in ran.out) == (status, True)
+    assert [word for word in ("own__", "internal: false") if word in ran.out] == []
+
+
+def test_a_name_that_is_the_same_by_chance_gets_no_hint(mine):
+    text = """{ruleset: a, version: 1.0.0, stage: warnings, rules: [{name: a, when: pod.isProtected, warn: kept}],
+      define: {isProtected: {given: {pod: Pod}, is: pod.name = "db"}}}"""
+    assert hints(write(mine, {"a.yaml": text})) == []
+
+
+def test_lost_operations_are_named(mine):
+    top, rules = bounds()
+    del top["on"]
+    write_bounds(mine, top, changed(rules[2]))
+    (hint,) = hints(mine)
+    assert hint.message == "hint: neither this rule nor its original applies on UPDATE/resize"
+    edit(mine / "a.yaml", "\nrules:", f"\n{hint.hint.split('`')[1]}\nrules:")
+    assert hints(mine) == []
+
+
+@pytest.mark.long
+def test_lost_versions_are_named_by_all_commands(podlaw, mine):
+    top, rules = bounds()
+    proposal = changed(rules[2]) | {"since": "1.36"}
+    write_bounds(mine, top, proposal)
+    assert [hint.message.endswith(" 1.33, 1.34, 1.35") for hint in hints(mine)] == [True]
+    assert f"{RATIO} (not applied in Kubernetes 1.33, 1.34, 1.35)" in podlaw("rules", "list", "--rules", mine).err
+
+    write_bounds(mine, top, proposal, rules[2] | {"until": "1.36"})
+    assert hints(mine) == []
+    nine = pod(container(requests={"cpu": "1"}, limits={"cpu": "9"}))
+    request = Request({"pod": nine, "limitRanges": [limit_range(maxLimitRequestRatio={"cpu": "4"})]})
+    assert not Policy.load(mine).evaluate(request).allowed
+
+
+def test_a_rule_that_a_copy_leaves_out_stays_in_force(mine):
+    top, rules = bounds()
+    write_bounds(mine, top, *rules[:2])
+    assert [hint.message for hint in hints(mine)] == [f"hint: what this file leaves out stays in force: {RATIO}"]
+    assert hints(write(mine, {"policy.yaml": f"{MANIFEST}switch off: {{{RATIO}: not wanted}}"})) == []
+
+
+@pytest.mark.parametrize(
+    ("settings", "says"),
+    [
+        ({"stop after": "item"}, "`stop after` has no effect"),
+        ({"ruleset": "my-bounds"}, f"does not replace {RATIO}"),
+        ({"stage": "limitRanger"}, f"does not replace {RATIO}"),
+    ],
+)
+def test_a_changed_top_of_a_copied_file(mine, settings, says):
+    top, rules = bounds()
+    write_bounds(mine, top | settings, changed(rules[2]))
+    assert [says in hint.message for hint in hints(mine)] == [True]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("folder", [*sorted(FOLDERS.iterdir()), ROOT / "examples/house"], ids=lambda path: path.name)
+def test_edits_that_work_get_no_hint(folder):
+    assert hints(folder) == []
+
+
+@pytest.mark.parametrize(
+    ("written", "hint"),
+    [
+        ("max becomes default", "write `limit-range-defaulting/max-becomes-default`"),
+        ("limit-range/max-becomes-default", "write `limit-range-defaulting/max-becomes-default`"),
+        ("limit-range.maximum", "write `limit-range/maximum`"),
+        ("over its own limits", "write `local-storage/over-its-own-limits`"),
+        ("local-storage/over its own limits", "write `local-storage/over-its-own-limits`"),
+        ("limit-range", "name each rule of the set: limit-range/minimum, "),
+        ("isProtected", "it is a definition: change it under `replace`"),
+    ],
+)
+def test_switch_off_says_what_to_write(mine, written, hint):
+    tree = load(write(mine, {"policy.yaml": f"{MANIFEST}switch off: {{{written}: not wanted}}"}))
+    (problem,) = *tree.problems, *tree.parts["node"].problems
+    assert problem.hint.startswith(hint)
+
+
+@pytest.mark.parametrize("more", [{}, {"facts.yaml": "facts: 1\nkinds: {}"}])
+def test_a_folder_without_extends(mine, more):
+    write(mine, {"policy.yaml": "policy: mine\nversion: 1.0.0\n", "class.yaml": CLASS, **more})
+    with pytest.raises(PolicyError, match=r"^mine/policy.yaml:1:1: .*write `extends: kubernetes-resources`.*$"):
+        load(mine)
+
+
+@pytest.mark.parametrize(
+    ("text", "lost"),
+    [(CLASS.partition("replace:")[0], 1), ("a: 1", 1), (CLASS.replace("memory", "cpu"), 0)],
+    ids=["cut", "overwritten", "edited"],
+)
+def test_a_reload_notices_a_lost_replacement(mine, text, lost):
+    before = rule_files(write(mine, {"class.yaml": CLASS}))
+    assert len(list(emptied_files(before, rule_files(write(mine, {"class.yaml": text}))))) == lost
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    "rest",
+    [
+        "  when: pod.isMarked\ndefine:\n  isMarked: {given: {owner: Pod}, is: 'owner.annotations[\"a\"] is present'}",
+        '  let: {user: pod}\n  when: user.annotations["a"] is present',
+        '  for each: {node: "[pod]"}\n  when: node.annotations["a"] is present',
+        '  when: any owner in [pod] where owner.annotations["a"] is present',
+    ],
+    ids=["given", "let", "for each", "any"],
+)
+def test_a_variable_may_have_the_name_of_an_input(mine, rest):
+    write(mine, {"a.yaml": f"ruleset: a\nversion: 1.0.0\nstage: warnings\nrules:\n- name: a\n  warn: marked\n{rest}"})
+    marked = pod(container()) | {"metadata": {"name": "web", "annotations": {"a": "b"}}}
+    assert [finding.name for finding in Policy.load(mine).evaluate(Request({"pod": marked})).findings] == ["a/a"]
