@@ -8,7 +8,7 @@ from concurrent.futures.process import BrokenProcessPool
 from contextlib import contextmanager
 from dataclasses import dataclass
 from multiprocessing import active_children, get_context, parent_process
-from signal import SIG_BLOCK, SIG_SETMASK, SIGINT, pthread_sigmask
+from signal import SIG_BLOCK, SIG_DFL, SIG_SETMASK, SIGINT, SIGTERM, pthread_sigmask, signal
 from threading import Thread
 from typing import Final, TypeVar
 
@@ -47,7 +47,7 @@ class ProcessPool:
                 yield running.popleft().result()
         except BaseException as error:  # such as Ctrl-C
             for process in set(active_children()) - unrelated:
-                process.terminate()
+                process.kill()
             if isinstance(error, BrokenProcessPool):
                 raise BrokenProcessPool(_KILLED) from error
             raise
@@ -55,6 +55,7 @@ class ProcessPool:
             executor.shutdown(cancel_futures=True)
 
     def _start(self) -> None:
+        signal(SIGTERM, SIG_DFL)  # if a worker dies, the executor sends this to the others, and waits for their end
         end_with_parent()
         if self.initializer:
             self.initializer()

@@ -3,7 +3,7 @@
 from concurrent.futures.process import BrokenProcessPool
 from itertools import count, islice
 from multiprocessing import active_children
-from signal import SIGKILL, raise_signal
+from signal import SIG_IGN, SIGKILL, SIGTERM, raise_signal, signal
 
 import pytest
 
@@ -23,6 +23,17 @@ def test_endless_tasks_are_taken_as_needed():
 def test_a_worker_dies(start_method):
     with pytest.raises(BrokenProcessPool, match="a process was killed"):
         list(ProcessPool(2, start_method=start_method).map(raise_signal, [SIGKILL]))
+    assert active_children() == []
+
+
+@pytest.mark.parametrize("handler", [SIG_IGN, lambda *_: None], ids=["ignored", "handled"])
+def test_workers_end_whatever_handler_they_inherit(handler):
+    before = signal(SIGTERM, handler)
+    try:
+        with pytest.raises(BrokenProcessPool):
+            list(ProcessPool(2, start_method="fork").map(raise_signal, [SIGTERM]))
+    finally:
+        signal(SIGTERM, before)
     assert active_children() == []
 
 
