@@ -101,7 +101,10 @@ def test_the_uri_of_a_file_with_an_odd_name(podlaw, tmp_path):
 @pytest.mark.parametrize("form", ["json", "yaml", "github", "sarif", "junit"])
 def test_a_file_name_that_is_no_text(podlaw, tmp_path, form):
     file = tmp_path / "a\udcff items[0]:1"
-    file.write_text(f"{MANIFESTS}---\n{UNREADABLE}")
+    try:
+        file.write_text(f"{MANIFESTS}---\n{UNREADABLE}")
+    except OSError:
+        pytest.skip("this file system takes only names in UTF-8, like that of macOS")
     ran = podlaw("evaluate", "-o", form, "-f", file)
     assert ran.status == 2
     assert "must be an object" in ran.out.encode().decode()

@@ -56,7 +56,7 @@ def test_a_run_ends_when_its_time_is_over(tmp_path, capsys):
 
 
 def test_a_recorder_that_ends_is_an_error():
-    with closing(Recorder("/bin/false")) as recorder, pytest.raises(RecorderError, match="ended with status"):
+    with closing(Recorder("false")) as recorder, pytest.raises(RecorderError, match="ended with status"):
         recorder.answers([b"{}"])
 
 

@@ -19,3 +19,10 @@ def test_each_line_is_written_or_counted():
         flush_log()
         (line,) = map(json.loads, reader.read(2000).splitlines())
     assert (line["event"], line["count"], line["total"]) == ("log lines lost", LINES - written, LINES - written)
+
+
+def test_a_line_is_whole_with_the_small_pipes_of_macos(tmp_path, monkeypatch):
+    monkeypatch.setattr("select.PIPE_BUF", 512)
+    with (tmp_path / "log").open("w") as stream, log_to(stream, "INFO"):
+        log_event("call", text="x" * 1000)
+    assert json.loads((tmp_path / "log").read_text())["text"] == "x" * 1000

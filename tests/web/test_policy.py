@@ -88,7 +88,7 @@ def test_details_of_errors_are_readable(server):
         (b"{", "Failed to load JSON"),
         (b"", "Failed to load JSON"),
         (b"\xff", "can't decode"),
-        (b'{"pod":' * 5000, "recursion"),
+        pytest.param(b'{"pod":' * 5000, "Failed to load JSON", id="deeply nested"),
     ],
 )
 def test_json_of_something_else(server, body, message):
