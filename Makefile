@@ -10,12 +10,14 @@ unexport PYTHONDONTWRITEBYTECODE
 # The tests read and expect UTF-8, whatever the locale.
 export PYTHONUTF8 := 1
 PROTOS := podlaw/v1/policy.proto podlaw/core/v1/core.proto
-COMPILE := $(BIN)/pip-compile --quiet --generate-hashes --no-emit-index-url --no-emit-find-links --no-emit-trusted-host --strip-extras --allow-unsafe --no-header
 
 # durable_rules calls a function that Python 3.13 no longer has under this name.
 RENAMED := CPPFLAGS="$${CPPFLAGS:-} -DPyEval_CallObject=PyObject_CallObject"
 
-.PHONY: install example test test-all test-long test-mutants test-generated recorders test-install test-cluster test-kubelet namespaces test-repositories test-page test-clients test-image test-ray lint types check bench mutate second-opinion fuzz record differential triples proto kustomizations picture pictures wheel image lock clean
+.PHONY: install example test lint types check generate proto kustomizations picture pictures dist image lock clean
+.PHONY: test-all test-long test-mutants test-generated test-install test-cluster test-kubelet test-repositories
+.PHONY: test-page test-clients test-image test-ray wheel
+.PHONY: recorders namespaces bench mutate second-opinion fuzz record differential triples
 
 # The lock files are complete, so pip need not resolve them again.
 PIP_INSTALL := install --quiet --disable-pip-version-check --no-compile --no-deps
@@ -27,9 +29,9 @@ install: $(READY)
 $(CORE): requirements.txt pyproject.toml
 	@PYTHON="$(PYTHON)" bash scripts/prerequisites.sh
 	@echo "installing podlaw and its dependencies into $(VENV)"
-	@test -x $(BIN)/python || $(PYTHON) -m venv --without-pip $(VENV)
+	@test -x $(BIN)/python || "$(PYTHON)" -m venv --without-pip $(VENV)
 	@sed -n '/^pip==/,/#/p' requirements-dev.txt >$(VENV)/pip.txt
-	@$(PYTHON) -m pip --python $(BIN)/python $(PIP_INSTALL) -r $(VENV)/pip.txt 2>/dev/null || $(BIN)/python -m ensurepip >/dev/null
+	@"$(PYTHON)" -m pip --python $(BIN)/python $(PIP_INSTALL) -r $(VENV)/pip.txt 2>/dev/null || $(BIN)/python -m ensurepip >/dev/null
 	@$(INSTALL) --require-hashes -r requirements.txt
 	@$(INSTALL) -e . 2>$(VENV)/install.log || { cat $(VENV)/install.log >&2; exit 1; }
 	@touch $@
@@ -47,31 +49,35 @@ PYTEST := $(BIN)/python -m pytest --numprocesses logical --maxprocesses 8 --dist
 test: install
 	$(PYTEST)
 
-test-all: test test-long
+test-all: test test-long test-generated test-mutants
 
+# The slow targets follow. With PART=short, most of them run only a part: see tests/README.md.
 IS_SHORT = $(filter short,$(PART))
-SHARDS = $(if $(IS_SHORT),96,24)
 
-# Mutants, comparisons and long tests, with a time limit for each part. SEED selects the mutants and the generated requests.
-test-long: test-mutants test-generated
-
-# PART=short takes a quarter as many mutants, and none for profiles. In CI they wait for idle cores, hence the long limit.
-test-mutants: install
-	timeout 60m $(MAKE) mutate SHARD=$$(($(SEED) % $(SHARDS) + 1))/$(SHARDS)
-	$(if $(IS_SHORT),,timeout 15m $(BIN)/python -m scripts.profile_mutants)
-
-# It needs Go, whose first build takes minutes.
-# PART=short takes half as many requests for the second opinion, and a third of the long tests marked `sampled`.
-test-generated: install
-	timeout 6m $(MAKE) second-opinion COUNT=$(if $(IS_SHORT),2500,5000) SECONDS=120
-	timeout 20m $(MAKE) differential COUNT=4000 SECONDS=300 MINORS=1.35,1.37
-	timeout 5m $(MAKE) triples COUNT=800 MINORS=1.35,1.37
-	timeout 30m $(PYTEST) $(if $(IS_SHORT),--sample=$(SEED)) \
+test-long: install
+	$(PYTEST) $(if $(IS_SHORT),--sample=$(SEED)) \
 		-m "long and not renderers and not kubelet and not cluster and not browser and not clients and not ray and not wheel"
 
-# Builds the Go programs that `test-generated` compares podlaw with.
+# SEED selects one mutant in 48.
+test-mutants: install
+	timeout 60m $(MAKE) mutate SHARD=$$(($(SEED) % 48 + 1))/48
+	timeout 30m $(BIN)/python -m scripts.profile_mutants
+
+COMMA := ,
+EACH_MINOR = $(subst $(COMMA), ,$(MINORS))
+COMPARED = $(if $(IS_SHORT),$(firstword $(EACH_MINOR))$(COMMA)$(lastword $(EACH_MINOR)),$(MINORS))
+
+# Compares podlaw with Kubernetes' own code and with a second interpreter, on requests that SEED generates.
+test-generated: install recorders
+	timeout 10m $(MAKE) second-opinion COUNT=$(if $(IS_SHORT),1000,5000)
+	timeout 20m $(MAKE) differential COUNT=4000 MINORS=$(COMPARED)
+	timeout 20m $(MAKE) triples COUNT=800 MINORS=$(COMPARED)
+
+# Builds the Go programs with Kubernetes' code. The first build takes minutes.
 recorders:
-	timeout 20m recorder/build.sh 1.35 1.37
+	timeout 60m recorder/build.sh $(subst $(COMMA), ,$(COMPARED))
+
+CLUSTER_SLICE := tests/cluster/test_plugin.py tests/cluster/test_quotas.py tests/cluster/test_manifests.py
 
 # Tests with a real API server. It needs Go. It also needs micromamba, unless PODLAW_API_SERVER names a folder with
 # the programs of Kubernetes, and PODLAW_POLICY_ENGINES one with opa and kyverno.
@@ -79,18 +85,18 @@ test-cluster: install
 	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && \
 		engines="$${PODLAW_POLICY_ENGINES:-$$(scripts/conda_forge.sh opa=1.17.0 kyverno-cli=1.17.1)}" && \
 		PODLAW_API_SERVER="$$programs" PODLAW_POLICY_ENGINES="$$engines" \
-		timeout 30m $(BIN)/python -m pytest -m cluster tests/cluster tests/webhook tests/integrations
+		$(BIN)/python -m pytest -m cluster $(if $(IS_SHORT),$(CLUSTER_SLICE),tests/cluster tests/webhook tests/integrations)
 
 # Tests with a real kubelet in a QEMU guest: see tests/kubelet/README.md. PART=short leaves out the long ones.
 test-kubelet: install
 	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && PODLAW_API_SERVER="$$programs" \
-		timeout 60m $(BIN)/python -m pytest -m "kubelet$(if $(IS_SHORT), and not long)" tests/kubelet
+		$(BIN)/python -m pytest --timeout 1800 -m "kubelet$(if $(IS_SHORT), and not long)" tests/kubelet
 
 # Tests with the real Helm and Kustomize, and of the chart's alerts with promtool. PART=short leaves out the long ones.
 test-repositories: install
 	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && promtool="$$(scripts/promtool.sh)" && \
 		PODLAW_API_SERVER="$$programs" PODLAW_PROMTOOL="$$promtool" \
-		timeout 30m $(BIN)/python -m pytest -m "renderers$(if $(IS_SHORT), and not long)" tests/repositories tests/fixing tests/chart
+		$(BIN)/python -m pytest -m "renderers$(if $(IS_SHORT), and not long)" tests/repositories tests/fixing tests/chart
 
 # Generated namespaces on a real control plane: see docs/proof.md.
 namespaces: install
@@ -100,7 +106,7 @@ namespaces: install
 # Tests of the page in a browser. They install Chromium if they can.
 test-page: install
 	@PYTHON="$(BIN)/python" bash scripts/browser.sh
-	timeout 20m $(BIN)/python -m pytest -m browser tests/page
+	$(BIN)/python -m pytest -m browser tests/page$(if $(IS_SHORT),/test_page.py)
 
 # An audit on a Ray cluster that loses a node. Ray listens on all addresses, so it gets a network of its own: this needs root.
 test-ray: install
@@ -113,7 +119,7 @@ test-image: install
 
 # One program in each language of clients/ asks the same server. It needs Go, Maven and Node.
 test-clients: install
-	timeout 10m $(BIN)/python -m pytest -m clients tests/clients
+	$(BIN)/python -m pytest -m clients tests/clients
 
 lint: install
 	$(BIN)/ruff check .
@@ -167,18 +173,29 @@ differential: install
 triples: install
 	$(BIN)/python -m recorder.differential.triples $(if $(COUNT),--count $(COUNT)) --seed $(SEED) --minors $(MINORS)
 
+# Rewrites all generated files, except the lock files and the screenshots. It needs Go and micromamba.
+generate: proto kustomizations picture
+	$(BIN)/python -m scripts.rule_versions
+	$(call WRITE,rules/VOCABULARY.md,$(BIN)/podlaw rules vocabulary)
+	$(call WRITE,docs/findings.md,$(BIN)/python -m scripts.finding_docs)
+	$(call WRITE,docs/case-format.md,$(BIN)/python -m scripts.case_docs)
+	cp LICENSE clients/python
+	cp LICENSE deploy/chart
+
+# Replaces a file by the output of a command, unless that fails.
+WRITE = mkdir -p build && $(2) >build/$(notdir $(1)) && mv build/$(notdir $(1)) $(1)
+
 # The Python code comes from an old generator, because code of a new one does not work with older versions of protobuf:
-# https://protobuf.dev/support/cross-version-runtime-guarantee. The Go code needs Go.
-PROTOC := build/protoc
+# https://protobuf.dev/support/cross-version-runtime-guarantee. It runs on Python 3.12 at most, which uv finds or gets.
+PROTOC := $(BIN)/uv tool run --quiet --python '>=3.9,<3.13' --from grpcio-tools==1.64.3 python -m grpc_tools.protoc -I proto -I proto/include
 
 proto: install
-	$(BIN)/python -m pip install --quiet --upgrade --no-deps --only-binary :all: --target $(PROTOC) grpcio-tools==1.64.3
-	PYTHONPATH=$(PROTOC) $(BIN)/python -m grpc_tools.protoc -I proto -I proto/include --python_out=proto --pyi_out=proto $(PROTOS)
-	PYTHONPATH=$(PROTOC) $(BIN)/python -m grpc_tools.protoc -I proto -I proto/include --grpc_python_out=proto podlaw/v1/policy.proto
+	$(PROTOC) --python_out=proto --pyi_out=proto $(PROTOS)
+	$(PROTOC) --grpc_python_out=proto podlaw/v1/policy.proto
 	$(BIN)/buf generate proto --template proto/buf.gen.yaml --path proto/podlaw
 	cp proto/podlaw/v1/service_config.json clients/go/v1
-	$(BIN)/python -m scripts.node_fields > clients/go-webhook/fields.json
-	$(BIN)/python scripts/api_docs.py > docs/api.md
+	$(call WRITE,clients/go-webhook/fields.json,$(BIN)/python -m scripts.node_fields)
+	$(call WRITE,docs/api.md,$(BIN)/python scripts/api_docs.py)
 
 # The manifests of the kustomizations in deploy/, from the chart.
 kustomizations: install
@@ -186,23 +203,36 @@ kustomizations: install
 
 # The picture of the README: what podlaw prints about one example.
 picture: install
-	$(BIN)/python -m scripts.picture > docs/evaluate.svg
+	$(call WRITE,docs/evaluate.svg,$(BIN)/python -m scripts.picture)
 
 # The pictures of the page in the docs, and more of them in build/pictures.
 pictures: install
 	@PYTHON="$(BIN)/python" bash scripts/browser.sh
 	$(BIN)/python -m scripts.pictures
 
-# Builds the wheel, and tries it and the git URL of the last commit outside the checkout. It needs the package index.
-wheel: install
-	timeout 25m $(BIN)/python -m pytest -m wheel tests/packaging
+# The files of a release. It needs Helm, or micromamba to get it.
+dist: install
+	rm -rf dist
+	$(BIN)/python -m build --quiet --outdir dist .
+	$(BIN)/python -m build --quiet --outdir dist clients/python
+	sed -n '/^durable-rules==/,/#/p' requirements.txt >$(VENV)/engine.txt
+	$(RENAMED) $(BIN)/python -m pip wheel --quiet --no-cache-dir --no-deps --wheel-dir dist -r $(VENV)/engine.txt
+	helm="$$(command -v helm)" || helm="$$(scripts/conda_forge.sh kubernetes-helm=4.2.0)/helm" && \
+		"$$helm" package --destination dist deploy/chart
+	@ls dist
 
-# The same with the oldest and the newest Python. It needs micromamba.
+# Tries those files, and the git URL of the last commit, outside the checkout. It needs the package index.
+wheel: dist
+	$(BIN)/python -m pytest -m wheel tests/packaging $(if $(IS_SHORT),--sample=$(SEED))
+
+# The same with the newest and the oldest Python, and with current compilers. It needs micromamba.
 test-install: install
-	oldest="$$(scripts/conda_forge.sh python=3.11)" && newest="$$(scripts/conda_forge.sh python=3.14)" && \
-		PODLAW_PYTHONS="$$oldest/python:$$newest/python" $(MAKE) wheel
+	pythons="$$(scripts/conda_forge.sh python=3.15)/python" && compilers="$$(scripts/conda_forge.sh gcc=15)/gcc" && \
+		$(if $(IS_SHORT),,pythons="$$pythons:$$(scripts/conda_forge.sh python=3.11)/python" &&) \
+		$(if $(IS_SHORT),,compilers="$$compilers:$$(scripts/conda_forge.sh clang)/clang" &&) \
+		PODLAW_PYTHONS="$$pythons" PODLAW_COMPILERS="$$compilers" $(MAKE) wheel
 
-# BUILDER can be podman or buildah, BASE any Debian image with Python 3.11 or newer.
+# BUILDER can be podman or buildah, BASE any Debian image with Python 3.11 to 3.15.
 BUILDER ?= docker
 BASE ?= python:3.13-slim
 IMAGE ?= podlaw:0.6.0
@@ -210,9 +240,12 @@ IMAGE ?= podlaw:0.6.0
 image:
 	$(BUILDER) build --file deploy/Dockerfile --build-arg BASE=$(BASE) --tag $(IMAGE) $(BUILD_OPTIONS) .
 
+# Each lock file holds for all supported Pythons and platforms. `make install` brings uv.
+COMPILE := $(BIN)/uv pip compile --quiet --universal --python-version 3.11 --generate-hashes --no-header -c constraints.txt
+
 lock:
 	$(COMPILE) -o requirements.txt pyproject.toml
-	$(COMPILE) --extra cluster,completion,dev,lsp,web -c requirements.txt -o requirements-dev.txt pyproject.toml
+	$(COMPILE) $(addprefix --extra=,cluster completion dev lsp web) -c requirements.txt -o requirements-dev.txt pyproject.toml
 	$(COMPILE) -c requirements-dev.txt -o tests/fleet/requirements.txt tests/fleet/requirements.in
 	$(COMPILE) -c requirements-dev.txt -o tests/fuzz/requirements.txt tests/fuzz/requirements.in
 	$(COMPILE) -c requirements-dev.txt -o tests/page/requirements.txt tests/page/requirements.in

@@ -4,8 +4,13 @@ set -euo pipefail
 
 python=${PYTHON:-python3}
 
-if ! "$python" -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null; then
-    echo "podlaw needs Python 3.11 or newer as \`$python\` (Debian: python3 python3-venv); or say PYTHON=..." >&2
+# Some dependencies have no wheels for other versions, for PyPy, or for the free-threaded build.
+is_supported='
+import platform, sys, sysconfig
+is_usual = platform.python_implementation() == "CPython" and not sysconfig.get_config_var("Py_GIL_DISABLED")
+sys.exit(not (is_usual and (3, 11) <= sys.version_info < (3, 16)))'
+if ! "$python" -c "$is_supported" 2>/dev/null; then
+    echo "podlaw needs a standard build of Python 3.11 to 3.15, which \`$python\` is not: name one, as in \`make example PYTHON=python3.13\`." >&2
     exit 1
 fi
 if ! "$python" -c 'import venv, ensurepip' 2>/dev/null; then
@@ -23,5 +28,6 @@ if ((${#missing[@]})); then
     echo "podlaw compiles its rule engine, durable_rules, when it is installed. Missing for that:" >&2
     printf '  - %s\n' "${missing[@]}" >&2
     echo "On Debian: apt-get install gcc libc6-dev python3-dev" >&2
+    echo "On macOS: xcode-select --install" >&2
     exit 1
 fi

@@ -21,12 +21,14 @@ def sampled_except(values: Iterable[Any], always: Container[Any]) -> list[Any]:
 
 
 def left_out(items: Iterable[pytest.Item], seed: int) -> list[pytest.Item]:
-    """Return the long tests marked ``sampled`` that a seed skips. It keeps at least one of each function."""
+    """Return the ``slowest`` tests, and the long ``sampled`` ones that a seed skips: never all of a function."""
+    skipped = []
     by_function = defaultdict(list)
     for item in items:
-        if item.get_closest_marker("sampled") and item.get_closest_marker("long"):
+        if item.get_closest_marker("slowest"):
+            skipped.append(item)
+        elif item.get_closest_marker("sampled") and item.get_closest_marker("long"):
             by_function[item.nodeid.partition("[")[0]].append(item)
-    skipped = []
     for tests in by_function.values():
         step = min(ONE_IN, len(tests))
         skipped += (test for number, test in enumerate(tests) if number % step != seed % step)

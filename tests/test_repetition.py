@@ -23,3 +23,8 @@ def test_successive_seeds_run_everything_and_none_skips_a_function(count):
         assert 1 <= len(kept) <= count // ONE_IN + 1
         ran |= kept
     assert len(ran) == count
+
+
+def test_no_sample_has_the_slowest_tests():
+    slowest = items("a", 3, "long", "slowest")
+    assert left_out([*slowest, *items("b", 3, "long")], 1) == slowest

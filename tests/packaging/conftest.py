@@ -1,25 +1,19 @@
 """The wheel, and environments outside the checkout into which plain pip has installed podlaw."""
 
-import os
-import sys
+import shlex
 from functools import cache
 from itertools import product
 
 import pytest
 
-from tests.packaging.running import run
+from tests.packaging.running import COMPILERS, PYTHONS, install_commands, released, run
 from tests.places import ROOT
-
-PYTHONS = os.environ.get("PODLAW_PYTHONS", sys.executable).split(os.pathsep)
 
 
 @pytest.fixture(scope="session")
-def wheel(tmp_path_factory):
-    """The wheel, built from the source distribution."""
-    folder = tmp_path_factory.mktemp("dist")
-    run(folder, sys.executable, "-m", "build", "--outdir", folder, ROOT)
-    (file,) = folder.glob("*.whl")
-    return file
+def wheel():
+    """The wheel, which `make dist` has built from the source archive."""
+    return released("podlaw-*.whl")
 
 
 @pytest.fixture(scope="session")
@@ -31,8 +25,9 @@ def install(wheel, tmp_path_factory):
         folder = tmp_path_factory.mktemp("environment")
         run(folder, python, "-m", "venv", folder)
         package = wheel if source == "wheel" else f"git+{ROOT.as_uri()}"
-        downloads = folder.parent / "pip"  # the user's cache could hold a build with the Makefile's flag
-        run(folder, folder / "bin/pip", "install", "--cache-dir", downloads, "--no-compile", package)
+        (printed,) = (command for command in install_commands() if command.endswith(" pip install ."))
+        command = f"{printed.removesuffix('.')} --no-cache-dir --no-compile {shlex.quote(str(package))}"
+        run(folder, "sh", "-c", f". bin/activate && {command}", CC=COMPILERS[0])
         return folder / "bin"
 
     return programs

@@ -1,5 +1,6 @@
 """An installed podlaw answers like the checkout, and lives beside the user's own code."""
 
+import re
 import subprocess
 import sys
 
@@ -11,12 +12,13 @@ from tests.places import ROOT
 pytestmark = pytest.mark.wheel
 
 EXAMPLES = ROOT / "examples"
+CALL_WITH_NODE = re.search(r"```python\n([^`]*)", (ROOT / "README.md").read_text("utf-8"))[1]
 
 
 def test_evaluate_over_grpc_beside_modules_with_old_names(installed, tmp_path):
     for name in ("engine", "cli", "server", "messages", "manifests"):
         (tmp_path / f"{name}.py").write_text("raise SystemExit('the module of the user has run')")
-    serve = ["timeout", "400", installed / "podlaw", "serve", "--listen", "127.0.0.1:0"]
+    serve = [installed / "podlaw", "serve", "--listen", "127.0.0.1:0"]
     variables = {"PYTHONPATH": ".", "XDG_CACHE_HOME": tmp_path.parent / "served"}
     pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
     with subprocess.Popen(serve, cwd=tmp_path, env=variables, text=True, **pipes) as server:
@@ -26,10 +28,12 @@ def test_evaluate_over_grpc_beside_modules_with_old_names(installed, tmp_path):
             assert any('"prepared"' in line for line in server.stderr)  # the client has a deadline
             files = (EXAMPLES / "ratio-nine.yaml", EXAMPLES / "limit-range.yaml")
             output = run(tmp_path, installed / "python", ROOT / "clients/python/example.py", address, *files)
+            on_node = run(ROOT, installed / "python", "-I", "-c", CALL_WITH_NODE.replace("127.0.0.1:50051", address))
         finally:
             server.terminate()
     assert output.startswith("ADMISSION_REJECTED\nlimit-range/")
     assert "4 times" in output
+    assert on_node.startswith("ADMISSION_ADMITTED Burstable\neviction rank 3 of 4")
 
 
 def test_the_answers_of_the_checkout(installed, tmp_path):
@@ -38,6 +42,7 @@ def test_the_answers_of_the_checkout(installed, tmp_path):
     assert run(tmp_path, installed / "podlaw", *arguments, status=1) == expected
 
 
+@pytest.mark.slowest
 def test_own_rules(installed, tmp_path):
     run(tmp_path, installed / "podlaw", "init", "house")
     assert "examples" in run(tmp_path, installed / "podlaw", "check", "house")

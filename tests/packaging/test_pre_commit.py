@@ -11,7 +11,7 @@ from tests.packaging.running import run
 from tests.places import ROOT
 from tests.repositories.manifests import deployment, limit_range
 
-pytestmark = pytest.mark.wheel
+pytestmark = [pytest.mark.wheel, pytest.mark.slowest]
 
 
 def test_hook(tmp_path):

@@ -23,17 +23,20 @@ def test_every_installation_has_cases(installed, tmp_path):
     replay(installed, tmp_path)
 
 
+@pytest.mark.slowest
 def test_all_cases(first_installed, tmp_path):
     replay(first_installed, tmp_path, file="")
 
 
+@pytest.mark.slowest
 def test_with_a_program(first_installed, tmp_path):
     program = shlex.join([str(first_installed / "podlaw"), "cases", "answer"])
     replay(first_installed, tmp_path, "--program", program, "--timeout", "120")
 
 
+@pytest.mark.slowest
 def test_with_a_server(first_installed, tmp_path):
-    serve = ["timeout", "600", first_installed / "podlaw", "serve", "--listen", "127.0.0.1:0", "--workers", "1"]
+    serve = [first_installed / "podlaw", "serve", "--listen", "127.0.0.1:0", "--workers", "1"]
     variables = {"XDG_CACHE_HOME": tmp_path}
     with subprocess.Popen(serve, cwd=tmp_path, env=variables, stdout=subprocess.PIPE, text=True) as server:
         try:
@@ -42,6 +45,7 @@ def test_with_a_server(first_installed, tmp_path):
             server.terminate()
 
 
+@pytest.mark.slowest
 def test_the_example_program(first_installed, tmp_path):
     options = example_program.options(first_installed / "python")
     output = run(tmp_path, first_installed / "podlaw", "cases", "replay", "shipped", *options)
