@@ -14,7 +14,7 @@ PROTOS := podlaw/v1/policy.proto podlaw/core/v1/core.proto
 # durable_rules calls a function that Python 3.13 no longer has under this name.
 RENAMED := CPPFLAGS="$${CPPFLAGS:-} -DPyEval_CallObject=PyObject_CallObject"
 
-.PHONY: install example test lint types check generate proto kustomizations picture pictures dist image lock clean
+.PHONY: install example test lint types check generate from-rules proto kustomizations picture pictures dist image lock clean
 .PHONY: test-all test-long test-mutants test-generated test-install test-cluster test-kubelet test-repositories
 .PHONY: test-page test-clients test-image test-ray wheel
 .PHONY: recorders namespaces bench mutate second-opinion fuzz record differential triples
@@ -174,13 +174,15 @@ triples: install
 	$(BIN)/python -m recorder.differential.triples $(if $(COUNT),--count $(COUNT)) --seed $(SEED) --minors $(MINORS)
 
 # Rewrites all generated files, except the lock files and the screenshots. It needs Go and micromamba.
-generate: proto kustomizations picture
-	$(BIN)/python -m scripts.rule_versions
-	$(call WRITE,rules/VOCABULARY.md,$(BIN)/podlaw rules vocabulary)
-	$(call WRITE,docs/findings.md,$(BIN)/python -m scripts.finding_docs)
+generate: from-rules picture proto kustomizations
 	$(call WRITE,docs/case-format.md,$(BIN)/python -m scripts.case_docs)
 	cp LICENSE clients/python
 	cp LICENSE deploy/chart
+
+from-rules: install
+	$(BIN)/python -m scripts.rule_versions
+	$(call WRITE,rules/VOCABULARY.md,$(BIN)/podlaw rules vocabulary)
+	$(call WRITE,docs/findings.md,$(BIN)/python -m scripts.finding_docs)
 
 # Replaces a file by the output of a command, unless that fails.
 WRITE = mkdir -p build && $(2) >build/$(notdir $(1)) && mv build/$(notdir $(1)) $(1)
