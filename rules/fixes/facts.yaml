@@ -8,6 +8,7 @@ inputs:
   rejection: {type: Rejection, about: The rejection to solve.}
   fix: {type: Fix, about: The result of the search.}
   edit: {type: Edit, about: What a change of files does to one object.}
+  changedRuleSets: {type: list of text, internal: true, about: The rule sets of Kubernetes that a folder changes. Advice cannot rely on them.}
 
 conclusions:
   meantAmount: {type: text, about: The amount that the author meant.}

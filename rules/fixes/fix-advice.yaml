@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: fix-advice
-version: 0.5.0
+version: 0.6.0
 about: A cut comes with its risk and with a way to avoid it. A fix holds for all replicas, or names the quota that they need.
 
 internal: true
@@ -20,6 +20,14 @@ tables:
         ephemeral-storage: a Pod that uses more is evicted earlier
         storage: the volume fills up earlier
     otherwise: the workload may need more
+  decidedBy:
+    about: The rule set that has such a consequence.
+    by: [side, resource]
+    gives: text
+    rows:
+      limits: {ephemeral-storage: local-storage}
+      requests: {memory: ranking, ephemeral-storage: ranking}
+    otherwise: ""
 
 rules:
 - name: risk
@@ -29,7 +37,7 @@ rules:
     what: >-
       if cut.new is absent then "is gone" else if cut.old is absent then "is new"
       else message "falls from {cut.old} to {cut.new}"
-    consequence: 'if cut.new is absent then "" else ": " + consequences[cut.side, cut.resource]'
+    consequence: 'if cut.new is absent or decidedBy[cut.side, cut.resource] in changedRuleSets then "" else ": " + consequences[cut.side, cut.resource]'
     side: withoutEnd(cut.side, "s")
   # A request that follows its limit is the lesser risk.
   when: >-
@@ -52,6 +60,13 @@ rules:
       - "the ephemeral-storage limit is new: a Pod that writes more is evicted"
   - given: {fix: {changes: [{side: requests, resource: memory, direction: raise, old: 1Gi, new: 2Gi}]}}
     silent: true
+  - about: the consequences of changed rules are left out
+    given:
+      changedRuleSets: [ranking]
+      fix: {changes: [{side: requests, resource: memory, direction: lower, old: 2, new: 1}, {side: requests, resource: ephemeral-storage, direction: lower, old: 2, new: 1}]}
+    concludes: {risks: [the memory request falls from 2 to 1, the ephemeral-storage request falls from 2 to 1]}
+  - given: {changedRuleSets: [local-storage], fix: {changes: [{side: limits, resource: ephemeral-storage, direction: lower, old: 2, new: 1}]}}
+    concludes: {risks: [the ephemeral-storage limit falls from 2 to 1]}
 
 - name: risk of a large raise
   about: An amount of 0 is like none, so it says nothing about what the container needs.
@@ -173,16 +188,22 @@ rules:
     silent: true
 
 - name: unavoidable cut
-  about: Wider limits do not help against other rules, such as a house rule.
+  about: >-
+    Wider limits do not help against other rules, such as a house rule. If a folder changes how defaults work, it is not
+    known what a wider LimitRange does to other Pods.
   when: >-
     any finding in fix.rejections where not matches(finding.name,
     "limit-range.*(maximum|ratio)|resource-requirements/request-within-limit|quota-requirements/required-amounts")
+    or (startsWith(finding.name, "limit-range/") and ("limit-range-defaulting" in changedRuleSets or "limit-range-injection" in changedRuleSets))
   conclude: {isUnavoidable: true}
   examples:
   - given: {fix: {rejections: [{name: limit-range/maximum}, {name: house-rules/small-containers}]}}
     concludes: {isUnavoidable: true}
   - given: {fix: {rejections: [{name: limit-range/maximum}]}}
     silent: true
+  - {given: {changedRuleSets: [limit-range-defaulting], fix: {rejections: [{name: limit-range/maximum}]}}, concludes: {isUnavoidable: true}}
+  - {given: {changedRuleSets: [limit-range-injection], fix: {rejections: [{name: limit-range/maximum}]}}, concludes: {isUnavoidable: true}}
+  - {given: {changedRuleSets: [limit-range-defaulting], fix: {rejections: [{name: limit-range-claims/claim-maximum}]}}, silent: true}
 
 - name: no need for a limit
   source: limitranger.maxConstraint, limitRequestRatioConstraint, core.podEvaluator.Constraints

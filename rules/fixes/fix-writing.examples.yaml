@@ -109,6 +109,7 @@ examples of:
     concludes: {objections: [emptyDir.sizeLimit of web would change too, value of web would change too], homes: [unit, unit]}
 
   other way:
+  - {given: {changedRuleSets: [limit-range], edit: {rejections: [{name: limit-range/minimum, resource: cpu, observed: "1"}]}}, silent: true}
   - about: a cut comes with its own alternative
     given:
       edit:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: fix-writing
-version: 0.2.0
+version: 0.3.0
 about: >-
   `evaluate --fix` writes only what a maintainer can merge unread. An objection leaves the decision to people; the first
   one is shown.
@@ -264,7 +264,7 @@ rules:
 - name: other way
   about: What would do instead of a raise. No bound should follow a slip.
   for each: {finding: edit.rejections where finding.observed is not empty and edit.cutSteps is empty}
-  when: no warning in edit.slips where warning.resource = finding.resource
+  when: (no warning in edit.slips where warning.resource = finding.resource) and upTo(finding.name, "/") not in changedRuleSets
   let:
     field: message "{finding.resource} {finding.scope}in LimitRange {finding.limitRange}"
     ratio: text(value(quantity(finding.observed))) otherwise ""

@@ -1,5 +1,5 @@
 ruleset: classes
-version: 0.3.0
+version: 0.4.0
 about: >-
   The QoS class as the kubelet sees it - the one in the status, or else the one that the resources give. An unknown
   class in the status is treated as none of the three.
@@ -17,7 +17,8 @@ rules:
   conclude:
     cgroupTier: tierOf[pod.class]
     qosReason: >-
-      if pod.class != pod.computedClass then message "the class in its status is fixed for life; its resources would give {pod.computedClass}"
+      if "qos-class" in changedRuleSets then "the rule set qos-class is changed"
+      else if pod.class != pod.computedClass then message "the class in its status is fixed for life; its resources would give {pod.computedClass}"
       else pod.classReason
   examples:
   - given: {container: {}}
@@ -38,6 +39,7 @@ rules:
     concludes: {qosReason: the class in its status is fixed for life; its resources would give BestEffort}
   - {kubernetes: "1.36", given: {container: {}, podLevel: {}}, concludes: {qosReason: the pod-level resources set no cpu or memory request or limit}}
   - {kubernetes: "1.37", given: {container: {}, podLevel: {}}, concludes: {qosReason: no container sets a cpu or memory request or limit}}
+  - {given: {changedRuleSets: [qos-class], container: {}}, concludes: {qosReason: the rule set qos-class is changed}}
 
 define:
   class:

@@ -32,6 +32,7 @@ inputs:
   summaryAfterReclaim: {type: optional Summary, about: "The same after the kubelet deleted unused containers and images (default: summary)."}
   at: {type: optional text, about: The time since the first cycle of the eviction manager.}
   onlyPod: {type: optional boolean, about: Whether to answer about the Pod of the request only.}
+  changedRuleSets: {type: list of text, internal: true, about: The rule sets of Kubernetes that a folder changes. Advice cannot rely on them.}
   fillIn: {type: optional boolean, about: Whether to add the defaults of a starting kubelet.}
 
 memories:
@@ -93,6 +94,7 @@ conclusions:
   containerCgroups: {type: map of ContainerCgroup, about: The cgroup values by container.}
   emptyDirMemorySize: {type: map of text, about: The size of each emptyDir in memory.}
   oomScoreAdj: {type: map of int64, about: The OOM score adjustment by container.}
+  hasOtherStorageRules: {type: boolean, internal: true, about: Whether a folder changes what happens to a Pod above its limits.}
   localStorageBudget: {type: StorageBudget, about: "The limit on local storage of the Pod, and what can use it."}
   localStorageCause: {type: map of text, words: [emptyDir, pod, container], about: "By evicted Pod, which limit it exceeds."}
   localStorageMessage: {type: map of text, about: "By evicted Pod, the message of the eviction, in the kubelet's order."}

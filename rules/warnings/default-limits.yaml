@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: default-limits
-version: 0.1.0
+version: 0.2.0
 about: Defaults of LimitRanges that surprise the author of a Pod.
 on: [CREATE]
 
@@ -11,7 +11,7 @@ rules:
   let:
     request: injection.container.requests[injection.resource]
     limit: injection.container.limits[injection.resource]
-  when: request is present and limit is present and request > limit
+  when: request is present and limit is present and request > limit and injection.isIntact
   warn: >-
     {injection.container.title} has no {injection.resource} limit of its own: LimitRange {injection.range.name} adds {limit}
   explain:
@@ -38,7 +38,7 @@ rules:
   let:
     value: amountOf(injection.container, injection.side, injection.resource)
     otherValue: defaultOf(other, injection.side, injection.resource)
-  when: value is present and otherValue is present and value != otherValue
+  when: value is present and otherValue is present and value != otherValue and injection.isIntact
   warn: >-
     LimitRanges {injection.range.name} and {other.name} have different defaults for the {injection.resource}
     {injection.side} of {injection.container.title}, {value} and {otherValue}; Kubernetes chooses at random
@@ -87,6 +87,12 @@ define:
       if side = "request"
       then (last item in range.items where item.type = "Container" and item.defaultRequest[resource] is present).defaultRequest[resource]
       else (last item in range.items where item.type = "Container" and item.default[resource] is present).default[resource]
+  isIntact:
+    about: Whether a container still has the default of a LimitRange. A rule of another folder can set something else.
+    given: {injection: Injection}
+    is: >-
+      (amountOf(injection.container, injection.side, injection.resource) otherwise 0)
+      = (stored(defaultOf(injection.range, injection.side, injection.resource)) otherwise 0)
   hasDefaultLimit:
     about: Whether LimitRanger set the limit of a container.
     given: {container: Container, resource: text}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: lone-max
-version: 0.1.0
+version: 0.2.0
 about: A max without defaults becomes the default limit and the default request, so containers reserve all of it.
 on: [CREATE]
 
@@ -13,6 +13,7 @@ rules:
     request: injection.container.requests[injection.resource]
   when: >-
     request is present and (any item in injection.range.items where isLoneMax(injection.range, item, injection.resource))
+    and injection.isIntact
   warn: >-
     {injection.container.title} reserves {request} of {injection.resource}, because the max of LimitRange
     {injection.range.name} is also its default request

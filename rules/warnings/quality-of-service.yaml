@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quality-of-service
-version: 0.4.0
+version: 0.5.0
 about: Containers that cost the Pod its class.
 on: [CREATE]
 
@@ -16,7 +16,7 @@ rules:
       ("does not have equal requests and limits of " + join(list of name for name in classResources where not hasEqualAmounts(container, name), " and "))
   when: >-
     pod.resources is absent and pod.computedClass = "Burstable" and container.ownClass != "Guaranteed"
-    and different is present and pod.isMeantToBeGuaranteed
+    and different is present and pod.isMeantToBeGuaranteed and "qos-class" not in changedRuleSets
   warn: the pod is Burstable instead of Guaranteed, because container {container.name} {cause}
   explain:
     subject: container.name

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: storage
-version: 0.3.0
+version: 0.4.0
 about: Settings of local storage and of volumes in memory that end a Pod later, although Kubernetes admits it.
 on: [CREATE]
 # Only `explain` names volumes. A name in a message would keep replicas from sharing a cached response, because each
@@ -23,7 +23,7 @@ rules:
       else (message "although {cause} on ephemeral storage, the kubelet evicts the pod above {budget}, because " + replacedIn(pod.storageBudget))
       otherwise message "the ephemeral-storage limit of {budget} is the budget of the whole pod, because {cause}.
       Give {names} a limit that covers files, logs and emptyDirs"
-  when: trouble is present and first is present
+  when: trouble is present and first is present and isBudgetAsShipped
   warn: "{trouble}"
   explain:
     subject: first.name
@@ -53,7 +53,7 @@ rules:
       if size is present and budget is present and size > budget
       then message "can never reach its sizeLimit of {size}: the kubelet evicts the pod above {budget}, {origin}, or lower the sizeLimit"
       else absent
-  when: trouble is present
+  when: trouble is present and isBudgetAsShipped
   warn: "{volume.path} {trouble}"
   explain:
     summary: message "volume {volume.name} {trouble}"
@@ -121,7 +121,7 @@ rules:
     trouble: >-
       message "gets the pod evicted when it is full: the kernel rounds its sizeLimit of {size} up to whole pages, so it can hold
       more than that. Use a multiple of 4Ki, such as {mebibytes}Mi"
-  when: size > 0 and not isMultipleOf(size, 4Ki) and (not pod.hasMemoryCap or value(size) < pod.limitOfMemory)
+  when: size > 0 and not isMultipleOf(size, 4Ki) and (not pod.hasMemoryCap or value(size) < pod.limitOfMemory) and "local-storage" not in changedRuleSets
   warn: "{volume.path} {trouble}"
   explain:
     summary: message "volume {volume.name} {trouble}"
@@ -147,6 +147,9 @@ define:
     about: Whether a volume is an emptyDir in memory.
     given: {volume: Volume}
     is: volume.emptyDir is present and volume.emptyDir.medium = "Memory"
+  isBudgetAsShipped:
+    about: Whether the rule sets that compute and enforce the budget are unchanged.
+    is: '"storage-budget" not in changedRuleSets and "local-storage" not in changedRuleSets'
   writesTo:
     about: Whether a container can write to a volume.
     given: {container: Container, volume: Volume}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: assumed-usage
-version: 0.3.0
+version: 0.4.0
 about: >-
   A request can say what its Pod will use. That replaces the statistics of the Pod, and the node has that much less
   available. The kubelet's rules then apply as they do to measurements.
@@ -131,20 +131,27 @@ define:
     about: Whether the assumed usage of a Pod leaves out a resource.
     given: {pod: Pod, name: text}
     is: pod.hasAssumedUsage and assumedUsage[name] is absent
+  lacksRank:
+    about: Whether the assumed usage of a Pod does not give its place in the order for a resource.
+    given: {pod: Pod, name: text}
+    is: pod.hasAssumedUsage and (assumedUsage[name] is absent or ignoresAssumed(name))
   notAssumed:
     about: What a part of the answer lacks if the assumed usage leaves out a resource.
     given: {name: text, part: text}
-    is: 'Unknown(part: part, input: message "assumedUsage[{name}]", reason: "is missing")'
+    is: >-
+      Unknown(part: part, input: message "assumedUsage[{name}]",
+      reason: if assumedUsage[name] is absent then "is missing" else "is not the figure by which these rules rank Pods")
   unassumedEviction:
-    about: An eviction for a resource that the assumed usage leaves out.
-    is: first eviction in evictions where assumedPod is present and assumedUsage[resourceOf[eviction.signal]] is absent
+    about: An eviction for a resource in whose order the Pod has no known place.
+    is: first eviction in evictions where assumedPod is present and lacksRank(assumedPod, resourceOf[eviction.signal])
   assumedStorageDoubts:
     about: What is lacking if the assumed storage could exceed the limit of one container or volume.
     given: {pod: Pod}
     is: >-
       if pod.limitsInReach is empty then []
       else [Unknown(part: "eviction", input: "assumedUsage[ephemeral-storage]",
-      reason: "does not say where the files are: the Pod is evicted with " + join(pod.limitsInReach, ", or "))]
+      reason: "does not say where the files are"
+      + (if "local-storage" in changedRuleSets then "" else ": the Pod is evicted with " + join(pod.limitsInReach, ", or ")))]
   limitsInReach:
     about: The limits of single containers and volumes that the assumed storage could exceed, in words.
     given: {pod: Pod}

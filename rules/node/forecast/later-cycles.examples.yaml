@@ -6,6 +6,11 @@ examples of:
     silent: true
 
   fate:
+  - about: other rules may not evict in this order
+    question: outlook
+    given: {changedRuleSets: [node-pressure-eviction], at: 0s, settings: {evictionHard: {pid.available: "9"}}, measured: {rlimit: {maxpid: 20, curproc: 17}}, nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}], summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]}
+    concludes:
+      laterCycles: [{index: 1, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}]
   - about: it frees just enough
     question: outlook
     given:

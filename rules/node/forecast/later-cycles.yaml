@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: later-cycles
-version: 0.2.0
+version: 0.3.0
 about: >-
   Whether a Pod is evicted by the time the pressure ends, if usage stays as it is. Each cycle evicts one Pod, until enough
   is free. The first cycle is decided in outlook.yaml.
@@ -19,7 +19,7 @@ rules:
       isCertain: >-
         forecast.gauge.isDue and not forecast.isBlurred and place.pod.statistics is present and pressureDoubts is empty and not isKilledFirst
         and freeTooLittle(mayGoFirst(forecast, place, before(forecast.queue, place)), forecast.gauge.toFree - forecast.reclaimable)
-      isCaused: forecast.addedAmount > 0 and (sum of other.usage for other in before(forecast.queue, place) where not other.pod.isOfRequest) >= forecast.toFreeAnyway
+      isCaused: forecast.addedAmount > 0 and (sum of other.footprint for other in before(forecast.queue, place) where not other.pod.isOfRequest) >= forecast.toFreeAnyway
   examples:
   - about: one Pod has to go
     question: outlook
@@ -132,17 +132,17 @@ define:
   freeTooLittle:
     about: Whether some Pods are known to use less than an amount.
     given: {others: list of Ranked, goal: exact}
-    is: (every other in others where other.pod.statistics is present or other.pod.isStarting) and goal > (sum of other.usage for other in others)
+    is: (every other in others where other.pod.statistics is present or other.pod.isStarting) and goal > (sum of other.footprint for other in others)
   hasOpenFate:
     about: Whether the first cycle does not certainly evict a Pod.
     given: {pod: Pod}
     is: localStorageCause[pod.nameOnNode] is absent and (pod.underPressure is absent or pod.evictionDoubts is not empty)
   isBlurred:
-    about: Whether the input lacks a priority or a usage that the order needs, so that any Pod may have to go.
+    about: Whether the input lacks a priority or a usage that the order needs, or a folder evicts in another way, so that any Pod may have to go.
     given: {forecast: Forecast}
     is: >-
       withoutPriority is present or resourceOf[forecast.gauge.seen.signal] in unmeasuredResources
-      or (assumedPod is present and assumedUsage[resourceOf[forecast.gauge.seen.signal]] is absent)
+      or (assumedPod is present and lacksRank(assumedPod, resourceOf[forecast.gauge.seen.signal])) or "node-pressure-eviction" in changedRuleSets
   isKilledFirst:
     about: Whether the kernel stops the Pod of the request before it reaches its assumed usage.
     is: >-
@@ -174,7 +174,7 @@ define:
     is: >-
       if forecast.gauge.threshold is absent or forecast.gauge.threshold.calls is empty or forecast.gauge.seen.capacity is absent then 0
       else larger(0, exact(forecast.gauge.seen.capacity) - forecast.gauge.seen.leaves + overshoot(forecast.gauge.seen.signal)
-      - (sum of place.usage for place in forecast.places))
+      - (sum of place.footprint for place in forecast.places))
   fateInWords:
     about: What later cycles do with a Pod.
     given: {fate: Fate}

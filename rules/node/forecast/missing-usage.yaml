@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: missing-usage
-version: 0.4.0
+version: 0.5.0
 about: >-
   What stays unknown because the summary lacks figures. If single Pods lack one, the kubelet lacks it too, and ranks
   them with 0. If all do, the summary is taken as incomplete, like that of `?only_cpu_and_memory=true`.
@@ -122,12 +122,12 @@ rules:
   let:
     names: >-
       list of name for name in keys of figureOf
-      where (name in unmeasuredResources or lacksAssumed(pod, name)) and (any asked in askedSignals where resourceOf[asked] = name)
+      where (name in unmeasuredResources or lacksRank(pod, name)) and (any asked in askedSignals where resourceOf[asked] = name)
   when: names is not empty
   conclude:
     missingUsage: >-
       UnknownOfPod(index: pod.position,
-      unknown: list of (if lacksAssumed(pod, name) then notAssumed(name, "ranks") else withoutFigures(name, "ranks")) for name in names)
+      unknown: list of (if lacksRank(pod, name) then notAssumed(name, "ranks") else withoutFigures(name, "ranks")) for name in names)
   keep: each
   examples:
   - question: outlook

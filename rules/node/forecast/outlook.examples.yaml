@@ -161,6 +161,28 @@ examples of:
     silent: true
 
   eviction of a Pod:
+  - about: nothing is inferred from changed rules
+    question: outlook
+    given: {changedRuleSets: [local-storage, node-pressure], at: 0s, first: {}, statistics: {}, measured: {rlimit: {maxpid: 9, curproc: 1}}}
+    concludes:
+      outlooks: [{index: 0, eviction: {evicted: false, isProtected: false, message: these rules do not evict it for node pressure}, storage: {usageTerms: [], checks: []}, unknown: []}]
+  - question: outlook
+    given: {changedRuleSets: [local-storage, node-pressure-eviction], at: 0s, first: {}, statistics: {}, measured: {rlimit: {maxpid: 9, curproc: 1}}}
+    concludes:
+      outlooks: [{index: 0, eviction: {evicted: false, isProtected: false, message: these rules do not evict it for node pressure}, storage: {usageTerms: [], checks: []}, unknown: []}]
+  - question: outlook
+    given:
+      changedRuleSets: [local-storage]
+      first: {podlaw: {presence: new}, spec: {containers: [{name: app}], volumes: [{name: v, emptyDir: {sizeLimit: 1}}]}}
+      summary: {}
+      assumedUsage: {ephemeral-storage: "2"}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {isProtected: false, isAssumed: true}
+        storage: {used: 2, checks: []}
+        unknown: [{part: eviction, input: "assumedUsage[ephemeral-storage]", reason: does not say where the files are},
+          {part: nodePressure, input: summary.node, reason: has no measurements of the node}]
   - about: the Node overrules the default threshold
     question: outlook
     given:

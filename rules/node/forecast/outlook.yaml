@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: outlook
-version: 0.6.0
+version: 0.7.0
 about: For each Pod, whether the kubelet evicts it, and its place in each eviction order with the reason.
 rules:
 - name: order of a signal
@@ -18,7 +18,7 @@ rules:
   source: eviction.rankMemoryPressure, rankPIDPressure, rankDiskPressureFunc
   for each:
     order: orders
-    place: order.places where place.pod.isAskedAbout and not lacksAssumed(place.pod, resourceOf[place.signal])
+    place: order.places where place.pod.isAskedAbout and not lacksRank(place.pod, resourceOf[place.signal])
   let:
     ahead: size(before(order.places, place))
     next: item(order.places, ahead + 1)
@@ -104,10 +104,11 @@ define:
     is: >-
       if pod.isFinished then "it has finished"
       else if pod.isProtected then pod.whyProtected
-      else (if kubeletConfig.isolation otherwise true then "it exceeds no limit on local storage"
+      else (if "local-storage" in changedRuleSets then "" else if kubeletConfig.isolation otherwise true then "it exceeds no limit on local storage"
       + (if pod.unmeasuredVolumes is empty or pod.hasAssumedUsage then "; " else " (the kubelet skips volumes without statistics: " + join(pod.unmeasuredVolumes, ", ") + "); ")
       else "the kubelet does not limit local storage; ")
       + (if pressureDoubts is not empty then "node pressure is not checked"
+      else if "node-pressure" in changedRuleSets or "node-pressure-eviction" in changedRuleSets then "these rules do not evict it for node pressure"
       else if observed is not empty then "the node is under pressure, but other Pods go first"
       else if overruledSignals is not empty then "the Node reports no pressure"
       else if kubeletConfig is absent then "no measurement of the node crosses a default threshold, but the kubelet's configuration was not given"
@@ -153,6 +154,7 @@ define:
       (if criterion = "none" then "ranks the same, so either may go first"
       else if criterion = "unmeasured" or resourceOf[place.signal] in ["pids", "inodes"]
       or not hasFigure(place.pod.statistics, resourceOf[place.signal]) then place.usageInWords
+      else if criterion = "usage" then message "uses {place.usage as bytes}"
       else if place.isAboveRequest then message "is {place.excess as bytes} above its request"
       else if criterion = "aboveRequest" then "is within its request"
       else message "is {-place.excess as bytes} below its request")

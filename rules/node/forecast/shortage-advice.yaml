@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: shortage-advice
-version: 0.2.0
+version: 0.3.0
 about: The next step for a node that is short of something.
 
 internal: true
@@ -39,12 +39,14 @@ define:
     is: >-
       message "{place.name} fills the node. "
       + (countRemedy[resourceOf[place.signal]]
-      otherwise (capOf(place) + ", or it needs a larger node. A higher request would only have its neighbours evicted first."))
+      otherwise (capOf(place) + ", or it needs a larger node."
+      + (if "ranking" in changedRuleSets then "" else " A higher request would only have its neighbours evicted first.")))
   capOf:
     about: The limit for the largest part of a usage of memory or disk space.
     given: {place: Ranked}
     is: >-
       if resourceOf[place.signal] = "memory" then "It needs a memory limit below what it uses"
+      else if "local-storage" in changedRuleSets then "It needs to write less"
       else if place.largestVolume is present then message "Its volume {place.largestVolume.name} needs a sizeLimit below what it holds"
       else if takesHalf(place.pod.bytesOfLogs, roundUp(place.usage)) then "Its logs need a smaller containerLogMaxSize or containerLogMaxFiles in the kubelet"
       else "It needs an ephemeral-storage limit below what it uses"

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: shortages
-version: 0.4.0
+version: 0.5.0
 about: >-
   What is left of each resource, who uses it, and what to do if it runs short. Signals that share an eviction order
   count as one, with the threshold that matters most.
@@ -130,7 +130,7 @@ rules:
     state: gauge.pressureState
     isDetailed: state != "none" or (signal is present and measureOf(signal) = gauge.measure)
     places: list of place for place in forecast.places where hasFigure(place.pod.statistics, resource)
-    assigned: roundUp(sum of place.usage for place in places)
+    assigned: roundUp(sum of place.footprint for place in places)
     used: plain((seen.capacity otherwise 0) - (seen.available otherwise 0))
     overuses: list of place.overuse for place in places where isDetailed
     most: max of excess for excess in overuses where excess > 0
@@ -175,8 +175,8 @@ rules:
       resource: resource, title: shortageTitle[resource], state: tally.state, available: seen.available, capacity: seen.capacity,
       threshold: gauge.minimum, isAssumed: gauge.isDefault, summary: gauge.inWords + consequence(forecast, tally.state)
       + (if isEndless then " Evicting all Pods would not end it." else ""),
-      pods: list of Consumer(name: place.name, pod: place.pod.qualifiedName, usage: roundUp(place.usage), parts: partsOf(place),
-      isNeeded: place.pod.position in forecast.doomed) for place in tally.places,
+      pods: list of Consumer(name: place.name, pod: place.pod.qualifiedName, usage: roundUp(place.footprint), parts: partsOf(place),
+      isNeeded: place.pod.position in forecast.doomed and "node-pressure-eviction" not in changedRuleSets) for place in tally.places,
       outsidePods: if tally.isDetailed and isKnown
       then Consumer(name: if tally.isComplete then "outside Pods" else "outside Pods, or in unknown Pods", pod: absent, isNeeded: absent,
       usage: outside, parts: list of part for part in outsideParts(seen.signal) where part.usage <= outside) else absent,
@@ -275,7 +275,7 @@ define:
     about: The Pod whose eviction frees an amount, after those before it. Absent if all together use less.
     given: {places: list of Ranked, goal: exact}
     is: >-
-      item(places, count of freed in (list of total for place in places with total as running sum of place.usage where place.pod.statistics is present)
+      item(places, count of freed in (list of total for place in places with total as running sum of place.footprint where place.pod.statistics is present)
       where freed < goal)
   doomed:
     about: The positions of the Pods that the kubelet evicts until a shortage ends, and of those that rank the same as the last.
@@ -308,7 +308,8 @@ define:
     about: What the kubelet does, as sentences that follow those words.
     given: {forecast: Forecast, state: text}
     is: >-
-      if state = "reported"
+      if "node-pressure-eviction" in changedRuleSets then ""
+      else if state = "reported"
       then message " The Node still reports {forecast.gauge.conditionCaused}: the pressure has just ended, or the kubelet has other thresholds."
       else if state = "unguarded" then " So nothing is evicted, and " + whenExhausted[resourceOf[forecast.gauge.seen.signal]]
       else if forecast.gauge.toFree is present and forecast.gauge.threshold is present and not forecast.gauge.threshold.isObserved

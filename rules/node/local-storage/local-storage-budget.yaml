@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: local-storage-budget
-version: 0.1.1
+version: 0.2.0
 about: >-
   Which limits make up the limit on local storage of a Pod, and which containers and volumes can use it - what is known
   before the Pod runs.
@@ -46,6 +46,20 @@ rules:
         - {part: volume cache, isCounted: false, because: in memory, most: 1Mi}
         - {part: volume small, isCounted: true, because: an emptyDir on disk, most: "1"}
         - {part: volume free, isCounted: true, because: an emptyDir on disk}
+  - given: {changedRuleSets: [storage-budget], container: {limits: {ephemeral-storage: 1Gi}}}
+    concludes:
+      localStorageBudget:
+        budget: 1Gi
+        budgetTerms: [{part: the Pod, amount: 1Gi, isCounted: true, because: the rule set storage-budget is changed}]
+        uses: [{part: container app, isCounted: true, because: its writable layer and logs, most: 1Gi}]
+
+- name: other rules for the limit
+  source: podlaw
+  when: '"local-storage" in changedRuleSets'
+  conclude: {hasOtherStorageRules: "true"}
+  examples:
+  - {given: {changedRuleSets: [local-storage], container: {}}, concludes: {hasOtherStorageRules: true}}
+  - {given: {container: {}}, silent: true}
 
 internal: true
 define:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: local-storage-report
-version: 0.8.0
+version: 0.9.0
 about: >-
   The numbers behind the checks of local storage - the limit and the usage of each Pod as sums, the space that is
   left, and what to change.
@@ -52,8 +52,12 @@ define:
     about: The parts of the limit of the Pod. Those of a replaced definition are not known, so it is a single part.
     given: {pod: Pod}
     is: >-
-      if replacedIn(pod.storageBudget) is absent then pod.limitTerms
-      else if pod.storageBudget is absent then [] else [budgetTerm("the Pod", pod.storageBudget, replacedIn(pod.storageBudget))]
+      if pod.budgetChange is absent then pod.limitTerms
+      else if pod.storageBudget is absent then [] else [budgetTerm("the Pod", pod.storageBudget, pod.budgetChange)]
+  budgetChange:
+    about: How a folder has changed the limit of the Pod. Absent if none has.
+    given: {pod: Pod}
+    is: if "storage-budget" in changedRuleSets then "the rule set storage-budget is changed" else replacedIn(pod.storageBudget)
   limitTerms:
     about: What the limits of the containers and the overhead add to the limit of the Pod.
     given: {pod: Pod}

@@ -14,6 +14,7 @@ from podlaw.authoring.influences import Influences
 from podlaw.conformance.comparison import differing_paths
 from podlaw.engine.compiler import SoundPolicy
 from podlaw.engine.errors import EvaluationFault, Problem, RequestError, UnsupportedRequest
+from podlaw.engine.evaluator import CHANGED_RULE_SETS
 from podlaw.engine.inspection import policy_of
 from podlaw.engine.loading.loader import PolicyTree
 from podlaw.engine.loading.plain_data import meaning
@@ -157,6 +158,8 @@ def example_problems(
     if wrong is not None:
         yield wrong
         return
+    if CHANGED_RULE_SETS in fact_schema.inputs:  # an example is about its own rule, whatever else was changed
+        inputs = {CHANGED_RULE_SETS: [], **inputs}
     try:
         operation, _, subresource = (example.on or next(iter(source.rule.on), policy.operations[0])).partition("/")
         request = Request(inputs, minor, operation, subresource, question=example.question, trace=True)

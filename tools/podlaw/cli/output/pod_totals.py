@@ -45,7 +45,8 @@ def storage_lines(verdict: pb.Verdict, ask: Ask, style: Style) -> Iterator[str]:
         fill_message(storage, json.loads(conclusions[_BUDGET].json) if _BUDGET in conclusions else {})
     if not storage.budget:
         return
-    yield f"  {style.painted(f'Storage budget {storage.budget}', 'bold')}: above it, the kubelet evicts the Pod"
+    consequence = "" if "hasOtherStorageRules" in conclusions else ": above it, the kubelet evicts the Pod"
+    yield f"  {style.painted(f'Storage budget {storage.budget}', 'bold')}{consequence}"
     terms = (f"{term.part} {term.amount}" for term in storage.budget_terms if term.is_counted)
     yield from style.paragraph(explain_replaced_budget(storage) or f"from the limits of: {', '.join(terms)}", 4, 2)
     for is_counted, words in ((True, "counts"), (False, "does not count")):

@@ -1,0 +1,19 @@
+# yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: changed-ranking
+version: 0.1.0
+about: A folder can rank Pods by another figure than the one that runs short. The forecasts must not confuse the two.
+
+internal: true
+define:
+  footprint:
+    about: How much a Pod takes of what runs short, which is what its eviction frees.
+    given: {place: Ranked}
+    is: >-
+      if "ranking" not in changedRuleSets then place.usage
+      else exact(if place.pod.hasAssumedUsage then assumedAmount(resourceOf[place.signal]) otherwise 0 else measuredShare(place.pod, place.signal))
+  ignoresAssumed:
+    about: Whether the order for a resource reads another figure than the assumed usage, so that the Pod has no known place in it.
+    given: {name: text}
+    is: >-
+      "ranking" in changedRuleSets
+      and (any place in ranked where place.pod.hasAssumedUsage and resourceOf[place.signal] = name and place.usage != place.footprint)

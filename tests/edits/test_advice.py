@@ -1,0 +1,85 @@
+"""Advice that rests on a changed rule is confirmed or left out, and the plain facts remain."""
+
+import pytest
+
+from podlaw.analysis.fixes import find_fix
+from podlaw.api import evaluate, node_state
+from podlaw.engine import Policy, Request
+from podlaw.v1 import policy_pb2 as pb
+from tests.builders import container, limit_range, pod
+from tests.edits.edits import FOLDERS, POTATO
+
+pytestmark = pytest.mark.long
+GI = 2**30
+AMOUNTS = {"cpu": "4", "memory": "8Gi", "pods": "110", "ephemeral-storage": "100Gi"}
+NODE = {"kind": "Node", "metadata": {"name": "node"}, "status": {"capacity": AMOUNTS, "allocatable": AMOUNTS}}
+
+
+def named(name, **amounts):
+    return pod(container(**amounts)) | {"metadata": {"name": name, "namespace": "shop", "uid": name}}
+
+
+def on_node(rules, asked, used, **options):
+    """Ask about a Pod; ``used`` has each Pod of the node with its memory in Gi, of which a tenth is resident."""
+    entries = [
+        {
+            "podRef": one["metadata"],
+            "memory": {"workingSetBytes": size * GI, "rssBytes": size * GI // 10},
+            "ephemeral-storage": {"usedBytes": 2 * GI},
+        }
+        for one, size in used
+    ]
+    total = sum(size for _, size in used) * GI
+    summary = {"node": {"memory": {"availableBytes": 8 * GI - total, "workingSetBytes": total}}, "pods": entries}
+    pods = [one | {"spec": one["spec"] | {"nodeName": "node"}, "status": {"phase": "Running"}} for one, _ in used]
+    state = node_state(NODE, pods, summary, signal="memory.available", **options)
+    return evaluate(asked, None, state, rules=FOLDERS / rules).on_node
+
+
+@pytest.mark.parametrize("amounts", [{"requests": {"cpu": "1"}}, {"limits": {"cpu": "3"}}])
+def test_no_limit_range_is_widened_if_its_defaults_work_differently(amounts):
+    policy = Policy.load(FOLDERS / "max-is-no-default")
+    request = Request({"pod": pod(container(**amounts)), "limitRanges": [limit_range(max={"cpu": "2"})]})
+    fix = find_fix(policy, request, policy.evaluate(request))
+    assert (fix.after_changes.allowed, fix.alternatives) == (True, ())
+
+
+def test_an_overwritten_default_is_not_blamed_on_its_limit_range(policy):
+    ranges = [limit_range(max={"cpu": "3"}), limit_range(default={"cpu": "3500m"}) | {"metadata": {"name": "other"}}]
+    request = Request({"pod": pod(container(limits={"memory": "1Gi"})), "limitRanges": ranges})
+    assert {finding.rule.ruleset for finding in policy.evaluate(request).findings} == {"lone-max", "default-limits"}
+    assert Policy.load(FOLDERS / "override").evaluate(request).findings == ()
+
+
+def test_an_order_by_usage_is_explained_by_usage():
+    large, small = named("large", requests={"memory": "4Gi"}), named("small", requests={"memory": "1Gi"})
+    (rank,) = on_node("koordinator", large, [(large, 3), (small, 2)]).ranks
+    assert rank.reason.endswith("before small, which uses 2Gi")
+
+
+def test_an_assumed_usage_gives_a_rank_only_if_the_order_reads_it():
+    new, others = named("new"), [(named("a"), 3), (named("b"), 2)]
+    answer = on_node("koordinator", new, others, assumed_usage={"memory": "4Gi"})
+    assert ([rank.rank for rank in answer.ranks], answer.eviction.evicted) == ([1], pb.DECISION_YES)
+    answer = on_node("rss", new, others, assumed_usage={"memory": "4Gi"})
+    decisions = {answer.eviction.evicted, *(victim.evicted for victim in answer.eviction.victims)}
+    assert (list(answer.ranks), decisions) == ([], {pb.DECISION_UNKNOWN})
+    assert on_node("rss", new, others, assumed_usage={"memory": "1Gi"}).eviction.evicted == pb.DECISION_NO
+
+
+def test_an_eviction_frees_the_working_set_whatever_the_order_reads():
+    settings = {"evictionHard": {"memory.available": "2Gi"}}
+    answer = on_node("rss", named("b"), [(named("a"), 4), (named("b"), 3)], kubelet_config=settings)
+    assert answer.eviction.evicted == pb.DECISION_NO
+
+
+def test_a_pod_above_its_limit_is_not_said_to_be_within_it():
+    writer = named("writer", limits={"ephemeral-storage": "1Gi"})
+    answer = on_node("no-storage-eviction", writer, [(writer, 1)])
+    assert (answer.eviction.evicted, [check.is_over for check in answer.storage.checks]) == (pb.DECISION_NO, [True])
+    assert "local storage" not in answer.eviction.message
+
+
+def test_no_warning_threatens_an_eviction_that_is_switched_off(podlaw):
+    text = podlaw("explain", "--rules", FOLDERS / "no-storage-eviction", "-f", POTATO).out
+    assert ("6Gi" in text, "evicts" in text) == (True, False), text
