@@ -8,7 +8,7 @@ import shutil
 import pytest
 
 from podlaw.engine import Policy
-from podlaw.engine.codegen.carried_texts import carried
+from podlaw.engine.cache_key.carried_texts import find_carried_texts
 from podlaw.engine.compiler import lower_policy
 from podlaw.messages.response_cache import ResponseCache
 from podlaw.v1 import policy_pb2 as pb
@@ -175,5 +175,5 @@ def test_what_counts_as_carrying_a_text(tmp_path, when, message, expected):
     rules = json.dumps([{"name": "rule", "for each": {"volume": "pod.volumes"}, "when": when, "warn": message}])
     policy = load(tmp_path, FACTS, f"define: {{title: {{given: {{volume: Volume}}, is: volume.name}}}}\nrules: {rules}")
     lowered, source = lower_policy(policy.rules.tree, policy.default_minor), ("Volume", "name")
-    found = carried([source], lowered.rules, lowered.checker.definitions, policy.outline.fact_schema)
+    found = find_carried_texts([source], lowered.rules, lowered.checker.definitions, policy.outline.fact_schema)
     assert found.get(source) is expected

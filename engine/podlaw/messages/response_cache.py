@@ -12,9 +12,9 @@ from operator import itemgetter
 from typing import Any, Final
 
 from podlaw.engine import Policy, Request
-from podlaw.engine.lone_pod import relevant_alone
+from podlaw.engine.cache_key.lone_pod import reduce_lone_pod
+from podlaw.engine.cache_key.relevance import Relevant, encode_key
 from podlaw.engine.runtime.kept import CachedObject
-from podlaw.engine.runtime.relevance import Relevant, encoded
 from podlaw.manifests.json_path import Steps, at, changed
 from podlaw.manifests.plain_json import decode, encode
 from podlaw.manifests.subjects import TOKEN
@@ -159,13 +159,13 @@ def _relevant(message: pb.EvaluateRequest, request: Request, policy: Policy) -> 
     can_restore_pod = settings.get("pod") in ("manifest", "text") and "advice_verdicts" not in settings
     wants_object = wanted(facets)("object")
     if can_restore_pod or not wants_object:
-        relevant = relevant_alone(policy, request) if ON_NODE in facets else policy.relevant(request)
+        relevant = reduce_lone_pod(policy, request) if ON_NODE in facets else policy.relevant(request)
         if "advice" in settings:
             from podlaw.analysis.fixes.preferences import SURROUNDINGS
 
             whole = {name: request.inputs[name] for name in SURROUNDINGS if name in request.inputs}
             relevant = relevant._replace(inputs={**relevant.inputs, **whole}, key={**relevant.key, **whole})
-        covered = encoded((settings, relevant.key))
+        covered = encode_key((settings, relevant.key))
         if token := _token(relevant, covered):
             covered = covered.replace(token, _ANY_VOLUME.encode())
         stand_in = relevant.stand_in.encode()
@@ -174,7 +174,7 @@ def _relevant(message: pb.EvaluateRequest, request: Request, policy: Policy) -> 
         if is_distinct and not needs_escapes:
             return relevant, token, covered
     forms = [limit_range.WhichOneof("form") for limit_range in message.limit_ranges[:]]  # they may be returned
-    return Relevant(request.inputs, request.inputs), b"", encoded((settings, forms, request.inputs))
+    return Relevant(request.inputs, request.inputs), b"", encode_key((settings, forms, request.inputs))
 
 
 def _token(relevant: Relevant, covered: bytes) -> bytes:

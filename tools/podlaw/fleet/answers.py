@@ -8,7 +8,7 @@ from typing import Any, Final, NamedTuple
 from podlaw.analysis.comparison import compare
 from podlaw.analysis.policy_differences import noticeable
 from podlaw.engine import EvaluationFault, Policy, Request, RequestError, UnsupportedRequest, Verdict
-from podlaw.engine.runtime.relevance import encoded
+from podlaw.engine.cache_key.relevance import encode_key
 from podlaw.engine.values.quantity import parse
 from podlaw.fleet.objects import TOO_DEEP, Found
 from podlaw.fleet.question import Question, Side
@@ -160,7 +160,7 @@ def _with_values(inputs: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _digest(value: Any) -> bytes:
-    return hashlib.sha256(encoded(value)).digest()
+    return hashlib.sha256(encode_key(value)).digest()
 
 
 def without_defaults(pod: Any, policy: Policy, kubernetes: str) -> Any:

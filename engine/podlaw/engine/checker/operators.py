@@ -159,7 +159,7 @@ class Operators(CheckerBase):
         self.unsure = before
         if problems:
             raise ExpressionError(*problems)
-        return Term(tree.form, BOOL, False, tree, tuple(parts))
+        return Term("and" if tree.form == "and" else "or", BOOL, False, tree, tuple(parts))
 
     _or = _and
 

@@ -1,0 +1,91 @@
+"""Builds one key for all that a call says about a Pod without a node: its admission, and what any kubelet would do.
+
+    when: pod.uid is empty
+
+If a rule about nodes reads the UID like this, the key of admission is not enough, because it has no UID. So this module
+widens that key by the fields of each question that the call can ask. The rule only carries the UID, so all UIDs become
+the same text, and the replicas of a workload still share an entry.
+"""
+
+from collections.abc import Iterator
+from functools import lru_cache
+from typing import Final
+
+from podlaw.engine.cache_key.relevance import Relevance, Relevant
+from podlaw.engine.inspection import questions
+from podlaw.engine.policy import Policy
+from podlaw.engine.questions import minor_of, operation_of
+from podlaw.engine.syntax.outline import Handover, Question
+from podlaw.engine.values.own_names import unqualified
+from podlaw.engine.verdict import Request
+
+_NODE_INPUTS: Final = ("nodePods", "onlyPod")
+"""The inputs that such a request has about its node; they are always the same."""
+
+_REPORT_INPUTS: Final = ("at", "fillIn")
+"""What the report adds to them."""
+
+_NAMES: Final = ("name", "generateName", "namespace")
+"""The metadata by which the answer names the Pod."""
+
+
+def reduce_lone_pod(policy: Policy, request: Request) -> Relevant:
+    """Return what the answer depends on; the errors are those of :meth:`Policy.evaluate`."""
+    minor = minor_of(policy.outline, request.kubernetes)
+    operation = operation_of(policy.outline, request)
+    relevance = _build_relevance(policy, minor, operation, tuple(request.inputs))
+    if relevance is None:
+        return Relevant(inputs=request.inputs, key=request.inputs)
+    return relevance.reduce(request.inputs)
+
+
+@lru_cache(64)
+def _build_relevance(policy: Policy, minor: str, operation: str, given: tuple[str, ...]) -> Relevance | None:
+    """Return what matters of the ``given`` inputs; None if everything does, or if the rules are too old to say."""
+    schema = policy.outline.fact_schema
+    admission_inputs = set(given).difference(_NODE_INPUTS)
+    admission_key = policy.rules.compiled(minor, None, operation).cache_key
+    handovers = [part.outline.policy.handover for part in policy.parts.values() if part.outline.policy.handover]
+    if (
+        admission_key is None
+        or len(handovers) != 1
+        or not admission_inputs.issubset(schema.inputs)
+        or _shadows_an_input(policy)
+    ):
+        return None
+    (handover,) = handovers
+
+    relevance = Relevance(schema, admission_key, admission_inputs)
+    available_inputs = {*given, *_REPORT_INPUTS}
+    for question, part in _list_asked_questions(policy, handover, available_inputs):
+        if minor not in part.minors:
+            return None
+        compiled = part.rules.compiled(minor, question, part.operations[0])
+        if compiled.cache_key is None:
+            return None
+        of_question = Relevance(part.outline.fact_schema, compiled.cache_key, available_inputs)
+        for name in compiled.reads.union(question.needs) & admission_inputs:
+            relevance.widen(name, of_question, name)
+        if handover.joins in compiled.reads:  # the admitted Pod joins the list of the node's Pods
+            relevance.widen(handover.admitted, of_question, handover.joins)
+    for name in _NAMES:
+        relevance.keep((handover.admitted, "metadata", name))
+    relevance.mask(handover.admitted)
+    return relevance
+
+
+def _shadows_an_input(policy: Policy) -> bool:
+    """Whether a folder has its own input with the name of a shipped one, whose value it could get unnoticed."""
+    names = (name for part in (policy, *policy.parts.values()) for name in part.outline.fact_schema.inputs)
+    return any(unqualified(name) != name for name in names)
+
+
+def _list_asked_questions(
+    policy: Policy, handover: Handover, available_inputs: set[str]
+) -> Iterator[tuple[Question, Policy]]:
+    """Yield the questions that a call with these inputs can ask, each with its policy or subpolicy."""
+    for question, part in questions(policy):
+        is_about_node = part.outline.policy.handover is not None
+        is_asked = is_about_node or question.in_reports or question.name == handover.question
+        if is_asked and not question.as_given and available_inputs.issuperset(question.needs):
+            yield question, part

@@ -1,0 +1,146 @@
+"""Generates *projections*: functions that copy the parts of a JSON value that matter, in their order.
+
+    when: pod.priorityClassName is empty
+
+For this rule, what matters of a Pod includes ``Members({"spec": Members({"priorityClassName": WHOLE})})``. Its
+projection turns ``{"spec": {"priorityClassName": "high", "hostname": "a"}}`` into
+``{"spec": {"priorityClassName": "high"}}``. A value of an unexpected type stays whole, so it gives the same error.
+
+A projection runs for every request, even one with a cached response. It is generated code, which saves a call of a
+function for each member of the object.
+"""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from functools import lru_cache
+from typing import Any, Final, NamedTuple
+
+from podlaw.engine.runtime.field_readers import is_text, is_text_map
+
+
+class Members(NamedTuple):
+    """What matters of an object. If all its ``names`` do, the other members become null; else they are left out."""
+
+    parts: Mapping[str, "Part"]
+    names: bool = False
+
+
+class Elements(NamedTuple):
+    """What matters of each object in a list."""
+
+    part: "Part"
+
+
+Part = Members | Elements | Callable[[Any], bool] | None
+"""What matters of a value: some of its content, everything (``WHOLE``), or only its validity.
+
+In the last case, it is ``is_text`` or ``is_text_map``. A valid value is left out, and an invalid one stays.
+"""
+
+WHOLE: Final = None
+
+Projection = Callable[[Any], Any]
+
+_MAX_DEPTH: Final = 18
+"""Deeper values stay whole: Python limits the nesting of loops."""
+
+_NOT_EMPTY: Final = {"\0": None}
+"""Stands for an object of which all members were left out: rules can tell it from an empty one."""
+
+
+def merge_parts(part: Part, other: Part) -> Part:
+    """Return a part that covers two others."""
+    if isinstance(part, Members) and isinstance(other, Members):
+        members = {**part.parts, **other.parts}
+        for name in part.parts.keys() & other.parts.keys():
+            members[name] = merge_parts(part.parts[name], other.parts[name])
+        return Members(members, names=part.names or other.names)
+    if isinstance(part, Elements) and isinstance(other, Elements):
+        return Elements(merge_parts(part.part, other.part))
+    return part if part is other else WHOLE
+
+
+def apply_changes(whole: Any, part: Any, changed: Any) -> Any:
+    """Return a ``whole`` JSON value with the changes by which rules turned its projection ``part`` into ``changed``."""
+    if part is whole:
+        return changed  # nothing was left out
+    if type(part) is list:
+        return list(map(apply_changes, whole, part, changed))
+    if type(part) is not dict:
+        return whole  # the projection has a stand-in here
+    # Rules have removed a member if they saw it, and it is gone.
+    result = {name: value for name, value in whole.items() if name in changed or name not in part}
+    for name, value in changed.items():
+        if name not in part:
+            result[name] = value
+        elif name in whole:
+            result[name] = apply_changes(whole[name], part[name], value)
+    return result
+
+
+def compile_projection(part: Part) -> Projection:
+    """Return a function that returns what matters of a value."""
+    body = *_write_value(part, 0), "return v0"
+    return _compile("\n".join(("def project(v0):", *_indent(body))))
+
+
+@lru_cache(64)
+def _compile(source: str) -> Projection:
+    names: dict[str, Projection] = {"is_text": is_text, "is_text_map": is_text_map}
+    exec(compile(source, "<projection>", "exec"), names)  # noqa: S102 - texts are quoted
+    return names["project"]
+
+
+def _write_value(part: Part, depth: int) -> Iterator[str]:
+    """Yield the lines that reduce a value. At depth 2, they collect what matters of ``v2`` in ``kept2``."""
+    if depth > _MAX_DEPTH:
+        return
+    value, element, kept = f"v{depth}", f"v{depth + 1}", f"kept{depth}"
+    if isinstance(part, Elements):
+        yield f"if type({value}) is list:"
+        yield f" {kept} = []"
+        yield f" for {element} in {value}:"
+        yield from _indent(_write_value(part.part, depth + 1), levels=2)
+        yield f"  {kept}.append({element})"
+        yield f" {value} = {kept}"
+    elif isinstance(part, Members):
+        yield f"if type({value}) is dict and {value}:"
+        if part.names:
+            yield f" {kept} = dict.fromkeys({value})"
+        else:
+            yield f" {kept} = {{}}"
+        yield from _indent(_write_members(part, depth))
+        yield f" {value} = {kept} or {_NOT_EMPTY!r}"
+
+
+def _write_members(members: Members, depth: int) -> Iterator[str]:
+    value = f"v{depth}"
+    if members.names or len(members.parts) <= 1:  # the order cannot change, so members can be looked up directly
+        for name, part in members.parts.items():
+            yield f"if {name!r} in {value}:"
+            yield from _indent(_write_member(name, part, depth))
+        return
+    yield f"for name in {value}:"
+    if whole_members := {name for name, part in members.parts.items() if part is WHOLE}:
+        yield f" if name in {whole_members!r}: kept{depth}[name] = {value}[name]; continue"
+    for name, part in members.parts.items():
+        if part is not WHOLE:
+            yield f" if name == {name!r}:"
+            yield from _indent(_write_member(name, part, depth), levels=2)
+            yield "  continue"
+
+
+def _write_member(name: str, part: Part, depth: int) -> Iterator[str]:
+    member, target = f"v{depth + 1}", f"kept{depth}[{name!r}]"
+    yield f"{member} = v{depth}[{name!r}]"
+    if callable(part):
+        is_valid = f"{member} is None or {part.__name__}({member})"
+        if part is is_text:  # most texts are ASCII, and need no call
+            is_valid = f"type({member}) is str and {member}.isascii() or {is_valid}"
+        yield f"if not ({is_valid}): {target} = {member}"
+    else:
+        yield from _write_value(part, depth + 1)
+        yield f"{target} = {member}"
+
+
+def _indent(lines: Iterable[str], levels: int = 1) -> list[str]:
+    return [" " * levels + line for line in lines]

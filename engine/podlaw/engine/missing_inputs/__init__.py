@@ -1,0 +1,12 @@
+"""Keeps podlaw from saying yes when an input that was not sent could lead to a no.
+
+    when: (namespace.labels["tier"] otherwise "") = "free"
+
+This rule does not match in a request without a Namespace. But the cluster has one, and the rule may reject the Pod
+there. So the answer is "not checked", unless every Namespace admits the Pod.
+This concerns the inputs that ``facts.yaml`` declares with ``when absent: unknown``.
+
+When rules are compiled, ``reads`` finds what each rule asks about such inputs, ``stand_ins`` makes up values that give
+every possible answer, and ``doubts`` derives rules that say whether the input matters to an object at all. For a
+request in which a doubt matches, ``trials`` evaluates the stand-ins. ``subsets`` selects the doubts that run.
+"""

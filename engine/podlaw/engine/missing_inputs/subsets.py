@@ -1,0 +1,19 @@
+"""Connects the doubts of a rule with the requests that need them.
+
+A rule that reads the Namespace and the user has three doubts: one for each input, and one for both. Each is an optional
+part of the compiled rules (``Shape.part``). A request switches on the parts for all subsets of its missing inputs.
+"""
+
+from collections.abc import Collection, Iterator
+from itertools import combinations
+
+
+def list_subsets(names: Collection[str]) -> Iterator[tuple[str, ...]]:
+    """Yield each choice of one or more names, sorted, the shortest first."""
+    for size in range(1, len(names) + 1):
+        yield from combinations(sorted(names), size)
+
+
+def name_part(missing_inputs: tuple[str, ...]) -> str:
+    """Return the name of the part that holds the doubts about exactly these inputs."""
+    return f"unknown {' '.join(missing_inputs)}"
