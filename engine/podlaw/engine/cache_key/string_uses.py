@@ -205,7 +205,7 @@ def _holds_facts(term: Term) -> bool:
 def find_leaves(term: Term, is_pure: Callable[[Term], bool]) -> dict[str, Term] | None:
     """Return the simple values that a term is computed from, by identity; None if it depends on anything else.
 
-    The only leaf of ``size(pod.name) > 63`` is ``pod.name``. ``is_pure`` says whether the use of a definition depends
+    The only leaf of ``pod.name = "admin"`` is ``pod.name``. ``is_pure`` says whether the use of a definition depends
     on its arguments alone.
     """
     term = named(term)
