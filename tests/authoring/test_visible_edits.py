@@ -80,9 +80,10 @@ def test_an_edited_copy_needs_a_version_and_takes_over_no_caller(podlaw, policy,
     assert {select_policy(served, wanted) for wanted in ("90.0.0", served[1].digest)} == {served[1]}
 
 
-def test_another_policy_with_the_version_of_a_release_takes_over_no_caller(policy, tmp_path):
+def test_house_rules_with_the_version_of_a_release_answer_those_who_pin_it(policy, tmp_path):
     house = Policy.load(write(tmp_path / "house", {"policy.yaml": MANIFEST % "0.1.0"}))
-    assert select_policy((policy, house), "0.1.0") is policy
+    assert {select_policy((policy, house), wanted) for wanted in ("0.1.0", "^0.1.0")} == {house}
+    assert {select_policy((policy, house), wanted) for wanted in ("", "0.2.0", ">=0.1.0")} == {policy}
 
 
 def test_a_range_selects_the_highest_version_of_house_rules_whatever_their_name(tmp_path):

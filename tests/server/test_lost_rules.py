@@ -170,3 +170,14 @@ def test_a_file_with_only_definitions_left_has_lost_its_rules(tmp_path):
     (folder / "rules.yaml").write_text(json.dumps({"ruleset": "priority", "version": "1.0.0", "rules": []}))
     with pytest.raises(PolicyError, match="had rules"):
         load(folder, served)
+
+
+@pytest.mark.long
+def test_a_server_logs_a_version_that_two_folders_claim(tmp_path):
+    def folder(name, version):
+        return mount(tmp_path / name, SMALL | {"policy.yaml": SMALL["policy.yaml"].replace("1.0.0", version)})
+
+    new, old, other = folder("new", "2.0.0\nalso serves: [1.0.0]"), folder("old", "1.0.0"), folder("other", "1.1.0")
+    with started("--also-rules", other, "--also-rules", old, rules=new) as server:
+        (line,) = server.wait_for("version collision")
+    assert (line["version"], line["folder"], line["answeredBy"]) == ("1.0.0", str(old), str(old))

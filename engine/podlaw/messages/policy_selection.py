@@ -12,8 +12,7 @@ _MAX_TEXT = 80
 def select_policy(policies: Sequence[Policy], wanted: str) -> Policy:
     """Return the policy with a digest, or the highest version in a range; the first one if nothing is asked for.
 
-    A caller whom the first policy can answer is not moved to a simulation, and a caller of one of its earlier versions
-    is not moved to a policy of another name.
+    A caller whom the first policy can answer is not moved to a simulation.
 
     :raises RequestError: if none matches.
     """
@@ -25,8 +24,6 @@ def select_policy(policies: Sequence[Policy], wanted: str) -> Policy:
     successors = [
         policy for policy in policies if any(is_in_range(old, bounds) for old in policy.outline.policy.also_serves)
     ]
-    if default in successors and default not in matches:
-        matches = [one for one in matches if one.outline.policy.name == default.outline.policy.name]
     if default in matches or default in successors:
         matches = [one for one in matches if one is default or default.rules.simulations or not one.rules.simulations]
         matches = matches or [default]
