@@ -5,6 +5,7 @@ input/unreadable: In reports for CI, this names a file that podlaw cannot read.
 inputs/limit-range-of-another-namespace: A LimitRange of the request is in another namespace than the object. podlaw applies it, but a cluster would not.
 inputs/quota-without-status: A ResourceQuota of the request has no status, so it limits nothing yet.
 kubernetes/nearest-version: The rules do not cover this Kubernetes version, so the nearest one has answered.
+kubernetes/older-kubelet: The Node is older than 1.34, and an API server of its version would give another outcome. Name the version of yours.
 manifest/api-version: The API version is unknown, or Kubernetes has removed it, as with `batch/v1beta1`.
 manifest/duplicate-key: A key appears twice with different values, and the last one counts. At most ten are reported for a document.
 manifest/duplicate-object: Two different LimitRanges or ResourceQuotas have the same name, and the last one counts.
@@ -15,6 +16,7 @@ manifest/variable: The object depends on a [variable](manifests.md#variables) th
 manifest/wrong-type: 'A field that podlaw reads has the wrong type, as in `replicas: "3"`.'
 node-room/together: The Pod fits on the Nodes of the manifests alone, but not together with the other new Pods.
 node-state/not-checked: The input does not show whether the Pod fits, or whether it is evicted at its assumed usage.
+node-state/not-read: A part of the node's state has a form that podlaw does not read, such as `eviction-hard` or `init_containers`.
 node-state/unusable: A field of the node's state is wrong. The answers that do not need it are still given.
 nodes/too-small: No node that the Pod may use is large enough for it, even without other Pods.
 order/random: The result depends on the order of the LimitRanges, which Kubernetes picks at random.

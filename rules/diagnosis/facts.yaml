@@ -2,6 +2,9 @@
 facts: 1
 about: What `podlaw why` tells the rules, and what they answer.
 
+units:
+  bytes: {about: Bytes of memory.}
+
 inputs:
   reportedState: {type: State, about: A part of the status of an object.}
   clusterReport: {type: Report, about: "A condition, a status or an event."}
@@ -153,7 +156,7 @@ kinds:
       replicaContainers: {type: list of MemoryUse, path: measured.containers, about: The containers of these Pods.}
       available: {type: optional int64, path: measured.available, about: What is left of it now.}
       outside: {type: optional int64, path: measured.outside, about: What is used of it outside Pods now.}
-      freeOnNode: {type: optional int64, path: statistics.node.memory.availableBytes, about: The memory that the node has left now.}
+      freeOnNode: {type: optional int64, path: statistics.node.memory.availableBytes, unit: bytes, reading: unsigned, about: The memory that the node has left now.}
       systemContainers: {type: list of MemoryUse, path: statistics.node.systemContainers, about: "The node's cgroups, such as that of all Pods."}
       containersNow: {type: list of MemoryUse, path: statistics.containers, about: The containers of the Pod now.}
       isTooLarge: {type: boolean, path: isTooLarge, about: Whether podlaw has found no node with room for the proposals.}
@@ -183,8 +186,8 @@ kinds:
     about: The statistics of a cgroup.
     fields:
       name: {type: text, path: name, about: Its name.}
-      used: {type: optional int64, path: memory.workingSetBytes, about: Its working set.}
-      free: {type: optional int64, path: memory.availableBytes, about: What is left below its limit.}
+      used: {type: optional int64, path: memory.workingSetBytes, unit: bytes, reading: unsigned, about: Its working set.}
+      free: {type: optional int64, path: memory.availableBytes, unit: bytes, reading: unsigned, about: What is left below its limit.}
   DeadPod:
     about: A Pod or a template.
     fields:

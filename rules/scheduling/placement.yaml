@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: placement
-version: 0.3.0
+version: 0.4.0
 about: >-
   How the Pod of the request and the Pods on the node reach the kubelet - each once, with the class and the priority
   that the API server stores.
@@ -31,6 +31,23 @@ rules:
     question: placement
     given: {node.metadata: {name: a}, nodePods: [{}, {metadata: {name: api}, spec: {nodeName: b}}, {spec: {nodeName: c}}]}
     warns: ["Pods of other nodes do not count: 2, such as api on b"]
+
+- name: not scheduled
+  source: podlaw
+  let:
+    waiting: list of other for other in nodePods where other.isUnscheduled and other.presence is empty
+    example: item(waiting, 0)
+  when: example is present
+  warn: 'Pods that the scheduler has not placed do not count: {size(waiting)}, such as {example.name}; set spec.nodeName to count one'
+  explain: {at: '"nodePods"'}
+  examples:
+  - question: placement
+    given: {nodePods: [{metadata: {name: web}}, {metadata: {name: api}, status: {conditions: [{type: PodScheduled, status: "False"}]}}]}
+    warns: ["Pods that the scheduler has not placed do not count: 1, such as api; set spec.nodeName to count one"]
+  - about: nobody has listed a Pod of the manifests as being on the node
+    question: placement
+    given: {nodePods: [{podlaw: {presence: unbound}, status: {conditions: [{type: PodScheduled, status: "False"}]}}]}
+    silent: true
 
 - name: the Pod of the request
   about: If the node has this Pod already, it takes that place, and the identity that its author could not write. A manifest alone does not show that it runs.
@@ -63,10 +80,11 @@ rules:
 - name: a Pod on the node
   source: priority.admitPod
   for each: {other: nodePods}
-  when: other.position in elsewhere or other.original is present or (other.writtenPriority is absent and other.priorityOfClass is present)
+  let: {isAway: other.position in elsewhere or other.isUnscheduled}
+  when: isAway or other.original is present or (other.writtenPriority is absent and other.priorityOfClass is present)
   conclude:
     placements: >-
-      Placement(index: other.position, presence: if other.position in elsewhere then "elsewhere" else if other.original is present then "duplicate" else absent,
+      Placement(index: other.position, presence: if isAway then "elsewhere" else if other.original is present then "duplicate" else absent,
       uid: absent, mirror: absent, priority: other.priorityOfClass, qosClass: absent, isDaemon: absent)
   keep: each
   examples:
@@ -84,6 +102,21 @@ rules:
       - {index: 1, patch: {podlaw: {presence: duplicate}}}
       - {index: 2, patch: {spec: {priority: 2000000000}}}
       - {index: 3, patch: {spec: {priority: 7}}}
+  - about: only a Pod that says so waits for the scheduler
+    question: placement
+    given:
+      nodePods:
+      - {status: {conditions: [{type: Ready, status: "False"}, {type: PodScheduled, status: "False"}]}}
+      - {status: {conditions: [{type: Ready, status: "False"}, {type: PodScheduled, status: "True"}]}}
+      - {spec: {nodeName: a}, status: {conditions: [{type: PodScheduled, status: "False"}]}}
+    concludes: {placements: [{index: 0, patch: {podlaw: {presence: elsewhere}}}]}
+  - about: a copy of such a Pod that is on the node is no duplicate
+    question: placement
+    given:
+      nodePods:
+      - {metadata: {name: a, uid: u}, status: {conditions: [{type: PodScheduled, status: "False"}]}}
+      - {metadata: {name: a, uid: u}, spec: {nodeName: a}}
+    concludes: {placements: [{index: 0, patch: {podlaw: {presence: elsewhere}}}]}
 
 - name: duplicate Pod
   source: podlaw
@@ -111,9 +144,9 @@ define:
     about: The earlier Pod on the node of which a Pod is a duplicate.
     given: {listed: Pod}
     is: >-
-      (if nodeRepeatsUids and listed.uid is not empty then (first other in before(nodePods, listed) where other.uid = listed.uid) else absent)
+      (if nodeRepeatsUids and listed.uid is not empty then (first other in before(nodePods, listed) where other.uid = listed.uid and not other.isUnscheduled) else absent)
       otherwise (if nodeRepeatsNames
-      then (first other in before(nodePods, listed) where other.name = listed.name and areNamesakes(other, listed)) else absent)
+      then (first other in before(nodePods, listed) where other.name = listed.name and areNamesakes(other, listed) and not other.isUnscheduled) else absent)
   nodeRepeatsUids:
     about: Whether two Pods on the node have the same UID.
     is: size(distinct(list of other.uid for other in nodePods)) != size(nodePods)
@@ -124,6 +157,10 @@ define:
     about: Whether a Pod is bound to another node. Its rules need the Node, so replicas on different nodes can share an answer without one.
     given: {listed: Pod}
     is: node.nodeName is not empty and listed.boundNode is not empty and listed.boundNode != node.nodeName
+  isUnscheduled:
+    about: Whether a Pod waits for the scheduler. One without a node and without that condition was written by hand, and counts.
+    given: {listed: Pod}
+    is: listed.boundNode is empty and (any one in listed.conditions where one.type = "PodScheduled" and one.status = "False")
   areNamesakes:
     about: Whether two unfinished Pods have the same namespace and name.
     given: {left: Pod, right: Pod}

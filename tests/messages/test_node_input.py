@@ -7,8 +7,8 @@ import pytest
 from podlaw.engine import RequestError
 from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
-from tests.builders import GI, MI, summary, usage
-from tests.messages.bindings import METRICS, POD_METRICS, binding, node_metrics
+from tests.builders import GI, MI, container, limit_range, pod, summary, usage
+from tests.messages.bindings import METRICS, POD_METRICS, binding, node_metrics, sent, stored
 
 YES, NO, UNKNOWN = pb.DECISION_YES, pb.DECISION_NO, pb.DECISION_UNKNOWN
 OF_NODE = {key: value for key, value in node_metrics("3096Mi").items() if key != "kind"}
@@ -48,3 +48,84 @@ def test_other_amounts_in_a_summary_are_errors(policy, amount):
     request.operation, request.question = pb.OPERATION_CREATE, "usage"
     with pytest.raises(RequestError, match=r"node\.summary\.pods\[0\]\.memory\.workingSetBytes: .* such as 300Mi"):
         evaluate(request, policy)
+
+
+@pytest.mark.parametrize(
+    ("volume", "parts", "total", "evicted"),
+    [
+        ({"emptyDir": {}}, (3 * GI, 0, 0), None, YES),
+        ({"emptyDir": {}}, (GI, GI, 1), None, YES),
+        ({"emptyDir": {}}, (GI, GI, 0), None, UNKNOWN),
+        ({"emptyDir": {"medium": "Memory"}}, (3 * GI, 0, 0), None, UNKNOWN),
+        ({"persistentVolumeClaim": {"claimName": "data"}}, (3 * GI, 0, 0), None, UNKNOWN),
+        ({"emptyDir": {}}, (3 * GI, 0, 0), GI, NO),
+    ],
+)
+def test_parts_above_the_storage_limit_need_no_total(policy, volume, parts, total, evicted):
+    subject = stored(container(limits={"ephemeral-storage": "2Gi"}), volumes=[{"name": "work", **volume}])
+    statistics = usage(volumes={"work": parts[0]}, layers={"app": parts[1]}, logs={"app": parts[2]})
+    measured = summary(statistics | {"ephemeral-storage": total and {"usedBytes": total}})
+    on_node = evaluate(binding(subject, pods=[], summary=json.dumps(measured)), policy).verdict.on_node
+    assert on_node.eviction.evicted == evicted
+    assert [check.check for check in on_node.storage.checks if check.is_over] == ["pod"] * (evicted == YES)
+
+
+@pytest.mark.parametrize(
+    ("condition", "bound_to", "fits"),
+    [
+        ({"type": "PodScheduled", "status": "False"}, "", YES),
+        ({"type": "PodScheduled", "status": "False"}, "node-1", NO),
+        ({"type": "PodScheduled", "status": "True"}, "", NO),
+        ({"type": "Ready", "status": "False"}, "", NO),
+    ],
+)
+def test_an_unscheduled_pod_takes_nothing(policy, condition, bound_to, fits):
+    giant = stored(container(requests={"cpu": "32"}), name="giant", nodeName=bound_to)
+    giant["status"]["conditions"] = [condition]
+    request = binding(pod(container(requests={"cpu": "1"})), pods=[giant])
+    request.operation = pb.OPERATION_CREATE
+    response = evaluate(request, policy)
+    assert response.verdict.on_node.fit.fits == fits
+    assert ("giant" in [other.object.name for other in response.node_report.pods]) == (fits == NO)
+
+
+def test_a_template_becomes_a_neighbour_through_admission(policy):
+    """The steps of the manual. The default request of the LimitRange leaves three of the node's four CPUs."""
+    limits = [sent(limit_range(defaultRequest={"cpu": "1"}))]
+    agent = evaluate(pb.EvaluateRequest(pod=sent(pod(name="agent")), limit_ranges=limits), policy).verdict.pod
+    request = binding(stored(container(requests={"cpu": "3500m"})), pods=[])
+    request.node.pods.append(agent)
+    assert evaluate(request, policy).verdict.on_node.fit.fits == NO
+
+
+HARD = {"memory.available": "400Mi"}
+
+
+@pytest.mark.parametrize(
+    ("settings", "path"),
+    [
+        ({"eviction-hard": "memory.available<400Mi", "maxPods": 60}, "eviction-hard"),
+        ({"kubelet-arg": ["max-pods=60", "eviction-hard=memory.available<400Mi"]}, "kubelet-arg[1]"),
+        ({"spec": {"kubelet": {"evictionHard": HARD}}}, "spec.kubelet.evictionHard"),
+        ({"data": {"kubelet": "evictionHard:\n  memory.available: 400Mi"}}, "data.kubelet"),
+        ({"kubeletconfig": {"evictionHard": HARD, "eviction_soft": HARD}}, "eviction_soft"),
+        ({"kind": "KubeletConfiguration", "EvictionHard": HARD}, "EvictionHard"),
+        ({"evictionHard": HARD, "evictionSoft": HARD, "evictionSoftGracePeriod": {"memory.available": "1m"}}, ""),
+        ({"maxPods": 60, "eviction_hard": None, "featureGates": {"HugepageAwareEviction": True}}, ""),
+    ],
+)
+def test_thresholds_that_are_not_read_get_a_message(policy, podlaw, tmp_path, settings, path):
+    response = evaluate(binding(kubelet_config=json.dumps(settings)), policy)
+    for findings in (response.verdict.findings, response.node_report.findings):
+        assert [path in one.message for one in findings if one.name == "node-state/not-read"] == [True] * bool(path)
+    (tmp_path / "kubelet.json").write_text(json.dumps(settings))
+    ran = podlaw("node", "--kubelet-config", tmp_path / "kubelet.json")
+    assert (ran.status, path in ran.err) == (2 if path else 0, True)
+
+
+@pytest.mark.parametrize(("key", "status"), [("eviction-hard", 2), ("evictionHard", 0)])
+def test_such_a_configuration_among_manifests_is_an_error(podlaw, tmp_path, key, status):
+    objects = pod(), summary(usage()), {"kind": "KubeletConfiguration", key: HARD}
+    (tmp_path / "all.yaml").write_text("\n---\n".join(map(json.dumps, objects)))
+    ran = podlaw("evaluate", "-f", tmp_path / "all.yaml")
+    assert (ran.status, key in ran.err) == (status, bool(status))

@@ -27,8 +27,29 @@
   - "example of 0.5.0: node --pods tutorial/pods.yaml --summary tutorial/low-memory.json"
   - "example of 0.5.0: node --pods tutorial/pods-fixed.yaml --summary tutorial/low-memory.json"
   because: The node has less memory available than the kubelet's default threshold of 100Mi, so a Pod is evicted.
+- change: "fits: NO -> YES"
+  questions: [beside an unscheduled Pod]
+  because: The scheduler charges a node only for the Pods that are assigned to it.
+- change: "outcome: ADMITTED -> NOT_CHECKED"
+  questions: [init containers in snake case]
+  because: The Python client sends this field as initContainers, and LimitRanger then rejects the Pod.
+- change: "status: 0 -> 2"
+  questions: [thresholds as flags of the kubelet]
+  because: A kubelet with this flag evicts the Pod, since 250Mi are below its threshold of 400Mi.
+- change: "outcome: ADMITTED -> REJECTED"
+  questions: [] # it takes two served folders; tests/authoring/test_visible_edits.py has them
+  because: The caller pinned house rules of version 0.1.0, which reject the Pod. In 0.5.0, the shipped rules answered instead.
 
 # These were wrong in some of the clusters that their input describes.
+- change: "outcome: ADMITTED -> REJECTED"
+  questions: ["kubelet 1.33, pod-level requests above the quota"]
+  because: A kubelet can be older than its API server. One of 1.34.3 rejected such a Pod.
+- change: "outcome: REJECTED -> ADMITTED"
+  questions: ["kubelet 1.33, pod-level limits within the maximum", "kubelet 1.33, a resize that lowers a memory limit"]
+  because: A kubelet can be older than its API server. One of 1.34.3 accepted such requests.
+- change: "fits: YES -> NO"
+  questions: ["kubelet 1.33, pod-level requests above the quota"]
+  because: A scheduler of 1.34 counts the pod-level request of 5 CPUs, and the Node has 4.
 - change: "outcome: ADMITTED -> NOT_CHECKED"
   questions: [priority without a class]
   because: The Priority plugin rejects the Pod, unless the default PriorityClass happens to have this value.

@@ -458,7 +458,8 @@ type EvaluateRequest struct {
 	// no digest and no warnings of rules, and goes only with "jsonPatch" and "object".
 	Facets []string `protobuf:"bytes,10,rep,name=facets,proto3" json:"facets,omitempty"`
 	// The Kubernetes version, such as "1.35", "v1.35" or "1.35.4"; only the minor version counts. Default: that of
-	// the Node's kubelet, or else of the policy. The verdict names it. An unknown version is an error that lists the known ones.
+	// the Node's kubelet, or else of the policy. Admission and the scheduler use 1.33 only if it is named here, and 1.34
+	// beside such a kubelet. The verdict names the version of admission. An unknown version is an error that lists the known ones.
 	Kubernetes string `protobuf:"bytes,3,opt,name=kubernetes,proto3" json:"kubernetes,omitempty"`
 	// Whether the nearest version that the policy covers may answer for an unknown one. The verdict then names the
 	// version that answered, and has the warning "kubernetes/nearest-version".
@@ -1143,12 +1144,15 @@ type NodeState struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The Node.
 	Node *KubernetesObject `protobuf:"bytes,1,opt,name=node,proto3" json:"node,omitempty"`
-	// The pods on the node, in the kubelet's order. An entry can be a PodList or a List.
+	// The pods on the node, in the kubelet's order. An entry can be a PodList or a List. These are stored pods: they get
+	// no defaults of LimitRanges and no overhead of a RuntimeClass. To get one from a template, evaluate it first as a pod
+	// with a name of its own, and send Verdict.pod. Pods of other nodes, and unbound ones whose condition PodScheduled is
+	// False, do not count.
 	Pods []*KubernetesObject `protobuf:"bytes,2,rep,name=pods,proto3" json:"pods,omitempty"`
-	// The output of the kubelet's /stats/summary: JSON.
+	// The output of the kubelet's /stats/summary: JSON. A number of bytes can also be a quantity, such as "300Mi".
 	Summary string `protobuf:"bytes,3,opt,name=summary,proto3" json:"summary,omitempty"`
 	// Instead of a summary: texts of the metrics API, each a PodMetrics, a NodeMetrics or a list of them. They give the
-	// order and the pressure for memory. Entries about other nodes and their pods are ignored.
+	// order and the pressure for memory. Entries about other nodes and their pods are ignored. They need no kind.
 	Metrics []string `protobuf:"bytes,15,rep,name=metrics,proto3" json:"metrics,omitempty"`
 	// What the pod of the request will use, such as {"memory": "450Mi"}: "memory", "ephemeral-storage", "inodes" and
 	// "pids". "cpu" is accepted, but never causes an eviction. It replaces the pod's statistics in the summary, and the
@@ -1158,7 +1162,7 @@ type NodeState struct {
 	// The eviction signal to ask about, such as "memory.available". Default without a question: every signal.
 	Signal string `protobuf:"bytes,6,opt,name=signal,proto3" json:"signal,omitempty"`
 	// The kubelet's configuration: a KubeletConfiguration as JSON or YAML, or the output of /configz.
-	// Fields that no rule reads are ignored.
+	// Fields that no rule reads are ignored; thresholds in another form, such as the kubelet's flags, get a warning.
 	KubeletConfig string `protobuf:"bytes,4,opt,name=kubelet_config,json=kubeletConfig,proto3" json:"kubelet_config,omitempty"`
 	// Advanced. Which file systems are separate. Default: those with different capacities in the summary.
 	DiskInfo *DiskInfo `protobuf:"bytes,5,opt,name=disk_info,json=diskInfo,proto3" json:"disk_info,omitempty"`
@@ -4626,7 +4630,7 @@ type Verdict struct {
 	// SHA-256 in hexadecimal, to compare answers. Empty for the facet "decision"; else it does not depend on
 	// facets, trace and advice. It covers a JSON object,
 	// in UTF-8, with sorted keys and without blanks, with these keys: allowed, stage, code, findings (for each of them the
-	// list [name, "refused" or "warning", field, message]; without order/random, kubernetes/nearest-version and misspelt limits), values (the
+	// list [name, "refused" or "warning", field, message]; without order/random, kubernetes/* and misspelt limits), values (the
 	// values by path), conclusions (by name; numbers and booleans as text), kubernetes, policyDigest.
 	Digest string `protobuf:"bytes,11,opt,name=digest,proto3" json:"digest,omitempty"`
 	// The names of the LimitRanges in the order of the request, which the verdict uses.

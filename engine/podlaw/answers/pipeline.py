@@ -17,6 +17,7 @@ from podlaw.manifests.documents import Documents
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.fix_notes import ALTERNATIVE_QUOTA_NEEDED, QUOTA_NEEDED
 from podlaw.messages.nearest_version import kubelet_version
+from podlaw.messages.older_kubelet import control_plane_version
 from podlaw.messages.outcome import is_rejected, rejections_among
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
@@ -80,10 +81,19 @@ def single_answers(
 ) -> Iterator[Answer]:
     """Yield the answer for each subject as if it came alone; the arguments are those of :func:`answers`."""
     for part in documents.parts:
-        version = "" if wanted.kubernetes else kubelet_version(first_node(part, node))
-        own = pb.EvaluateRequest(kubernetes=version, allow_nearest_kubernetes=bool(version))
-        own.MergeFrom(wanted)
-        yield from _unit_answers(part, own, ask, later)
+        kubelet = "" if wanted.kubernetes else kubelet_version(first_node(part, node))
+        version = control_plane_version(kubelet)
+        questions = [
+            one if version == kubelet or one.question == "fit" else _for_version(one, kubelet) for one in later
+        ]
+        yield from _unit_answers(part, _for_version(wanted, version), ask, questions)
+
+
+def _for_version(wanted: pb.EvaluateRequest, version: str) -> pb.EvaluateRequest:
+    """Return a copy of a request for the nearest version that the rules cover, unless it names one."""
+    request = pb.EvaluateRequest(kubernetes=version, allow_nearest_kubernetes=bool(version))
+    request.MergeFrom(wanted)
+    return request
 
 
 def with_namespaces(singles: Iterable[Answer], documents: Documents, ask: Ask, node_count: int = 0) -> Iterator[Answer]:

@@ -185,7 +185,7 @@ class _Placer:
             key = finding.SerializeToString(deterministic=True)
             is_new = finding.root != "node" or (self._nodes.have_files and key not in self._nodes.reported)
             self._nodes.reported.add(key)
-            if is_new and finding.name not in self._unit.ignored:
+            if is_new and finding.name not in self._unit.ignored and finding not in answer.findings:
                 findings.append(finding)
         answer = answer.with_findings(findings)
         if self._nodes.are_among_files or on_node.node_name:
@@ -239,9 +239,12 @@ class _Placer:
         if not keeps_usage:
             request.node.ClearField("assumed_usage")
         try:
-            return self._ask(request).verdict.on_node
+            verdict = self._ask(request).verdict
         except RefusedQuestion as error:
             return _unknown("node", f"cannot be used: {error}", warns=True)
+        # Only this call has the Node, from which the version may come.
+        verdict.on_node.findings.extend(finding for finding in verdict.findings if finding.field == "kubernetes")
+        return verdict.on_node
 
 
 def _identity(pod: Any) -> tuple[str, str]:

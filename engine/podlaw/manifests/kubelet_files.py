@@ -1,9 +1,10 @@
 """Tells a kubelet's summary and its configuration from each other, and from everything else."""
 
 import re
+from collections.abc import Iterator
 from typing import Any, Final
 
-from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.json_path import Steps, at, path_text, text_at
 
 SUMMARY: Final = "Summary"
 """The kind that podlaw gives the output of a kubelet's /stats/summary, which has none."""
@@ -12,6 +13,8 @@ CONFIGURATION: Final = "KubeletConfiguration"
 _WRAPPED: Final = "kubeletconfig"
 """The key that contains the configuration in the kubelet's output at /configz."""
 _SETTING: Final = re.compile(r"eviction|cpu[A-Z]|memory[A-Z]|featureGates|maxPods|\w+Reserved|localStorage|enforceNode")
+_THRESHOLDS: Final = re.compile(r"eviction[-_]?(hard|soft)(?![-\w])", re.IGNORECASE)
+"""Their name in a flag of the kubelet, or in the settings of a tool that installs it."""
 _TITLES: Final = {SUMMARY: "the output of a kubelet's /stats/summary", CONFIGURATION: "a kubelet's configuration"}
 
 
@@ -28,6 +31,8 @@ def why_not(value: Any, kind: str, *, is_file: bool = False) -> str:
     """Return why a document is not of one of the two kinds; "" if it may be. A file must show a sign of its kind."""
     if (found := kubelet_kind(value)) not in ("", kind):
         return f"is {_TITLES.get(found, f'of kind {found[:100]}')}, not {_TITLES[kind]}"
+    if is_file and kind == CONFIGURATION and (reason := unread_thresholds(value)):
+        return reason
     keys = value if isinstance(value, dict) else ()
     has_sign = any(key in ("node", "pods") if kind == SUMMARY else _SETTING.match(key) for key in keys)
     return "" if found or has_sign or not is_file else f"is not {_TITLES[kind]}"
@@ -36,3 +41,23 @@ def why_not(value: Any, kind: str, *, is_file: bool = False) -> str:
 def configuration(value: dict[str, Any]) -> Any:
     """Return the settings of a kubelet, from its configuration file or the output of /configz."""
     return value[_WRAPPED] if isinstance(value.get(_WRAPPED), dict) else value
+
+
+def unread_thresholds(value: Any) -> str:
+    """Return where a configuration has eviction thresholds in another form than the kubelet's; "" if it has none."""
+    settings = configuration(value) if isinstance(value, dict) else {}
+    others = {key: inner for key, inner in settings.items() if key not in ("evictionHard", "evictionSoft", "metadata")}
+    if (path := next(_threshold_paths(others, ()), None)) is None:
+        return ""
+    return (
+        f"has thresholds in {path_text(path)[:100]}, which podlaw does not read: use the output of the kubelet's "
+        "/configz, or write evictionHard or evictionSoft at the top level, with a map like {memory.available: 400Mi}"
+    )
+
+
+def _threshold_paths(value: Any, path: Steps) -> Iterator[Steps]:
+    if value and any(isinstance(text, str) and _THRESHOLDS.search(text) for text in (*path[-1:], value)):
+        yield path
+    elif isinstance(value, dict | list):
+        for step, inner in value.items() if isinstance(value, dict) else enumerate(value):
+            yield from _threshold_paths(inner, (*path, step))

@@ -5,12 +5,13 @@ from collections.abc import Sequence
 from typing import Any, Final
 
 from podlaw.engine.questions import VERSION
-from podlaw.manifests.json_path import text_at
+from podlaw.manifests.json_path import changed, text_at
 from podlaw.v1 import policy_pb2 as pb
 
 NEAREST_VERSION: Final = "kubernetes/nearest-version"
 """The name of the warning that another version has answered."""
 
+_KUBELET_VERSION: Final = ("status", "nodeInfo", "kubeletVersion")
 _MINOR: Final = re.compile(r"v?(\d{1,4})\.(\d{1,4})")
 
 
@@ -35,8 +36,13 @@ def version_for(
 
 def kubelet_version(node: Any) -> str:
     """Return the version of a Node's kubelet; "" if it reports none."""
-    match = _MINOR.match(text_at(node, "status", "nodeInfo", "kubeletVersion"))
+    match = _MINOR.match(text_at(node, *_KUBELET_VERSION))
     return f"{match[1]}.{match[2]}" if match else ""
+
+
+def with_kubelet_version(node: Any, minor: str) -> Any:
+    """Return a copy of a Node whose kubelet reports a version."""
+    return changed(node, _KUBELET_VERSION, minor)
 
 
 def add_notice(response: pb.EvaluateResponse, notice: str) -> None:

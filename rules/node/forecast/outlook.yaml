@@ -53,7 +53,7 @@ rules:
       if not pod.isActive then absent
       else localStorageCause[pod.nameOnNode] otherwise (if pod.underPressure is present then "nodePressure" else absent)
     isMeasured: pod.isActive and pod.statistics is present
-    hasTotal: pod.statistics.measuredStorage is present
+    hasTotal: pod.statistics.measuredStorage is present or pod.partsExceedBudget
     soft: if check is absent and isMeasured then (first one in reprieves where one.index = pod.position).outcome else absent
   conclude:
     outlooks: >-
@@ -61,7 +61,7 @@ rules:
       signal: if check is present then pod.underPressure.signal else absent, isProtected: pod.isProtected, isAssumed: assumptionMark,
       message: if check is present then localStorageMessage[pod.nameOnNode] otherwise pod.underPressure.message
       else if soft is present then "it is " + soft else if pod.evictionDoubts is empty then pod.whyItStays else absent,
-      used: if isMeasured and hasTotal then binaryQuantity(storageOf(pod.statistics)) else absent,
+      used: if isMeasured and hasTotal then pod.storageInUse else absent,
       usageTerms: if isMeasured and not pod.hasAssumedUsage then usageTerms(pod) else absent,
       checks: if isMeasured and (kubeletConfig.isolation otherwise true)
       then (list of limit for limit in storageLimits(pod) where (if limit.check = "pod" then hasTotal else not pod.hasAssumedUsage)) else absent,

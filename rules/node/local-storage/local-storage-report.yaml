@@ -13,7 +13,7 @@ rules:
   conclude:
     localStorageReport: >-
       StorageReport(pod: pod.nameOnNode, isProtected: pod.isProtected, budget: pod.storageBudget, budgetTerms: pod.budgetTerms,
-      used: binaryQuantity(storageOf(pod.statistics)), usageTerms: usageTerms(pod), checks: storageLimits(pod))
+      used: pod.storageInUse, usageTerms: usageTerms(pod), checks: storageLimits(pod))
   keep: each
   examples:
   - about: >-
@@ -113,7 +113,7 @@ define:
       (list of storageLimit("emptyDir", message "volume {volume.name}", volume.volumeLimit, binaryQuantity(volumeUsage(pod.statistics, volume)))
       for volume in pod.volumes where volume.volumeLimit is present and volumeUsage(pod.statistics, volume) is present)
       + (if pod.storageBudget is present
-      then [forLogs(storageLimit("pod", "the Pod", pod.storageBudget, binaryQuantity(storageOf(pod.statistics))), containersOf(pod.statistics))] else [])
+      then [forLogs(storageLimit("pod", "the Pod", pod.storageBudget, pod.storageInUse), containersOf(pod.statistics))] else [])
       + (list of forLogs(storageLimit("container", message "container {entry.name}", containerLimit(pod, entry.name), ownUsage(entry)), [entry])
       for entry in containersOf(pod.statistics) where containerLimit(pod, entry.name) is present)
   ownUsage:

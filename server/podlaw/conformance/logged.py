@@ -18,6 +18,7 @@ from podlaw.engine.inspection import inputs_needed
 from podlaw.manifests.decoder import encode
 from podlaw.messages.encoding import decode
 from podlaw.messages.facets import DECISION, ON_NODE, Wanted, wanted
+from podlaw.messages.nearest_version import kubelet_version, nearest_version
 from podlaw.messages.request import admission_inputs, engine_request, request_of
 from podlaw.server.decision_log import Entry
 from podlaw.v1 import policy_pb2 as pb
@@ -111,6 +112,7 @@ class CaseMaker:
         facets = message.facets[:]
         if ON_NODE in facets:
             message.node.SetInParent()
+        names_version = bool(message.kubernetes)
         message.kubernetes, message.time = verdict.kubernetes, message.time or response.time
         for field in ("policy", "facets"):  # the rules can have changed since
             message.ClearField(field)
@@ -122,6 +124,7 @@ class CaseMaker:
         inputs = {name: value for name, value in inputs.items() if name not in unused}
         is_whole_call = message.HasField("node") and not request.question
         node = node_input(request.inputs, message.node) if is_whole_call else {}
+        node |= {} if names_version else self._older_kubelet(node.get("node"), verdict.kubernetes)
         has_admission = response.HasField("verdict") and request.operation != BIND
         expect = _of_verdict(inputs, request, response.verdict, wanted(facets)) if has_admission else {}
         if node.get("stored"):  # a replay would ask another question for these
@@ -139,6 +142,11 @@ class CaseMaker:
         if request.question or request.operation == BIND:
             return case | {"expect": {}}
         return case | {"note": WITHOUT_NODE, "input": self._input(inputs, {}, request), "expect": expect}
+
+    def _older_kubelet(self, node: Any, kubernetes: str) -> dict[str, str]:
+        """Return the input that names the version of the kubelet's rules, if admission had another."""
+        kubelet, _ = nearest_version(kubelet_version(node), self._policy.minors)
+        return {} if kubelet in ("", kubernetes) else {"olderKubelet": kubelet}
 
     def _input(self, inputs: Mapping[str, Any], node: Mapping[str, Any], request: Request) -> dict[str, Any]:
         """Return the masked input of a case; ``node`` is that of a whole call."""

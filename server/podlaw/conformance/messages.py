@@ -10,12 +10,13 @@ from google.protobuf import json_format
 from podlaw.analysis.orders import RANDOM_ORDER
 from podlaw.messages.nearest_version import NEAREST_VERSION
 from podlaw.messages.objects import read
+from podlaw.messages.older_kubelet import OLDER_KUBELET
 from podlaw.messages.outcome import is_rejected
 from podlaw.messages.request import OBJECTS
 from podlaw.messages.suspect_limits import OTHER_NAMESPACE, WITHOUT_STATUS
 from podlaw.v1 import policy_pb2 as pb
 
-_NOT_FROM_RULES: Final = RANDOM_ORDER.finding, NEAREST_VERSION, OTHER_NAMESPACE, WITHOUT_STATUS
+_NOT_FROM_RULES: Final = RANDOM_ORDER.finding, NEAREST_VERSION, OLDER_KUBELET, OTHER_NAMESPACE, WITHOUT_STATUS
 """The warnings that the service adds to a verdict."""
 
 

@@ -13,6 +13,8 @@ from podlaw.conformance.request_messages import request_message
 from podlaw.engine import FieldViolation, Policy, Request, RequestError
 from podlaw.messages.evaluation import evaluate
 from podlaw.messages.facets import NODE_REPORT, ON_NODE, WHOLE_VERDICT
+from podlaw.messages.nearest_version import with_kubelet_version
+from podlaw.messages.older_kubelet import control_plane_version
 from podlaw.messages.outcome import has_room, is_rejected
 from podlaw.messages.request import admission_inputs
 from podlaw.v1 import policy_pb2 as pb
@@ -25,7 +27,7 @@ NODE_OBJECTS: Final = ("node", "nodePods", "summary", "metrics", "summaryAfterRe
 """The inputs that a cluster prints about a node."""
 
 _SETTINGS: Final = frozenset(
-    {"operation", "subresource", "stored", "detectLayout", "withoutHouseValues", "steps", "memories"}
+    {"operation", "subresource", "stored", "detectLayout", "withoutHouseValues", "steps", "memories", "olderKubelet"}
 )
 """The keys of a case's input that are not inputs of the rules."""
 
@@ -44,6 +46,8 @@ def message_for(given: Mapping[str, Any], kubernetes: str, facet: str) -> pb.Eva
     inputs = {name: value for name, value in given.items() if name not in _SETTINGS}
     try:
         inputs |= given.get("memories", {})
+        if (kubelet := given.get("olderKubelet")) and control_plane_version(kubelet) == kubernetes:
+            inputs["node"], kubernetes = with_kubelet_version(inputs["node"], kubelet), ""
         message = request_message(
             Request(inputs, kubernetes, given.get("operation", "CREATE"), given.get("subresource", ""))
         )

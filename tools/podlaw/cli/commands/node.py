@@ -37,7 +37,8 @@ from podlaw.manifests.documents import Documents
 from podlaw.manifests.subjects import POD
 from podlaw.messages.evaluation import evaluate
 from podlaw.messages.findings import labelled
-from podlaw.messages.nearest_version import kubelet_version
+from podlaw.messages.nearest_version import kubelet_version, nearest_version, with_kubelet_version
+from podlaw.messages.older_kubelet import control_plane_version
 from podlaw.messages.request_builder import request_with, state_with
 from podlaw.v1 import policy_pb2 as pb
 
@@ -59,6 +60,8 @@ def run(options: argparse.Namespace) -> int:
             for name in filter(inputs.__contains__, ("summary", "signal")):  # no error: releases accepted them
                 sys.stderr.write(f"podlaw: warning: `node simulate` ignores --{name}; it observes only --steps\n")
             return _simulate(policy, inputs, steps, minor, options.output)
+        if options.pod and not named and version and _may_have_newer_server(options, minor, policy):
+            inputs["node"], minor = with_kubelet_version(inputs["node"], minor), ""  # the calls choose the versions
         return _report(policy, inputs, workloads, minor, options)
     except NodeFilesError as error:
         errors = error.errors
@@ -66,6 +69,16 @@ def run(options: argparse.Namespace) -> int:
         errors = [f"{one.field}: {one.description}" for one in error.violations]
     write_errors(errors)
     return 2
+
+
+def _may_have_newer_server(options: argparse.Namespace, kubelet: str, policy: Policy) -> bool:
+    """Whether admission assumes a newer version than the kubelet's, and no cluster says otherwise."""
+    is_older = control_plane_version(kubelet) != kubelet
+    if not is_older or options.what is None:
+        return is_older
+    from podlaw.cli.nodes.live import server_version
+
+    return minor_of(policy.outline, nearest_version(server_version(options), policy.minors)[0]) != kubelet
 
 
 def _inputs(options: argparse.Namespace) -> tuple[dict[str, Any], list[dict[str, Any]], Documents]:
@@ -127,7 +140,8 @@ def _report(
     pods = [answer for answer in found if answer.subject.kind == POD]
     new_pods = [new_pod(answer, has_assumed_usage=bool(assumed)) for answer in pods]
     response = _ask_about_node(policy, pb.EvaluateRequest(kubernetes=minor, node=state), pods, workloads)
-    report, whole = response.node_report, build_overview(inputs, response.answers, minor)
+    version = minor or next((pod.verdict.kubernetes for pod in pods if pod.verdict is not None), "")
+    report, whole = response.node_report, build_overview(inputs, response.answers, version)
     details, shown = Details.of(whole, inputs), report if receiver(policy) else report_from(whole)
     typed = {
         "nodeReport": MessageToDict(report, always_print_fields_with_no_presence=True),

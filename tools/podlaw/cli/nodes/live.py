@@ -67,3 +67,11 @@ def live_inputs(options: argparse.Namespace) -> tuple[NodeSources, Documents]:
         return node_sources(options), workloads
     except ClusterError as error:
         raise NodeFilesError([str(error)]) from None
+
+
+def server_version(options: argparse.Namespace) -> str:
+    """Return the version of the cluster's API server; "" if it does not say."""
+    try:
+        return connection_for(options).version()
+    except ClusterError:
+        return ""

@@ -1,0 +1,61 @@
+"""Says in a response what the request contains in a form that the rules do not read."""
+
+from collections.abc import Mapping
+from functools import partial
+from typing import Any, Final
+
+from podlaw.engine import Policy
+from podlaw.engine.runtime.kept import derived
+from podlaw.manifests.kubelet_files import unread_thresholds
+from podlaw.manifests.state import NOT_CHECKED
+from podlaw.messages.misspelt_limits import misspelt_limits
+from podlaw.messages.outcome import has_room, is_rejected
+from podlaw.messages.request import admission_inputs, proto_path
+from podlaw.messages.snake_case import UnreadField, snake_case_field, snake_case_on_node
+from podlaw.v1 import policy_pb2 as pb
+
+NOT_READ: Final = "node-state/not-read"
+
+
+def check_objects(inputs: Mapping[str, Any], policy: Policy, response: pb.EvaluateResponse) -> None:
+    """Leave the object unchecked if the rules miss a part of it or of its limits. A rejection stands."""
+    is_on_node = "nodePods" in inputs
+    if unread := snake_case_field(admission_inputs(inputs) if is_on_node else inputs, policy, is_on_node=is_on_node):
+        _withdraw_assurances(response, unread)
+    text = f"{proto_path(unread.path)} {unread.reason}" if unread else misspelt_limits(inputs)
+    if text and not is_rejected(response.verdict):
+        response.verdict.findings.add(name=NOT_CHECKED, severity=pb.SEVERITY_WARNING, summary=text, message=text)
+
+
+def check_node_state(inputs: Mapping[str, Any], policy: Policy, response: pb.EvaluateResponse) -> None:
+    """Warn of what the rules miss in the state of the node."""
+    if "nodePods" in inputs and (unread := snake_case_on_node(inputs, policy)):
+        _withdraw_assurances(response, unread)
+        _warn(response, unread)
+    settings = inputs.get("kubeletConfig")
+    if settings and (reason := derived(settings, NOT_READ, (), partial(unread_thresholds, settings))):
+        _warn(response, UnreadField("kubeletConfig", reason))
+
+
+def _withdraw_assurances(response: pb.EvaluateResponse, unread: UnreadField) -> None:
+    """Say of no Pod that it fits or stays."""
+    for pod in (response.verdict.on_node, *response.node_report.pods):
+        if has_room(pod):
+            pod.fit.fits = pb.DECISION_UNKNOWN
+            pod.unknown.add(part="fit", input=proto_path(unread.path), reason=unread.reason)
+        if pod.eviction.evicted == pb.DECISION_NO:
+            pod.eviction.evicted = pod.eviction.first_cycle = pb.DECISION_UNKNOWN
+            pod.eviction.ClearField("message")
+            pod.unknown.add(part="eviction", input=proto_path(unread.path), reason=unread.reason)
+
+
+def _warn(response: pb.EvaluateResponse, unread: UnreadField) -> None:
+    field, verdict = proto_path(unread.path), response.verdict
+    text = f"{field} {unread.reason}"
+    finding = pb.Finding(
+        name=NOT_READ, severity=pb.SEVERITY_WARNING, root="node", field=field, summary=text, message=text
+    )
+    if response.HasField("node_report"):
+        response.node_report.findings.append(finding)
+    if response.HasField("verdict"):
+        (verdict.on_node if verdict.HasField("on_node") else verdict).findings.append(finding)
