@@ -1,6 +1,7 @@
 """`evaluate --fix` on plain files: what it writes, and what it leaves alone."""
 
 import codecs
+import itertools
 import json
 import os
 import subprocess
@@ -9,6 +10,8 @@ from pathlib import Path
 import pytest
 import yaml
 
+from podlaw.answers.local_client import LocalClient
+from podlaw.messages import request_builder
 from tests.fixing.manifests import app, contents, minimum
 from tests.repositories.manifests import deployment, limit_range, words
 
@@ -175,3 +178,16 @@ def test_input_that_cannot_be_checked_again(repository, arguments, error):
 def test_the_hook_fixes_only_what_changed(repository):
     ran = repository({**FILES, "old.yaml": app(name="old")}, "--allow-empty", "--changed", "--fix", "app.yaml")
     assert (ran.status, Path("app.yaml").read_text(), Path("old.yaml").read_text()) == (0, FIXED, app(name="old"))
+
+
+def test_no_question_is_asked_again_because_time_has_passed(repository, monkeypatch):
+    years, questions, ask = itertools.count(2030), [], LocalClient.ask
+
+    def recorded(client, request):
+        questions.append(str(request).replace(request.time, ""))
+        return ask(client, request)
+
+    monkeypatch.setattr(request_builder, "now", lambda: f"{next(years)}-01-01T00:00:00Z")
+    monkeypatch.setattr(LocalClient, "ask", recorded)
+    assert "64Mi" in repository(FILES, "--diff").out
+    assert len(questions) == len(set(questions)) > 0

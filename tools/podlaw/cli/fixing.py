@@ -21,6 +21,7 @@ from podlaw.fixing.plans import Plan, Planner
 from podlaw.fixing.review import Run
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.settings_error import SettingsError
+from podlaw.messages.request_builder import now
 from podlaw.repositories.drafts import Draft
 from podlaw.repositories.reading import read
 from podlaw.repositories.settings import Settings
@@ -79,8 +80,10 @@ def _run(options: argparse.Namespace, ask: Ask, settings: Settings, draft: Draft
 def _remembering(ask: Ask) -> Ask:
     """Return a function that asks each question once: a change leaves most objects as they are."""
     responses: dict[bytes, bytes] = {}
+    started = now()
 
     def remembered(request: pb.EvaluateRequest) -> pb.EvaluateResponse:
+        request.time = request.time and started  # or each second would make all questions new
         key = request.SerializeToString(deterministic=True)
         if key not in responses:
             responses[key] = ask(request).SerializeToString()
