@@ -49,6 +49,22 @@ def test_exclude(repository, pattern, status):
     assert repository(files).status == status
 
 
+@pytest.mark.parametrize(
+    ("pattern", "folder", "status"),
+    [
+        ("apps/**/dev", "apps-prod/dev", 1),
+        ("apps/**/dev", "apps/not-dev", 1),
+        ("apps/**/dev", "apps/a/b/dev", 0),
+        ("apps/**/a/**/dev", "apps/a/b/dev", 0),
+        ("apps/**/a/**/dev", "apps/ab/dev", 1),
+        ("/**/dev", "dev", 0),
+    ],
+)
+def test_two_stars_stand_for_whole_folders(repository, pattern, folder, status):
+    files = {f"{folder}/web.yaml": deployment(), "limits.yaml": limit_range(), "podlaw.yaml": f"exclude: ['{pattern}']"}
+    assert repository(files).status == status
+
+
 @pytest.mark.parametrize(("namespace", "status"), [("", 1), ("shop", 1), ("other", 0)])
 @pytest.mark.parametrize("name", [".", "web.yaml"])
 def test_limit_ranges_of_the_settings(repository, namespace, status, name):
