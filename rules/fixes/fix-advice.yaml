@@ -206,35 +206,36 @@ rules:
   - {given: {changedRuleSets: [limit-range-defaulting], fix: {rejections: [{name: limit-range-claims/claim-maximum}]}}, silent: true}
 
 - name: no need for a limit
+  about: Only its owner knows what a container needs. The bounds of a LimitRange stay, because they hold for the whole namespace.
   source: limitranger.maxConstraint, limitRequestRatioConstraint, core.podEvaluator.Constraints
-  for each: {cut: fix.cuts where cut.old is absent, finding: fix.rejections where finding.observed is empty}
+  for each: {cut: fix.cuts where cut.old is absent}
   let:
-    field: if finding.isRatio then "maxLimitRequestRatio" else "max"
-    advice: message "remove {field}.{cut.resource} {finding.scope}from LimitRange {finding.limitRange}"
-  first:
-  - when: finding.name = "quota-requirements/required-amounts"
-    conclude: {alternatives: 'message "set limits.{cut.resource} above the peak usage (or remove it from the ResourceQuotas)"'}
-    keep: each
-  - when: finding.resource = cut.resource and matches(finding.name, "limit-range/(maximum|.*ratio)")
-    conclude: {alternatives: advice, limitChanges: 'limitChange(advice, finding, field, "")'}
-    keep: each
+    bounds: >-
+      list of (if finding.isRatio and quantity(finding.bound) is present then message "{amount(quantity(finding.bound))} times the request"
+      else finding.bound) + (if finding.scope is empty then "" else " for the whole Pod") for finding in fix.rejections
+      where finding.observed is empty and finding.resource = cut.resource and matches(finding.name, "limit-range/(maximum|.*ratio)")
+    remark: if bounds is empty then "or remove it from the ResourceQuotas" else "at most " + join(distinct(bounds), ", and at most ")
+  when: bounds is not empty or (any finding in fix.rejections where finding.name = "quota-requirements/required-amounts")
+  conclude: {alternatives: 'message "set limits.{cut.resource} above the peak usage ({remark})"'}
+  keep: each
   examples:
   - given:
       fix:
         changes: [{side: limits, resource: cpu, direction: add}, {side: limits, resource: memory, direction: lower, old: 1Gi}]
         rejections:
-        - {name: quota-requirements/required-amounts}
-        - {name: limit-range/maximum, limitRange: a, resource: cpu, at: "the sum of limits[cpu]"}
-        - {name: limit-range/limit-to-request-ratio, limitRange: a, resource: cpu}
+        - {name: limit-range/maximum, limitRange: a, resource: cpu, bound: "2", at: "the sum of limits[cpu]"}
+        - {name: limit-range/limit-to-request-ratio, limitRange: a, resource: cpu, bound: 1500m}
         - {name: limit-range/maximum, limitRange: b, resource: cpu, observed: 300m}
         - {name: limit-range/maximum, limitRange: c, resource: memory}
         - {name: limit-range/minimum, limitRange: d, resource: cpu}
     concludes:
       alternatives:
       - raise max.cpu in LimitRange b to 300m
-      - set limits.cpu above the peak usage (or remove it from the ResourceQuotas)
-      - remove max.cpu for Pods from LimitRange a
-      - remove maxLimitRequestRatio.cpu from LimitRange a
+      - set limits.cpu above the peak usage (at most 2 for the whole Pod, and at most 1.5 times the request)
+  - given: {fix: {changes: [{side: limits, resource: cpu, direction: add}], rejections: [{name: quota-requirements/required-amounts}]}}
+    concludes: {alternatives: [set limits.cpu above the peak usage (or remove it from the ResourceQuotas)]}
+  - given: {fix: {changes: [{side: limits, resource: cpu, direction: add}], rejections: [{name: house-rules/cpu-limit}]}}
+    silent: true
 
 - name: quota for all replicas
   source: resourcequota.CheckRequest

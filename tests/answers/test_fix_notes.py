@@ -99,3 +99,27 @@ def test_a_wider_limit_range_must_be_valid(policy, least, is_proposed):
     )
     fix = find_fix(policy, request, policy.evaluate(request))
     assert ("raise maxLimitRequestRatio.cpu in LimitRange bounds to 5" in fix.alternatives) == is_proposed
+
+
+@pytest.mark.parametrize(
+    ("item", "bound", "largest"),
+    [
+        ({"type": "Pod", "max": {"memory": "6Gi"}}, "6Gi for the whole Pod", "6Gi"),
+        ({"maxLimitRequestRatio": {"memory": "1.5"}}, "1.5 times the request", "1536Mi"),
+    ],
+)
+def test_a_missing_limit_is_set_and_the_bound_stays(policy, item, bound, largest):
+    def request(**limits):
+        value = pod(container(requests={"memory": "1Gi"}, limits=limits))
+        return Request({"pod": value, "limitRanges": [limit_range(**item)]})
+
+    (step,) = find_fix(policy, request(), policy.evaluate(request())).steps
+    assert (step.text, step.root) == (f"set limits.memory above the peak usage (at most {bound})", "")
+    assert policy.evaluate(request(memory=largest)).allowed
+
+
+def test_a_missing_limit_beside_one_above_its_maximum(policy):
+    bounds = limit_range(type="Pod", max={"cpu": "1", "memory": "6Gi"})
+    request = Request({"pod": pod(container(limits={"cpu": "2"})), "limitRanges": [bounds]})
+    steps = find_fix(policy, request, policy.evaluate(request)).steps
+    assert [(step.path, step.after) for step in steps] == [("spec.limits[0].max[cpu]", "2"), ("", "")]

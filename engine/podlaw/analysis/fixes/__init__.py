@@ -217,7 +217,7 @@ def _is_solved_by(trials: Trials, harmless: Amounts, widenings: tuple[Step, ...]
     if all(step.root for step in widenings):
         return not rejections
     # The other steps are left to the reader, such as a limit above the peak usage, so their rejections remain.
-    return not any("limitRange" in finding.explanation for finding in rejections)
+    return not any("limitRange" in finding.explanation and "observed" in finding.explanation for finding in rejections)
 
 
 def _changing(trials: Trials, changes: Amounts, advice: Mapping[str, Any]) -> Fix:
