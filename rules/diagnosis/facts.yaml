@@ -31,6 +31,7 @@ conclusions:
   manager: {type: text, about: Where a change belongs because something would undo a patch.}
   patchEffect: {type: text, about: What else it takes until a patch reaches the running Pods.}
   isEligibleNode: {type: boolean, about: Whether the labels and taints of the node allow the Pod.}
+  isDaemonNode: {type: boolean, about: The same if the Pod is the template of a DaemonSet.}
   pressureAdvice: {type: text, about: Which pressure keeps the Pod away from a node that it could otherwise use.}
   updateAdvice: {type: text, about: What lets the update go on.}
   causeOfDeath: {type: text, about: "A name for programs, such as memory-pressure. Absent if the report names no cause."}
@@ -142,6 +143,7 @@ kinds:
       node: {type: text, path: node, about: The name of the node.}
       host: {type: NodeSize, path: host, about: Its status. Empty if it is not known.}
       nodes: {type: list of NodeSize, path: nodes, about: The statuses of all nodes.}
+      isOfDaemonSet: {type: boolean, path: isOfDaemonSet, about: Whether a DaemonSet controls the Pod.}
       isGone: {type: boolean, path: isGone, about: Whether only an event is left of the Pod.}
       pod: {type: DeadPod, path: pod, about: "The stored Pod; its template, if only an event is left of it."}
       template: {type: DeadPod, path: template, about: "The current template of its workload; the Pod, if there is none."}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: node-eligibility
-version: 0.2.0
+version: 0.3.0
 about: Which nodes a Pod may use, so that room on other nodes is not offered to it.
 
 rules:
@@ -14,6 +14,17 @@ rules:
       waitingPod: {spec: {nodeSelector: {disk: ssd}}}
       candidateNode: {metadata: {name: a, labels: {size: "5", disk: ssd}}}
     concludes: {isEligibleNode: true}
+
+- name: node of a DaemonSet
+  about: The controller adds tolerations for a cordon, and for the taints that Kubernetes sets.
+  source: daemon.NodeShouldRunDaemonPod, util.AddOrUpdateDaemonPodTolerations
+  conclude:
+    isDaemonNode: matchesNode and (every key in barringTaints where startsWith(key, "node.kubernetes.io/"))
+  examples:
+  - given: {waitingPod: {spec: {}}, candidateNode: {spec: {unschedulable: true, taints: [{key: node.kubernetes.io/unschedulable, effect: NoSchedule}]}}}
+    concludes: {isDaemonNode: true}
+  - given: {waitingPod: {spec: {}}, candidateNode: {spec: {taints: [{key: pool, effect: NoSchedule}]}}}
+    concludes: {isDaemonNode: false}
 
 - name: pressure
   source: nodelifecycle.doNoScheduleTaintingPass
@@ -46,10 +57,12 @@ tables:
 define:
   isSelected:
     about: Whether the Pod may use the node, apart from its taints.
+    is: matchesNode and (not candidateNode.isCordoned or isTolerated("node.kubernetes.io/unschedulable", "", "NoSchedule"))
+  matchesNode:
+    about: Whether the node selector and the required node affinity match the node.
     is: >-
       (every key in keys of waitingPod.nodeSelector where waitingPod.nodeSelector[key] in labelValues(key))
       and (waitingPod.terms is empty or (any term in waitingPod.terms where term.selectsNode))
-      and (not candidateNode.isCordoned or isTolerated("node.kubernetes.io/unschedulable", "", "NoSchedule"))
   barringTaints:
     about: The keys of the taints that keep the Pod away.
     is: >-

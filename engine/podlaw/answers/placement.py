@@ -10,13 +10,15 @@ from itertools import islice
 from typing import Any, Final
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion, with_changes
+from podlaw.answers.daemon_nodes import runs_on
 from podlaw.answers.large_nodes import MAX_SINGLY, Residents
 from podlaw.answers.node_files import NodeFiles, first_node, node_files
 from podlaw.answers.node_room import PINNED, SharedRoom, new_pod_count
 from podlaw.manifests.decoder import decode, encode
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
-from podlaw.manifests.subjects import POD, Subject
+from podlaw.manifests.names import workload_name
+from podlaw.manifests.subjects import DAEMON_SET, POD, Subject
 from podlaw.messages.facets import NODE_REPORT, WHOLE_VERDICT
 from podlaw.messages.objects import read
 from podlaw.messages.outcome import doubt_finding, has_room
@@ -61,11 +63,17 @@ def with_nodes(  # noqa: PLR0913, PLR0917 - the first five were released
             documents.skipped -= files.kinds
             placer.add_nodes(files, state or pb.NodeState(), pb.NodeReport() if report is None else report)
         named = nodes if is_for_all else named
-        yield from (placer.placed(answer) if _is_placed(answer) else answer for answer in answers)
+        daemons_first = sorted(pods, key=lambda answer: not _is_daemon(answer.subject))  # they have no choice of node
+        placed = {id(answer): placer.placed(answer) for answer in daemons_first}
+        yield from (placed.get(id(answer), answer) for answer in answers)
 
 
 def _is_placed(answer: Answer) -> bool:
     return answer.subject.kind == POD and answer.verdict is not None and not answer.subject.unknown_resources
+
+
+def _is_daemon(subject: Subject) -> bool:
+    return subject.owner is not None and subject.owner.kind == DAEMON_SET
 
 
 def _node_name(subject: Subject) -> str:
@@ -77,6 +85,8 @@ class _Nodes:
     """The nodes by name, the Pods that run on them, and the findings about them that were passed on."""
 
     states: dict[str, pb.NodeState] = field(default_factory=dict)
+    objects: dict[str, Any] = field(default_factory=dict)
+    """The Nodes that are among the files."""
     residents: dict[str, Residents] = field(default_factory=dict)
     running: set[tuple[str, str]] = field(default_factory=set)
     reported: set[bytes] = field(default_factory=set)
@@ -114,6 +124,7 @@ class _Placer:
                 state.ClearField(setting)
             if node is not None:
                 state.node.manifest = encode(node.value)
+                self._nodes.objects[name] = node.value
             self._nodes.running.update(_identity(read(pod, "", POD, [])) for pod in state.pods)
             bound = [self._stored(answer) for answer in self._bound[name]] if name else []
             state.pods.extend(_sent(pod) for pod in bound if _identity(pod) not in self._nodes.running)
@@ -176,7 +187,7 @@ class _Placer:
         """Return an answer with what happens on the node; a problem of the node's state is a finding only once."""
         subject = answer.subject
         count = 0 if answer.refused or self._is_running(subject) else new_pod_count(subject)
-        on_node = self._on_node(subject, count, is_as_written=True)
+        on_node = self._on_every_node(subject, count) or self._on_node(subject, count, is_as_written=True)
         fixed = with_changes(answer.subject, answer.refusals)
         if fixed is not answer.subject:
             on_node.after_fix.CopyFrom(self._on_node(fixed))
@@ -196,6 +207,28 @@ class _Placer:
 
     def _is_running(self, subject: Subject) -> bool:
         return subject.owner is None and _identity(self._identified(subject.value, subject)) in self._nodes.running
+
+    def _on_every_node(self, subject: Subject, count: int) -> pb.PodOnNode | None:
+        """Put a Pod of a DaemonSet on each Node that lacks one, and return the worst outcome; None without any."""
+        if not count or subject.owner is None or not _is_daemon(subject) or _node_name(subject):
+            return None
+        names = (name for name, node in self._nodes.objects.items() if runs_on(subject.value, node))
+        lacking = (name for name in names if not self._has_replica(subject, name))
+        attempts = (self._attempt(subject, name, is_as_written=True) for name in lacking)
+        hosts, short = [], []
+        for pod in islice(attempts, count if text_at(subject.owner.value, "metadata", "uid") else None):
+            if self._room.take(pod, 1):
+                hosts.append(pod)
+            elif has_room(pod):
+                pod.findings.append(self._room.shortage(pod, placed=0, count=1, nodes=1, is_pinned=False))
+                short.append(pod)
+            elif pod.fit.fits == pb.DECISION_NO:
+                short.append(pod)
+        return next(iter(short + hosts), None)
+
+    def _has_replica(self, subject: Subject, node: str) -> bool:
+        pods = (self._identified(answer.subject.value, answer.subject) for answer in self._bound[node])
+        return any(workload_name(pod, POD) == subject.object_key for pod in pods)
 
     def _on_node(self, subject: Subject, count: int = 0, *, is_as_written: bool = False) -> pb.PodOnNode:
         """Return what happens on the first node with room; ``count`` new Pods take their room, node by node."""
@@ -222,15 +255,18 @@ class _Placer:
         if name and name not in self._nodes.states:
             yield _unknown("node.node", f"is missing: the Pod is bound to node {name}", warns=False)
             return
-        pod = replace(subject, value=self._identified(subject.value, subject))
         for node in [name] if name else self._nodes.states:
-            state, residents = self._nodes.states[node], self._nodes.residents.get(node)
-            keeps_usage = bool(state.assumed_usage) and not self._is_running(subject)
-            ask = partial(self._beside_others, pod, state, keeps_usage=keeps_usage)
-            is_reported = (
-                is_as_written and not keeps_usage and (subject.owner is None or bool(state.summary or state.metrics))
-            )
-            yield residents.on_node(_identity(pod.value), ask, pod.value) if residents and is_reported else ask()
+            yield self._attempt(subject, node, is_as_written=is_as_written)
+
+    def _attempt(self, subject: Subject, node: str, *, is_as_written: bool) -> pb.PodOnNode:
+        pod = replace(subject, value=self._identified(subject.value, subject))
+        state, residents = self._nodes.states[node], self._nodes.residents.get(node)
+        keeps_usage = bool(state.assumed_usage) and not self._is_running(subject)
+        ask = partial(self._beside_others, pod, state, keeps_usage=keeps_usage)
+        is_reported = (
+            is_as_written and not keeps_usage and (subject.owner is None or bool(state.summary or state.metrics))
+        )
+        return residents.on_node(_identity(pod.value), ask, pod.value) if residents and is_reported else ask()
 
     def _beside_others(self, pod: Subject, state: pb.NodeState, *, keeps_usage: bool) -> pb.PodOnNode:
         request = request_with(self._unit.state.inputs_for(pod), self._context)

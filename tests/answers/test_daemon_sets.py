@@ -1,0 +1,71 @@
+"""A DaemonSet takes room on each Node that it may use. Here, three Nodes have 2 CPUs each."""
+
+import json
+
+import pytest
+
+from podlaw.answers.response import evaluate_manifests
+from podlaw.manifests.json_path import changed
+from podlaw.v1 import policy_pb2 as pb
+from tests.builders import container, deployment, node, pod
+
+TAINT = {"key": "pool", "effect": "NoSchedule"}
+NOT_LAST = {"nodeSelectorTerms": [{"matchExpressions": [{"key": "name", "operator": "NotIn", "values": ["c"]}]}]}
+
+
+def worker(name, cpu="2", **spec):
+    metadata = {"name": name, "labels": {"os": "linux", "name": name}}
+    return node(name, {"cpu": cpu, "memory": "8Gi", "pods": "110"}) | {"metadata": metadata, "spec": spec}
+
+
+def agent(cpu="900m", name="agent", **spec):
+    workload = deployment(container(requests={"cpu": cpu}), name=name, **spec)
+    return changed(workload, ("spec", "replicas"), None) | {"kind": "DaemonSet"}
+
+
+def running(name):
+    owner = {"apiVersion": "apps/v1", "kind": "DaemonSet", "name": "agent", "uid": "u", "controller": True}
+    value = pod(container(requests={"cpu": "400m"}), name=f"agent-{name}", nodeName=name)
+    return changed(value, ("metadata", "ownerReferences"), [owner])
+
+
+def stored(existing):
+    status = {"desiredNumberScheduled": 3, "currentNumberScheduled": existing}
+    return changed(agent(), ("metadata", "uid"), "u") | {"status": status}
+
+
+WEB = deployment(container(requests={"cpu": "1500m"}), tolerations=[TAINT])
+LAST = worker("c")
+
+
+@pytest.mark.parametrize(
+    ("objects", "without_room"),
+    [
+        ([agent(), WEB, LAST], ["web"]),
+        ([WEB, agent(), LAST], ["web"]),
+        ([agent("500m"), WEB, LAST], []),
+        ([agent(), WEB, worker("c", taints=[TAINT])], []),
+        ([agent(tolerations=[TAINT]), WEB, worker("c", taints=[TAINT])], ["web"]),
+        ([agent(nodeSelector={"os": "linux"}), WEB, LAST], ["web"]),
+        ([agent(nodeSelector={"name": "b"}), WEB, LAST], []),
+        (
+            [agent(affinity={"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": NOT_LAST}}), WEB, LAST],
+            [],
+        ),
+        ([agent(nodeSelector="linux"), LAST], []),
+        ([agent(), worker("c", "800m")], ["agent"]),
+        ([agent(), worker("c", "800m", unschedulable=True)], ["agent"]),
+        ([agent(), worker("c", "800m", taints=[TAINT])], []),
+        ([agent(), agent(name="second"), worker("c", "1")], ["second"]),
+        ([agent("400m"), *map(running, "abc"), WEB, LAST], []),
+        ([stored(0), WEB, LAST], ["web"]),
+        ([stored(2), WEB, LAST], []),
+    ],
+)
+def test_who_is_left_without_room(policy, objects, without_room):
+    text = "\n---\n".join(map(json.dumps, [worker("a"), worker("b"), *objects]))
+    response = evaluate_manifests(pb.EvaluateManifestsRequest(files=[{"text": text}]), policy)
+    pods = [answer.verdict.on_node for answer in response.objects]
+    warnings = {"node-room/together", "node-fit/does-not-fit"}
+    assert pods
+    assert [one.object.name for one in pods if warnings & {each.name for each in one.findings}] == without_room
