@@ -82,6 +82,7 @@ kinds:
       isPaused: {type: boolean, path: spec.paused, about: Whether a Deployment is paused.}
       manager: {type: text, path: spec.managedBy, about: "The controller of a Job, if it names one."}
       replicatedJobs: {type: list of ReplicatedJob, path: byKind.JobSet.spec.replicatedJobs, internal: true, about: The groups of a JobSet.}
+      phase: {type: text, path: byKind.Pod.status.phase, internal: true, about: The phase of a Pod.}
       currentReplicas: {type: int64, path: status.replicas, about: How many Pods a workload has.}
       currentNodes: {type: int64, path: status.currentNumberScheduled, about: How many Pods a DaemonSet has.}
       desiredNodes: {type: optional int64, path: status.desiredNumberScheduled, about: How many it wants.}
@@ -254,6 +255,7 @@ kinds:
       scopes: {type: list of text, path: spec.scopes, about: The scopes that limit which objects count.}
       expressions: {type: list of ScopeExpression, path: spec.scopeSelector.matchExpressions, about: The same as expressions.}
       used: {type: quantities, path: status.used, about: "What the namespace uses, by resource."}
+      finishedPods: {type: optional int64, path: status.finishedPods, internal: true, about: How many Pods of its namespace have finished. podlaw adds it in a cluster.}
       usedByReplacements: {type: quantities, path: status.usedByReplacements, internal: true, about: What the running Pods would use with new defaults. podlaw adds it to preview LimitRanges.}
   ScopeExpression:
     about: A condition of a ResourceQuota on the objects that count.

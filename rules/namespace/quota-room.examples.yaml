@@ -1,5 +1,29 @@
 examples of:
   needed:
+  - about: finished Pods count, unless they are outside the scope of the quota or not stored
+    given:
+      hard: {count/pods: 3}
+      resourceQuotas.0.status: {finishedPods: 9}
+      resourceQuotas.0.spec.scopes: [BestEffort]
+      object: {kind: Job}
+      template: {quotaUsage: {q/count/pods: 1}, rejection: quota-limits/exceeded}
+      objects.1: {kind: Pod, metadata: {uid: a}, byKind: {Pod: {status: {phase: Succeeded}}}, templates: [{copies: 1, quotaUsage: {q/count/pods: 1}}]}
+      objects.2: {kind: Pod, metadata: {uid: b}, byKind: {Pod: {status: {phase: Failed}}}, templates: [{copies: 1, quotaUsage: {q/count/pods: 1}}]}
+      objects.3: {kind: Pod, metadata: {uid: c}, byKind: {Pod: {status: {phase: Failed}}}, templates: [{}]}
+      objects.4: {kind: Pod, byKind: {Pod: {status: {phase: Failed}}}, templates: [{copies: 1, quotaUsage: {q/count/pods: 1}}]}
+    warns:
+    - >-
+      the namespace needs 4 count/pods, but ResourceQuota q (scope BestEffort) allows 3. The count includes 2 finished Pods, which you can
+      delete. If that is not enough, raise count/pods of quota q to 4
+  - about: a cluster has told their number
+    given: {hard: {count/pods: 1}, resourceQuotas.0.status: {used: {count/pods: 1}, finishedPods: 1}, object: {kind: Job}, template: {quotaUsage: {q/count/pods: 1}, rejection: quota-limits/exceeded}}
+    warns:
+    - >-
+      the namespace needs 2 count/pods, but ResourceQuota q allows 1. The count includes 1 finished Pod, which you can delete. If that is
+      not enough, raise count/pods of quota q to 2
+  - about: none has finished
+    given: {hard: {count/pods: 1}, used: {count/pods: 1}, object: {kind: Job}, template: {quotaUsage: {q/count/pods: 1}, rejection: quota-limits/exceeded}}
+    warns: ["the namespace needs 2 count/pods, but ResourceQuota q allows 1. Raise count/pods of quota q to 2"]
   - about: a limit of 0 is a ban, and its scope shows the way out
     given:
       resourceQuotas: [{metadata: {name: q}, spec: {hard: {pods: 0}, scopes: [BestEffort]}}, {metadata: {name: r}, spec: {scopes: [Terminating]}}]

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-room
-version: 0.4.0
+version: 0.5.0
 about: Whether the ResourceQuotas allow all replicas, and all objects together.
 for each: {object: objects, demand: demands where demand.object = object}
 explain:
@@ -267,13 +267,22 @@ define:
     is: >-
       list of filled for template in object.templates for filled in defaultsIn(template, key)
       where (sum of other.amount + other.amount for other in defaultsIn(template, key)) > amountOf(template.quotaUsage, key)
+  finishedUnder:
+    about: How many Pods that have succeeded or failed are known to count under a key (core.PodUsageFunc).
+    given: {key: text}
+    is: >-
+      (first quota in resourceQuotas where quota.name = quotaOf(key) and not quota.hasScopes).finishedPods
+      otherwise (count of object in objects where object.phase in ["Succeeded", "Failed"] and object.uid is not empty
+      and (any template in object.templates where template.quotaUsage[key] is present))
   setOrRaise:
-    about: How the advice to raise some keys begins. It names the default that fills the first, if there is one.
+    about: How the advice to raise some keys begins. It names the default or the finished Pods that fill the first, if there are any.
     given: {object: Object, short: list of text}
     is: >-
       item(list of message "Container {filled.container} has no {filled.resource} " + withoutEnd(filled.side, "s")
       + message " of its own: LimitRange {filled.limitRange} adds {filled.amount}. Set what it needs, or raise "
-      for filled in mainDefaults(object, firstOf(short)), 0) otherwise "Raise "
+      for filled in mainDefaults(object, firstOf(short)), 0)
+      otherwise (if resourceOf(firstOf(short)) != "count/pods" or finishedUnder(firstOf(short)) = 0 then "Raise "
+      else "The count includes " + numberOf(finishedUnder(firstOf(short)), "finished Pod") + ", which you can delete. If that is not enough, raise ")
   makeRoom:
     about: That advice as a whole.
     given: {object: Object, short: list of text, need: quantities}

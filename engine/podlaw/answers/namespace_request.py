@@ -65,5 +65,7 @@ def namespace_request(
     for quota in state.limits_in(namespace, QUOTA):
         usage = state.used_by_replacements.get((namespace, quota.name))
         value = changed(quota.value, ("status", "usedByReplacements"), usage) if usage else quota.value
+        if finished := state.finished_pods.get(namespace):
+            value = changed(value, ("status", "finishedPods"), finished)
         request.resource_quotas.add(manifest=encode(value))
     return request

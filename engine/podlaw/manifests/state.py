@@ -58,6 +58,8 @@ class ClusterState:
     """Who applies the objects; None if that is not known. The Pods of workloads come from their controllers."""
     used_by_replacements: dict[tuple[str, str], dict[str, str]] = field(default_factory=dict)
     """What the running Pods would use with the defaults of new LimitRanges, by namespace and ResourceQuota."""
+    finished_pods: dict[str, int] = field(default_factory=dict)
+    """How many Pods have finished in the namespaces of a cluster, where a ResourceQuota counts them."""
 
     def add(self, subject: Subject) -> None:
         """Add an object of any kind, as it was read."""

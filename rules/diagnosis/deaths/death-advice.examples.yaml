@@ -37,6 +37,22 @@ examples of:
   - {about: they use more, given: {message: 'The node was low on resource: memory. ', resources: {requests: {memory: '1'}}, template: {containers: [{name: app, resources: {requests: {memory: 1Ki}}}]}, measured: {containers: [{name: app, memory: {workingSetBytes: 1025}}]}}, silent: true}
   - {about: the same request, given: {message: 'The node was low on resource: memory. ', resources: {requests: {memory: 1Ki}}, template: {containers: [{name: app, resources: {requests: {memory: 1Ki}}}]}, measured: {containers: [{name: app, memory: {workingSetBytes: 1}}]}}, silent: true}
   - {about: another resource ran low, given: {message: 'The node was low on resource: pids. ', resources: {requests: {memory: '1'}}, template: {containers: [{name: app, resources: {requests: {memory: 1Ki}}}]}, measured: {containers: [{name: app, memory: {workingSetBytes: 1}}]}}, silent: true}
+  - about: it covers the files in memory too
+    given:
+      message: 'The node was low on resource: memory. '
+      app: {resources: {requests: {memory: '1'}}, volumeMounts: [{name: ram, mountPath: /ram}]}
+      volumes: [{name: ram, emptyDir: {medium: Memory, sizeLimit: 1Mi}}]
+      template: {containers: [{name: app, resources: {requests: {memory: 1Ki}}}]}
+      measured: {replicas: [{usage: 1024}], containers: [{name: app, memory: {workingSetBytes: 1}}]}
+    concludes: {}
+  - about: it covers only the container
+    given:
+      message: 'The node was low on resource: memory. '
+      app: {resources: {requests: {memory: '1'}}, volumeMounts: [{name: ram, mountPath: /ram}]}
+      volumes: [{name: ram, emptyDir: {medium: Memory, sizeLimit: 1Mi}}]
+      template: {containers: [{name: app, resources: {requests: {memory: 1Ki}}}]}
+      measured: {replicas: [{usage: 1025}], containers: [{name: app, memory: {workingSetBytes: 1}}]}
+    silent: true
   - about: a need is met
     given: {death: {reason: Preempting}, resources: {limits: {cpu: '2', memory: 1Mi}, requests: {memory: 1Mi}}, template: {containers: [{name: app, resources: {requests: {cpu: '2'}}}]}}
     concludes:
@@ -99,6 +115,10 @@ examples of:
     concludes: {}
 
   too large:
+  - about: another node does not help a DaemonSet
+    given: {message: 'The node was low on resource: memory. Container app was using 1Gi, request is 0. ', app: {}, death: {isTooLarge: true, isOfDaemonSet: true}}
+    concludes:
+      otherStep: make it use less, or replace its node with a larger one. That node cannot supply the 1Gi that container app would get.
   - about: a request that fits on no empty node
     given: {message: 'The node was low on resource: memory. Container app was using 1Gi, request is 0. ', app: {}, death.isTooLarge: true}
     concludes: {}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: death-advice
-version: 0.3.0
+version: 0.4.0
 about: Whether a death still matters, whether its advice applies to the current template, and what all ways to die share.
 
 rules:
@@ -49,14 +49,16 @@ rules:
 - name: changed since
   about: >-
     A failed Pod stays after its template is mended. Advice from its amounts could undo that. If the step has no amount, a higher
-    memory request counts only if it covers what the replicas use now.
+    memory request counts only if it covers what the replicas use now, with their files in memory.
   source: podgc.gcTerminated
   let:
     changed: >-
       (list of message "{proposal.field} of {proposal.holder} is {orZero(proposal.current)}" for proposal in proposals where proposal.isInPlace)
       + (list of message "requests.memory of container {old.name} is {request}" for old in running for new in old.inTemplate
       for request in [orZero(new.requests["memory"])] where checkSteps is not empty and lowResource = "memory"
-      and request > orZero(old.requests["memory"]) and old.inReplicas is present and old.inReplicas <= value(request))
+      and request > orZero(old.requests["memory"]) and old.inReplicas is present and old.inReplicas <= value(request)
+      and (filesInMemory is empty or (every replica in death.replicaUsage
+      where replica.used <= requestedByPod + value(request - old.decisiveRequest))))
   when: changed is not empty and not death.isCurrent and autoscaler is empty
   conclude:
     outdated: '"The fix is in place: in the template, " + join(changed, ", and ") + " now."'
@@ -122,7 +124,9 @@ rules:
       or (death.isTooLarge and (killed is absent or mayWait is absent))
   when: excessive is present
   conclude:
-    otherStep: message "make it use less, or add a larger node. None can supply the {excessive.new} that {excessive.holder} would get."
+    otherStep: >-
+      "make it use less, or " + (if death.isOfDaemonSet then "replace its node with a larger one. That node cannot" else "add a larger node. None can")
+      + message " supply the {excessive.new} that {excessive.holder} would get."
   examples:
   - about: a limit above the largest node
     given: {message: 'Container app exceeded its local ephemeral storage limit "1Gi". ', app: {}, death.nodes: [{allocatable: {ephemeral-storage: 2047Mi}}]}

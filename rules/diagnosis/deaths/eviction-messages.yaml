@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: eviction-messages
-version: 0.1.0
+version: 0.2.0
 about: >-
-  What the message of an eviction under pressure says. It lists only the containers above their request, and for the disk it leaves
-  out the volumes.
+  What the message of an eviction under pressure says. It lists only the containers above their request. It leaves out the
+  volumes on the disk, and the files in memory that an init container has left.
 
 internal: true
 define:
@@ -45,7 +45,21 @@ define:
       figureIn(after(after(death.words, "Container " + container.name + " was using "), " request "), " ") otherwise orZero(container.requests[lowResource])
   unlistedVolumes:
     about: The volumes that count for the rank, although the message leaves them out.
-    is: list of volume for volume in diskVolumes where lowResource = "ephemeral-storage"
+    is: if lowResource = "ephemeral-storage" then diskVolumes else loadedVolumes
+  filesInMemory:
+    about: The volumes in memory that may hold much without a running container being charged for it.
+    is: >-
+      list of volume for volume in death.pod.volumes where lowResource = "memory" and podUsage is absent and volume.isInMemory
+      and (any writer in volume.writers where volume.isSized or not isAmong(writer, running))
+  loadedVolumes:
+    about: Those that an init container can fill, and whose sizeLimit the requests cannot have covered.
+    is: >-
+      list of volume for volume in filesInMemory where death.pod.requests["memory"] is absent
+      and (usedByPod != 0 or requestedByPod < value(volume.sizeOrZero))
+      and (any writer in volume.writers where not isAmong(writer, running) and orZero(writer.requests["memory"]) < volume.sizeOrZero)
+  shortfall:
+    about: How much the node was short. Older kubelets do not say, and then it is 0.
+    is: 'thresholdIn(death.words) - orZero(figure("available: "))'
   usableOn:
     about: What Pods can use of what ran short. If a node reserves nothing for its system, a fifth is taken off for that.
     given: {host: NodeSize, words: text}

@@ -221,6 +221,100 @@ examples of:
       allocatable: {ephemeral-storage: 1k}
       measured: {replicas: [{usage: 1}, {usage: 500}]}
     concludes: {proposals: null}
+  - about: nor do replicas that use less than the node was short
+    given:
+      message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 300, available: 100. Container app was using 1, request is 0. '
+      app: {volumeMounts: [{name: free, mountPath: /free}]}
+      volumes: [{name: free, emptyDir: {}}]
+      allocatable: {ephemeral-storage: 1k}
+      measured: {replicas: [{usage: 1}, {usage: 199}]}
+    concludes: {probes: [{container: app, command: [du, -sh, /free]}]}
+  - about: one uses just as much
+    given:
+      message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 300, available: 100. '
+      app: {volumeMounts: [{name: free, mountPath: /free}]}
+      volumes: [{name: free, emptyDir: {}}]
+      allocatable: {ephemeral-storage: 1k}
+      measured: {replicas: [{usage: 1}, {usage: 200}]}
+    concludes: {mayWait: true}
+  - about: the Pod used less disk than the node was short
+    given: {message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 300, available: 100. Container app was using 1, request is 0. ', app: {}}
+    concludes:
+      proposals: null
+      checkSteps:
+      - free or enlarge the disk of the node. It was 200 bytes short, which is more than this Pod is known to use.
+      - A request helps only if Pods fill the disk, rather than images or the system.
+  - about: with its volume, it may have used as much
+    given:
+      message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 300, available: 100. Container app was using 1, request is 0. '
+      app: {volumeMounts: [{name: data, mountPath: /data}]}
+      volumes: [{name: data, emptyDir: {sizeLimit: 199}}]
+    concludes: {mayWait: true}
+  - about: the message has no usage of the disk
+    given: {message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 300, available: 100. ', app: {}}
+    concludes:
+      checkSteps: ["let the other Pods of the node request what they use, and reserve what is used outside Pods with the kubelet's systemReserved."]
+  - about: the Pod of a DaemonSet
+    given: {message: 'The node was low on resource: memory. Container app was using 1Mi, request is 0. ', app: {}, allocatable: {memory: 1Gi}, death.isOfDaemonSet: true}
+    concludes:
+      fixSteps: [request what it uses., 'On a node without that much free, its Pod does not run unless it has a higher priority than others.']
+  - about: an init container fills a volume in memory
+    given:
+      message: 'The node was low on resource: memory. '
+      app: {resources: {requests: {memory: 64Mi}}}
+      death.pod.spec.initContainers: [{name: load, volumeMounts: [{name: ram, mountPath: /ram}]}]
+      volumes: [{name: ram, emptyDir: {medium: Memory, sizeLimit: 400Mi}}]
+    concludes: {proposals: [{purpose: need, holder: container app, field: requests.memory, at: '', old: 64Mi, new: 464Mi}]}
+  - about: the volume comes on top of a listed usage
+    given:
+      message: 'The node was low on resource: memory. Container app was using 600Mi, request is 512Mi. '
+      app: {resources: {requests: {memory: 512Mi}}}
+      death.pod.spec.initContainers: [{name: load, volumeMounts: [{name: ram, mountPath: /ram}]}]
+      volumes: [{name: ram, emptyDir: {medium: Memory, sizeLimit: 400Mi}}]
+    concludes: {proposals: [{purpose: need, holder: container app, field: requests.memory, at: '', old: 512Mi, new: 1008Mi}]}
+  - about: the request may include the volume already
+    given:
+      message: 'The node was low on resource: memory. '
+      app: {resources: {requests: {memory: 400Mi}}}
+      death.pod.spec.initContainers: [{name: load, volumeMounts: [{name: ram, mountPath: /ram}]}]
+      volumes: [{name: ram, emptyDir: {medium: Memory, sizeLimit: 400Mi}}]
+    concludes: {proposals: null, probes: []}
+  - about: that of the init container does
+    given:
+      message: 'The node was low on resource: memory. '
+      app: {resources: {requests: {memory: 64Mi}}}
+      death.pod.spec.initContainers: [{name: load, volumeMounts: [{name: ram, mountPath: /ram}], resources: {requests: {memory: 400Mi}}}]
+      volumes: [{name: ram, emptyDir: {medium: Memory, sizeLimit: 400Mi}}]
+    concludes: {proposals: null, probes: []}
+  - about: a request of a container would not change that of the Pod
+    given:
+      message: 'The node was low on resource: memory. '
+      app: {resources: {requests: {memory: 64Mi}}}
+      death.pod.spec.initContainers: [{name: load, volumeMounts: [{name: ram, mountPath: /ram}]}]
+      volumes: [{name: ram, emptyDir: {medium: Memory, sizeLimit: 400Mi}}]
+      death.pod.spec.resources: {requests: {memory: 64Mi}}
+    concludes: {proposals: null, probes: []}
+  - about: the limit leaves no room for such a request
+    given:
+      message: 'The node was low on resource: memory. '
+      app: {resources: {requests: {memory: 64Mi}, limits: {memory: 399Mi}}}
+      death.pod.spec.initContainers: [{name: load, volumeMounts: [{name: ram, mountPath: /ram}]}]
+      volumes: [{name: ram, emptyDir: {medium: Memory, sizeLimit: 400Mi}}]
+    concludes: {proposals: null, probes: []}
+  - about: the volume has no sizeLimit
+    given:
+      message: 'The node was low on resource: memory. '
+      app: {resources: {requests: {memory: 64Mi}}}
+      death.pod.spec.initContainers: [{name: load, volumeMounts: [{name: ram, mountPath: /ram}]}]
+      volumes: [{name: ram, emptyDir: {medium: Memory}}]
+    concludes: {proposals: null, probes: []}
+  - about: the files of a sidecar are a part of its usage
+    given:
+      message: 'The node was low on resource: memory. '
+      app: {resources: {requests: {memory: 64Mi}}}
+      death.pod.spec.initContainers: [{name: load, volumeMounts: [{name: ram, mountPath: /ram}], restartPolicy: Always}]
+      volumes: [{name: ram, emptyDir: {medium: Memory}}]
+    concludes: {proposals: null, probes: null}
 
   rejected on arrival:
   - about: the words of an older kubelet
@@ -230,3 +324,8 @@ examples of:
       - Node n1 had the condition DiskPressure when the Pod arrived, so the Pod never ran. Its own requests and limits played no part.
       nodeSignal: nodefs.available
   - {about: process IDs, given: {message: 'The node had condition: [PIDPressure]. '}, concludes: {nodeSignal: pid.available}}
+
+  usage now:
+  - about: a Pod that has just started
+    given: {message: 'The node was low on resource: memory. ', measured: {available: 1024, users: [{name: Pod a/b, usage: 0}]}}
+    concludes: {usageNow: Now the node has 1Ki left.}

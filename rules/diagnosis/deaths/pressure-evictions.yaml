@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: pressure-evictions
-version: 0.3.0
+version: 0.4.0
 about: >-
   What a Pod used when a node under pressure evicted it, and the next step. Present statistics are shown as such, and never explain
   the eviction.
@@ -14,7 +14,7 @@ rules:
 - name: what ran low
   source: eviction.evictionMessage
   let:
-    inMemory: list of volume for volume in death.pod.volumes where lowResource = "memory" and volume.isInMemory
+    inMemory: list of volume for volume in death.pod.volumes where lowResource = "memory" and volume.isInMemory and unlistedVolumes is empty
     used: >-
       if isCounted then ["Pods cannot request these, and the evicted Pod need not be the one that used them."]
       else if podUsage is present
@@ -59,7 +59,6 @@ rules:
   source: eviction.rankMemoryPressure, eviction.rankDiskPressureFunc, v1.SetDefaults_Pod
   let:
     largest: first container in over where (no other in over where other.usage > container.usage)
-    shortfall: 'thresholdIn(death.words) - orZero(figure("available: "))'
     spared: value((podUsage otherwise orZero(max of container.usage for container in over)) - shortfall)
     cap: 16Mi * ((spared - spared div 10) div 16777216)
     caps: >-
@@ -100,7 +99,7 @@ rules:
   about: >-
     The scheduler places Pods by their requests, and the kubelet first evicts those above them. The message says nothing about a
     volume without a sizeLimit or a Pod without statistics, so then the amount is what the replicas on the node use now. The volume
-    of a single one may still be empty.
+    of a single one may still be empty. A Pod that used less disk than the node was short can be evicted again with any request.
   source: eviction.rankMemoryPressure, eviction.rankDiskPressureFunc
   let:
     unsized: list of volume for volume in unlistedVolumes where not volume.isSized
@@ -109,7 +108,7 @@ rules:
     likeReplica: >-
       if writer is present and ofReplica is present
       then [propose("need", writer, "requests", lowResource, capped(roundAmount(ofReplica), writer.limits[lowResource]))]
-      else list of propose("need", container, "requests", "memory", capped(roundAmount(container.inReplicas), container.limits["memory"]))
+      else list of propose("need", container, "requests", "memory", covering(container, container.inReplicas))
       for container in running where lowResource = "memory" and usedByPod = 0 and death.pod.requests["memory"] is absent
       and container.inReplicas is present and container.inReplicas > value(container.decisiveRequest)
     requests: >-
@@ -117,13 +116,23 @@ rules:
       then (if value(podUsage) > requestedByPod then [proposeForPod("need", "requests", capped(roundAmount(value(podUsage)), sharedLimit))] else [])
       else list of propose("need", container, "requests", lowResource, neededBy(container)) for container in running
       where neededBy(container) > container.decisiveRequest
+    knownUsage: usedByPod + value(sum of volume.sizeOrZero for volume in diskVolumes)
+    isLimitTooLow: >-
+      any volume in loadedVolumes where any container in running
+      where isChargedTo(volume, container) and capped(volume.sizeOrZero, container.limits["memory"]) != volume.sizeOrZero
   when: isPressure and not hasFilled
   first:
   - when: remedies[lowResource] is present
     conclude: {checkSteps: '[remedies[lowResource]]'}
+  - when: lowResource = "ephemeral-storage" and unsized is empty and knownUsage != 0 and knownUsage < value(shortfall)
+    conclude:
+      checkSteps: >-
+        [message "free or enlarge the disk of the node. It was {shortfall as bytes rounded up} short, which is more than this Pod is known to use.",
+        "A request helps only if Pods fill the disk, rather than images or the system."]
   - when: >-
       likeReplica is not empty and ofReplica is present and ofReplica > larger(requestedByPod, usedByPod)
-      and usable is present and not fillsNode(ofReplica, requestedByPod, usable)
+      and (unsized is empty or ofReplica >= value(shortfall)) and usable is present and not fillsNode(ofReplica, requestedByPod, usable)
+      and not isLimitTooLow
     conclude:
       mayWait: 'true'
       fixSteps: '["request what its largest replica uses now.", waitWarning]'
@@ -132,15 +141,19 @@ rules:
     conclude:
       checkSteps: '["measure the volume, give it that sizeLimit, and request as much ephemeral-storage.", waitWarning]'
       probes: diskProbes(unsized)
-  - when: requests is not empty or usedByPod > requestedByPod
+  - when: (requests is not empty or usedByPod > requestedByPod) and not isLimitTooLow
     conclude:
       mayWait: 'true'
       fixSteps: >-
         ["request what it uses.", waitWarning] + (if usable is present then [] else ["If that is half of the node, it needs a limit instead."])
       proposals: requests
-  - conclude:
+  - when: filesInMemory is not empty
+    conclude:
       checkSteps: >-
-        ["let the other Pods of the node request what they use, and reserve what is used outside Pods with the kubelet's systemReserved."]
+        ["measure the volume, and raise the memory request and any limit until they cover its files too.", waitWarning,
+        "If they do already, " + stepForOthers]
+      probes: diskProbes(filesInMemory)
+  - conclude: {checkSteps: '[stepForOthers]'}
   examples:
   - about: the usage is rounded up, at most to the limit
     given:
@@ -186,11 +199,12 @@ rules:
   - {about: an eviction, given: {message: 'The node was low on resource: memory. '}, silent: true}
 
 - name: usage now
+  about: The kubelet reports 0 for a Pod that has just started.
   source: stats.summaryProviderImpl.Get
   let:
     users: >-
       (list of message "{user.name} {left(user.used, true)}" + (if user.podCount > 1 then message " in {user.podCount} Pods" else "")
-      for user in death.users where user.position < 3)
+      for user in death.users where user.position < 3 and user.used != 0)
       + (if death.outside is present then [left(death.outside, true) + " outside Pods"] else [])
   when: death.available is present
   conclude:
@@ -200,7 +214,7 @@ rules:
   - about: the three largest
     given:
       message: 'The node was low on resource: memory. '
-      measured: {available: 1025, outside: 1025, users: [{name: Job a/b, usage: 2049, pods: 2}, {name: Pod a/c, usage: 9, pods: 1}, {name: Pod a/d, usage: 8}, {}]}
+      measured: {available: 1025, outside: 1025, users: [{name: Job a/b, usage: 2049, pods: 2}, {name: Pod a/c, usage: 9, pods: 1}, {name: Pod a/d, usage: 8}, {usage: 7}]}
     concludes:
       usageNow: 'Now the node has 1Ki left. Largest users now: Job a/b 2.1Ki in 2 Pods, Pod a/c 9 bytes, Pod a/d 8 bytes, 1.1Ki outside Pods.'
   - {about: no statistics, given: {message: 'The node was low on resource: memory. '}, silent: true}
@@ -228,8 +242,14 @@ define:
     is: >-
       if isCounted then text(number) else if isRoundedUp then message "{number as bytes rounded up}" else message "{number as bytes rounded down}"
   waitWarning:
-    about: The price of a higher request.
-    is: '"This may leave a replica waiting for a node."'
+    about: The price of a higher request. The Pod of a DaemonSet cannot use another node.
+    is: >-
+      if death.isOfDaemonSet then "On a node without that much free, its Pod does not run unless it has a higher priority than others."
+      else "This may leave a replica waiting for a node."
+  stepForOthers:
+    about: What helps a Pod that stayed within its request.
+    is: >-
+      "let the other Pods of the node request what they use, and reserve what is used outside Pods with the kubelet's systemReserved."
   amountsOf:
     about: The request that decided and the limit of a container, for a sentence.
     given: {container: DeadContainer}
@@ -242,12 +262,23 @@ define:
     given: {limit: optional quantity}
     is: if death.isGone then "" else if limit is present then message " and a limit of {limit}" else " and no limit"
   neededBy:
-    about: The request that covers the usage of a container and the volumes whose first writer it is. It never exceeds the limit.
+    about: The request for what the message shows of a container. A volume in memory comes on top of the request that it had.
     given: {container: DeadContainer}
     is: >-
-      capped(roundAmount(value(container.usage))
-      + (sum of volume.sizeOrZero for volume in unlistedVolumes where (item(volume.writers, 0).name otherwise "") = container.name),
-      container.limits[lowResource])
+      covering(container, value(if any volume in loadedVolumes where isChargedTo(volume, container)
+      then larger(container.usage, container.decisiveRequest) else container.usage))
+  covering:
+    about: The request that covers a usage of a container and its volumes. It never exceeds the limit.
+    given: {container: DeadContainer, used: int64}
+    is: capped(roundAmount(used) + container.volumeSizes, container.limits[lowResource])
+  volumeSizes:
+    about: The sizeLimits that the request of a container has to cover.
+    given: {container: DeadContainer}
+    is: sum of volume.sizeOrZero for volume in unlistedVolumes where isChargedTo(volume, container)
+  isChargedTo:
+    about: Whether a container is the first running writer of a volume or, if there is none, the first of the Pod.
+    given: {volume: PodVolume, container: DeadContainer}
+    is: (item((list of writer for writer in running where isAmong(writer, volume.writers)) + running, 0).name otherwise "") = container.name
   inReplicas:
     about: The most memory that a container uses now in a replica on the node.
     given: {container: DeadContainer}

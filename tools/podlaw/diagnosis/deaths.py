@@ -16,11 +16,12 @@ from podlaw.diagnosis.node_evidence import NodeEvidence
 from podlaw.diagnosis.overlaps import merged
 from podlaw.diagnosis.owners import owners_of, ownership
 from podlaw.diagnosis.questions import death_of, meaning_of, patch_target
+from podlaw.diagnosis.room import is_of_daemon_set
 from podlaw.diagnosis.symptoms import Symptom, condition, container_statuses, is_active
 from podlaw.diagnosis.trials import Origin, Trials
 from podlaw.engine import RequestError
 from podlaw.manifests.documents import Documents
-from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.json_path import at, changed, text_at
 from podlaw.manifests.kinds import Kinds
 from podlaw.manifests.subjects import POD, Subject, containers
 from podlaw.manifests.workloads import subjects_of
@@ -150,6 +151,7 @@ class Deaths:
             "probe": " ".join(text_at(death.event, "message").split()) if death.container else "",
             "node": death.node,
             "pod": pod,
+            "isOfDaemonSet": is_of_daemon_set(pod),
             "isGone": not death.is_stored,
             "template": template,
             "isCurrent": self._is_current(death, origin),
@@ -192,17 +194,25 @@ class Deaths:
     def _possible(self, case: _Case, pods: Sequence[Any], unit: Documents) -> Advice:
         """Return checked advice. If the namespace or the nodes do not allow a trial limit, try smaller steps."""
         steps = (_advice_from(death_of({**case.evidence, "stepDivisor": one}), pods) for one in _STEP_DIVISORS)
-        unpatched = None
+        replaced, unpatched = _replaced(case.death, pods), None
         for advice in dict.fromkeys(steps):
-            checked = self._trials.checked(advice, case.death.value, case.origin, unit)
+            checked = self._trials.checked(advice, replaced, case.origin, unit)
             if checked is not None and checked.template is not None:
                 return checked
             unpatched = unpatched or checked
         if unpatched is not None:
             return unpatched
         advice = _advice_from(death_of({**case.evidence, "isTooLarge": True}), pods)
-        checked = self._trials.checked(advice, case.death.value, case.origin, unit) if advice.proposals else None
+        checked = self._trials.checked(advice, replaced, case.origin, unit) if advice.proposals else None
         return checked or advice
+
+
+def _replaced(death: Symptom, pods: Sequence[Any]) -> Any:
+    """Return the Pod whose room a changed one takes. A DaemonSet may have put another on the node already."""
+    if not is_of_daemon_set(death.value):
+        return death.value
+    on_node = (pod for pod in pods if is_active(pod) and text_at(pod, "spec", "nodeName") == death.node)
+    return next(on_node, changed(death.value, ("spec", "nodeName"), death.node))
 
 
 def _advice_from(found: Mapping[str, Any], pods: Sequence[Any]) -> Advice:

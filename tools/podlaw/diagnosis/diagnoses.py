@@ -8,6 +8,7 @@ from typing import Any, Final
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.answers.namespaces import APPLY, CONTROLLERS
+from podlaw.cluster.resources import PODS
 from podlaw.diagnosis.causes import Causes
 from podlaw.diagnosis.inventory import Inventory, created_at
 from podlaw.diagnosis.observation import Observation, update_progress
@@ -16,8 +17,9 @@ from podlaw.diagnosis.symptoms import Symptom, Topic, condition
 from podlaw.diagnosis.updates import as_update, immutable_change, namespaces_with_new_limits
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import at, changed, items_at, text_at
+from podlaw.manifests.pod_groups import has_ended
 from podlaw.manifests.state import Previous
-from podlaw.manifests.subjects import CLAIM, POD, DryRun, Subject
+from podlaw.manifests.subjects import CLAIM, POD, QUOTA, DryRun, Subject
 from podlaw.manifests.workloads import subjects_of
 from podlaw.messages.topics import NO_ROOM, FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
@@ -25,6 +27,7 @@ from podlaw.v1 import policy_pb2 as pb
 _SHORTAGES: Final = (*NO_ROOM, FindingTopic.UPDATE, FindingTopic.LEFTOVERS)
 _OF_LIMITS: Final = ("rangeValidation", "quotaValidation", "limitRanger", "resourceQuota")
 """The stages in which LimitRanges and ResourceQuotas reject."""
+_POD_COUNT: Final = ("spec", "hard", "count/pods")
 _ROOM: Final = "quotaRoom"
 _EXCEEDED: Final = "exceeded quota"
 _DISAGREE: Final = "podlaw and the cluster disagree, and the cluster wins"
@@ -73,6 +76,9 @@ class Examination:
             if key in self._observations:
                 self._add_old_revision(given, self._observations[key])
         unit.subjects = list(map(self._observed, unit.subjects))
+        for namespace in {subject.namespace for subject in unit.subjects}:
+            if any(at(quota.value, _POD_COUNT) for quota in state.limits_in(namespace, QUOTA)):
+                state.finished_pods[namespace] = sum(map(has_ended, inventory.listing(PODS, namespace).items))
 
     def _add_old_revision(self, given: Subject, observation: Observation) -> None:
         """Until a Deployment has a new Pod, the quotas hold the amounts of its old template."""

@@ -11,7 +11,7 @@ from podlaw.diagnosis.questions import is_eligible, pressure_advice
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.json_path import at, items_at, text_at
-from podlaw.manifests.subjects import containers
+from podlaw.manifests.subjects import DAEMON_SET, containers
 from podlaw.messages.facets import WHOLE_VERDICT
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
@@ -68,7 +68,7 @@ class NodeRoom:
             return
         shortages = {name_of(node): self._shortages(pod, node, requested) for node in nodes}
         closest = min(shortages, key=lambda name: _distance(shortages[name]))
-        is_pinned = bound or any(owner["kind"] == "DaemonSet" for owner in items_at(pod, "metadata", "ownerReferences"))
+        is_pinned = bound or is_of_daemon_set(pod)
         if not shortages[closest]:
             yield (
                 f"Its requests fit on node {closest}, but the cluster wins: other Pods may just have ended, or"
@@ -78,6 +78,11 @@ class NodeRoom:
             yield from (
                 shortage.text("its node" if is_pinned else "the closest node") for shortage in shortages[closest]
             )
+            if not bound and is_of_daemon_set(pod):
+                yield (
+                    "Next: move other Pods off that node, or give the DaemonSet a higher priority than theirs."
+                    " Its Pod cannot use another node."
+                )
         else:
             single = sorted((items[0] for items in shortages.values() if len(items) == 1), key=lambda item: item.share)
             yield from {shortage.resource: shortage.text("a node") for shortage in single}.values()
@@ -133,6 +138,11 @@ class NodeRoom:
         wanted.node.node.manifest = encode(node)
         wanted.node.pods.extend(pb.KubernetesObject(manifest=encode(other)) for other in others)
         return list(self._ask(request_with({"pod": {**pod, "status": {}}}, wanted)).verdict.on_node.fit.resources)
+
+
+def is_of_daemon_set(pod: Any) -> bool:
+    """Whether a DaemonSet has created a Pod, which ties it to one node."""
+    return any(text_at(owner, "kind") == DAEMON_SET for owner in items_at(pod, "metadata", "ownerReferences"))
 
 
 def _rounded_down(amount: str) -> str:

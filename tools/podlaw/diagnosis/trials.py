@@ -10,7 +10,7 @@ from podlaw.answers.pipeline import answers
 from podlaw.diagnosis.advice import Advice, Proposal
 from podlaw.diagnosis.diagnoses import Examination
 from podlaw.diagnosis.inventory import Inventory, controller_of
-from podlaw.diagnosis.room import NodeRoom
+from podlaw.diagnosis.room import NodeRoom, is_of_daemon_set
 from podlaw.diagnosis.updates import add_previous
 from podlaw.manifests.documents import Documents, Reader
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
@@ -53,7 +53,7 @@ class Trials:
         if room.shortages_after(successor, pod, resources):
             return None
         if short := " and ".join(shortage.resource for shortage in self._room.shortages_after(successor, pod)):
-            notes = (f"The new Pod waits until a node has more {short} free, or you add one.", *notes)
+            notes = (_shortage_note(text_at(successor, "spec", "nodeName"), short), *notes)
         return replace(advice, template=origin.template, notes=notes)
 
     def _trial(self, proposals: Sequence[Proposal], origin: Origin, unit: Documents) -> Answer | None:
@@ -78,16 +78,23 @@ class Trials:
 
 
 def _successor(pod: Any, answer: Answer, proposals: Sequence[Proposal]) -> Any:
-    """Return the Pod that replaces one. That of a DaemonSet keeps the affinity for its node.
+    """Return the Pod that replaces one. That of a DaemonSet stays on its node.
 
     It requests all of a trial limit: if no node has that much, the trial would be at the cost of other Pods.
     """
-    new = changed(answer.subject.value, ("spec", "nodeName"), None)
+    node = at(pod, ("spec", "nodeName")) if is_of_daemon_set(pod) else None
+    new = changed(answer.subject.value, ("spec", "nodeName"), node)
     for proposal in proposals:
         if proposal.purpose == "trial" and _LIMITS in proposal.path:
             new = changed(new, steps_of(proposal.path.replace(_LIMITS, _REQUESTS)), proposal.after)
     affinity = at(pod, ("spec", "affinity"))
     return changed(new, ("spec", "affinity"), affinity) if affinity else new
+
+
+def _shortage_note(own_node: str, resources: str) -> str:
+    if own_node:
+        return f"Node {own_node} has too little {resources} free for the new Pod, so move other Pods off it first."
+    return f"The new Pod waits until a node has more {resources} free, or you add one."
 
 
 def _side_effects(pod: Any, answer: Answer) -> Iterator[str]:
