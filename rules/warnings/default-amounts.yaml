@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: default-amounts
-version: 0.1.0
+version: 0.2.0
 about: Defaults of LimitRanges that are valid, but hardly meant.
 on: [CREATE]
 
@@ -49,4 +49,56 @@ rules:
     silent: true
   - about: a stored LimitRange has its max as the default, and a limit of 0 is none
     given: {limitRange: {max: {cpu: 200}, default: {cpu: 200, memory: 0}}}
+    silent: true
+
+- name: outside own bounds
+  about: Validation compares the defaults with the min and max of their own item, but not with a ratio or with the item for Pods.
+  source: validation.ValidateLimitRange, limitranger.PodValidateLimitFunc
+  for each:
+    range: limitRanges where limitedObjects is empty
+    item: range.items where item.type = "Container"
+    resource: keys of item.defaultRequest
+    bounds: range.items where bounds.type in ["Container", "Pod"]
+  let:
+    request: item.defaultRequest[resource]
+    limit: item.default[resource]
+    ratio: bounds.maxLimitRequestRatio[resource]
+    scale: scaleFor(request, limit, ratio)
+    breach: >-
+      if limit is present and ratio is present and providedRatio(ratioOf(scaled(limit, scale), scaled(request, scale)), ratio) > allowedRatio(ratio)
+      then message "limit of {limit} is more than {amount(ratio)} times the default request of {request}"
+      else if bounds.type = "Container" then absent
+      else if limit is present and bounds.max[resource] is present and limit > bounds.max[resource]
+      then message "limit of {limit} is above the max of {bounds.max[resource]} for Pods"
+      else if bounds.min[resource] is present and request < bounds.min[resource]
+      then message "request of {request} is below the min of {bounds.min[resource]} for Pods" else absent
+  when: breach is present
+  warn: >-
+    the default {resource} {breach}, so LimitRange {range.name} rejects a Pod whose only container sets no {resource}.
+    Change the default or that bound
+  explain: {limitRange: range.name, resource: resource, at: item.path}
+  examples:
+  - given: {limitRange: {default: {cpu: 900m}, defaultRequest: {cpu: 150m}, maxLimitRequestRatio: {cpu: 4}}}
+    warns:
+    - >-
+      the default cpu limit of 900m is more than 4 times the default request of 150m, so LimitRange bounds rejects a Pod whose only
+      container sets no cpu. Change the default or that bound
+  - about: the item for Pods
+    given:
+      limitRange: {default: {cpu: 2}, defaultRequest: {cpu: 1, memory: 64Mi}}
+      limitRanges.0.spec.limits.1: {type: Pod, max: {cpu: 1}, min: {memory: 65Mi}}
+    warns:
+    - >-
+      the default cpu limit of 2 is above the max of 1 for Pods, so LimitRange bounds rejects a Pod whose only container sets no cpu.
+      Change the default or that bound
+    - >-
+      the default memory request of 64Mi is below the min of 65Mi for Pods, so LimitRange bounds rejects a Pod whose only container sets
+      no memory. Change the default or that bound
+  - about: at the bounds
+    given:
+      limitRange: {default: {cpu: 600m}, defaultRequest: {cpu: 150m}, maxLimitRequestRatio: {cpu: 4}}
+      limitRanges.0.spec.limits.1: {type: Pod, min: {cpu: 150m}, max: {cpu: 600m}}
+    silent: true
+  - about: a Pod gets the rejection instead
+    given: {container: {}, limitRange: {default: {cpu: 900m}, defaultRequest: {cpu: 150m}, maxLimitRequestRatio: {cpu: 4}}}
     silent: true
