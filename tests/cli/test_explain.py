@@ -5,6 +5,7 @@ import re
 
 import pytest
 
+from tests import builders
 from tests.places import ROOT
 
 BOUNDS = "examples/limit-range.yaml"
@@ -160,3 +161,14 @@ def test_every_step_for_programs(podlaw):
     assert ran.status == 1
     assert answer["verdict"]["findings"][0]["changes"][0]["after"] == "225m"
     assert {"effect", "rule"} <= answer["verdict"]["trace"][0].keys()
+
+
+@pytest.mark.parametrize(("generation", "column"), [(1, "added"), (2, "written")])
+def test_the_defaults_of_a_stored_pod_were_added_unless_it_may_be_resized(podlaw, tmp_path, generation, column):
+    value = builders.pod(builders.container(requests={"cpu": "100m"}, limits={"cpu": "300m"}))
+    annotations = {"kubernetes.io/limit-ranger": "LimitRanger plugin set: cpu limit for container app"}
+    value["metadata"] |= {"uid": "u", "generation": generation, "annotations": annotations}
+    (tmp_path / "pod.json").write_text(json.dumps(value))
+    out = podlaw("explain", "-f", tmp_path / "pod.json").out
+    head, request, limit = out.partition("  container app\n")[2].splitlines()[:3]
+    assert (request.index("100m"), limit.index("300m")) == (head.index("written"), head.index(column))

@@ -137,3 +137,23 @@ def test_new_pods_on_a_node_under_pressure(node, kind, fields, status, text):
     template = {"spec": {"containers": [{"name": "app", "image": "app", **fields}]}}
     ran = node("soft", pods=None, pod={"kind": kind, "metadata": {"name": "new"}, "spec": {"template": template}})
     assert (ran.status, text in words(ran)) == (status, True), ran.out
+
+
+@pytest.mark.parametrize(("status", "conditions"), [("False", "none"), ("Unknown", "unknown")])
+def test_without_a_summary_the_node_tells_its_conditions(node, status, conditions):
+    value = read("volume-in-memory", "node")
+    reported = {"Ready": "True", "MemoryPressure": "False", "DiskPressure": "False", "PIDPressure": status}
+    value["status"]["conditions"] = [{"type": name, "status": state} for name, state in reported.items()]
+    assert f"conditions: {conditions}" in words(node("volume-in-memory", node=value, summary=None))
+
+
+@pytest.mark.parametrize(("part", "is_measured", "status"), [("fs", True, 0), ("fs", False, 0), ("memory", False, 1)])
+def test_behind_a_pod_of_unknown_usage_the_outcome_is_unknown(node, part, is_measured, status):
+    summary = read("volume-in-memory", "summary")
+    summary["node"][part]["availableBytes"] = 1
+    next(pod for pod in summary["pods"] if pod["podRef"]["name"] == "db-0")["volume"] = []  # it would free enough
+    summary["pods"] = [pod for pod in summary["pods"] if is_measured or pod["podRef"]["name"] not in ("db-0", "s8")]
+    ran = node("volume-in-memory", summary=summary)
+    row = " ".join(line for line in ran.out.splitlines() if line.startswith("  ") and "default/s3a" in line)
+    assert ("likely evicted" if is_measured else "unknown") in row
+    assert ran.status == status

@@ -55,6 +55,7 @@ def test_so_may_a_value_of_a_manifest_in_json(podlaw, tmp_path):
         (["The", "node", "was", "low", "on", "resource:", "memory."], "why -A"),
         (["0/3 nodes are available: 3 Insufficient cpu."], "why -A"),
         (['pods "web-x" is forbidden: exceeded quota'], "why -A"),
+        (['Error from server (Forbidden): pods "web" is forbidden'], "why -f MANIFEST"),
         ([POD], "why KIND/web-x -n NAMESPACE"),
     ],
 )

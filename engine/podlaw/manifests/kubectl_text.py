@@ -29,5 +29,5 @@ def _hint(text: str) -> str:
     name = _NAME.search(text)
     return (
         f"To explain what a cluster reports, run `kubectl podlaw why KIND/{name[1] if name else 'NAME'} -n NAMESPACE`,"
-        " or `kubectl podlaw why -A`"
+        " or `kubectl podlaw why -A`. For an object that kubectl could not create, run `kubectl podlaw why -f MANIFEST`"
     )

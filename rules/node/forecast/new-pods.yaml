@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: new-pods
-version: 0.2.0
+version: 0.3.0
 about: >-
   A node under pressure keeps new Pods away twice - the kubelet rejects them, and the scheduler avoids the taints of the
   conditions. A condition counts if the Node reports it, or the summary causes it. The usage of
@@ -21,9 +21,16 @@ tables:
 rules:
 - name: conditions of the Node
   source: nodestatus.MemoryPressureCondition, DiskPressureCondition, PIDPressureCondition
-  when: reportedConditions is not empty
+  when: >-
+    reportedConditions is not empty
+    or (every name in conditionNames where any one in node.conditions otherwise [] where one.type = name and one.status = "False")
   conclude: {conditionsOfNode: reportedConditions}
   examples:
+  - about: a healthy Node
+    question: newPod
+    given: {first: {}, node.status: {conditions: [{type: MemoryPressure, status: "False"}, {type: DiskPressure, status: "False"}, {type: PIDPressure, status: "False"}]}}
+    concludes: {conditionsOfNode: []}
+  - {question: newPod, given: {first: {}, node.status: {conditions: [{type: MemoryPressure, status: "False"}, {type: DiskPressure, status: "False"}]}}, silent: true}
   - {question: newPod, given: {first: {}, node.status: {conditions: [{type: DiskPressure, status: "True"}]}}, concludes: {conditionsOfNode: [DiskPressure]}}
   - {question: newPod, given: {first: {}, node: {}}, silent: true}
 

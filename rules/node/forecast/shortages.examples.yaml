@@ -230,7 +230,7 @@ examples of:
         summary: >-
           imagefs.available (the same disk as nodefs) is 4 bytes of 100 bytes, below the hard threshold of 15 bytes (assumed). Pods are
           evicted to free 11 bytes.
-        pods: [{name: web, pod: web, usage: 1, parts: [{name: logs of app, usage: 1, parts: []}], isNeeded: true}]
+        pods: [{name: web, pod: web, usage: 1, parts: [{name: logs of app, usage: 1, parts: []}], isNeeded: false}]
         outsidePods: {name: 'outside Pods, or in unknown Pods', usage: 95, parts: []}
         advice: ['The measured Pods use less than half: the rest is outside Pods, or in Pods without statistics.']
   - about: a Pod that has not started hides nothing

@@ -176,7 +176,8 @@ rules:
       threshold: gauge.minimum, isAssumed: gauge.isDefault, summary: gauge.inWords + consequence(forecast, tally.state)
       + (if isEndless then " Evicting all Pods would not end it." else ""),
       pods: list of Consumer(name: place.name, pod: place.pod.qualifiedName, usage: roundUp(place.footprint), parts: partsOf(place),
-      isNeeded: place.pod.position in forecast.doomed and "node-pressure-eviction" not in changedRuleSets) for place in tally.places,
+      isNeeded: place.pod.position in forecast.doomed and "node-pressure-eviction" not in changedRuleSets
+      and not isBehindUnknown(forecast, place)) for place in tally.places,
       outsidePods: if tally.isDetailed and isKnown
       then Consumer(name: if tally.isComplete then "outside Pods" else "outside Pods, or in unknown Pods", pod: absent, isNeeded: absent,
       usage: outside, parts: list of part for part in outsideParts(seen.signal) where part.usage <= outside) else absent,
@@ -286,6 +287,10 @@ define:
       then (list of place.pod.position for place in before(evictable(forecast.places), forecast.lastToGo))
       + (list of place.pod.position for place in evictable(forecast.places) where decidingKey(forecast.lastToGo, place) = "none")
       else list of place.pod.position for place in evictable(forecast.places)
+  isBehindUnknown:
+    about: Whether a Pod of unknown usage goes before another, and may free enough.
+    given: {forecast: Forecast, place: Ranked}
+    is: any other in before(forecast.queue, place) where other.pod.statistics is absent and not other.pod.isStarting
   signalAmount:
     about: An amount of what a signal measures, for people.
     given: {gauge: Gauge, number: optional int64}

@@ -12,7 +12,7 @@ from podlaw.cli.output.amount_table import amount_tables
 from podlaw.cli.output.conclusions import kubernetes_message, main_conclusions, speaker
 from podlaw.cli.output.evaluate_text import finding_lines
 from podlaw.cli.output.origins import origin_text
-from podlaw.cli.output.pod_totals import default_lines, storage_lines, total_lines
+from podlaw.cli.output.pod_totals import default_lines, storage_lines, stored_defaults, total_lines
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.unchecked import notice_lines, unchecked_lines
 from podlaw.manifests.documents import Documents
@@ -59,7 +59,7 @@ def _overview(answer: Answer, ask: Ask, style: Style) -> Iterator[str]:
         return
     yield _heading(answer, style)
     if answer.subject.kind not in LIMITING:
-        yield from amount_tables(answer, verdict, style)
+        yield from amount_tables(answer, verdict, style, stored_defaults(answer.subject, verdict, ask))
         if answer.subject.kind == POD and not verdict.values:
             yield "  No requests or limits, written or added"
     if answer.subject.kind == LIMIT_RANGE and not answer.refused:

@@ -22,7 +22,7 @@ from podlaw.cli.nodes.new_pods import new_pod
 from podlaw.cli.nodes.outcomes import EVICTING
 from podlaw.cli.nodes.report_text import forecast, remarks, report_text, status_line
 from podlaw.cli.nodes.simulation import simulate
-from podlaw.cli.nodes.text import steps_text
+from podlaw.cli.nodes.text import pod_name, steps_text
 from podlaw.cli.options import LAYOUTS
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable, printable_json, write_errors
@@ -201,9 +201,10 @@ def _status(whole: Mapping[str, Any], report: pb.NodeReport) -> int:
     if any(gap["about"] == "" for gap in whole["refused"]):
         return 2
     is_evicting = any(pod.eviction.evicted == pb.DECISION_YES for pod in report.pods)
-    is_evicting |= any(
-        pod.is_needed for pressure in report.pressures if pressure.state == EVICTING for pod in pressure.pods
-    )
+    evictable = {pod_name(pod) for pod in report.pods if pod.ranks and not pod.eviction.is_protected}
+    for pressure in (pressure for pressure in report.pressures if pressure.state == EVICTING):
+        unmeasured = evictable - {pod.pod for pod in pressure.pods}  # these go first
+        is_evicting |= bool(unmeasured) or any(pod.is_needed for pod in pressure.pods)
     return int(is_evicting or "configError" in whole)
 
 

@@ -42,7 +42,7 @@ class Details:
         pods, times = inputs.get("nodePods", ()), [text_at(item, "timestamp") for item in inputs.get("metrics", ())]
         return cls(
             kubernetes=overview["kubernetes"],
-            has_conditions="nodeConditions" in overview,
+            has_conditions="nodeConditions" in overview or "conditionsOfNode" in overview,
             reported_conditions=overview.get("conditionsOfNode", ()),
             not_ready=overview.get("notReady", ""),
             config_error=overview.get("configError", ""),

@@ -3,7 +3,7 @@
 import re
 import textwrap
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from dataclasses import dataclass, field
 from typing import Final
 
@@ -21,6 +21,7 @@ _PATH: Final = re.compile(r"(?:(?P<holder>.*)\.resources\.)?.*?(?P<list>request|
 _TOTALS: Final = "all containers together"
 _HEADS: Final = ("written", "copied", "added")
 _COLUMNS: Final = {pb.ORIGIN_KIND_DECLARED: 0, pb.ORIGIN_KIND_COPIED: 1}
+_STORED_DEFAULT: Final = pb.Origin(kind=pb.ORIGIN_KIND_FILLED)
 _MIN_WIDTH: Final = 24
 """With less room than this, the result of the checks stands below its amount."""
 
@@ -46,10 +47,15 @@ class _Amount:
         return [printable(self.name), *(self.value if number == column else "" for number in range(len(_HEADS)))]
 
 
-def amount_tables(answer: Answer, verdict: pb.Verdict, style: Style) -> Iterator[str]:
-    """Yield a table for each container, for the object itself and for totals, and where added values come from."""
+def amount_tables(
+    answer: Answer, verdict: pb.Verdict, style: Style, stored_defaults: Container[str] = ()
+) -> Iterator[str]:
+    """Yield a table for each container, for the object itself and for totals, and where added values come from.
+
+    ``stored_defaults`` are the paths of the amounts that a LimitRange gave a Pod when it was created.
+    """
     has_other_cause = any(not _PATH.fullmatch(finding.explanation.at) for finding in answer.refusals)
-    for title, amounts in _groups(answer, verdict):
+    for title, amounts in _groups(answer, verdict, stored_defaults):
         rows = [["", *_HEADS], *(amount.cells for amount in amounts)]
         if title == _TOTALS:
             rows = [["", "total"], *([printable(amount.name), amount.value] for amount in amounts)]
@@ -75,7 +81,9 @@ def amount_tables(answer: Answer, verdict: pb.Verdict, style: Style) -> Iterator
         yield from style.paragraph(f"{_source(value.origin)}: {what}", 2, 2)
 
 
-def _groups(answer: Answer, verdict: pb.Verdict) -> Iterator[tuple[str, list[_Amount]]]:
+def _groups(
+    answer: Answer, verdict: pb.Verdict, stored_defaults: Container[str]
+) -> Iterator[tuple[str, list[_Amount]]]:
     titles = {"": _TOTALS, "spec": "Pod as a whole" if answer.subject.kind == POD else "claim"}
     groups: dict[str, dict[str, _Amount]] = defaultdict(dict)
 
@@ -89,7 +97,8 @@ def _groups(answer: Answer, verdict: pb.Verdict) -> Iterator[tuple[str, list[_Am
 
     for value in verdict.values:
         amount = amount_at(value.path, value.subject)
-        amount.value, amount.origin = value.value, value.origin
+        is_default = value.path in stored_defaults and value.origin.kind == pb.ORIGIN_KIND_DECLARED
+        amount.value, amount.origin = value.value, _STORED_DEFAULT if is_default else value.origin
     for finding in answer.refusals:
         amount_at(finding.explanation.at, finding.explanation.subject).failed.append(finding)
     for check in (check for check in verdict.checks if check.explanation.limit_range):
@@ -140,6 +149,8 @@ def _sources(amounts: list[_Amount]) -> dict[str, list[str]]:
 
 def _source(origin: pb.Origin) -> str:
     verb = {pb.ORIGIN_KIND_COPIED: "Copied", pb.ORIGIN_KIND_REMOVED: "Removed"}.get(origin.kind, "Added")
+    if origin is _STORED_DEFAULT:
+        return "Added by a LimitRange when the Pod was created"
     if origin.rule.house:
         return f"{verb} by house rule {finding_name(origin.rule.ruleset, origin.rule.rule)}"
     if origin.source.startswith("limitRanges"):

@@ -7,8 +7,9 @@ from typing import Final
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.cli.output.style import Style
+from podlaw.manifests.json_path import at
 from podlaw.manifests.names import amounts
-from podlaw.manifests.subjects import container_names
+from podlaw.manifests.subjects import POD, Subject, container_names
 from podlaw.messages.findings import labelled
 from podlaw.messages.node_report import fill_message
 from podlaw.messages.outcome import rejections_among
@@ -16,6 +17,7 @@ from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
 _BUDGET: Final = "localStorageBudget"
+_DEFAULTS: Final = "defaultsInForce"
 _BARE_POD: Final = {"metadata": {"name": "pod"}, "spec": {"containers": [{"name": "app", "image": "app"}]}}
 
 
@@ -73,6 +75,18 @@ def default_lines(answer: Answer, verdict: pb.Verdict, ask: Ask, style: Style) -
     for finding in rejections_among(bare.findings):
         if finding.reported and not finding.rule.house:
             yield from style.paragraph(f"Its Pod is rejected: {labelled(finding)}", 4, 2)
+
+
+def stored_defaults(subject: Subject, verdict: pb.Verdict, ask: Ask) -> set[str]:
+    """Return the paths of the amounts that a LimitRange gave a stored Pod, unless a resize may have replaced them."""
+    if subject.kind != POD or subject.owner is not None or at(subject.value, ("metadata", "generation"), 1) != 1:
+        return set()
+    wanted = pb.EvaluateRequest(kubernetes=verdict.kubernetes, question=_DEFAULTS)
+    try:
+        found = ask(request_with({"pod": subject.value}, wanted)).verdict.conclusions.more[_DEFAULTS]
+    except RefusedQuestion:  # an old copy of the rules lacks the question
+        return set()
+    return {f"{path}[{name}]" for path, names in json.loads(found.json or "{}").items() for name in names}
 
 
 def explain_replaced_budget(storage: pb.LocalStorage) -> str:
