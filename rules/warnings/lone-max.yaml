@@ -80,10 +80,12 @@ rules:
     range: limitRanges where limitedObjects is empty
     item: range.items
     resource: keys of item.max
+  let:
+    consequence: >-
+      if "limit-range-injection" in changedRuleSets or "house defaults" in changedRuleSets then ""
+      else message ": each container that declares no {resource} reserves {item.max[resource]}"
   when: isLoneMax(range, item, resource)
-  warn: >-
-    the max of {resource} is also the default request: each container that declares no {resource} reserves
-    {item.max[resource]}
+  warn: the max of {resource} is also the default request{consequence}
   explain:
     limitRange: range.name
     resource: resource
@@ -92,6 +94,8 @@ rules:
   examples:
   - given: {limitRange: {max: {memory: 768Mi}}}
     warns: ["the max of memory is also the default request: each container that declares no memory reserves 768Mi"]
+  - {given: {changedRuleSets: [house defaults], limitRange: {max: {cpu: 1}}}, warns: [the max of cpu is also the default request]}
+  - {given: {changedRuleSets: [limit-range-injection], limitRange: {max: {cpu: 1}}}, warns: [the max of cpu is also the default request]}
   - given: {limitRange: {max: {memory: 768Mi}, defaultRequest: {memory: 64Mi}}}
     silent: true
   - given: {limitRange: {type: Pod, max: {memory: 768Mi}}}

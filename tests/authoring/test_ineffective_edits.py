@@ -53,7 +53,12 @@ def changed(rule):
     [
         ("pod/storage-budget.yaml", ("!= 0", "> 1Gi"), "storageBudget", "under `replace`, alone in a file"),
         ("node/pods.yaml", ("2000000000", "1000"), "isProtected", "under `replace`, alone in a file in node/"),
-        ("qos/qos-class.yaml", ('["cpu", "memory"]', '["memory"]'), "classResources", "`qosClassOf` or"),
+        (
+            "qos/qos-class.yaml",
+            ('["cpu", "memory"]', '["memory"]'),
+            "classResources",
+            "write `qosClassOf` or `computedClass` under",
+        ),
         ("node/eviction/ranking.yaml", (": pids", ": memory"), "resourceOf", "A copy of all"),
     ],
 )

@@ -51,6 +51,12 @@ def test_an_overwritten_default_is_not_blamed_on_its_limit_range(policy):
     assert Policy.load(FOLDERS / "override").evaluate(request).findings == ()
 
 
+def test_a_limit_range_does_not_predict_what_house_rules_overwrite(policy):
+    request = Request({"limitRanges": [limit_range(max={"cpu": "3"})]})
+    findings = (one.evaluate(request).findings[0] for one in (policy, Policy.load(FOLDERS / "override")))
+    assert ["3" in finding.message for finding in findings] == [True, False]
+
+
 def test_an_order_by_usage_is_explained_by_usage():
     large, small = named("large", requests={"memory": "4Gi"}), named("small", requests={"memory": "1Gi"})
     (rank,) = on_node("koordinator", large, [(large, 3), (small, 2)]).ranks

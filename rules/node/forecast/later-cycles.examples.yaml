@@ -220,6 +220,17 @@ examples of:
     warns: ["the kubelet evicts the Pod before the pressure on pid.available ends"]
 
   victim:
+  - about: a changed order that reads the same usage keeps the forecast
+    question: outlook
+    given:
+      changedRuleSets: [ranking]
+      at: 0s
+      settings: {evictionHard: {pid.available: "8"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]
+      assumedUsage: {pids: "1"}
+    concludes: {victims: [{pod: default/b, signal: pid.available, isCertain: true}]}
   - about: at its threshold the node frees nothing yet, so the minimum reclaim is due to the Pod, too
     question: outlook
     given:

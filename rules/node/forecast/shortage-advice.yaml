@@ -69,6 +69,7 @@ define:
       else "Move some Pods to another node" + (if tally.forecast.gauge.seen.signal = "memory.available"
       then ", and reserve what is used outside Pods with the kubelet's systemReserved." else "."))
       else if countRemedy[resource] is present then message "Of all Pods, {place.name} uses most. {countRemedy[resource]}"
+      else if "ranking" in changedRuleSets then "Move some Pods to another node."
       else message "In its manifest, let Pod {place.name} request the {place.usage as bytes rounded up} of {resource} that it uses, and likewise
       the other Pods above their requests. This may leave a replica waiting for a node."
   overuse:

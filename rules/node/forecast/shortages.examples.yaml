@@ -722,6 +722,36 @@ examples of:
         - >-
           In its manifest, let Pod api request the 249 bytes of memory that it uses, and likewise the other Pods above their requests. This may leave a replica waiting
           for a node.
+  - about: another order may not count requests
+    question: outlook
+    given:
+      changedRuleSets: [ranking]
+      at: 0s
+      settings: {evictionHard: {memory.available: "100"}, enforceNodeAllocatable: []}
+      measured: {memory: {availableBytes: 90, workingSetBytes: 1010}}
+      first: {spec: {containers: [{name: app, resources: {requests: {memory: "499"}}}]}}
+      second: {}
+      statistics: {memory: {workingSetBytes: 499}}
+      secondStatistics: {memory: {workingSetBytes: 249}}
+    concludes:
+      shortages:
+      - signal: memory.available
+        signals: [memory.available, allocatableMemory.available]
+        resource: memory
+        title: memory
+        state: evicting
+        available: 90
+        capacity: 1100
+        threshold: 100
+        isAssumed: false
+        summary: memory.available is 90 bytes of 1.1Ki, below the hard threshold of 100 bytes. Pods are evicted to free 10 bytes.
+        pods:
+        - {name: api, pod: api, usage: 249, parts: [], isNeeded: true}
+        - {name: web, pod: web, usage: 499, parts: [], isNeeded: false}
+        outsidePods: {name: outside Pods, usage: 262, parts: []}
+        advice:
+        - >-
+          Move some Pods to another node.
   - about: requests cannot end this shortage; the cgroup of all Pods does not show what is outside it
     question: outlook
     given:

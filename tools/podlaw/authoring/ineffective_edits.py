@@ -140,7 +140,7 @@ def _how_to_replace(old: Definition, rule_set: RuleSet, folder: str) -> str:
     where = f"alone in a file in {folder}/" if folder else "alone in a file"
     if not old.internal_to:
         return f"to change it, move it under `replace`, {where}"
-    public = (one for one in rule_set.definitions if not one.internal_to)
+    public = (one for one in rule_set.definitions if not one.internal_to and one.place.file == old.place.file)
     if users := dict.fromkeys(f"`{one.name}`" for one in public if old.name in _used([rule_set], one)):
         return f"it is internal: instead, write {' or '.join(users)} under `replace`, {where}"
     return f"it is internal, so `replace` cannot change it: {_FULL_COPY}"
