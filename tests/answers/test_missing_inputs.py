@@ -138,7 +138,12 @@ def test_commands_take_a_user(podlaw, rules, tmp_path, command):
     assert "--user" in podlaw(*arguments).out
     assert "not you" in podlaw(*arguments, "--user", "ann", "--group", "web").out.lower()
     assert podlaw(*arguments, "--user", "ann", "--group", "web", "--group", "ml").status == 0
-    assert podlaw(*arguments, "--group", "ml") == (2, "", "podlaw: --group needs --user\n")
+
+
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+def test_a_group_needs_a_user(podlaw, tmp_path, command):
+    ran = podlaw(command, "-f", *written(tmp_path, pod=GPU), "--group", "ml")
+    assert ran == (2, "", "podlaw: --group needs --user\n")
 
 
 @pytest.mark.long

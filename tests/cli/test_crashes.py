@@ -15,14 +15,13 @@ def crash(folder, module, code, traceback=""):
     return subprocess.run(command, cwd=folder, env=variables, capture_output=True, text=True, check=False, timeout=60)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     ("code", "cause"),
     [
         ("import absent", "ModuleNotFoundError: No module named 'absent'"),
-        ("raise MemoryError", "MemoryError"),
-        ("import asyncio; raise asyncio.CancelledError", "CancelledError"),
-        (r"raise RuntimeError('two\nlines\x1b')", "RuntimeError: two lines?"),
+        pytest.param("raise MemoryError", "MemoryError", marks=pytest.mark.long),
+        pytest.param("import asyncio; raise asyncio.CancelledError", "CancelledError", marks=pytest.mark.long),
+        pytest.param(r"raise RuntimeError('two\nlines\x1b')", "RuntimeError: two lines?", marks=pytest.mark.long),
     ],
 )
 def test_one_line(tmp_path, code, cause):

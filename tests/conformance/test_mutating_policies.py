@@ -79,7 +79,7 @@ LATE = POD | {"requestReceivedTimestamp": "2026-01-01T00:00:50Z", "stageTimestam
 )
 def test_a_rejection_under_a_policy(record, events, is_left_out):
     ran = record([*LOG[:2], LATE, *events])
-    assert ("may have changed the object before it was rejected" in ran.err) is is_left_out
+    assert ("a MutatingAdmissionPolicy may have changed the object before it was rejected" in ran.err) is is_left_out
     assert bool(ran.out) is not is_left_out
 
 

@@ -50,7 +50,7 @@ def test_an_answer_that_podlaw_disagrees_with_is_recorded(podlaw, record, tmp_pa
 )
 def test_what_cannot_be_rebuilt_is_counted(record, events, reason):
     ran = record(events)
-    assert "0 recorded, 1 not rebuilt" in ran.err
+    assert "for Pods and claims: 0 recorded, 1 not rebuilt" in ran.err
     assert reason in ran.err
     assert (ran.status, ran.out) == (2, "")
 

@@ -6,6 +6,9 @@ import sys
 
 import pytest
 
+from tests.builders import pod
+from tests.cluster.fake_cluster import fake_cluster
+
 PROGRAM = """
 import json, os, sys, time
 for line in sys.stdin:
@@ -70,3 +73,11 @@ def test_a_target_that_cannot_be_used(podlaw, tmp_path, monkeypatch, options, me
     ran = podlaw("replay", cases(tmp_path, 22), *options)
     assert message in ran.err
     assert ran.status == 2
+
+
+def test_a_cluster_skips_a_stored_pod(podlaw, tmp_path):
+    case = {"id": "a", "kubernetes": "1.35", "input": {"pod": pod(), "stored": True}}
+    (file := tmp_path / "cases.jsonl").write_text(json.dumps(case | {"expect": {"qosClass": "BestEffort"}}))
+    with fake_cluster(tmp_path) as cluster:
+        ran = podlaw("replay", file, "--kubeconfig", cluster.kubeconfig, "--context", "fake", "--create-namespaces")
+    assert "skipped: it needs a stored Pod or claim" in ran.out, ran

@@ -321,7 +321,6 @@ def small_fleet(tmp_path, monkeypatch):
     return file
 
 
-@pytest.mark.long
 def test_the_summary(podlaw, small_fleet, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)  # lines are as long as the path
     new = tmp_path / "new.yaml"

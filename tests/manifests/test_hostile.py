@@ -163,14 +163,17 @@ def test_a_name_that_is_no_name(podlaw):
         assert ran.err.startswith("podlaw: ")
 
 
-@pytest.mark.long
-def test_a_device_and_a_folder_that_leads_into_itself(podlaw, tmp_path):
+def test_a_folder_that_leads_into_itself(podlaw, tmp_path):
     (tmp_path / "inner").mkdir()
     (tmp_path / "inner" / "again").symlink_to(tmp_path)
     (tmp_path / "pod.yaml").write_bytes(POD % b"1")
     assert "1 workload would be admitted" in podlaw("evaluate", "-f", tmp_path).out
     (tmp_path / "gone.yaml").symlink_to(tmp_path / "nothing")
     assert "not checked: it cannot be read" in podlaw("evaluate", "-f", tmp_path).out
+
+
+@pytest.mark.long
+def test_a_device(podlaw):
     ran = podlaw("evaluate", "-f", "/dev/zero")
     assert (ran.status, ran.out) == (2, "")
     assert "/dev/zero: is larger than" in ran.err

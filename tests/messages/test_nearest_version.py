@@ -17,6 +17,9 @@ def test_the_nearest_version_answers_and_says_so(policy, version, choose):
     verdict = api.evaluate(POD, kubernetes=version, allow_nearest_kubernetes=True)
     assert verdict.kubernetes == choose(policy.minors)
     assert [(finding.name, finding.severity) for finding in verdict.findings] == [(NEAREST, pb.SEVERITY_WARNING)]
+    minor = ".".join(version.lstrip("v").split(".")[:2])
+    notice = f"the rules do not cover Kubernetes {minor}: answers are for {verdict.kubernetes}"
+    assert notice in verdict.findings[0].summary
 
 
 @pytest.mark.parametrize("version", ["", "v1.35.4"])

@@ -25,6 +25,7 @@ rules:
   when: pod.priority < 0
   deny: too low
 """
+MORE = RULES.replace("ruleset: priority", "ruleset: more\nstage: check")
 SMALL = {
     "policy.yaml": """\
 policy: house
@@ -181,3 +182,22 @@ def test_a_server_logs_a_version_that_two_folders_claim(tmp_path):
     with started("--also-rules", other, "--also-rules", old, rules=new) as server:
         (line,) = server.wait_for("version collision")
     assert (line["version"], line["folder"], line["answeredBy"]) == ("1.0.0", str(old), str(old))
+
+
+@pytest.mark.parametrize(
+    ("text", "is_locked", "message"),
+    [
+        ("rules: [", False, "the file had rules, and now has none"),
+        ("rules: [", True, "rule set more is in the lock file, but no file has it"),
+        (MORE.replace("100", "200"), True, "rule set more differs from the lock file"),
+    ],
+    ids=["reload", "lost", "changed"],
+)
+def test_the_message_for_each_loss(tmp_path, text, is_locked, message):
+    mount(tmp_path / "house", SMALL)
+    manifest = "policy: team\nversion: 1.0.0\nextends: ../house\n"
+    team = lock(mount(tmp_path / "team", {"policy.yaml": manifest, "more.yaml": MORE}))
+    served = rule_files(team)
+    (team / "more.yaml").write_text(text)
+    with pytest.raises(PolicyError, match=message):
+        load(team, locked=True) if is_locked else load(team, served)

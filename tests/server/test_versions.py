@@ -8,9 +8,10 @@ import grpc
 import pytest
 
 from podlaw.cli.main import main
-from podlaw.engine import RequestError
+from podlaw.engine import PolicyError, RequestError
 from podlaw.engine.values.versions import is_in_range
 from podlaw.messages.evaluation import evaluate
+from podlaw.server.policy_versions import load_versions
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.v1.policy_pb2_grpc import PolicyServiceStub
 from tests.config_map import mount
@@ -129,3 +130,9 @@ def test_each_decision_is_logged_with_what_its_version_reads(tmp_path):
     for folder, case in zip((old, new), cases, strict=True):
         log.write_text(json.dumps(case))
         assert main(["replay", str(log), "--rules", str(folder)]) == 0
+
+
+def test_the_message_about_other_rules_with_the_same_version(tmp_path):
+    folders = [mount(tmp_path / str(highest), files("1.0.0", highest)) for highest in (10, 70)]
+    with pytest.raises(PolicyError, match=r"has version 1\.0\.0 too, but other rules"):
+        load_versions(folders, list)
