@@ -1,5 +1,6 @@
 """The command as a function."""
 
+import re
 from collections.abc import Callable
 from typing import NamedTuple
 
@@ -18,6 +19,11 @@ class Ran(NamedTuple):
 
 
 Podlaw = Callable[..., Ran]
+
+
+def amounts_in(text: str) -> list[str]:
+    """Return the numbers and quantities of a text in their order, but none that are part of a name."""
+    return re.findall(r"(?<![\w.:/-])\d+(?:\.\d+)?(?:m|[KMGT]i)?\b", text)
 
 
 @pytest.fixture

@@ -9,6 +9,7 @@ import re
 
 import pytest
 
+from tests.command_line import amounts_in
 from tests.kubelet.following import advice_for, advised, run, why
 from tests.kubelet.pods import (
     WITH_DEFAULTS,
@@ -229,7 +230,7 @@ class TestMoreKills:
         guest.wait("a probe has restarted it", runs_again)
         advice = advice_for(guest, THROTTLED)
         assert (advice["cause"], advice["commands"]) == ("failed-probe", [])
-        assert "cpu limit of 50m" in advice["steps"][0]
+        assert "50m" in amounts_in(advice["steps"][0])
         (command,) = advice["measure"]
         counts = dict(line.split() for line in run(guest, command).splitlines())
         assert 2 * int(counts["nr_throttled"]) > int(counts["nr_periods"])

@@ -94,6 +94,12 @@ class Namespace:
         assert (status, "✓" in text) == (1, False), self.output
         return text
 
+    def answer(self, *words, status=1, group="pods"):
+        """Return what ``why -o json`` says about the only workload, or the only object of another group."""
+        assert self.run("why", *words, "-o", "json")[0] == status, self.output
+        (answer,) = json.loads(self.output)[group]
+        return answer
+
     def assert_quiet(self, *words):
         status, text = self.run("why", "--strict", *words)
         assert (status, text[0]) == (0, "✓"), self.output

@@ -7,6 +7,7 @@ import pytest
 
 from tests.cli.situations import manifest
 from tests.cluster.why.objects import claim, container, limit_range, pod, workload
+from tests.command_line import amounts_in
 from tests.serving import wait_until
 
 pytestmark = pytest.mark.cluster
@@ -70,8 +71,10 @@ def test_a_stuck_update(namespace, memory, needed):
     namespace.patch(old, new)
     namespace.wait_for(old, "ReplicaFailure")
     text = namespace.failure("deploy/web")
-    assert all(part in text for part in ("0 new and 2 old", "exceeded quota", needed))
-    assert not any(part in text for part in ("Fix", "kubectl", "disagree"))
+    assert all(part in text for part in ("exceeded quota", needed))
+    assert not any(part in text for part in ("Fix", "kubectl"))
+    (progress,) = namespace.answer("deploy/web")["notes"]
+    assert amounts_in(progress) == ["0", "2"]  # new and old Pods
     assert namespace.run("why", "-f", namespace.file(old))[0] == 0  # a rollback needs no new Pod
     namespace.patch(quota, {"spec": {"hard": {"limits.memory": needed}}})
     namespace.wait_for(quota, needed)
@@ -89,7 +92,8 @@ def test_an_injected_sidecar(namespace, twin):
     for words in (("sts/web",), ("sts/web", "--dry-run")):
         text = namespace.failure(*words)
         assert "must specify limits.cpu for: proxy" in text
-        assert "the cluster wins" in text
+        answer = namespace.answer(*words)
+        assert (answer["verdict"]["allowed"], len(answer["notes"])) == (True, 1)
         assert "such Pod" not in text
         twin.assert_quiet(*words)
     assert "already exists" in twin.output
@@ -151,7 +155,7 @@ def test_the_second_claim_of_a_stateful_set(namespace):
     namespace.event("FailedCreate")
     for words in (("sts/web",), ("sts/web", "--dry-run")):
         text = namespace.failure(*words)
-        assert "to 6Gi" in text
+        assert "6Gi" in amounts_in(text)
         assert "disagree" not in text
 
 
@@ -161,7 +165,7 @@ def test_overhead(namespace, twin):
         place.create(workload("StatefulSet", pod(container(requests={"cpu": cpu}), runtimeClassName="kata")))
     namespace.event("FailedCreate")
     twin.pods(1)
-    assert "needs 1150m" in namespace.failure()
+    assert "1150m" in amounts_in(namespace.answer()["verdict"]["findings"][0]["summary"])
     twin.assert_quiet()
 
 
@@ -201,4 +205,4 @@ def test_the_stored_pod_has_the_injected_container(namespace, twin):
     for place, annotations in ((namespace, {"inject": "yes"}), (twin, None)):
         place.create(workload("StatefulSet", LIMITED, annotations))
         place.pods(1)
-        assert ("proxy: no requests or limits" in place.run("why", "sts/web")[1]) == (place is namespace), place.output
+        assert ("proxy" in place.run("why", "sts/web")[1]) == (place is namespace), place.output

@@ -3,6 +3,7 @@
 import pytest
 
 from tests.cluster.why.objects import container, in_pool, limit_range, node, pod, workload
+from tests.command_line import amounts_in
 
 pytestmark = pytest.mark.cluster
 
@@ -19,9 +20,10 @@ def test_the_largest_request_is_the_one_that_the_scheduler_takes(cluster, namesp
     namespace.create(workload("Deployment", requesting("3", "web")), above := requesting("1501m", "above"))
     namespace.wait_for(above, "Unschedulable")
     namespace.wait_for(workload("Deployment"), '"replicas": 1')
-    text = namespace.failure()
-    assert "Short of cpu: the Pod requests 3. The largest request that fits on a node is 1500m (node two" in text
-    assert f"✗ Pod {namespace.name}/above" in text
+    assert f"✗ Pod {namespace.name}/above" in namespace.failure()
+    (cause,) = namespace.answer("deploy/web")["symptoms"][0]["causes"]
+    assert amounts_in(cause) == ["3", "1500m", "2"]  # requested, free, allocatable
+    assert all(name in cause for name in ("cpu", "two"))
     twin.create(requesting("1500m", "web"))
     twin.pods(2)
     twin.assert_quiet("pod/web")
@@ -30,25 +32,21 @@ def test_the_largest_request_is_the_one_that_the_scheduler_takes(cluster, namesp
 def test_pending_for_another_reason(namespace):
     namespace.create(web := pod(**in_pool("absent")))
     namespace.wait_for(web, "Unschedulable")
-    text = namespace.failure()
-    assert "didn't match Pod's node affinity/selector" in text
-    assert "Nothing in this report points to requests" in text
+    assert "didn't match Pod's node affinity/selector" in namespace.failure()
+    (symptom,) = namespace.answer()["symptoms"]
+    assert (symptom["topic"], list(map(amounts_in, symptom["causes"]))) == ("other", [[]])
 
 
-@pytest.mark.parametrize(
-    ("limits", "cause"),
-    [({}, "32Mi (the default of LimitRange bounds)"), ({"memory": "32Mi"}, "32Mi (set in its spec)")],
-)
-def test_out_of_memory(namespace, limits, cause):
+@pytest.mark.parametrize("limits", [{}, {"memory": "32Mi"}])
+def test_out_of_memory(namespace, limits):
     namespace.create(limit_range(default={"memory": "32Mi"}), workload("StatefulSet", pod(container(limits=limits))))
     (running,) = namespace.pods(1)
     assert namespace.run("why")[0] == 0
     status = STATUS | {"restartCount": 3, "lastState": {"terminated": {"reason": "OOMKilled", "exitCode": 137}}}
     namespace.patch(running, {"status": {"containerStatuses": [status]}}, "/status")
-    assert cause in namespace.failure()
-    text = namespace.failure("pod/web-0", "-v")
-    assert "In the stored Pod" in text
-    assert ("Set by a LimitRange" in text) == (not limits)
+    text = " ".join(namespace.answer()["symptoms"][0]["causes"])
+    assert ("32Mi" in text, "bounds" in text) == (True, not limits)
+    assert ("app limits.memory, app requests.memory" in namespace.failure("pod/web-0", "-v")) == (not limits)
 
 
 def test_evicted(namespace):
@@ -76,6 +74,6 @@ def test_a_pending_resize(cluster, namespace, reason, cpu):
     namespace.patch(web, pod(container(requests={"cpu": cpu})), "/resize")
     pending = {"type": "PodResizePending", "status": "True", "reason": reason}
     namespace.patch(web, {"status": {"conditions": [pending]}}, "/status")
-    text = namespace.failure("pod/web")
-    assert all(part in text for part in (reason, "requests cpu 500m", f"requests {cpu}."))
-    assert "fits on its node is 1 (node" in text
+    (symptom,) = namespace.answer("pod/web")["symptoms"]
+    assert symptom["reason"] == reason
+    assert amounts_in(" ".join(symptom["causes"])) == ["500m", cpu, "1", "2"]  # held, requested, free, allocatable

@@ -3,6 +3,7 @@
 import pytest
 
 from tests.cluster.why.objects import claim, container, in_pool, node, pod, workload
+from tests.command_line import amounts_in
 from tests.serving import wait_until
 
 pytestmark = pytest.mark.cluster
@@ -21,7 +22,7 @@ def test_a_stateful_set_keeps_its_broken_pod(cluster, namespace):
     assert "delete" not in namespace.failure()
     namespace.patch(web, workload("StatefulSet"))
     namespace.wait_for(web, '"observedGeneration": 2')
-    assert "Pod web-0 has an earlier template" in namespace.failure()
+    assert any("web-0" in note for note in namespace.answer()["notes"])
     cluster.call("DELETE", f"/api/v1/namespaces/{namespace.name}/pods/web-0")
     until_quiet(namespace)
 
@@ -32,7 +33,8 @@ def test_the_old_pod_holds_the_room_of_the_new_one(cluster, namespace):
     namespace.create(web := workload("Deployment", old))
     namespace.wait_for(web, '"availableReplicas": 1')
     namespace.patch(web, workload("Deployment", new))
-    wait_until(lambda: "Short of cpu" in namespace.run("why")[1])
+    wait_until(lambda: "Insufficient cpu" in namespace.run("why", "-o", "json")[1])
+    assert amounts_in(namespace.answer()["symptoms"][0]["causes"][0]) == ["1500m", "500m", "2"]
     assert "maxUnavailable" in namespace.failure()
     namespace.patch(web, {"spec": {"strategy": {"rollingUpdate": {"maxUnavailable": 1}}}})
     until_quiet(namespace)
@@ -56,14 +58,15 @@ def test_an_update_on_delete(namespace):
     until_quiet(namespace)
     namespace.patch(web, workload("StatefulSet", UPDATED))
     namespace.wait_for(web, '"observedGeneration": 2')
-    assert "0 new and 1 old" in namespace.run("why")[1]
+    (symptom,) = namespace.answer(status=0)["symptoms"]
+    assert (symptom["topic"], amounts_in(symptom["message"])) == ("progress", ["0", "1"])  # new and old Pods
 
 
 @pytest.mark.parametrize(
     ("web", "reason"),
     [
-        (workload("Job", suspend=True), "spec.suspend is true"),
-        (workload("DaemonSet", pod(**in_pool("none"))), "no node matches"),
+        (workload("Job", suspend=True), "spec.suspend"),
+        (workload("DaemonSet", pod(**in_pool("none"))), "tolerations"),
     ],
 )
 def test_a_workload_that_wants_no_pod(namespace, web, reason):

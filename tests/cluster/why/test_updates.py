@@ -6,6 +6,7 @@ import pytest
 
 from tests.cli.situations import manifest
 from tests.cluster.why.objects import claim, container, limit_range, pod, workload
+from tests.command_line import amounts_in
 from tests.serving import wait_until
 
 pytestmark = pytest.mark.cluster
@@ -29,7 +30,8 @@ def test_what_exists_counts_once(namespace):
 
 def test_the_expansion_of_a_claim_of_the_default_class(namespace):
     namespace.quota({"fast.storageclass.storage.k8s.io/requests.storage": "8Gi"})
-    assert "the cluster rejects the claim" in namespace.failure("--dry-run", "-f", namespace.file(claim("9Gi")))
+    answer = namespace.answer("--dry-run", "-f", namespace.file(claim("9Gi")), group="persistentVolumeClaims")
+    assert (answer["verdict"]["allowed"], answer["dryRun"]["accepted"]) == (False, False)
     assert_foreseen(namespace, claim("3Gi"), status=0)
     namespace.patch(claim("3Gi"), {"status": {"phase": "Bound", "capacity": {"storage": "3Gi"}}}, "/status")
     for size, status in (("2Gi", 1), ("10Gi", 1), ("7Gi", 0)):
@@ -45,7 +47,7 @@ def test_an_update_without_an_extra_pod(namespace, kind, spec):
     namespace.create(web := version("app:1", "1Gi"))
     namespace.wait_for(web, '"availableReplicas": 2')
     namespace.assert_quiet("--dry-run")
-    assert "to 4Gi" in namespace.failure("-f", namespace.file(version("app:2", "2Gi")))
+    assert "4Gi" in amounts_in(namespace.failure("-f", namespace.file(version("app:2", "2Gi"))))
     assert_foreseen(namespace, version("app:2", "1Gi"), status=0)
     wait_until(lambda: {item["spec"]["containers"][0]["image"] for item in namespace.pods(2)} == {"app:2"})
 
@@ -56,10 +58,10 @@ def test_the_update_of_a_pod(namespace):
     namespace.pods(1)
     assert_foreseen(namespace, pod(container(image="app:2", limits=limits)), status=0)
     assert_foreseen(namespace, pod(container(limits=limits, requests={"cpu": "250m"})), status=1)
-    assert "a resize would be rejected, too" in namespace.output
+    assert ("resize" in namespace.output, "--subresource" in namespace.output) == (True, False)
     larger = pod(container(image="app:2", limits=limits | {"cpu": "1"}, requests=limits | {"cpu": "1"}))
     assert_foreseen(namespace, larger, status=1)
-    assert "admitted as a resize" in namespace.output
+    assert "--subresource" in namespace.output
     namespace.patch(larger, larger, "/resize")
 
 
@@ -69,8 +71,8 @@ def test_a_file_that_fixes_a_failure(namespace):
     namespace.wait_for(broken, "ReplicaFailure")
     namespace.failure("-f", namespace.file(broken))
     for objects in ([fixed], [limit_range(max={"cpu": "2"}), broken]):
-        status, text = namespace.run("why", "-f", namespace.file(*objects))
-        assert (status, "before the files are applied" in text) == (0, True)
+        answer = namespace.answer("-f", namespace.file(*objects), status=0)
+        assert ({symptom["failure"] for symptom in answer["symptoms"]}, len(answer["notes"])) == ({False}, 1)
 
 
 def test_the_default_priority_class(namespace):
@@ -89,9 +91,10 @@ def test_a_webhook_adds_what_is_missing(namespace, twin):
     namespace.create(web)
     namespace.wait_for(web, '"availableReplicas": 1')
     for words in ((), ("--dry-run",)):
-        status, text = namespace.run("why", *words)
-        assert (status, "the cluster wins" in text, "kubectl patch" in text) == (0, True, False)
+        answer = namespace.answer(*words, status=0)
+        assert (["webhook" in note for note in answer["notes"]], answer["commands"]) == ([True], [])
     twin.create(workload("Deployment"))
     twin.wait_for(web, '"availableReplicas": 1')
     twin.quota({"limits.cpu": "4"})
-    assert "applies to the next one" in twin.failure()
+    answer = twin.answer()
+    assert (answer["outcome"], ["--dry-run" in note for note in answer["notes"]]) == ("rejected", [True])
