@@ -1,6 +1,6 @@
 # Expected: admitted, Burstable. The memory limit is exactly the maximum of 768Mi, and only more than the maximum is
-# rejected. Change `>` to `>=` in the rule `maximum` of rules/limit-range/limit-range.yaml and ask again: it is
-# rejected.
+# rejected. Change `>` to `>=` in the rule `maximum` of rules/limit-range/limit-range.yaml and it is rejected:
+#   podlaw evaluate -f examples/limit-range.yaml examples/at-the-maximum.yaml
 apiVersion: v1
 kind: Pod
 metadata:
