@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: names
-version: 0.1.0
+version: 0.2.0
 about: The names that Kubernetes accepts. Each definition returns the error messages for one kind of name.
 
 internal: true
@@ -116,3 +116,18 @@ define:
     about: Whether the limit can exceed the request.
     given: {name: text}
     is: isNative(name) and not startsWith(name, "hugepages-")
+  didYouMean:
+    about: The end of a message that suggests the name behind a typo or an abbreviation. Absent if no name is similar.
+    given: {name: text, known: list of text}
+    is: >-
+      "; did you mean " + quoted(closest(name, known)
+      otherwise (first other in known where bytes(name) > 2 and startsWith(other, lowercased(name)))) + "?"
+  resourceHint:
+    about: The end of a message about a wrong resource name.
+    given: {name: text, known: list of text}
+    is: >-
+      didYouMean(name, known)
+      otherwise ("; use " + join(known, ", ") + ", or a name with a domain, such as nvidia.com/gpu")
+  containerResourceNames:
+    about: The resources to suggest for a container.
+    is: '["cpu", "memory", "ephemeral-storage"]'

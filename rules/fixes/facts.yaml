@@ -15,8 +15,8 @@ conclusions:
   harm: {type: int64, about: The weight of a change. The search multiplies it by the depth of the cut; 0 is harmless.}
   remedy:
     type: text
-    words: [none, amount, any]
-    about: "What to change in the object: nothing, only the amount that the rejection is about, or any amount."
+    words: [none, amount, any, name]
+    about: "What to change in the object: nothing, only the amount that the rejection is about, any amount, or a name, which only its author can correct."
   targets: {type: list of Target, about: "Amounts to try, besides the bounds of the rejection."}
   amountSources: {type: list of text, about: The fields of other objects whose amounts are worth trying.}
   risks: {type: list of text, about: What can happen to the containers after the fix.}

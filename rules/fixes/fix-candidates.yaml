@@ -1,21 +1,25 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: fix-candidates
-version: 0.2.0
+version: 0.3.0
 about: The amounts that the search tries for a rejection.
 
 rules:
 - name: remedy
   about: >-
     What is left in a quota says nothing about what a container needs, so no object is shrunk to fit into one. Nor is the
-    size of a claim guessed.
+    size of a claim guessed, or an amount removed because its name is wrong.
   source: resourcequota.CheckRequest, limitranger.minConstraint, maxConstraint
   first:
   - when: matches(rejection.name, "quota-limits/exceeded|quota-requirements/unknown-usage|claims/storage-asked-for")
     conclude: {remedy: none}
   - when: matches(rejection.name, "limit-range(/|-claims/claim-)(minimum|maximum)")
     conclude: {remedy: amount}
+  - when: rejection.name = "resource-requirements/resource-name"
+    conclude: {remedy: name}
   - conclude: {remedy: any}
   examples:
+  - given: {rejection: {name: resource-requirements/resource-name}}
+    concludes: {remedy: name}
   - given: {rejection: {name: quota-limits/exceeded}}
     concludes: {remedy: none}
   - given: {rejection: {name: limit-range/maximum}}

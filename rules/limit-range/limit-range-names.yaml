@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: limit-range-names
-version: 0.2.0
+version: 0.2.1
 about: API validation of the names in a LimitRange, and of the lists that an item of each type may or must have.
 on: [CREATE, UPDATE, UPDATE/resize, UPDATE/status]
 
@@ -24,11 +24,16 @@ rules:
 - name: type of an item
   source: validation.validateLimitRangeTypeName
   for each: {range: limitRanges, item: range.items}
+  let: {types: '["Container", "Pod", "PersistentVolumeClaim"]'}
+  explain:
+    summary: >-
+      item.path + ".type " + (if item.type is empty then "is required" else "cannot be " + quoted(item.type))
+      + (didYouMean(item.type, types) otherwise ("; use one of " + join(types, ", ")))
   first:
   - when: qualifiedNameErrors(item.type) is not empty
     deny: {field: "{item.path}.type", type: FieldValueInvalid, detail: "{error}"}
     each: {error: qualifiedNameErrors(item.type)}
-  - when: not contains(item.type, "/") and not item.type in ["Pod", "Container", "PersistentVolumeClaim"]
+  - when: not contains(item.type, "/") and not item.type in types
     deny:
       field: "{item.path}.type"
       type: FieldValueInvalid
@@ -57,6 +62,14 @@ rules:
     item: range.items
     list: '["max", "min", "default", "defaultRequest", "maxLimitRequestRatio"]'
     resource: keys of amountsIn(item, list)
+  explain:
+    resource: resource
+    topic: '"resourceName"'
+    # The summary names no list, because the API server copies the name from one list to the others.
+    summary: >-
+      if contains(resource, "/") then ""
+      else item.path + " has the unknown resource " + quoted(resource)
+      + resourceHint(resource, if item.type = "PersistentVolumeClaim" then ["storage"] else containerResourceNames)
   when: itemNameErrors(item, resource) is not empty
   deny: {field: "{item.path}.{list}[{resource}]", type: FieldValueInvalid, detail: "{error}"}
   each: {error: "itemNameErrors(item, resource)"}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: resource-requirements
-version: 0.3.1
+version: 0.3.2
 about: >-
   API validation of requests and limits of all containers, of the Pod, and of its overhead. All errors are reported.
 on: [CREATE, UPDATE, UPDATE/resize]
@@ -12,7 +12,15 @@ rules:
     standard ones.
   source: validation.validateContainerResourceName, validatePodResourceName
   for each: {list: pod.amountLists, resource: keys of list.quantities}
-  explain: {subject: list.owner, resource: resource, at: 'entry(list.field, resource)'}
+  explain:
+    subject: list.owner
+    resource: resource
+    at: entry(list.field, resource)
+    topic: '"resourceName"'
+    summary: >-
+      if contains(resource, "/") then ""
+      else if list.level = "pod" then message "pod-level resources support only cpu, memory and huge pages, not {quoted(resource)}"
+      else message "{list.owner} has the unknown resource {quoted(resource)}{resourceHint(resource, containerResourceNames)}"
   first:
   - when: list.level = "container" and containerResourceNameErrors(resource) is not empty
     deny: {field: "{list.field}[{resource}]", type: FieldValueInvalid, detail: "{error}"}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: fields
-version: 0.2.0
+version: 0.3.0
 about: >-
   Misspelt fields around the resources of a container. The API server ignores them unless the client asks for strict
   validation, as kubectl does.
@@ -10,8 +10,12 @@ rules:
 - name: unknown field of a container
   source: core/v1.Container
   for each: {container: pod.allContainers, name: container.fieldNames where not (name in containerFields)}
-  warn: '{container.title} has the unknown field "{name}", which kubectl rejects and other clients ignore'
-  explain: {subject: container.name, at: 'container.path + "." + name'}
+  let:
+    problem: message "{container.title} has the unknown field \"{name}\", which kubectl rejects and other clients ignore"
+    hint: >-
+      if name in ["limits", "requests"] then "; indent it under resources" else didYouMean(name, containerFields) otherwise ""
+  warn: "{problem}"
+  explain: {subject: container.name, at: 'container.path + "." + name', summary: problem + hint}
   examples:
   - given: {"pod.spec.containers.0": {resource: {limits: {memory: 1Gi}}}}
     warns: ['container app has the unknown field "resource", which kubectl rejects and other clients ignore']
@@ -21,9 +25,14 @@ rules:
 - name: unknown field in resources
   source: core/v1.ResourceRequirements
   for each: {container: pod.allContainers, name: 'container.resourcesNames where not (name in ["limits", "requests", "claims"])'}
-  warn: >-
-    the resources of {container.title} have the unknown field "{name}", which kubectl rejects and other clients ignore
-  explain: {subject: container.name, at: 'container.path + ".resources." + name'}
+  let:
+    problem: >-
+      message "the resources of {container.title} have the unknown field \"{name}\", which kubectl rejects and other clients ignore"
+    hint: >-
+      if isContainerStandard(name) then "; indent it under requests or limits"
+      else didYouMean(name, ["limits", "requests"]) otherwise ""
+  warn: "{problem}"
+  explain: {subject: container.name, at: 'container.path + ".resources." + name', summary: problem + hint}
   examples:
   - given: {container: {limit: {memory: 1Gi}}}
     warns: ['the resources of container app have the unknown field "limit", which kubectl rejects and other clients ignore']

@@ -37,7 +37,7 @@ examples of:
       volume: {emptyDir: {medium: Memory, sizeLimit: 1Gi}}
     warns:
     - >-
-      spec.volumes[0] can hold 1Gi in memory, but its files count against the memory limit of container app,
+      spec.volumes[0] has a sizeLimit of 1Gi in memory, but its files count against the memory limit of container app,
       which is killed at 32Mi. That is the default of a LimitRange. Set a higher limit, or lower the sizeLimit
   - about: other defaults play no part
     given:
@@ -48,7 +48,7 @@ examples of:
       volume: {emptyDir: {medium: Memory, sizeLimit: 1Gi}}
     warns:
     - >-
-      spec.volumes[0] can hold 1Gi in memory, but its files count against the memory limit of container app,
+      spec.volumes[0] has a sizeLimit of 1Gi in memory, but its files count against the memory limit of container app,
       which is killed at 32Mi. Raise that limit, or lower the sizeLimit
   - about: the smallest limit of its writers
     given:
@@ -59,7 +59,7 @@ examples of:
       volume: {emptyDir: {medium: Memory, sizeLimit: 100Mi}}
     warns:
     - >-
-      spec.volumes[0] can hold 100Mi in memory, but its files count against the memory limit of init container proxy,
+      spec.volumes[0] has a sizeLimit of 100Mi in memory, but its files count against the memory limit of init container proxy,
       which is killed at 100Mi. Raise that limit, or lower the sizeLimit; if the container only reads, mount the volume readOnly
   - about: the limit kills, not the request
     given:
@@ -75,7 +75,7 @@ examples of:
       volume: {emptyDir: {medium: Memory, sizeLimit: 1Gi}}
     warns:
     - >-
-      spec.volumes[0] can hold 1Gi in memory, but its files count against the memory limit of container app,
+      spec.volumes[0] has a sizeLimit of 1Gi in memory, but its files count against the memory limit of container app,
       which is killed at 32Mi. Raise that limit, or lower the sizeLimit
   - about: a limit of 0 is none
     given:
@@ -85,7 +85,7 @@ examples of:
       volume: {emptyDir: {medium: Memory, sizeLimit: 4Ki}}
     warns:
     - >-
-      spec.volumes[0] can hold 4Ki in memory, but its files count against the memory limit of container app,
+      spec.volumes[0] has a sizeLimit of 4Ki in memory, but its files count against the memory limit of container app,
       which is killed at 1. Raise that limit, or lower the sizeLimit
   - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {medium: Memory, sizeLimit: 31Mi}}}
     silent: true

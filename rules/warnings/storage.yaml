@@ -91,10 +91,10 @@ rules:
       + (if isShared then "; if the container only reads, mount the volume readOnly" else "")
   when: writer is present and limit is present and size is present and size >= limit
   warn: >-
-    {volume.path} can hold {size} in memory, but its files count against the memory limit of {writer.title}, which is killed at {limit}. {advice}
+    {volume.path} has a sizeLimit of {size} in memory, but its files count against the memory limit of {writer.title}, which is killed at {limit}. {advice}
   explain:
     summary: >-
-      message "volume {volume.name} can hold {size} in memory, but its files count against the memory limit of {writer.title},
+      message "volume {volume.name} has a sizeLimit of {size} in memory, but its files count against the memory limit of {writer.title},
       which is killed at {limit}. {advice}"
     subject: volume.name
     resource: '"memory"'
@@ -106,7 +106,7 @@ rules:
   - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {medium: Memory, sizeLimit: 1Gi}}}
     warns:
     - >-
-      spec.volumes[0] can hold 1Gi in memory, but its files count against the memory limit of container app,
+      spec.volumes[0] has a sizeLimit of 1Gi in memory, but its files count against the memory limit of container app,
       which is killed at 32Mi. Raise that limit, or lower the sizeLimit
   - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {medium: Memory}}}
     silent: true

@@ -84,11 +84,11 @@ def test_an_object_without_an_answer_is_an_error(podlaw, tmp_path):
     ran = podlaw("evaluate", "-o", "github", "-f", tmp_path / "all.yaml")
     assert ran.status == 2
     assert ran.out.startswith(f"::error file={tmp_path}/all.yaml,line=2,title=no answer::Pod default/we\\x1bb: ")
-    assert "limits: must be an object" in ran.out
+    assert "limits must be an object" in ran.out
     (run,) = json.loads(podlaw("evaluate", "-o", "sarif", "-f", tmp_path / "all.yaml").out)["runs"]
     (invocation,) = run["invocations"]
     assert not invocation["executionSuccessful"]
-    assert "limits: must be an object" in invocation["toolExecutionNotifications"][0]["message"]["text"]
+    assert "limits must be an object" in invocation["toolExecutionNotifications"][0]["message"]["text"]
 
 
 def test_the_uri_of_a_file_with_an_odd_name(podlaw, tmp_path):

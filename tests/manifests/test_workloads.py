@@ -199,8 +199,8 @@ def test_an_error_in_a_limit_range_names_its_place(podlaw, tmp_path):
     assert ran.status == 2
     number = file.read_text().splitlines().index("apiVersion: v1") + 1
     assert "? Pod default/a" in ran.out
-    assert ran.out.count("  limitRanges[0].spec.limits[0].max[cpu]: ") == 2  # for the Pod, and for the LimitRange
-    assert ran.out.count(f"[{file}:{number}]") == 2
+    assert ran.out.count("  spec.limits[0].max[cpu] ") == 1
+    assert ran.out.count(f"[{file}:{number}]") == 1
 
 
 def test_the_namespace_of_what_has_none(podlaw, tmp_path):
@@ -222,8 +222,8 @@ def test_the_namespace_of_what_has_none(podlaw, tmp_path):
         (workload("Deployment", "apps/v1") | {"metadata": {}}, "metadata.name is missing"),
         (workload("Deployment", "apps/v1") | {"metadata": []}, "metadata.name is missing"),
         (workload("Deployment", "apps/v1", template={"metadata": 7, "spec": {}}), "metadata of the template"),
-        (workload("Deployment", "apps/v1", template={"spec": 7}), "pod.spec"),
-        (workload("Deployment", "apps/v1", template={"spec": {"volumes": {"a": 1}}}), "pod.spec.volumes"),
+        (workload("Deployment", "apps/v1", template={"spec": 7}), "spec must be"),
+        (workload("Deployment", "apps/v1", template={"spec": {"volumes": {"a": 1}}}), "spec.volumes must be"),
         (workload("StatefulSet", "apps/v1", volumeClaimTemplates=[7]), "spec.volumeClaimTemplates is not a list of"),
         (cron_job() | {"spec": {"jobTemplate": {"spec": []}}}, "spec.jobTemplate.spec is not an object"),
         (cron_job() | {"spec": {}}, "spec.jobTemplate.spec.template is missing"),

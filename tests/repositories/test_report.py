@@ -66,8 +66,8 @@ SHOWN = {
     "hook, the namespace needs 2": ([pod(ONE), HOOK, quota({"cpu": 1})], True),
     "hook, the namespace needs 3": ([deployment(ONE, replicas=2), HOOK, quota({"cpu": 1})], False),
     "up to whole pages": ([in_memory("1G")], False),
-    "can hold 1Gi in memory": ([in_memory("1Gi")], False),
-    "can hold 2Gi in memory": ([in_memory("2Gi")], True),
+    "has a sizeLimit of 1Gi in memory": ([in_memory("1Gi")], False),
+    "has a sizeLimit of 2Gi in memory": ([in_memory("2Gi")], True),
     "instead of Guaranteed": ([pod(container(requests=EQUAL, limits=EQUAL), container("logs"))], False),
 }
 

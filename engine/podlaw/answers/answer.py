@@ -1,5 +1,6 @@
 """The answer about one object, and how it is asked for."""
 
+import re
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
@@ -27,6 +28,19 @@ class RefusedQuestion(Exception):
         super().__init__(status.message)
         self.status = status
 
+    @property
+    def errors(self) -> list[tuple[str, str]]:
+        """The field and the text of each error; a status without fields gives one error."""
+        from google.rpc import error_details_pb2
+
+        errors: list[tuple[str, str]] = []
+        for detail in self.status.details:
+            if detail.Unpack(found := error_details_pb2.BadRequest()):
+                errors += ((violation.field, violation.description) for violation in found.field_violations)
+        return errors or [("", self.status.message)]
+
+
+_IN_MANIFEST: Final = re.compile(r"(?:pod|persistentVolumeClaim|(?:limitRanges|resourceQuotas)\[\d+\])\.(.+)")
 
 AFTER_ERROR: Final = "part of the input cannot be read, and may contain limits"
 """Why nothing counts as admitted after an error of reading."""
@@ -100,8 +114,11 @@ class Answer:
 
     @property
     def error_texts(self) -> list[str]:
-        """Why there is no verdict: each error with its field."""
-        return [f"{path}: {text}" if path else text for path, text in self.errors]
+        """Why there is no verdict: the first error of each field."""
+        texts: dict[str, str] = {}
+        for path, text in self.errors:
+            texts.setdefault(path or text, error_text(path, text))
+        return list(texts.values())
 
     @property
     def refused(self) -> bool:
@@ -127,6 +144,13 @@ class Answer:
     def shortages(self) -> list[str]:
         """Return the ResourceQuotas that have no room for all missing replicas of an admitted workload."""
         return shortages_among(self.findings)
+
+
+def error_text(path: str, text: str) -> str:
+    """Return an error of a request, with the path that its field has in the manifest."""
+    if field := _IN_MANIFEST.fullmatch(path):
+        return f"{field[1]} {text}"
+    return f"{path}: {text}" if path else text
 
 
 def with_changes(subject: Subject, findings: Iterable[pb.Finding]) -> Subject:

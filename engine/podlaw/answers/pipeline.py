@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import chain, islice
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from podlaw.answers.answer import AFTER_ERROR, Answer, Ask, RefusedQuestion
 from podlaw.answers.fix_quota import drop_repeated_need, note_quota_needs
@@ -21,10 +21,6 @@ from podlaw.messages.older_kubelet import control_plane_version
 from podlaw.messages.outcome import is_rejected, rejections_among
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
-
-if TYPE_CHECKING:
-    from google.rpc import status_pb2
-
 
 _ABOUT_QUOTAS: Final = {"quotaRoom", "quotaAmounts"}
 
@@ -69,7 +65,7 @@ def _check_assumed_usage(node: pb.NodeState, ask: Ask) -> None:
     try:
         ask(pb.EvaluateRequest(pod={"text": "{}"}, node={"assumed_usage": node.assumed_usage}, facets=["onNode"]))
     except RefusedQuestion as refused:
-        raise RequestError([FieldViolation(*error) for error in _errors(refused.status, [], [])]) from None
+        raise RequestError([FieldViolation(*error) for error in refused.errors]) from None
 
 
 def single_answers(
@@ -168,7 +164,7 @@ def namespaces_of(singles: Iterable[Answer], unit: Documents, ask: Ask, node_cou
         try:
             return ask(request).verdict
         except RefusedQuestion as refused:
-            return list(_errors(refused.status, [], []))
+            return refused.errors
 
     evaluated = [(answer.subject, answer.verdict) for answer in singles]
     return Namespaces(unit.state, evaluated, evaluate, node_count, unit.ignored)
@@ -187,9 +183,7 @@ def _unit_answers(
         try:
             answered = _answered(subject, with_verdicts if quotas or later else wanted, documents, ask)
         except RefusedQuestion as refused:
-            yield Answer(
-                subject, limit_ranges, None, list(_errors(refused.status, limit_ranges, quotas)), unit=documents.unit
-            )
+            yield Answer(subject, limit_ranges, None, list(_errors(refused, limit_ranges, quotas)), unit=documents.unit)
             continue
         if subject.unknown_resources:
             _drop_uncertain(answered, subject.unknown_resources)
@@ -268,21 +262,10 @@ def _without(verdict: pb.Verdict, ignored: Container[str]) -> pb.Verdict:
     return verdict
 
 
-def _errors(
-    status: "status_pb2.Status", limit_ranges: list[Subject], quotas: list[Subject]
-) -> Iterator[tuple[str, str]]:
+def _errors(refused: RefusedQuestion, limit_ranges: list[Subject], quotas: list[Subject]) -> Iterator[tuple[str, str]]:
     """Yield the field and the text of each error; errors in a LimitRange or ResourceQuota also name its file."""
-    from google.rpc import error_details_pb2
-
     around = (("limitRanges", limit_ranges), ("resourceQuotas", quotas))
     places = {f"{name}[{at}]": one.place for name, objects in around for at, one in enumerate(objects)}
-    reported = False
-    for detail in status.details:
-        found = error_details_pb2.BadRequest()
-        if detail.Unpack(found):
-            for violation in found.field_violations:
-                reported = True
-                place = places.get(violation.field.partition(".")[0])
-                yield violation.field, f"{violation.description} [{place}]" if place else violation.description
-    if not reported:
-        yield "", status.message
+    for field, text in refused.errors:
+        place = places.get(field.partition(".")[0])
+        yield field, f"{text} [{place}]" if place else text

@@ -277,7 +277,8 @@ class _Placer:
         try:
             verdict = self._ask(request).verdict
         except RefusedQuestion as error:
-            return _unknown("node", f"cannot be used: {error}", warns=True)
+            path, text = error.errors[0]
+            return _unknown(path or "node", text if path else f"cannot be used: {text}", warns=True)
         # Only this call has the Node, from which the version may come.
         verdict.on_node.findings.extend(finding for finding in verdict.findings if finding.field == "kubernetes")
         return verdict.on_node

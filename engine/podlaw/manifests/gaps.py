@@ -3,8 +3,9 @@
 from collections.abc import Iterable
 from typing import Any, Final, NamedTuple
 
+from podlaw.engine.values.wording import closest
 from podlaw.manifests.json_path import path_text, text_at
-from podlaw.manifests.misspellings import Misspelling, closest
+from podlaw.manifests.misspellings import Misspelling
 from podlaw.manifests.variables import VARIABLE
 
 EVERYWHERE: Final = "*"

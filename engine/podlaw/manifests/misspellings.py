@@ -1,8 +1,9 @@
 """Finds kinds, API versions and fields that kubectl would reject, by the table of kinds."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from typing import Any, Final, NamedTuple
 
+from podlaw.engine.values.wording import closest
 from podlaw.manifests.json_path import Steps, path_text, text_at
 from podlaw.manifests.kinds import Kind, Kinds, group_of
 
@@ -74,13 +75,3 @@ def _unknown_fields(value: Any, fields: Any, path: Steps) -> Iterator[Misspellin
             hint = f'; did you mean "{meant}"?' if (meant := closest(key, fields, 0.6)) else ""
             text = f'unknown field "{path_text((*path, key[:100]))}", which kubectl rejects and other clients ignore'
             yield Misspelling(UNKNOWN_FIELD, text + hint, (*path, key))
-
-
-def closest(word: str, known: Iterable[str], similarity: float) -> str:
-    """Return the known word that differs in case, in the order of its letters, or little else; "" if there is none."""
-    from difflib import get_close_matches
-    from unicodedata import normalize
-
-    word, words = normalize("NFKC", word[:200]).strip().lower(), {other.lower(): other for other in known}
-    close = [other for other in words if sorted(other) == sorted(word)] or get_close_matches(word, words, 1, similarity)
-    return words[close[0]] if close else ""

@@ -1,6 +1,6 @@
 """Decides whether an object is admitted, rejected or not checked, also on a node. Every way to ask reads the result."""
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import Final, NamedTuple
 
 from podlaw.engine.verdict import Verdict
@@ -8,6 +8,8 @@ from podlaw.manifests.state import NOT_CHECKED
 from podlaw.v1 import policy_pb2 as pb
 
 NOT_CHECKED_ON_NODE: Final = "node-state/not-checked"
+UNUSABLE: Final = "node-state/unusable"
+"""The name of the finding about an error in the state of a node."""
 OTHER_SIGNALS: Final = "otherSignals"
 _OF_EVICTION: Final = ("eviction", "nodePressure")
 
@@ -75,23 +77,23 @@ def doubt_on_node(pod: pb.PodOnNode, *, has_assumed_usage: bool) -> pb.Unknown |
     return next((gap for gap in pod.unknown if gap.part in parts), unexplained)
 
 
-def unasked_doubt(pod: pb.PodOnNode) -> str:
-    """Return a remark if all that is open about an eviction is pressure that the request does not ask about."""
-    gaps = {gap.part: gap for gap in pod.unknown}
-    if OTHER_SIGNALS not in gaps or gaps.keys() & _OF_EVICTION or pod.eviction.evicted == pb.DECISION_YES:
-        return ""
-    return f"eviction for other signals is not checked: {cause_of(gaps[OTHER_SIGNALS])}"
-
-
 def cause_of(gap: pb.Unknown) -> str:
     """Return why a question is open, for people: the path starts within the state of the node."""
     step = "; add the kubelet's whole /stats/summary" if gap.input == "node.summary.node" else ""
     return f"{gap.input.removeprefix('node.')} {gap.reason}{step}"
 
 
-def doubt_finding(gap: pb.Unknown, pod: pb.PodOnNode) -> pb.Finding:
+def unasked_doubt(pod: pb.PodOnNode, cause: Callable[[pb.Unknown], str] = cause_of) -> str:
+    """Return a remark if all that is open about an eviction is pressure that the request does not ask about."""
+    gaps = {gap.part: gap for gap in pod.unknown}
+    if OTHER_SIGNALS not in gaps or gaps.keys() & _OF_EVICTION or pod.eviction.evicted == pb.DECISION_YES:
+        return ""
+    return f"eviction for other signals is not checked: {cause(gaps[OTHER_SIGNALS])}"
+
+
+def doubt_finding(gap: pb.Unknown, pod: pb.PodOnNode, cause: Callable[[pb.Unknown], str] = cause_of) -> pb.Finding:
     """Return the warning about an open question on a node."""
-    text = f"{'whether the Pod fits' if gap.part == 'fit' else 'eviction'} is not checked: {cause_of(gap)}"
+    text = f"{'whether the Pod fits' if gap.part == 'fit' else 'eviction'} is not checked: {cause(gap)}"
     return pb.Finding(
         name=NOT_CHECKED_ON_NODE,
         severity=pb.SEVERITY_WARNING,

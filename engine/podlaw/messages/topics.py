@@ -32,6 +32,8 @@ class FindingTopic(StrEnum):
     """A quota slows an update down, or may stop a later one."""
     SLIP = "slip"
     """An amount is valid, but hardly meant. The search for fixes, a layer below, knows this word, too."""
+    RESOURCE_NAME = "resourceName"
+    """The name of a resource is wrong."""
     LEFTOVERS = "leftovers"
     """Finished Jobs or Pods fill a quota."""
 

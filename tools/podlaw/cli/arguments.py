@@ -2,8 +2,10 @@
 
 import argparse
 import re
+import shlex
 import sys
 from collections.abc import Container, Iterable, Sequence
+from itertools import pairwise
 from typing import Any, Final, NoReturn, TypeAlias
 
 from podlaw.cli.abbreviations import FORMER_NAMES, expanded
@@ -22,6 +24,7 @@ COMMANDS: Final[dict[str, tuple[Command | Group, ...]]] = {
 }
 """The commands that the help lists, by purpose."""
 
+_MANIFESTS: Final = (".yaml", ".yml", ".json")
 _SUBJECTS: Final = """\
 where to find:
   defaults, bounds, ratio, QoS class  podlaw evaluate, podlaw explain
@@ -53,6 +56,7 @@ class _Parser(argparse.ArgumentParser):
 
     commands: Sequence[Command | Group] = ()
     released_as = ""
+    _typed: Sequence[str] = ()
 
     def __init__(self, **settings: Any) -> None:
         super().__init__(**settings)
@@ -61,11 +65,15 @@ class _Parser(argparse.ArgumentParser):
     def parse_known_args(self, args: Iterable[str] | None = None, namespace: Any = None) -> tuple[Any, list[str]]:
         """Parse the arguments of this command."""
         arguments = None if args is None else list(expanded(self.released_as, args))
+        self._typed = arguments or ()
         return super().parse_known_args(arguments, namespace)
 
     def error(self, message: str) -> NoReturn:
         """Exit with a message. argparse hands its errors over as text only."""
         unknown = re.match(r"argument COMMAND: invalid choice: '(.*?)'", message)
+        if meant_command := self._with_files(message):
+            problem = "this command has no -f" if "-f" in self._typed[1:] else "name manifests with -f"
+            self.exit(2, f"{self.prog}: error: {problem}\ntry: {shlex.join(meant_command)}\n")
         if unknown:
             import difflib
 
@@ -79,8 +87,32 @@ class _Parser(argparse.ArgumentParser):
             message = f"no command: `{self.prog} --help` lists them"
         super().error(message)
 
+    def _with_files(self, message: str) -> list[str]:
+        """Return the command that was meant, if manifests lack their -f, or are given to the wrong command."""
+        typed = self._typed
+        if message.startswith("unrecognized arguments: -f") and "-f" in typed[:-1]:
+            return ["podlaw", "evaluate", *typed[typed.index("-f") :]]
+        if self.prog == "podlaw" and typed and typed[0].endswith(_MANIFESTS):
+            return ["podlaw", "evaluate", "-f", *typed]
+        with_value = {name for action in self._actions if action.nargs != 0 for name in action.option_strings}
+        for index, (before, word) in enumerate(pairwise(("", *typed))):
+            if "required: -f" in message and before not in with_value and not word.startswith("-"):
+                return [*self.prog.split(), *typed[:index], "-f", *typed[index:]]
+        return []
+
 
 _Commands: TypeAlias = "argparse._SubParsersAction[_Parser]"  # noqa: SLF001 - it has no public name
+
+
+def parse(arguments: Sequence[str]) -> argparse.Namespace:
+    """Return the options of a command line. Exit with the help if it asks for that, or names nothing to work on."""
+    match arguments:
+        case []:
+            parser(only=()).print_help()
+            sys.exit(2)
+        case ["help", *words] | (["node"] as words):
+            arguments = [*words, "--help"]
+    return parser(only=arguments).parse_args(arguments)
 
 
 def parser(only: Container[str] | None = None) -> argparse.ArgumentParser:

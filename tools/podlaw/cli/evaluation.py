@@ -10,6 +10,8 @@ from typing import TYPE_CHECKING, Final
 from podlaw.answers.answer import Answer, Outcome
 from podlaw.answers.local_client import LocalClient
 from podlaw.answers.pipeline import answers
+from podlaw.cli.output.input_names import InputNames
+from podlaw.cli.output.on_node import name_inputs
 from podlaw.cli.output.results import is_clean
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import write_errors
@@ -44,12 +46,13 @@ def show(
     try:
         found = list(answer(documents, options, wanted)) if documents.subjects else []
     except RequestError as error:
-        write_errors(f"{violation.field}: {violation.description}" for violation in error.violations)
+        write_errors(InputNames().text(violation.field, violation.description) for violation in error.violations)
         return 2
     found = _with_deaths(found, documents, options)
     require_a_verdict(found, documents, options)
     is_strict = getattr(options, "strict", False)
     if options.output == "text":
+        name_inputs(found, documents)
         sys.stdout.write("".join(f"{line}\n" for line in as_text(found, documents, Style.of(sys.stdout))))
     else:
         from podlaw.cli.output.formats import formatted

@@ -7,9 +7,10 @@ from podlaw.analysis.orders import RANDOM_ORDER
 from podlaw.answers.node_room import TOGETHER
 from podlaw.engine import Policy
 from podlaw.engine.inspection import finding_names
-from podlaw.manifests.misspellings import WARNINGS, closest
+from podlaw.engine.values.wording import closest
+from podlaw.manifests.misspellings import WARNINGS
 from podlaw.manifests.notices import Notice
-from podlaw.messages.node_report import UNUSABLE
+from podlaw.messages.outcome import UNUSABLE
 
 UNKNOWN_FINDING: Final = "settings/unknown-finding"
 

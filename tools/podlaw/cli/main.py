@@ -8,7 +8,7 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
-from podlaw.cli.arguments import parser
+from podlaw.cli.arguments import parse
 from podlaw.cli.folder_warnings import warn_of_folders
 from podlaw.cli.output.text import printable_lines, write_errors
 from podlaw.cli.rules_folder import NoRulesError, rules_folder
@@ -20,7 +20,7 @@ from podlaw.manifests.settings_error import SettingsError
 def main(arguments: Sequence[str] | None = None) -> int:
     """Run the command and return its exit status."""
     sys.stdout = sys.stdout or open(os.devnull, "w", encoding="utf-8")  # noqa: PTH123, SIM115 - closed by the caller
-    given = parser(only=sys.argv[1:] if arguments is None else arguments).parse_args(arguments)
+    given = parse(sys.argv[1:] if arguments is None else arguments)
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, io.TextIOWrapper):
             stream.reconfigure(errors="backslashreplace")  # works with every encoding of the terminal

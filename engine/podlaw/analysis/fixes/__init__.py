@@ -79,6 +79,8 @@ def find_fix(policy: Policy, request: Request, verdict: Verdict, is_cancelled: C
     trials = Trials(policy, request, judged, verdict, is_cancelled)
     if any(text and quantity_of(text) is None for text in trials.mended.values()):
         return no_fix
+    if any(trials.rules.remedy(finding) == "name" for finding in trials.rejections(trials.start)):
+        return no_fix
     return replace(_found(trials, no_fix), causes=house_causes(trials))
 
 

@@ -1,6 +1,6 @@
-"""Spells sizes and counts for people; rules and commands use the same spelling."""
+"""Spells sizes and counts for people, and finds the word behind a typo; rules and commands share these."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from fractions import Fraction
 from typing import Final
 
@@ -31,3 +31,13 @@ def in_bytes(size: int | Fraction, form: str = "bytes") -> str:
             break
     whole, tenth = divmod(abs(tenths), 10)
     return f"{'-' if tenths < 0 else ''}{whole}{f'.{tenth}' if tenth else ''}{unit}"
+
+
+def closest(word: str, known: Iterable[str], similarity: float) -> str:
+    """Return the known word that differs in case, in the order of its letters, or little else; "" if there is none."""
+    from difflib import get_close_matches
+    from unicodedata import normalize
+
+    word, words = normalize("NFKC", word[:200]).strip().lower(), {other.lower(): other for other in known}
+    close = [other for other in words if sorted(other) == sorted(word)] or get_close_matches(word, words, 1, similarity)
+    return words[close[0]] if close else ""

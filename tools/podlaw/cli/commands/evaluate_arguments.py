@@ -35,6 +35,7 @@ COMMAND: Final = Command(
     add_arguments,
     (
         "podlaw evaluate -f deployment.yaml limits.yaml",
+        "podlaw evaluate -f pod.yaml --assumed-usage ephemeral-storage=7Gi",
         "podlaw evaluate -f . --fix",
         "podlaw evaluate -f . -o github",
         "kustomize build . | podlaw evaluate -f -",

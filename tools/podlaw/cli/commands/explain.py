@@ -9,8 +9,11 @@ from podlaw.answers.answer import Answer, Ask, Outcome, RefusedQuestion
 from podlaw.answers.outcomes import input_warnings
 from podlaw.cli.evaluation import client_for, readable, show
 from podlaw.cli.output.amount_table import amount_tables
+from podlaw.cli.output.closing import namespace_advice
 from podlaw.cli.output.conclusions import kubernetes_message, main_conclusions, speaker
 from podlaw.cli.output.evaluate_text import finding_lines
+from podlaw.cli.output.mistakes import error_lines
+from podlaw.cli.output.on_node import volume_lines
 from podlaw.cli.output.origins import origin_text
 from podlaw.cli.output.pod_totals import default_lines, storage_lines, stored_defaults, total_lines
 from podlaw.cli.output.style import Style
@@ -34,30 +37,32 @@ def run(options: argparse.Namespace) -> int:
     wanted = pb.EvaluateRequest(trace=pb.TRACE_LEVEL_FIRINGS, advice=True)
 
     def as_text(found: Sequence[Answer], documents: Documents, style: Style) -> Iterator[str]:
+        advice, answered = namespace_advice(documents), [answer for answer in found if answer.verdict is not None]
+        yield from error_lines(found, style)
         if getattr(options, "verbose", 0):
-            yield from (line for answer in found for line in explanation(answer, style))
+            yield from (line for answer in answered for line in explanation(answer, style, has_doubt=bool(advice)))
         else:
             with client_for(options) as client:
-                yield from (line for answer in found for line in _overview(answer, client.ask, style))
+                for answer in answered:
+                    yield from _overview(answer, client.ask, style, has_doubt=bool(advice))
         yield from notice_lines("warning", input_warnings(documents), style, detail=1)
         yield from unchecked_lines((), documents, style, detail=1)
-        yield from (line for note in documents.notes for line in style.paragraph(note, 0, 2))
+        yield from (line for note in (*documents.notes, advice) for line in style.paragraph(note, 0, 2))
 
     return show(readable(options), options, wanted, as_text)
 
 
-def _heading(answer: Answer, style: Style) -> str:
-    sign = "warning" if answer.warnings and answer.outcome is Outcome.ADMITTED else _SIGNS[answer.outcome]
+def _heading(answer: Answer, style: Style, *, has_doubt: bool) -> str:
+    sign = (
+        "warning" if (answer.warnings or has_doubt) and answer.outcome is Outcome.ADMITTED else _SIGNS[answer.outcome]
+    )
     return style.heading(sign, answer.label, answer.subject.place)
 
 
-def _overview(answer: Answer, ask: Ask, style: Style) -> Iterator[str]:
+def _overview(answer: Answer, ask: Ask, style: Style, *, has_doubt: bool) -> Iterator[str]:
     """Yield how an object gets its amounts, its class and the verdict."""
-    verdict = answer.verdict
-    if verdict is None:
-        yield from explanation(answer, style)
-        return
-    yield _heading(answer, style)
+    verdict = answer.verdict or pb.Verdict()
+    yield _heading(answer, style, has_doubt=has_doubt)
     if answer.subject.kind not in LIMITING:
         yield from amount_tables(answer, verdict, style, stored_defaults(answer.subject, verdict, ask))
         if answer.subject.kind == POD and not verdict.values:
@@ -67,6 +72,7 @@ def _overview(answer: Answer, ask: Ask, style: Style) -> Iterator[str]:
     if qos := verdict.conclusions.qos_class:
         yield from total_lines(answer, verdict, style)
         yield from storage_lines(verdict, ask, style)
+        yield from volume_lines(verdict.on_node, style)
         yield from style.paragraph(": ".join(filter(None, (f"QoS class {qos}", _class_reason(verdict, ask)))), 2, 2)
     for _, room in _room(answer):
         yield from style.paragraph(f"ResourceQuota {room}", 2, 2)
@@ -89,10 +95,10 @@ def _class_reason(verdict: pb.Verdict, ask: Ask) -> str:
     return qos.reason if qos.qos_class == verdict.conclusions.qos_class else ""
 
 
-def explanation(answer: Answer, style: Style) -> Iterator[str]:
-    """Yield the full trace of one answer."""
+def explanation(answer: Answer, style: Style, *, has_doubt: bool = False) -> Iterator[str]:
+    """Yield the full trace of one answer; with ``has_doubt``, it gets no tick."""
     verdict = answer.verdict
-    yield _heading(answer, style)
+    yield _heading(answer, style, has_doubt=has_doubt)
     if verdict is None:
         for text in answer.error_texts:
             yield from style.paragraph(text, 2)

@@ -24,6 +24,7 @@ from podlaw.cli.nodes.report_text import forecast, remarks, report_text, status_
 from podlaw.cli.nodes.simulation import simulate
 from podlaw.cli.nodes.text import pod_name, steps_text
 from podlaw.cli.options import LAYOUTS
+from podlaw.cli.output.input_names import InputNames
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable, printable_json, write_errors
 from podlaw.cli.rules_folder import rules_folder
@@ -31,6 +32,7 @@ from podlaw.conformance.sync_cycles import step_of
 from podlaw.diagnosis.symptoms import oom_kills
 from podlaw.diagnosis.usage import workload_of
 from podlaw.engine import Policy, RequestError, UnsupportedRequest
+from podlaw.engine.inspection import questions
 from podlaw.engine.questions import minor_of
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.documents import Documents
@@ -43,6 +45,10 @@ from podlaw.messages.request_builder import request_with, state_with
 from podlaw.v1 import policy_pb2 as pb
 
 _PARTS: Final = ("node", "pods", "summary", "kubelet_config")
+_STEPS: Final = {
+    "node": "add it with --node",
+    "summary": "add each Pod's usage with --summary (`podlaw node --help` shows one), or type it in `podlaw ui`",
+}
 
 
 def run(options: argparse.Namespace) -> int:
@@ -51,8 +57,10 @@ def run(options: argparse.Namespace) -> int:
     Returns 0; 1 if a Pod is evicted, a new one does not fit, or the kubelet would not start; 2 if the input has errors.
     """
     policy = Policy.load(rules_folder(options.rules))
+    files, names = NodeFiles(), InputNames()
     try:
-        inputs, steps, workloads = _inputs(options)
+        inputs, steps, workloads = _inputs(options, files)
+        names = _input_names(options, inputs, files, policy)
         named = options.kubernetes or workloads.kubernetes
         version = named or covered_version(kubelet_version(inputs.get("node")), policy.minors, "kubelet")
         minor = minor_of(policy.outline, version)
@@ -62,11 +70,11 @@ def run(options: argparse.Namespace) -> int:
             return _simulate(policy, inputs, steps, minor, options.output)
         if options.pod and not named and version and _may_have_newer_server(options, minor, policy):
             inputs["node"], minor = with_kubelet_version(inputs["node"], minor), ""  # the calls choose the versions
-        return _report(policy, inputs, workloads, minor, options)
+        return _report(policy, inputs, workloads, minor, options, names=names)
     except NodeFilesError as error:
         errors = error.errors
     except RequestError as error:
-        errors = [f"{one.field}: {one.description}" for one in error.violations]
+        errors = [names.text(one.field, one.description) for one in error.violations]
     write_errors(errors)
     return 2
 
@@ -81,8 +89,23 @@ def _may_have_newer_server(options: argparse.Namespace, kubelet: str, policy: Po
     return minor_of(policy.outline, nearest_version(server_version(options), policy.minors)[0]) != kubelet
 
 
-def _inputs(options: argparse.Namespace) -> tuple[dict[str, Any], list[dict[str, Any]], Documents]:
-    files, given, workloads = NodeFiles(), NodeSources(), Documents()
+def _input_names(
+    options: argparse.Namespace, inputs: Mapping[str, Any], files: NodeFiles, policy: Policy
+) -> InputNames:
+    named = {"node": options.node, "summary": options.summary, "kubeletConfig": options.kubelet_config}
+    named |= {f"pods[{index}]": files.places[id(pod)] for index, pod in enumerate(inputs["nodePods"])}
+    has_usage = "metrics" in inputs or options.steps
+    steps = {part: step for part, step in _STEPS.items() if part not in inputs and not has_usage}
+    for question, _ in questions(policy):
+        if question.each == "signal" and isinstance(question.of, tuple):
+            steps["signal"] = f"use one of {', '.join(question.of)}"
+    return InputNames({part: file for part, file in named.items() if file not in (None, "-")}, steps)
+
+
+def _inputs(options: argparse.Namespace, files: NodeFiles) -> tuple[dict[str, Any], list[dict[str, Any]], Documents]:
+    given, workloads = NodeSources(), Documents()
+    if options.what and options.what.endswith((".yaml", ".yml", ".json")):
+        raise NodeFilesError([f"each file needs an option of its own, such as --pods {options.what}"])
     if options.what not in (None, "simulate"):
         from podlaw.cli.nodes.live import live_inputs
 
@@ -130,19 +153,26 @@ def _misuses(options: argparse.Namespace, *, has_node: bool) -> Iterator[str]:
         yield "`podlaw node simulate` places no new Pod: leave out --pod"
 
 
-def _report(
-    policy: Policy, inputs: dict[str, Any], workloads: Documents, minor: str, options: argparse.Namespace
+def _report(  # noqa: PLR0913 - five arguments and an option
+    policy: Policy,
+    inputs: dict[str, Any],
+    workloads: Documents,
+    minor: str,
+    options: argparse.Namespace,
+    *,
+    names: InputNames,
 ) -> int:
     assumed = getattr(options, "assumed_usage", None) or {}
     state = state_with(inputs)
     state.assumed_usage.update(assumed)
     found = _answers(policy, state, workloads, minor)
     pods = [answer for answer in found if answer.subject.kind == POD]
-    new_pods = [new_pod(answer, has_assumed_usage=bool(assumed)) for answer in pods]
+    new_pods = [new_pod(answer, names, has_assumed_usage=bool(assumed)) for answer in pods]
     response = _ask_about_node(policy, pb.EvaluateRequest(kubernetes=minor, node=state), pods, workloads)
     version = minor or next((pod.verdict.kubernetes for pod in pods if pod.verdict is not None), "")
     report, whole = response.node_report, build_overview(inputs, response.answers, version)
-    details, shown = Details.of(whole, inputs), report if receiver(policy) else report_from(whole)
+    details = Details.of(whole, inputs, names, report.findings)
+    shown = report if receiver(policy) else report_from(whole)
     typed = {
         "nodeReport": MessageToDict(report, always_print_fields_with_no_presence=True),
         "newPods": [pod.as_json() for pod in new_pods],
@@ -193,7 +223,7 @@ def _answers(policy: Policy, state: pb.NodeState, workloads: Documents, minor: s
         return []
     found = list(answers_about(workloads, pb.EvaluateRequest(kubernetes=minor), LocalClient(policy).ask, node=state))
     if errors := [text for answer in found for text in answer.error_texts]:
-        raise NodeFilesError(errors)
+        raise NodeFilesError(list(dict.fromkeys(errors)))
     return found
 
 

@@ -6,6 +6,19 @@ from typing import Final
 from podlaw.cli import options
 from podlaw.cli.command import Command
 
+_TYPED_FILES: Final = """\
+without a cluster, this --summary gives the eviction order of Pods a, b and c:
+  pods:
+  - {podRef: {name: a, namespace: default}, memory: {workingSetBytes: 600Mi}}
+  - {podRef: {name: b, namespace: default}, memory: {workingSetBytes: 400Mi}}
+  - {podRef: {name: c, namespace: default}, memory: {workingSetBytes: 900Mi}}
+
+and this --node gives their OOM scores:
+  kind: Node
+  metadata: {name: node-1}
+  status: {capacity: {cpu: 4, memory: 8Gi, ephemeral-storage: 99Gi, pods: 110}}
+"""
+
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
@@ -21,7 +34,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     for name, what in (
         ("--node", "the Node, as `kubectl get node NAME -o json` prints it"),
         ("--pods", "the Pods on it, as `kubectl get pods -o json` prints them"),
-        ("--summary", "what the kubelet answers at /stats/summary"),
+        ("--summary", "what the kubelet answers at /stats/summary, or the usage that you type (see below)"),
         ("--kubelet-config", "the kubelet's configuration, or what it answers at /configz"),
         ("--pod", "new Pods or workloads to try on the node"),
         ("--limit-ranges", "the LimitRanges of the new Pod's namespace"),
@@ -50,6 +63,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     )
     options.kubernetes(parser, "the Kubernetes version (default: that of the Node's kubelet)")
     options.output(parser, "text", "json", "html")
+    parser.epilog = f"{_TYPED_FILES}\n{parser.epilog}"
 
 
 COMMAND: Final = Command(

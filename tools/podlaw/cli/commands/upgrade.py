@@ -24,6 +24,7 @@ from podlaw.repositories.reading import read
 from podlaw.v1 import policy_pb2 as pb
 
 _RENDERED: Final = "a chart renders other objects for the new version"
+_SCOPE: Final = "Evictions, OOM scores and cgroups were not compared: run `podlaw node` with each --kubernetes."
 _NONE: Final = "-"
 _PREFIXES: Final = {"rejection": "refusal ", "warning": "warning "}
 
@@ -77,6 +78,7 @@ def run(options: argparse.Namespace) -> int:
         style = Style.of(sys.stdout)
         *lines, totals = _text(found, [answer for answer in lost if answer.errors], len(pairs), minors, style)
         lines += unchecked_lines(lost, documents, style, 1)
+        lines += style.paragraph(_SCOPE, 0, 2)
         lines += style.paragraph(f"{totals}, {unchecked:,} not checked", 0) if unchecked else [totals]
         sys.stdout.writelines(f"{line}\n" for line in lines)
     if documents.errors or any(answer.errors for answer in (*old, *new)):
@@ -156,7 +158,7 @@ def _text(
                     yield from style.paragraph(_change(change, one.outcomes, minors), 4, 2)
         yield ""
     for answer in lost:
-        reasons = "; ".join(text for _, text in answer.errors) or answer.reason
+        reasons = answer.reason
         yield from style.paragraph(f"NOT EVALUATED {answer.subject.namespace}/{answer.subject.name}: {reasons}", 0, 2)
         yield ""
     refused = sum(one.newly_refused for one in found)

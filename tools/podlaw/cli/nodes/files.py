@@ -44,6 +44,8 @@ class NodeFiles:
     def __init__(self) -> None:
         """Start without errors."""
         self.errors: list[str] = []
+        self.places: dict[int, str] = {}
+        """Where each object is in its file, by its ``id``."""
 
     def objects(self, name: Name, kind: str) -> list[Any]:
         """Return the objects of a kind in a file, including the items of lists."""
@@ -52,12 +54,13 @@ class NodeFiles:
             if is_incomplete(value) and not place.source.is_live:
                 self.errors.append(f"{place}: {INCOMPLETE}")
             items = value.get("items") if isinstance(value, dict) else None
-            for item in items if isinstance(items, list) else [value]:
+            for index, item in enumerate(items if isinstance(items, list) else [value]):
                 item_kind = item.get("kind", kind) if isinstance(item, dict) else ""
                 if item_kind == kind and item.keys().isdisjoint(_OF_OBJECT):
                     self.errors.append(f"{place.source.label}: {mismatch([item], (), ANY)}")
                 elif item_kind == kind:
                     found.append(item)
+                    self.places[id(item)] = str(place if item is value else place.item(index))
                 else:
                     self.errors.append(
                         f"{place}: contains a {item_kind or 'value that is not an object'} instead of a {kind}"
@@ -97,7 +100,8 @@ class NodeFiles:
         matching = [value for value in found if not why_not(value, kind, is_file=True)]
         if len(matching) != 1 and len(self.errors) == known_errors:
             reason = why_not(found[0], kind, is_file=True) if found and not matching else "is not one object"
-            self.errors.append(f"{_label(name)}: {reason}")
+            step = "; `podlaw node --help` shows one that you can type" if kind == SUMMARY and not matching else ""
+            self.errors.append(f"{_label(name)}: {reason}{step}")
         return matching[0] if matching else {}
 
     def metrics(self, name: Name, node: Any, pods: Sequence[Any]) -> Any:

@@ -8,8 +8,9 @@ from google.protobuf.json_format import MessageToDict
 
 from podlaw.answers.answer import Answer
 from podlaw.answers.node_room import TOGETHER
+from podlaw.cli.output.input_names import InputNames
 from podlaw.messages.findings import labelled
-from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, cause_of, doubt_on_node, unasked_doubt
+from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, UNUSABLE, doubt_on_node, unasked_doubt
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -34,13 +35,13 @@ class NewPod:
         }
 
 
-def new_pod(answer: Answer, *, has_assumed_usage: bool = False) -> NewPod:
+def new_pod(answer: Answer, names: InputNames, *, has_assumed_usage: bool = False) -> NewPod:
     """Return the answer with the findings that neither its outcome nor the report on the node repeats."""
     pod, owner = (answer.verdict or pb.Verdict()).on_node, answer.subject.owner
-    outcome, status = _outcome(answer, pod, doubt_on_node(pod, has_assumed_usage=has_assumed_usage))
+    outcome, status = _outcome(answer, pod, doubt_on_node(pod, has_assumed_usage=has_assumed_usage), names)
     findings = (finding for finding in (*answer.refusals, *answer.warnings) if finding.root != "node")
-    remarks = [labelled(finding) for finding in findings if finding.name != NOT_CHECKED_ON_NODE]
-    if doubt := unasked_doubt(pod):
+    remarks = list(dict.fromkeys(labelled(finding) for finding in findings if finding.name != NOT_CHECKED_ON_NODE))
+    if doubt := unasked_doubt(pod, names.cause):
         remarks.append(doubt)
     if pod.fit.is_node_empty:
         remarks.append("the node was taken as empty: --pods names the Pods on it")
@@ -50,7 +51,7 @@ def new_pod(answer: Answer, *, has_assumed_usage: bool = False) -> NewPod:
     return NewPod(answer.label, outcome, status, remarks, pod)
 
 
-def _outcome(answer: Answer, pod: pb.PodOnNode, gap: pb.Unknown | None) -> tuple[str, int]:
+def _outcome(answer: Answer, pod: pb.PodOnNode, gap: pb.Unknown | None, names: InputNames) -> tuple[str, int]:
     if pod.fit.fits == pb.DECISION_NO:
         return f"does not fit: {', '.join(pod.fit.reasons)}{'; it is also rejected' if answer.refused else ''}", 1
     if answer.refused:
@@ -58,11 +59,11 @@ def _outcome(answer: Answer, pod: pb.PodOnNode, gap: pb.Unknown | None) -> tuple
     if answer.reason:
         return f"is not checked: {answer.reason}", 2
     if gap is not None and gap.part == "fit":
-        return f"is not checked: {cause_of(gap)}", 2
-    return _outcome_with_room(pod, gap)
+        return f"is not checked: {_cause(gap, pod, names)}", 2
+    return _outcome_with_room(pod, gap, names)
 
 
-def _outcome_with_room(pod: pb.PodOnNode, gap: pb.Unknown | None) -> tuple[str, int]:
+def _outcome_with_room(pod: pb.PodOnNode, gap: pb.Unknown | None, names: InputNames) -> tuple[str, int]:
     if pod.eviction.evicted == pb.DECISION_YES:
         return "fits, but is evicted", 1
     if any(victim.evicted == pb.DECISION_YES for victim in pod.eviction.victims):
@@ -72,5 +73,10 @@ def _outcome_with_room(pod: pb.PodOnNode, gap: pb.Unknown | None) -> tuple[str, 
     if pod.eviction.victims:
         return "fits, but may get other Pods evicted", 2
     if gap is not None:
-        return f"fits, but whether it is evicted is unknown: {cause_of(gap)}", 2
+        return f"fits, but whether it is evicted is unknown: {_cause(gap, pod, names)}", 2
     return "fits", 0
+
+
+def _cause(gap: pb.Unknown, pod: pb.PodOnNode, names: InputNames) -> str:
+    is_said = any(finding.name == UNUSABLE and finding.field == gap.input for finding in pod.findings)
+    return "see the warning about the node" if is_said and gap.input.startswith("node.") else names.cause(gap)

@@ -1,6 +1,6 @@
 """Formats the report on a node as text."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from typing import Final
 
@@ -12,6 +12,7 @@ from podlaw.cli.nodes.text import IN_BYTES, pod_name, size, table, wrapped
 from podlaw.cli.output.style import Style
 from podlaw.manifests.names import amounts, counted
 from podlaw.messages.findings import labelled
+from podlaw.messages.outcome import UNUSABLE
 from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
@@ -39,12 +40,15 @@ def report_text(
     """
     arrivals = [_new_pod(pod, style) for pod in new_pods]
     if not report.pressures:
-        tables = _tables(details, report, next(iter(details.signals), ""), style)
-        paragraphs = [_reported(details, report), *arrivals, *tables, _measure(details)]
+        running = [pod for pod in report.pods if pod_name(pod) not in details.finished]
+        reasons = _reasons(running, next(iter(details.signals), ""))
+        has_order = any(pod.ranks for pod in running)  # then nobody has asked for those of other resources
+        tables = _tables(details, report, _PARTS.keys() - {"ranks"} if has_order and not is_verbose else _PARTS, style)
+        paragraphs = [_reported(details, report), *arrivals, reasons, *tables, _measure(details)]
     else:
         causes = Causes(details, report, style)
         is_about_new_pods = bool(new_pods) and causes.is_calm and not details.asked_signal
-        tables = _tables(details, report, "", style) if is_verbose else [_notes(details, report, causes)]
+        tables = _tables(details, report, _PARTS, style) if is_verbose else [_notes(details, report, causes)]
         order = [] if is_about_new_pods else [causes.order()]
         steps = [] if is_about_new_pods else [causes.next_steps()]
         paragraphs = [*causes.causes(), *order, *tables, *arrivals, *steps]
@@ -52,18 +56,17 @@ def report_text(
     return "\n".join(filter(None, (wrapped(lines, style) for lines in (not_ready, forecast(report), *paragraphs))))
 
 
-def remarks(details: Details, report: pb.NodeReport) -> Iterator[str]:
+def remarks(details: Details, report: pb.NodeReport, parts: Collection[str] = _PARTS) -> Iterator[str]:
     """Yield what there is to say about the node as a whole, and about the input."""
     yield from filter(None, [details.not_ready])
     if details.config_error:
         yield f"the kubelet does not start with these settings: {details.config_error}"
     for eviction in details.possible_evictions:
         yield f"may be evicted for {eviction}"
-    for finding in report.findings:
-        yield f"warning: {finding.summary}"
-    yield from _house_warnings_about_pods(report)
-    yield from _doubts(report, _PARTS)
     yield from details.unanswered
+    yield from (f"warning: {finding.summary}" for finding in report.findings if finding.name != UNUSABLE)
+    yield from _house_warnings_about_pods(report)
+    yield from _doubts(details, report, parts)
 
 
 def status_line(details: Details, report: pb.NodeReport) -> str:
@@ -73,17 +76,16 @@ def status_line(details: Details, report: pb.NodeReport) -> str:
     return f"Kubernetes {details.kubernetes}; conditions: {', '.join(conditions) or none}"
 
 
-def _tables(details: Details, report: pb.NodeReport, signal: str, style: Style) -> list[Iterator[str]]:
-    """Return the paragraphs about all Pods; they explain the order for ``signal``, if there is one."""
+def _tables(details: Details, report: pb.NodeReport, parts: Collection[str], style: Style) -> list[Iterator[str]]:
+    """Return the paragraphs about all Pods; they say which of the ``parts`` are unknown."""
     running = [pod for pod in report.pods if pod_name(pod) not in details.finished]
     return [
-        _heading(details, report),
+        _heading(details, report, parts),
         _pods(report, details, style),
         (f"  {name} was evicted: {message}" for name, message in details.evicted.items() if name in details.finished),
         _containers(running, style),
         (f"  {pod_name(pod)}: {remark.text}" for pod in running for remark in pod.remarks),
         _ranks(running, details.signals, style),
-        _reasons(running, signal),
         *(_storage(pod) for pod in running),
     ]
 
@@ -93,17 +95,19 @@ def _house_warnings_about_pods(report: pb.NodeReport) -> Iterator[str]:
         yield from (f"warning: {pod_name(pod)}: {labelled(finding)}" for finding in pod.findings if finding.rule.house)
 
 
-def _doubts(report: pb.NodeReport, parts: Collection[str]) -> Iterator[str]:
-    """Yield what is unknown about Pods. The result of deleting images is no input that could be added."""
-    is_reclaiming = any(pressure.state == RECLAIMING for pressure in report.pressures)
-    doubts = (
-        (doubt.part, f"{doubt.input.replace('node.node', 'node')} {doubt.reason}")
-        for pod in report.pods
-        for doubt in pod.unknown
-        if doubt.part in parts and not (is_reclaiming and doubt.input == "node.summaryAfterReclaim")
-    )
-    for (part, cause), count in Counter(doubts).items():
-        yield f"{_PARTS[part]} is unknown for {counted(count, 'Pod')}: {cause}"
+def _doubts(details: Details, report: pb.NodeReport, parts: Collection[str]) -> Iterator[str]:
+    """Yield what is unknown about Pods, each cause once. The result of deleting images is no input to add."""
+    said = {finding.field for finding in report.findings if finding.name == UNUSABLE}
+    if any(pressure.state == RECLAIMING for pressure in report.pressures):
+        said.add("node.summaryAfterReclaim")
+    by_cause: dict[str, list[tuple[str, str]]] = defaultdict(list)
+    for pod in report.pods:
+        for doubt in pod.unknown:
+            if doubt.part in parts and doubt.input not in said:
+                by_cause[details.names.cause(doubt)].append((_PARTS[doubt.part], pod.about))
+    for cause, doubts in by_cause.items():
+        what, pods = dict(doubts), counted(len({about for _, about in doubts}), "Pod")
+        yield f"{' and '.join(what)} {'are' if len(what) > 1 else 'is'} unknown for {pods}: {cause}"
 
 
 def _notes(details: Details, report: pb.NodeReport, causes: Causes) -> Iterator[str]:
@@ -118,13 +122,13 @@ def _notes(details: Details, report: pb.NodeReport, causes: Causes) -> Iterator[
         "nodePressure",
         "swap",
         *(["eviction"] if causes.is_calm and not unmeasured else []),
-        *([] if causes.has_order else ["ranks"]),
+        *([] if causes.has_order or len(unmeasured) == len(report.pods) else ["ranks"]),
     ]
     yield from (f"warning: {labelled(finding)}" for finding in report.findings if finding.rule.house)
     yield from _house_warnings_about_pods(report)
-    shipped = (finding for finding in report.findings if not finding.rule.house)
+    shipped = (finding for finding in report.findings if not finding.rule.house and finding.name != UNUSABLE)
     warnings = (f"warning: {one.summary}" for one in shipped if topic_of(one) != FindingTopic.MISSING_STATISTICS)
-    gaps = [*details.unanswered, *_doubts(report, parts), *warnings]
+    gaps = [*details.unanswered, *_doubts(details, report, parts), *warnings]
     yield from gaps[:_NOTES]
     more = f"{counted(len(gaps) - _NOTES, 'more warning')} and " if len(gaps) > _NOTES else ""
     yield f"{status_line(details, report)}. -v shows {more}all Pods."
@@ -146,11 +150,11 @@ def _measure(details: Details) -> Iterator[str]:
         yield "Next: To see who uses the node, pass the kubelet's /stats/summary with --summary."
 
 
-def _heading(details: Details, report: pb.NodeReport) -> Iterator[str]:
-    yield f"node {report.name or '(without a name)'}, {status_line(details, report)}"
+def _heading(details: Details, report: pb.NodeReport, parts: Collection[str]) -> Iterator[str]:
+    yield (f"node {report.name}, " if report.name else "") + status_line(details, report)
     if details.default_settings and report.pressures:  # without measurements, no threshold plays a part
         yield f"  assumed settings, the defaults of the kubelet: {amounts(details.default_settings)}"
-    yield from (f"  {remark}" for remark in remarks(details, report))
+    yield from (f"  {remark}" for remark in remarks(details, report, parts))
 
 
 def _pods(report: pb.NodeReport, details: Details, style: Style) -> Iterator[str]:
@@ -188,6 +192,8 @@ def _containers(pods: Sequence[pb.PodOnNode], style: Style, *, name_pods: bool =
         )
     if containers:
         yield from table(rows, style)
+    if any(gap.part == "oomScoreAdj" and gap.input == "node.node" for pod in pods for gap in pod.unknown):
+        yield "  OOM scores need the memory of the node: add the Node with --node."
 
 
 def _ranks(pods: Sequence[pb.PodOnNode], ranked: Sequence[str], style: Style) -> Iterator[str]:

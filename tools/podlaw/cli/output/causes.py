@@ -8,6 +8,7 @@ from typing import NamedTuple
 from podlaw.answers.advice import field_key, limit_steps, size_of
 from podlaw.answers.answer import Answer
 from podlaw.answers.places import quota_of
+from podlaw.messages.outcome import NOT_CHECKED_ON_NODE
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -111,7 +112,8 @@ def warning_groups(answers: Iterable[Answer]) -> list[Warned]:
             continue
         for finding in answer.warnings:
             name = names.setdefault((answer.subject.place, finding.summary), _name(answer))
-            key = _quota_key(answer, finding) or _default_key(finding) or (name, finding.summary)
+            own = finding.summary if finding.name == NOT_CHECKED_ON_NODE else (name, finding.summary)
+            key = _quota_key(answer, finding) or _default_key(finding) or own
             by_cause[finding.name, key].append((number, answer, finding))
     for members in by_cause.values():
         number, answer, finding = max(members, key=lambda member: size_of(member[2].explanation.at_least))

@@ -10,7 +10,7 @@ from podlaw.answers.outcomes import input_warnings
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.weights import is_shortage, sign_of
 from podlaw.manifests.documents import Documents
-from podlaw.manifests.names import counted
+from podlaw.manifests.names import counted, listed
 from podlaw.manifests.notices import NOT_RENDERED, Notice
 from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, POD, QUOTA
 
@@ -99,7 +99,10 @@ def closing_lines(answers: Sequence[Answer], documents: Documents, style: Style,
     has_problems = bool(errors or rejected or unchecked or unrendered or tally.limits)
     signs, others = tally.signs, tally.other_signs
     fine = f"{admitted:,} admitted" if has_problems or signs["short"] else _all_admitted(tally, answers)
+    if documents.suggested_namespaces and documents.used_namespaces == {"default"}:
+        fine += " in namespace default"
     remarks = ", ".join(f"{signs[sign]:,} {words}" for sign, words in _REMARKS.items() if signs[sign])
+    other = "other object" if admitted or has_problems else "object"
     parts = (
         (errors, counted(errors, "error")),
         (rejected, f"{rejected:,} rejected"),
@@ -107,20 +110,30 @@ def closing_lines(answers: Sequence[Answer], documents: Documents, style: Style,
         (unrendered, f"{counted(unrendered, 'unit')} not rendered"),
         (admitted or not has_problems, f"{fine} ({remarks})" if remarks else fine),
         (len(tally.limits), ", ".join(tally.limit_texts)),
-        (others["warning"], f"warnings about {counted(others['warning'], 'other object')}"),
+        (others["warning"], f"warnings about {counted(others['warning'], other)}"),
         (others["error"], f"{counted(others['error'], 'other object')} checked only in part"),
         (notices, f"{counted(notices, 'warning')} about files"),
     )
     sign = next((sign for sign in _REMARKS if signs[sign] or others[sign]), "admitted")
     if has_problems:
         sign = "refused" if tally.has(Outcome.REJECTED) else "error"
-    elif notices or signs["short"]:
+    elif notices or signs["short"] or documents.suggested_namespaces:
         sign = "warning"
     yield style.heading(sign, ", ".join(text for count, text in parts if count), hint)
     checked = [answer for answer in answers if _is_pod_or_claim(answer) and answer.outcome is not Outcome.NOT_CHECKED]
     if checked:
         sentences = _SHORT if signs["short"] else "", _classes(tally.classes), _checked_against(checked, documents)
         yield from style.paragraph(" ".join(filter(None, sentences)), 2)
+    yield from style.paragraph(namespace_advice(documents), 2)
+
+
+def namespace_advice(documents: Documents) -> str:
+    """Return the option that applies the limits to objects without a namespace; "" if it is not needed."""
+    names = documents.suggested_namespaces
+    if not names:
+        return ""
+    option = f"-n with one of {listed(names)}" if names[1:] else f"-n {names[0]}"
+    return f"Objects that name no namespace were not checked against your limits. To apply them, add {option}"
 
 
 def _all_admitted(tally: Tally, answers: Sequence[Answer]) -> str:
@@ -148,12 +161,14 @@ def _checked_against(answers: Sequence[Answer], documents: Documents) -> str:
     texts = [_named(kind, limits) for kind, limits in found.items() if limits]
     kinds = (one.kind for own in (documents.subjects, documents.unchecked) for one in own)
     advice = _OTHER_LIMITS if LIMIT_RANGE in kinds else _NO_LIMITS
+    if documents.suggested_namespaces:
+        advice = ""  # the last line has it
     if not texts:
         return advice
     bare = Tally.of((answer for answer in answers if not answer.limit_ranges and not answer.quotas), ()).objects.total()
     rest = f"; no limits were found for {counted(bare, 'object')}" if bare else ""
     sentence = f"Checked against {' and '.join(texts)}{rest}."
-    return f"{sentence} {advice}" if bare and not found[LIMIT_RANGE] else sentence
+    return f"{sentence} {advice}" if advice and bare and not found[LIMIT_RANGE] else sentence
 
 
 def _named(kind: str, limits: set[tuple[str, str]]) -> str:

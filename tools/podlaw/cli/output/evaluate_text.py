@@ -17,6 +17,7 @@ from podlaw.cli.output.causes import Warned, amounts_of, causes_of, lines_of, re
 from podlaw.cli.output.closing import closing_lines
 from podlaw.cli.output.conclusions import speaker
 from podlaw.cli.output.finding_table import table_lines
+from podlaw.cli.output.mistakes import affected_lines, error_lines, misnamed_resources, split_rejections
 from podlaw.cli.output.on_node import on_node_lines
 from podlaw.cli.output.orders import order_lines
 from podlaw.cli.output.origins import default_behind
@@ -79,7 +80,7 @@ def screen(  # noqa: PLR0913 - the first five were released
         partial(failure_lines, documents, style, detail),
         partial(unit_lines, [*(shown or ()), *answers], documents, style, detail),
     ]
-    end = [*on_node_lines(answers, style, detail), *_skipped(documents, style, detail)]
+    end = [*on_node_lines(answers, style, detail, documents), *_skipped(documents, style, detail)]
     lists = [section for section in lists if any(section(0))]
     for done, section in enumerate(lists):
         lines += section((MAX_LINES - _CLOSING - height(lines) - height(end)) // (len(lists) - done) - 1)
@@ -102,18 +103,17 @@ def _sign_of_admitted(answers: Sequence[Answer], documents: Documents) -> str:
     has_gaps = documents.unchecked or any(answer.reason for answer in answers)
     only_limits = all(answer.subject.kind in LIMITING for answer in answers if answer.outcome is Outcome.ADMITTED)
     has_failed = documents.errors or any(answer.verdict is None for answer in answers)
-    return "error" if has_failed or (has_gaps and only_limits) else "admitted"
+    if has_failed or (has_gaps and only_limits):
+        return "error"
+    return "warning" if documents.suggested_namespaces else "admitted"
 
 
 def _rejections(answers: Sequence[Answer], style: Style, detail: int, printed: set[str]) -> Iterator[str]:
     """Yield the errors and the rejections; without ``detail``, each cause once."""
-    for answer in answers:
-        if answer.verdict is None:
-            yield style.heading("error", answer.label, answer.subject.place)
-            for text in answer.error_texts:
-                yield from style.paragraph(text, 2)
+    yield from error_lines(answers, style)
     rejected = [answer for answer in answers if answer.refused]
-    groups = [[answer] for answer in rejected] if detail else rejection_groups(rejected)
+    own, affected = (rejected, []) if detail else split_rejections(rejected)
+    groups = [[answer] for answer in own] if detail else rejection_groups(own)
     told = set(printed)
     lines = [line for first, *others in groups for line in _refused(first, style, detail, others, told)]
     if height(lines) > _MAX_REJECTION_LINES and not detail and all(answer.orders is None for answer in rejected):
@@ -122,7 +122,8 @@ def _rejections(answers: Sequence[Answer], style: Style, detail: int, printed: s
         lines += style.paragraph("These entries are shortened: -v has all places, alternatives and quotas.", 0)
     printed |= told
     yield from lines
-    yield from _accepted_by_apply(rejected, style)
+    yield from affected_lines("refused", affected, "This follows from the LimitRange above: correct it first", style)
+    yield from _accepted_by_apply(own, style)
 
 
 def _accepted_by_apply(rejected: Sequence[Answer], style: Style) -> Iterator[str]:
@@ -182,10 +183,12 @@ def _brief(group: Sequence[Answer], style: Style, told: set[str]) -> Iterator[st
 
 def _cause_lines(answer: Answer, style: Style, detail: int, told: set[str]) -> Iterator[str]:
     causes = answer.refusals if detail else causes_of(answer)
-    warnings = list(answer.warnings)
+    misnamed = misnamed_resources(answer)
+    warnings = [] if misnamed and not detail else list(answer.warnings)  # they take that amount as missing
     seen: set[str] = set()
     for finding in causes:
-        if finding.summary in seen and not detail:
+        if finding.summary in seen and (not detail or finding.explanation.resource in misnamed):
+            yield from _details(finding, style) if detail else ()
             continue
         seen.add(finding.summary)
         related = [one for one in warnings if one.explanation.limit_range and _same_amount(one, finding)]

@@ -1,43 +1,87 @@
 """What `evaluate` prints about Pods if a Node is among the manifests."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
+from typing import Final
 
 from podlaw.answers.answer import Answer
+from podlaw.answers.node_files import node_files
 from podlaw.answers.node_room import TOGETHER, new_pod_count
+from podlaw.cli.output.input_names import InputNames
 from podlaw.cli.output.style import Style
+from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.names import counted
-from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, cause_of, has_room, unasked_doubt
+from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, UNUSABLE, doubt_finding, doubt_on_node, has_room, unasked_doubt
 from podlaw.v1 import policy_pb2 as pb
 
+_STEPS: Final = {"node": "add it to -f", "summary": "add one with each Pod's usage to -f (see `podlaw node --help`)"}
 
-def on_node_lines(answers: Iterable[Answer], style: Style, detail: int) -> Iterator[str]:
+
+def _input_names(documents: Documents | None) -> dict[str, InputNames]:
+    """Return the files of each node by its name; without a Node, the name is ""."""
+    files: dict[str, dict[str, str]] = defaultdict(dict)
+    for unit in map(node_files, documents.parts if documents else ()):
+        for node in unit.nodes:
+            files[text_at(node.value, "metadata", "name")]["node"] = node.place if unit.nodes[1:] else node.file
+        for name, summary in unit.summaries.items():
+            files[name]["summary"] = summary.file
+        for own in files.values():
+            own.update({"kubeletConfig": unit.configuration.file} if unit.configuration else {})
+    names = {name: InputNames(own, _STEPS) for name, own in files.items()}
+    return defaultdict(lambda: InputNames(steps={} if files else _STEPS), names)
+
+
+def name_inputs(answers: Iterable[Answer], documents: Documents) -> None:
+    """Reword the findings about the state of a node for the screen, and remove those that repeat a cause."""
+    by_node = _input_names(documents)
+    for verdict in (answer.verdict for answer in answers if answer.verdict and answer.verdict.HasField("on_node")):
+        pod, names = verdict.on_node, by_node[verdict.on_node.node_name]
+        errors = names.errors(verdict.findings)
+        for finding in list(verdict.findings):
+            if finding.name == NOT_CHECKED_ON_NODE and (gap := doubt_on_node(pod, has_assumed_usage=True)):
+                finding.summary = finding.message = doubt_finding(gap, pod, names.cause).summary
+            elif finding.name == UNUSABLE and finding.field in errors:
+                finding.summary = finding.message = errors.pop(finding.field)
+            elif finding.name == UNUSABLE:
+                verdict.findings.remove(finding)
+
+
+def volume_lines(pod: pb.PodOnNode, style: Style) -> Iterator[str]:
+    """Yield the size that each emptyDir in memory gets on the node."""
+    for volume, size in sorted(pod.memory_volumes.items()):
+        yield from style.paragraph(f"Volume {volume} holds at most {size} in memory", 2, 2)
+
+
+def on_node_lines(
+    answers: Iterable[Answer], style: Style, detail: int, documents: Documents | None = None
+) -> Iterator[str]:
     """Yield how many Pods fit where, and the first rank of each new one; with ``detail``, all that they get there."""
     placed = [
         (answer, answer.verdict.on_node)
         for answer in answers
         if answer.verdict is not None and answer.verdict.HasField("on_node") and not answer.refused
     ]
+    names = _input_names(documents)
     if any(pod.eviction.has_assumed_thresholds for _, pod in placed):
         yield from style.paragraph("Assumed: the default eviction thresholds. Add the kubelet's configuration.", 0, 2)
     if sum(new_pod_count(answer.subject) for answer, pod in placed if pod.eviction.is_assumed) > 1:
         yield from style.paragraph("Assumed: the usage of one new Pod at a time, not of all together.", 0, 2)
-    for doubt in filter(None, dict.fromkeys(unasked_doubt(pod) for _, pod in placed)):
+    for doubt in filter(None, dict.fromkeys(unasked_doubt(pod, names[pod.node_name].cause) for _, pod in placed)):
         yield from style.paragraph(f"Note: {doubt}", 0, 2)
     if not detail:
-        for fit, count in Counter(_fit(answer, pod) for answer, pod in placed).items():
+        for fit, count in Counter(_fit(answer, pod, names[pod.node_name]) for answer, pod in placed).items():
             yield from style.paragraph(f"{counted(count, 'Pod')}: {fit}", 0, 2)
         for answer, pod in placed:
             if not text_at(answer.subject.value, "spec", "nodeName") and (first := next(_eviction(pod), "")):
                 yield from style.paragraph(f"{answer.label}: {first}", 0, 2)
         return
     for answer, pod in placed:
-        yield from _details(answer, pod, style)
+        yield from _details(answer, pod, names[pod.node_name], style)
 
 
-def _details(answer: Answer, pod: pb.PodOnNode, style: Style) -> Iterator[str]:
-    yield from style.paragraph(f"{answer.label}: {_fit(answer, pod)}", 0, 2)
+def _details(answer: Answer, pod: pb.PodOnNode, names: InputNames, style: Style) -> Iterator[str]:
+    yield from style.paragraph(f"{answer.label}: {_fit(answer, pod, names)}", 0, 2)
     if pod.qos.reason:
         yield from style.paragraph(f"{pod.qos.qos_class} ({pod.qos.cgroup_tier}): {pod.qos.reason}", 2, 2)
     for container in pod.containers:
@@ -45,6 +89,7 @@ def _details(answer: Answer, pod: pb.PodOnNode, style: Style) -> Iterator[str]:
         cgroup = container.cgroup
         files = f"cpu.max {cgroup.cpu_max or 'unknown'}, memory.max {cgroup.memory_max or 'unknown'}"
         yield from style.paragraph(f"{container.name}: OOM score {score}, {files}", 2, 2)
+    yield from volume_lines(pod, style)
     if pod.storage.budget:
         yield from style.paragraph(f"Local storage of the whole Pod: at most {pod.storage.budget}", 2, 2)
     for text in _eviction(pod):
@@ -53,6 +98,8 @@ def _details(answer: Answer, pod: pb.PodOnNode, style: Style) -> Iterator[str]:
 
 def _eviction(pod: pb.PodOnNode) -> Iterator[str]:
     """Yield the ranks of a Pod and, for resources without one, its thresholds; signals that agree share a text."""
+    if any(rank.pod_count == 1 for rank in pod.ranks):  # alone on the node, it has no place in an order
+        return
     texts = {
         (one.resource, one.reason): f"eviction rank {one.rank} of {one.pod_count} for {one.resource}: {one.reason}"
         for one in pod.ranks
@@ -64,11 +111,12 @@ def _eviction(pod: pb.PodOnNode) -> Iterator[str]:
     yield from texts.values()
 
 
-def _fit(answer: Answer, pod: pb.PodOnNode) -> str:
+def _fit(answer: Answer, pod: pb.PodOnNode, names: InputNames) -> str:
     gap = next((entry for entry in pod.unknown if entry.part == "fit"), None)
     if gap is not None and pod.fit.fits != pb.DECISION_NO:
         is_said = any(finding.name == NOT_CHECKED_ON_NODE for finding in answer.findings)
-        return "fit not checked" if is_said else f"fit not checked, {cause_of(gap)}"
+        is_said |= any(finding.name == UNUSABLE and finding.field == gap.input for finding in pod.findings)
+        return "fit not checked" if is_said else f"fit not checked, {names.cause(gap)}"
     return _room(answer, pod) + (", taken as empty" if pod.fit.is_node_empty else "")
 
 

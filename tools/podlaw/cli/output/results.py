@@ -15,6 +15,7 @@ from podlaw.manifests.notices import Notice
 from podlaw.manifests.read_error import ReadError
 from podlaw.messages.findings import labelled
 from podlaw.messages.fix_notes import fix_lines, own_changes
+from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
 _NOT_CHECKED: Final = "input/not-checked"
@@ -58,7 +59,12 @@ def answer_results(answer: Answer) -> Iterator[Result]:
     subject = answer.subject
     whole = Notice(answer.title, "", subject.file or subject.place, subject.line, unit=answer.unit)
     for level, findings in ((Level.REJECTION, causes_of(answer)), (Level.WARNING, answer.warnings)):
+        misnamed: set[str] = set()
         for finding in findings:
+            if finding.summary in misnamed:  # Kubernetes has up to four messages for one wrong name
+                continue
+            if topic_of(finding) == FindingTopic.RESOURCE_NAME:
+                misnamed.add(finding.summary)
             notice, place = replace(whole, text=finding_text(answer, finding), name=finding.name), finding.place
             if place.file:
                 notice = replace(notice, file=place.file, line=place.line, column=place.column)
