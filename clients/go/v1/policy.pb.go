@@ -1944,9 +1944,12 @@ type EvaluateManifestsResponse struct {
 	// What may create Pods, but is not among the objects.
 	NotChecked []*Notice `protobuf:"bytes,7,rep,name=not_checked,json=notChecked,proto3" json:"not_checked,omitempty"`
 	// Warnings about the files themselves.
-	Warnings      []*Notice `protobuf:"bytes,8,rep,name=warnings,proto3" json:"warnings,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Warnings []*Notice `protobuf:"bytes,8,rep,name=warnings,proto3" json:"warnings,omitempty"`
+	// If objects name no namespace and so get no limits: the namespaces that have the limits of the files.
+	// To apply those limits, send one of these as the namespace of the request.
+	SuggestedNamespaces []string `protobuf:"bytes,9,rep,name=suggested_namespaces,json=suggestedNamespaces,proto3" json:"suggested_namespaces,omitempty"`
+	unknownFields       protoimpl.UnknownFields
+	sizeCache           protoimpl.SizeCache
 }
 
 func (x *EvaluateManifestsResponse) Reset() {
@@ -2031,6 +2034,13 @@ func (x *EvaluateManifestsResponse) GetNotChecked() []*Notice {
 func (x *EvaluateManifestsResponse) GetWarnings() []*Notice {
 	if x != nil {
 		return x.Warnings
+	}
+	return nil
+}
+
+func (x *EvaluateManifestsResponse) GetSuggestedNamespaces() []string {
+	if x != nil {
+		return x.SuggestedNamespaces
 	}
 	return nil
 }
@@ -6737,7 +6747,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x04user\x18\r \x01(\v2\x0f.podlaw.v1.UserR\x04user\"6\n" +
 	"\fManifestFile\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
-	"\x04text\x18\x02 \x01(\tR\x04text\"\xd0\x03\n" +
+	"\x04text\x18\x02 \x01(\tR\x04text\"\x83\x04\n" +
 	"\x19EvaluateManifestsResponse\x121\n" +
 	"\aobjects\x18\x01 \x03(\v2\x17.podlaw.v1.ObjectAnswerR\aobjects\x12\x16\n" +
 	"\x06errors\x18\x02 \x03(\tR\x06errors\x12K\n" +
@@ -6748,7 +6758,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\aoutcome\x18\x06 \x01(\x0e2\x14.podlaw.v1.AdmissionR\aoutcome\x122\n" +
 	"\vnot_checked\x18\a \x03(\v2\x11.podlaw.v1.NoticeR\n" +
 	"notChecked\x12-\n" +
-	"\bwarnings\x18\b \x03(\v2\x11.podlaw.v1.NoticeR\bwarnings\x1a:\n" +
+	"\bwarnings\x18\b \x03(\v2\x11.podlaw.v1.NoticeR\bwarnings\x121\n" +
+	"\x14suggested_namespaces\x18\t \x03(\tR\x13suggestedNamespaces\x1a:\n" +
 	"\fSkippedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\x05R\x05value:\x028\x01\"n\n" +

@@ -101,6 +101,7 @@ def manifests_message(found: Sequence[Answer], documents: Documents) -> pb.Evalu
         outcome=f"ADMISSION_{overall_outcome(found, documents).name}",
         not_checked=map(_notice, documents.unchecked),
         warnings=map(_notice, input_warnings(documents)),
+        suggested_namespaces=documents.suggested_namespaces,
     )
 
 

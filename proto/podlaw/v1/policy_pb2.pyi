@@ -352,7 +352,7 @@ class ManifestFile(_message.Message):
     def __init__(self, name: _Optional[str] = ..., text: _Optional[str] = ...) -> None: ...
 
 class EvaluateManifestsResponse(_message.Message):
-    __slots__ = ("objects", "errors", "skipped", "notes", "node_report", "outcome", "not_checked", "warnings")
+    __slots__ = ("objects", "errors", "skipped", "notes", "node_report", "outcome", "not_checked", "warnings", "suggested_namespaces")
     class SkippedEntry(_message.Message):
         __slots__ = ("key", "value")
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -368,6 +368,7 @@ class EvaluateManifestsResponse(_message.Message):
     OUTCOME_FIELD_NUMBER: _ClassVar[int]
     NOT_CHECKED_FIELD_NUMBER: _ClassVar[int]
     WARNINGS_FIELD_NUMBER: _ClassVar[int]
+    SUGGESTED_NAMESPACES_FIELD_NUMBER: _ClassVar[int]
     objects: _containers.RepeatedCompositeFieldContainer[ObjectAnswer]
     errors: _containers.RepeatedScalarFieldContainer[str]
     skipped: _containers.ScalarMap[str, int]
@@ -376,7 +377,8 @@ class EvaluateManifestsResponse(_message.Message):
     outcome: Admission
     not_checked: _containers.RepeatedCompositeFieldContainer[Notice]
     warnings: _containers.RepeatedCompositeFieldContainer[Notice]
-    def __init__(self, objects: _Optional[_Iterable[_Union[ObjectAnswer, _Mapping]]] = ..., errors: _Optional[_Iterable[str]] = ..., skipped: _Optional[_Mapping[str, int]] = ..., notes: _Optional[_Iterable[str]] = ..., node_report: _Optional[_Union[NodeReport, _Mapping]] = ..., outcome: _Optional[_Union[Admission, str]] = ..., not_checked: _Optional[_Iterable[_Union[Notice, _Mapping]]] = ..., warnings: _Optional[_Iterable[_Union[Notice, _Mapping]]] = ...) -> None: ...
+    suggested_namespaces: _containers.RepeatedScalarFieldContainer[str]
+    def __init__(self, objects: _Optional[_Iterable[_Union[ObjectAnswer, _Mapping]]] = ..., errors: _Optional[_Iterable[str]] = ..., skipped: _Optional[_Mapping[str, int]] = ..., notes: _Optional[_Iterable[str]] = ..., node_report: _Optional[_Union[NodeReport, _Mapping]] = ..., outcome: _Optional[_Union[Admission, str]] = ..., not_checked: _Optional[_Iterable[_Union[Notice, _Mapping]]] = ..., warnings: _Optional[_Iterable[_Union[Notice, _Mapping]]] = ..., suggested_namespaces: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class Notice(_message.Message):
     __slots__ = ("title", "text", "place", "name")

@@ -28,7 +28,7 @@ export function ordered(objects) {
 }
 
 /** Says in a sentence what Kubernetes does with the objects. */
-export function summary(objects, { errors = [], notChecked = [] } = {}) {
+export function summary(objects, { errors = [], notChecked = [], suggestedNamespaces = [] } = {}) {
   const refused = objects.filter((one) => stateOf(one) === "refused");
   if (refused.length > 1) return `Kubernetes rejects ${refused.length} of ${counted(objects.length, "object")}`;
   if (refused.length) return `Kubernetes rejects ${named(refused[0])}`;
@@ -36,6 +36,7 @@ export function summary(objects, { errors = [], notChecked = [] } = {}) {
   const unchecked = notChecked.length + objects.filter((object) => stateOf(object) === "failed").length;
   if (unchecked) return `Not checked: ${unchecked} of ${counted(objects.length + notChecked.length, "object")}`;
   if (!objects.length) return "Nothing to evaluate yet";
+  if (suggestedNamespaces.length) return "Your limits were not applied to objects that name no namespace";
   const admitted = `Kubernetes admits ${objects.length === 1 ? named(objects[0]) : `all ${objects.length} objects`}`;
   const evicted = objects.filter(({ verdict }) => isEvicted(verdict.onNode)).length;
   return evicted ? `${admitted}, but evicts ${objects.length === 1 ? "it" : counted(evicted, "Pod")}` : admitted;

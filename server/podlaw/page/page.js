@@ -21,6 +21,7 @@ const part = (name) => document.getElementById(name);
 const editor = part("editor");
 const state = {
   text: "",
+  namespace: "",
   kubernetes: "",
   other: "",
   view: "steps",
@@ -37,6 +38,7 @@ let isStale = false;
 let saving;
 let shownFields = "";
 let rules;
+let defaultKubernetes = "";
 let isCompiled = false;
 
 /** A call without an answer; the message says why. */
@@ -74,6 +76,7 @@ async function evaluatedWith(statistics, questions = []) {
   const node = { status: { capacity: { memory: state.memory }, allocatable: { memory: state.memory } } };
   const answer = await call("EvaluateManifests", {
     files: [{ name: FILE, text: state.text }],
+    namespace: state.namespace,
     kubernetes: state.kubernetes,
     compareWith: state.other,
     trace: state.rules === "shown" ? "TRACE_LEVEL_FIRINGS" : "TRACE_LEVEL_CHECKS",
@@ -140,8 +143,10 @@ async function example(name) {
   if (!name) return;
   const response = await fetch(name);
   const text = await response.text();
-  const { usage = "", signal } = [...part("examples").options].find(({ value }) => value === name).dataset;
-  Object.assign(state, { usage }, signal && { signal, view: "eviction" });
+  const { dataset } = [...part("examples").options].find(({ value }) => value === name);
+  Object.assign(state, { namespace: "", other: "", view: "steps", signal: FIRST_SIGNAL, usage: "" }, dataset);
+  if (state.other) state.kubernetes = ""; // it shows what differs from the default
+  showVersions();
   shownFields = "";
   write(text);
   part("examples").value = name;
@@ -183,7 +188,7 @@ function show() {
   const remarks = error ? problems : [...(other ? [compared] : []), ...notes(now)];
   const text = error ?? summary(objects, now);
   if (part("summary").textContent !== text) part("summary").textContent = text; // a screen reader reads each change
-  part("notes").replaceChildren(...remarks.map((remark) => h("li", {}, linked(remark))));
+  part("notes").replaceChildren(...remarks.map((remark) => h("li", {}, linked(remark))), ...namespaceChoice(now));
   part("objects").inert = Boolean(error);
   const found = offered(objects, state.view, true);
   part("eviction").inert = Boolean(error);
@@ -194,6 +199,24 @@ function show() {
   part("views").children[focused]?.focus();
   part("objects").dataset.rules = state.rules;
   part("objects").replaceChildren(...objects.map((one) => card(one, found.view, tools(one, objects.length))));
+}
+
+/** Returns notes that put the objects without a namespace into that of the limits, or take them out again. */
+function namespaceChoice({ suggestedNamespaces = [] }) {
+  const button = (namespace, title) => {
+    const onclick = () => {
+      part("summary").focus(); // the button goes away
+      choose("namespace", namespace);
+    };
+    return h("button", { type: "button", class: namespace ? "primary" : "", onclick }, title);
+  };
+  if (state.namespace) return [h("li", {}, `Objects that name no namespace are in ${state.namespace}. `, button("", "Undo"))];
+  return suggestedNamespaces.map((name) => h("li", {}, button(name, `Check them in namespace ${name}`)));
+}
+
+function showVersions() {
+  part("kubernetes").value = state.kubernetes || defaultKubernetes;
+  part("other").value = state.other;
 }
 
 /** Shows the eviction order. The controls stay while one uses them, so they keep the focus and a drag goes on. */
@@ -352,10 +375,9 @@ async function start() {
     .map(({ kubernetes }) => kubernetes)
     .sort((one, other) => one.localeCompare(other, "en", { numeric: true }));
   part("kubernetes").replaceChildren(); // until now, it has only the default
-  for (const name of ["kubernetes", "other"]) {
-    part(name).append(...minors.map((minor) => h("option", {}, minor)));
-    part(name).value = state[name] || (name === "kubernetes" ? policy.defaultKubernetes : "");
-  }
+  for (const name of ["kubernetes", "other"]) part(name).append(...minors.map((minor) => h("option", {}, minor)));
+  ({ defaultKubernetes } = policy);
+  showVersions();
 }
 
 start();

@@ -240,6 +240,7 @@ function findings(object, tools) {
   const differ = differences(object);
   const reported = all.filter((one) => one.reported || one.changes.length || !isRefusal(one));
   const later = all.length - reported.length;
+  const isFirst = (one) => one === reported.find(({ summary }) => summary === one.summary); // one mistake can break several checks
   return [
     differ.length > 0 &&
       h(
@@ -252,7 +253,7 @@ function findings(object, tools) {
           differ.map((text) => h("li", {}, text)),
         ),
       ),
-    ...reported.map((one) => finding(one, tools)),
+    ...reported.filter(isFirst).map((one) => finding(one, tools)),
     fix(object, tools),
     later > 0 && h("p", { class: "later" }, `${counted(later, "more problem")} would be reported after this is fixed.`),
   ];
