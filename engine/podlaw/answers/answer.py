@@ -7,7 +7,7 @@ from enum import StrEnum
 from typing import TYPE_CHECKING, Final
 
 from podlaw.answers.namespaces import shortages_among
-from podlaw.manifests.json_path import changed, steps_of
+from podlaw.manifests.json_path import changed, is_below, steps_of
 from podlaw.manifests.notices import in_unit
 from podlaw.manifests.subjects import LIMIT_RANGE, Subject
 from podlaw.messages.outcome import findings_of, is_rejected, rejections_among
@@ -114,11 +114,11 @@ class Answer:
 
     @property
     def error_texts(self) -> list[str]:
-        """Why there is no verdict: the first error of each field."""
+        """Why there is no verdict: the first error of each field, unless a field around it has one."""
         texts: dict[str, str] = {}
         for path, text in self.errors:
             texts.setdefault(path or text, error_text(path, text))
-        return list(texts.values())
+        return [text for path, text in texts.items() if not is_below(path, texts)]
 
     @property
     def refused(self) -> bool:

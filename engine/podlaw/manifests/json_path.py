@@ -69,3 +69,8 @@ def path_text(steps: Steps) -> str:
 def steps_of(path: str) -> Steps:
     """Return the steps of a path such as ``spec.containers[0]``."""
     return tuple(int(index) if index.isdigit() else index or key for index, key in _STEP.findall(path))
+
+
+def is_below(path: str, others: Collection[str]) -> bool:
+    """Whether a dotted path leads through one of the others."""
+    return any(path[:end] in others for end, sign in enumerate(path) if sign == ".")

@@ -122,7 +122,7 @@ def _rejections(answers: Sequence[Answer], style: Style, detail: int, printed: s
         lines += style.paragraph("These entries are shortened: -v has all places, alternatives and quotas.", 0)
     printed |= told
     yield from lines
-    yield from affected_lines("refused", affected, "This follows from the LimitRange above: correct it first", style)
+    yield from affected_lines("refused", affected, "Correct the mistake in the LimitRange first", style)
     yield from _accepted_by_apply(own, style)
 
 

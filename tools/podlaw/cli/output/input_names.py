@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Final
 
+from podlaw.manifests.json_path import is_below
 from podlaw.messages.outcome import UNUSABLE
 from podlaw.v1 import policy_pb2 as pb
 
@@ -60,6 +61,6 @@ class InputNames:
         texts = {}
         for shape, problems in alike.items():
             (path, problem), *others = problems.items()
-            if shape.rpartition(".")[0] not in alike:  # otherwise it follows from the error of its parent
+            if not is_below(shape, alike):  # otherwise it follows from the error of its parent
                 texts[path] = self.text(path, problem) + (f" (and {len(others)} more)" if others else "")
         return texts

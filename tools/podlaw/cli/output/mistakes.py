@@ -36,13 +36,16 @@ def misnamed_resources(answer: Answer) -> set[str]:
 
 
 def split_rejections(rejected: Sequence[Answer]) -> tuple[list[Answer], list[Answer]]:
-    """Return the objects with causes of their own, and those that suffer from a wrong name in a LimitRange."""
+    """Return the objects with causes of their own, and those that suffer from a typo in a LimitRange."""
     names = {one.subject.place: misnamed_resources(one) for one in rejected if one.subject.kind in LIMITING}
     own: list[Answer] = []
     affected: list[Answer] = []
     for answer in rejected:
         wrong = {name for limit in answer.limit_ranges for name in names.get(limit.place, ())}
-        follows = any(finding.explanation.resource in wrong for finding in causes_of(answer))
+        misspelt = {limit.name for limit in answer.limit_ranges if limit.unchecked and not limit.unknown_resources}
+        causes = (finding.explanation for finding in causes_of(answer))
+        # An amount may be missing only because its default is misspelt.
+        follows = any(one.resource in wrong or (one.limit_range in misspelt and not one.observed) for one in causes)
         (affected if follows and answer.subject.kind not in LIMITING else own).append(answer)
     return own, affected
 
