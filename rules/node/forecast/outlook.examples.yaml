@@ -161,6 +161,26 @@ examples of:
     silent: true
 
   eviction of a Pod:
+  - about: the total counts, and parts above the limit stand in for a missing one
+    question: outlook
+    given:
+      fillIn: true
+      settings: {localStorageCapacityIsolation: false, evictionHard: {pid.available: "1"}}
+      measured: {rlimit: {maxpid: 9, curproc: 1}}
+      first: {}
+      statistics: {ephemeral-storage: {usedBytes: 1Gi}}
+      second: {spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1Gi}}}]}}
+      secondStatistics: {containers: [{name: app, logs: {usedBytes: 2Gi}}]}
+    concludes:
+      outlooks:
+      - index: 0
+        eviction: {evicted: false, isProtected: false, message: the kubelet does not limit local storage; no measurement of the node crosses a threshold}
+        storage: {used: 1Gi, usageTerms: []}
+        unknown: []
+      - index: 1
+        eviction: {evicted: false, isProtected: false, message: the kubelet does not limit local storage; no measurement of the node crosses a threshold}
+        storage: {used: 2Gi, usageTerms: [{part: logs of app, amount: 2Gi, isCounted: true, because: logs}]}
+        unknown: []
   - about: nothing is inferred from changed rules
     question: outlook
     given: {changedRuleSets: [local-storage, node-pressure], at: 0s, first: {}, statistics: {}, measured: {rlimit: {maxpid: 9, curproc: 1}}}
