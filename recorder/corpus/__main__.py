@@ -1,6 +1,6 @@
 """Records files of tests/cases again, then brings the tags and checksums of all files up to date.
 
-python -m recorder.corpus whole-call statements real-kubelet profiles
+python -m recorder.corpus whole-call statements real-kubelet profiles realistic-profiles
 """
 
 import argparse
@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Final
 
 from podlaw.conformance.tags import tags_of
-from recorder.chain import ask, expectation
+from recorder.chain import Kubernetes, ask, expectation
 from recorder.corpus import captures, statements, whole_calls
 from recorder.corpus.profiles import recording
 from recorder.differential.draw import Object
@@ -51,11 +51,11 @@ def _statements() -> Iterator[Object]:
     recorders.close()
 
 
-def _profiles() -> Iterator[Object]:
+def _profiles(cases: Callable[[str, Kubernetes], Iterator[Object]]) -> Iterator[Object]:
     recorders = Recorders(build(MINORS))
     for minor in sorted(MINORS):
         source = _source(minor)
-        yield from (case | {"source": source} for case in recording.cases(minor, partial(ask, recorders, minor)))
+        yield from (case | {"source": source} for case in cases(minor, partial(ask, recorders, minor)))
     recorders.close()
 
 
@@ -63,7 +63,8 @@ _FILES: Final[dict[str, Callable[[], Iterator[Object]]]] = {
     "whole-call": _whole_calls,
     "statements": _statements,
     "real-kubelet": captures.cases,
-    "profiles": _profiles,
+    "profiles": partial(_profiles, recording.cases),
+    "realistic-profiles": partial(_profiles, recording.realistic_cases),
 }
 
 

@@ -5,10 +5,10 @@ from typing import Final
 
 from recorder.chain import Kubernetes
 from recorder.corpus.objects import amounts
-from recorder.corpus.profiles.pods import LADDERS, Named, drawn_containers, pod_of, resources
+from recorder.corpus.profiles.pods import LADDERS, Ladders, Named, drawn_containers, pod_of, resources
 from recorder.differential.draw import Draw, Object
 
-_CLAIM: Final = "PersistentVolumeClaim"
+CLAIM: Final = "PersistentVolumeClaim"
 _DEFAULTS: Final = {"default": "cpu=500m memory=512Mi", "defaultRequest": "cpu=100m memory=128Mi"}
 
 
@@ -20,10 +20,10 @@ def written() -> Iterator[Named]:
 
 def drawn(draw: Draw) -> Object:
     """Return a random input."""
-    ranges = [[_drawn_item(draw, kind) for kind in draw.sample(("Container", "Pod"), draw.randint(1, 2))]]
+    ranges = [[drawn_item(draw, kind) for kind in draw.sample(("Container", "Pod"), draw.randint(1, 2))]]
     if draw.chance(0.25):
-        ranges.append([_drawn_item(draw, "Container")])
-    return _under(pod_of(*drawn_containers(draw, LADDERS, 0.6)), *ranges)
+        ranges.append([drawn_item(draw, "Container")])
+    return under(pod_of(*drawn_containers(draw, LADDERS, 0.6)), *ranges)
 
 
 def is_ordinary(kubernetes: Kubernetes, given: Object) -> bool:
@@ -39,10 +39,11 @@ def _item(kind: str = "Container", ratio: str = "", **lists: str) -> Object:
     return {"type": kind, **{name: values for name, values in found.items() if values}}
 
 
-def _drawn_item(draw: Draw, kind: str) -> Object:
+def drawn_item(draw: Draw, kind: str, ladders: Ladders = LADDERS) -> Object:
+    """Return a random item of a LimitRange, for containers or Pods."""
     names = ("min", "max") if kind == "Pod" else ("min", "defaultRequest", "default", "max")
     lists = dict.fromkeys((*names, "ratio"), "")
-    for resource, ladder in LADDERS.items():
+    for resource, ladder in ladders.items():
         places = sorted(draw.choices(range(len(ladder)), k=6))
         place_of = {"min": places[0], "defaultRequest": places[2], "default": places[4], "max": places[5]}
         for name in names:
@@ -53,7 +54,7 @@ def _drawn_item(draw: Draw, kind: str) -> Object:
     return _item(kind, **lists)
 
 
-def _under(subject: Object, *ranges: Object | list[Object]) -> Object:
+def under(subject: Object, *ranges: Object | list[Object]) -> Object:
     """Return the input for a Pod or claim under LimitRanges, each of which is one item or a list of them."""
     limit_ranges = [
         {
@@ -67,72 +68,73 @@ def _under(subject: Object, *ranges: Object | list[Object]) -> Object:
     return {"pod" if subject["kind"] == "Pod" else "persistentVolumeClaim": subject, "limitRanges": limit_ranges}
 
 
-def _claim(size: str) -> Object:
+def claim(size: str) -> Object:
+    """Return a volume claim."""
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": size}}}
-    return {"apiVersion": "v1", "kind": _CLAIM, "metadata": {"name": "data", "namespace": "shop"}, "spec": spec}
+    return {"apiVersion": "v1", "kind": CLAIM, "metadata": {"name": "data", "namespace": "shop"}, "spec": spec}
 
 
 def _defaults() -> Iterator[Named]:
     both = _item(**_DEFAULTS)
-    yield "no-limit-range", _under(pod_of("cpu=100m / memory=1Gi", "", "init: / cpu=1"))
-    yield "every-kind-of-container", _under(pod_of("", "cpu=200m", "init:", "sidecar: / memory=1Gi"), both)
-    yield "written-values-stay", _under(pod_of("cpu=1 memory=1Gi / cpu=2 memory=2Gi"), both)
-    yield "own-limit-comes-before-default-request", _under(pod_of("/ cpu=2"), both)
-    yield "zero-is-a-value", _under(pod_of("cpu=0 memory=0 / memory=0"), both)
-    yield "request-at-the-default-limit", _under(pod_of("cpu=500m"), both)
-    yield "request-above-the-default-limit", _under(pod_of("", "cpu=501m memory=1Gi", "init: cpu=1"), both)
-    yield "max-becomes-both-defaults", _under(pod_of(), _item(max="cpu=2", min="cpu=100m"))
-    yield "default-becomes-default-request", _under(pod_of(), _item(default="cpu=1", max="cpu=2", min="cpu=100m"))
-    yield "min-becomes-default-request", _under(pod_of(), _item(min="memory=64Mi"))
-    yield "default-request-alone", _under(pod_of(), _item(defaultRequest="cpu=200m", min="cpu=100m"))
-    yield "default-request-below-max", _under(pod_of(), _item(defaultRequest="cpu=200m", max="cpu=2"))
+    yield "no-limit-range", under(pod_of("cpu=100m / memory=1Gi", "", "init: / cpu=1"))
+    yield "every-kind-of-container", under(pod_of("", "cpu=200m", "init:", "sidecar: / memory=1Gi"), both)
+    yield "written-values-stay", under(pod_of("cpu=1 memory=1Gi / cpu=2 memory=2Gi"), both)
+    yield "own-limit-comes-before-default-request", under(pod_of("/ cpu=2"), both)
+    yield "zero-is-a-value", under(pod_of("cpu=0 memory=0 / memory=0"), both)
+    yield "request-at-the-default-limit", under(pod_of("cpu=500m"), both)
+    yield "request-above-the-default-limit", under(pod_of("", "cpu=501m memory=1Gi", "init: cpu=1"), both)
+    yield "max-becomes-both-defaults", under(pod_of(), _item(max="cpu=2", min="cpu=100m"))
+    yield "default-becomes-default-request", under(pod_of(), _item(default="cpu=1", max="cpu=2", min="cpu=100m"))
+    yield "min-becomes-default-request", under(pod_of(), _item(min="memory=64Mi"))
+    yield "default-request-alone", under(pod_of(), _item(defaultRequest="cpu=200m", min="cpu=100m"))
+    yield "default-request-below-max", under(pod_of(), _item(defaultRequest="cpu=200m", max="cpu=2"))
     storage = _item(default="ephemeral-storage=2Gi memory=1Gi", defaultRequest="ephemeral-storage=1Gi cpu=100m")
-    yield "ephemeral-storage", _under(pod_of(), storage)
-    yield "pod-items-set-none", _under(pod_of(), _item("Pod", min="cpu=100m", max="memory=1Gi"))
+    yield "ephemeral-storage", under(pod_of(), storage)
+    yield "pod-items-set-none", under(pod_of(), _item("Pod", min="cpu=100m", max="memory=1Gi"))
 
 
 def _bounds() -> Iterator[Named]:
     bounds = {"min": "cpu=100m memory=64Mi", "max": "cpu=2 memory=1Gi"}
     each, whole = _item(**bounds), _item("Pod", **bounds)
     for scope, item in (("container", each), ("pod", whole)):
-        yield f"{scope}-at-both", _under(pod_of("cpu=100m memory=64Mi / cpu=2 memory=1Gi"), item)
-        yield f"{scope}-below-min", _under(pod_of("cpu=99m memory=63Mi / cpu=1 memory=63Mi"), item)
-        yield f"{scope}-above-max", _under(pod_of("cpu=1 memory=1025Mi / cpu=2001m memory=1025Mi"), item)
-    yield "limit-at-min-and-request-at-max", _under(pod_of("/ cpu=100m memory=1Gi"), each)
-    yield "one-byte-above-max", _under(pod_of("/ memory=1073741825"), each)
-    yield "one-byte-below-min", _under(pod_of("memory=67108863"), each)
-    yield "request-of-zero", _under(pod_of("cpu=0"), each)
-    yield "limit-of-zero", _under(pod_of("/ cpu=0"), _item(max="cpu=1"))
-    yield "init-containers-and-sidecars", _under(pod_of("", "init: / cpu=3", "sidecar: cpu=10m"), each)
-    yield "equal-errors-of-two-containers", _under(pod_of("/ cpu=3", "/ cpu=3"), each)
-    yield "container-items-ignore-the-sum", _under(pod_of("/ cpu=2", "/ cpu=2"), each)
-    yield "pod-without-amounts", _under(pod_of(), whole)
-    yield "pod-without-limits", _under(pod_of("cpu=1 memory=128Mi"), whole)
-    yield "pod-limit-below-min", _under(pod_of("/ cpu=99m memory=64Mi", "cpu=1"), whole)
-    yield "pod-request-above-max", _under(pod_of("/ cpu=1 memory=64Mi", "cpu=1001m"), whole)
-    yield "ephemeral-storage", _under(pod_of("/ ephemeral-storage=3Gi"), _item(max="ephemeral-storage=2Gi"))
-    yield "validation-comes-first", _under(pod_of("cpu=4 / cpu=3"), each)
+        yield f"{scope}-at-both", under(pod_of("cpu=100m memory=64Mi / cpu=2 memory=1Gi"), item)
+        yield f"{scope}-below-min", under(pod_of("cpu=99m memory=63Mi / cpu=1 memory=63Mi"), item)
+        yield f"{scope}-above-max", under(pod_of("cpu=1 memory=1025Mi / cpu=2001m memory=1025Mi"), item)
+    yield "limit-at-min-and-request-at-max", under(pod_of("/ cpu=100m memory=1Gi"), each)
+    yield "one-byte-above-max", under(pod_of("/ memory=1073741825"), each)
+    yield "one-byte-below-min", under(pod_of("memory=67108863"), each)
+    yield "request-of-zero", under(pod_of("cpu=0"), each)
+    yield "limit-of-zero", under(pod_of("/ cpu=0"), _item(max="cpu=1"))
+    yield "init-containers-and-sidecars", under(pod_of("", "init: / cpu=3", "sidecar: cpu=10m"), each)
+    yield "equal-errors-of-two-containers", under(pod_of("/ cpu=3", "/ cpu=3"), each)
+    yield "container-items-ignore-the-sum", under(pod_of("/ cpu=2", "/ cpu=2"), each)
+    yield "pod-without-amounts", under(pod_of(), whole)
+    yield "pod-without-limits", under(pod_of("cpu=1 memory=128Mi"), whole)
+    yield "pod-limit-below-min", under(pod_of("/ cpu=99m memory=64Mi", "cpu=1"), whole)
+    yield "pod-request-above-max", under(pod_of("/ cpu=1 memory=64Mi", "cpu=1001m"), whole)
+    yield "ephemeral-storage", under(pod_of("/ ephemeral-storage=3Gi"), _item(max="ephemeral-storage=2Gi"))
+    yield "validation-comes-first", under(pod_of("cpu=4 / cpu=3"), each)
 
 
 def _ratios() -> Iterator[Named]:
     each, whole = _item(ratio="cpu=4"), _item("Pod", ratio="cpu=4")
-    yield "at-the-bound", _under(pod_of("cpu=250m / cpu=1"), each)
-    yield "just-above", _under(pod_of("cpu=250m / cpu=1001m"), each)
-    yield "above-by-less-than-a-thousandth", _under(pod_of("memory=4Gi / memory=8193Mi"), _item(ratio="memory=2"))
-    yield "one-thousandth-is-not-zero", _under(pod_of("/ cpu=1m"), each)
-    yield "no-request", _under(pod_of(), each)
-    yield "request-of-zero", _under(pod_of("cpu=0 / cpu=1"), each)
-    yield "no-limit", _under(pod_of("cpu=100m"), each)
-    yield "limit-of-zero", _under(pod_of("cpu=100m", "/ cpu=0"), whole)
-    yield "fraction-at-the-bound", _under(pod_of("memory=1Gi / memory=1536Mi"), _item(ratio="memory=1.5"))
-    yield "fraction-above", _under(pod_of("cpu=300m / cpu=500m"), _item(ratio="cpu=1.5"))
-    yield "float-rounding-rejects-the-bound", _under(pod_of("cpu=100m / cpu=403m"), _item(ratio="cpu=4.03"))
-    yield "of-a-default-limit", _under(pod_of("cpu=100m"), _item(ratio="cpu=4", default="cpu=500m"))
-    yield "of-init-containers", _under(pod_of("/ cpu=1", "init: cpu=100m / cpu=1", "sidecar: cpu=200m / cpu=1"), each)
-    yield "of-the-sum-within", _under(pod_of("cpu=100m / cpu=1", "/ cpu=1"), whole)
-    yield "of-the-sum-above", _under(pod_of("cpu=100m / cpu=1", "cpu=200m / cpu=400m"), whole)
+    yield "at-the-bound", under(pod_of("cpu=250m / cpu=1"), each)
+    yield "just-above", under(pod_of("cpu=250m / cpu=1001m"), each)
+    yield "above-by-less-than-a-thousandth", under(pod_of("memory=4Gi / memory=8193Mi"), _item(ratio="memory=2"))
+    yield "one-thousandth-is-not-zero", under(pod_of("/ cpu=1m"), each)
+    yield "no-request", under(pod_of(), each)
+    yield "request-of-zero", under(pod_of("cpu=0 / cpu=1"), each)
+    yield "no-limit", under(pod_of("cpu=100m"), each)
+    yield "limit-of-zero", under(pod_of("cpu=100m", "/ cpu=0"), whole)
+    yield "fraction-at-the-bound", under(pod_of("memory=1Gi / memory=1536Mi"), _item(ratio="memory=1.5"))
+    yield "fraction-above", under(pod_of("cpu=300m / cpu=500m"), _item(ratio="cpu=1.5"))
+    yield "float-rounding-rejects-the-bound", under(pod_of("cpu=100m / cpu=403m"), _item(ratio="cpu=4.03"))
+    yield "of-a-default-limit", under(pod_of("cpu=100m"), _item(ratio="cpu=4", default="cpu=500m"))
+    yield "of-init-containers", under(pod_of("/ cpu=1", "init: cpu=100m / cpu=1", "sidecar: cpu=200m / cpu=1"), each)
+    yield "of-the-sum-within", under(pod_of("cpu=100m / cpu=1", "/ cpu=1"), whole)
+    yield "of-the-sum-above", under(pod_of("cpu=100m / cpu=1", "cpu=200m / cpu=400m"), whole)
     all_three = _item(min="cpu=100m", max="cpu=1", ratio="cpu=4")
-    yield "with-both-bounds", _under(pod_of("cpu=50m / cpu=2"), all_three)
+    yield "with-both-bounds", under(pod_of("cpu=50m / cpu=2"), all_three)
 
 
 def _totals() -> Iterator[Named]:
@@ -149,58 +151,58 @@ def _totals() -> Iterator[Named]:
         ("sidecar-after-init-container", (small, f"init: {large}", f"sidecar: {medium}")),
         ("only-init-container-has-amounts", ("", f"init: {medium}")),
     ):
-        yield name, _under(pod_of(*containers), tight)
-    yield "defaults-count", _under(pod_of("", ""), [tight, _item(**_DEFAULTS)])
-    yield "overhead-does-not-count", _under(pod_of(small, overhead={"cpu": "250m", "memory": "120Mi"}), tight)
+        yield name, under(pod_of(*containers), tight)
+    yield "defaults-count", under(pod_of("", ""), [tight, _item(**_DEFAULTS)])
+    yield "overhead-does-not-count", under(pod_of(small, overhead={"cpu": "250m", "memory": "120Mi"}), tight)
     pod_level = resources("cpu=500m memory=600Mi / cpu=3 memory=4Gi")
-    yield "pod-level-resources-replace-them", _under(pod_of(small, resources=pod_level), tight)
+    yield "pod-level-resources-replace-them", under(pod_of(small, resources=pod_level), tight)
 
 
 def _several() -> Iterator[Named]:
     low, high = _item(default="cpu=200m"), _item(**_DEFAULTS)
-    yield "first-default-wins", _under(pod_of(), high, low)
-    yield "last-to-set-a-value-writes-the-annotation", _under(pod_of(), low, high)
-    yield "default-limit-is-not-the-request", _under(pod_of(), _item(defaultRequest="cpu=50m"), low)
-    yield "defaults-of-two-conflict", _under(pod_of(), _item(defaultRequest="cpu=1"), low)
-    yield "later-default-meets-earlier-bound", _under(pod_of(), _item(ratio="cpu=5"), high)
-    yield "every-bound-applies", _under(pod_of("/ cpu=2"), _item(max="cpu=4"), _item(max="cpu=1"))
-    yield "first-rejection-ends-the-check", _under(pod_of("/ cpu=3"), _item(max="cpu=2"), _item(max="cpu=1"))
-    yield "all-items-of-one-report", _under(pod_of("/ cpu=3"), [_item(max="cpu=1"), _item("Pod", max="cpu=2")])
+    yield "first-default-wins", under(pod_of(), high, low)
+    yield "last-to-set-a-value-writes-the-annotation", under(pod_of(), low, high)
+    yield "default-limit-is-not-the-request", under(pod_of(), _item(defaultRequest="cpu=50m"), low)
+    yield "defaults-of-two-conflict", under(pod_of(), _item(defaultRequest="cpu=1"), low)
+    yield "later-default-meets-earlier-bound", under(pod_of(), _item(ratio="cpu=5"), high)
+    yield "every-bound-applies", under(pod_of("/ cpu=2"), _item(max="cpu=4"), _item(max="cpu=1"))
+    yield "first-rejection-ends-the-check", under(pod_of("/ cpu=3"), _item(max="cpu=2"), _item(max="cpu=1"))
+    yield "all-items-of-one-report", under(pod_of("/ cpu=3"), [_item(max="cpu=1"), _item("Pod", max="cpu=2")])
 
 
 def _quantities() -> Iterator[Named]:
     spelled = pod_of("cpu=0.5 memory=0.5Gi / cpu=2000m memory=2048Mi", "cpu=1.5 memory=1000M / cpu=10 memory=1500M")
-    yield "canonical-form", _under(spelled)
-    yield "bytes", _under(pod_of("memory=1048576 / memory=2000000", "memory=1024Ki / memory=1.5Gi"))
-    yield "kilo-and-tera", _under(pod_of("memory=64000k / memory=1T"), _item(max="memory=999G"))
-    yield "in-messages", _under(pod_of("/ cpu=2.5 memory=2048Mi"), _item(max="cpu=2000m memory=1.5Gi"))
-    yield "mega-is-less-than-mebi", _under(pod_of("memory=128M"), _item(min="memory=128Mi"))
-    yield "equal-in-other-units", _under(pod_of("cpu=1000m memory=1024Mi / cpu=1 memory=1Gi"), _item(max="memory=1Gi"))
+    yield "canonical-form", under(spelled)
+    yield "bytes", under(pod_of("memory=1048576 / memory=2000000", "memory=1024Ki / memory=1.5Gi"))
+    yield "kilo-and-tera", under(pod_of("memory=64000k / memory=1T"), _item(max="memory=999G"))
+    yield "in-messages", under(pod_of("/ cpu=2.5 memory=2048Mi"), _item(max="cpu=2000m memory=1.5Gi"))
+    yield "mega-is-less-than-mebi", under(pod_of("memory=128M"), _item(min="memory=128Mi"))
+    yield "equal-in-other-units", under(pod_of("cpu=1000m memory=1024Mi / cpu=1 memory=1Gi"), _item(max="memory=1Gi"))
     whole = _item("Pod", max="memory=500Mi")
-    yield "sum-in-a-larger-unit", _under(pod_of("/ memory=512Mi", "/ memory=512Mi"), whole)
-    yield "sum-of-decimal-and-binary", _under(pod_of("/ memory=500M", "/ memory=125Mi"), whole)
-    yield "sum-without-a-suffix", _under(pod_of("/ memory=1Gi", "/ memory=1M"), whole)
-    yield "sum-of-binary-and-decimal", _under(pod_of("/ memory=125Mi", "/ memory=512M"), whole)
+    yield "sum-in-a-larger-unit", under(pod_of("/ memory=512Mi", "/ memory=512Mi"), whole)
+    yield "sum-of-decimal-and-binary", under(pod_of("/ memory=500M", "/ memory=125Mi"), whole)
+    yield "sum-without-a-suffix", under(pod_of("/ memory=1Gi", "/ memory=1M"), whole)
+    yield "sum-of-binary-and-decimal", under(pod_of("/ memory=125Mi", "/ memory=512M"), whole)
 
 
 def _claims() -> Iterator[Named]:
-    bounds = _item(_CLAIM, min="storage=1Gi", max="storage=1Ti")
+    bounds = _item(CLAIM, min="storage=1Gi", max="storage=1Ti")
     for name, size in (("at-min", "1Gi"), ("below-min", "1G"), ("at-max", "1024Gi"), ("above-max", "1025Gi")):
-        yield name, _under(_claim(size), bounds)
-    yield "min-alone", _under(_claim("500Mi"), _item(_CLAIM, min="storage=1Gi"))
+        yield name, under(claim(size), bounds)
+    yield "min-alone", under(claim("500Mi"), _item(CLAIM, min="storage=1Gi"))
     others = [_item(max="cpu=1"), _item("Pod", min="cpu=1")]
-    yield "other-items-do-not-apply", _under(_claim("5Gi"), [*others, _item(_CLAIM, min="storage=1Gi")])
-    yield "their-items-do-not-apply-to-pods", _under(pod_of(), bounds)
-    smaller = (_item(_CLAIM, max=f"storage={size}") for size in ("10Gi", "2Gi", "1Gi"))
-    yield "first-rejection-ends-the-check", _under(_claim("5Gi"), *smaller)
+    yield "other-items-do-not-apply", under(claim("5Gi"), [*others, _item(CLAIM, min="storage=1Gi")])
+    yield "their-items-do-not-apply-to-pods", under(pod_of(), bounds)
+    smaller = (_item(CLAIM, max=f"storage={size}") for size in ("10Gi", "2Gi", "1Gi"))
+    yield "first-rejection-ends-the-check", under(claim("5Gi"), *smaller)
 
 
 def _surprises() -> Iterator[Named]:
     defaults = _item(**_DEFAULTS)
-    yield "limit-below-the-default-request", _under(pod_of("/ cpu=50m memory=64Mi"), defaults)
-    yield "defaults-raise-no-value", _under(pod_of("cpu=10m memory=16Mi / cpu=20m memory=32Mi"), defaults)
-    yield "lone-max-is-also-the-request", _under(pod_of("", "init:"), _item(max="memory=768Mi"))
-    sizes = _item(_CLAIM, min="storage=1Gi", default="storage=5Gi", defaultRequest="storage=2Gi")
-    yield "claim-gets-no-default-size", _under(_claim("500Mi"), sizes)
-    yield "ratio-needs-its-own-request", _under(pod_of("cpu=1 / cpu=1"), _item(ratio="memory=2"))
-    yield "pod-max-gives-no-limit", _under(pod_of("/ memory=256Mi", ""), _item("Pod", max="memory=1Gi"))
+    yield "limit-below-the-default-request", under(pod_of("/ cpu=50m memory=64Mi"), defaults)
+    yield "defaults-raise-no-value", under(pod_of("cpu=10m memory=16Mi / cpu=20m memory=32Mi"), defaults)
+    yield "lone-max-is-also-the-request", under(pod_of("", "init:"), _item(max="memory=768Mi"))
+    sizes = _item(CLAIM, min="storage=1Gi", default="storage=5Gi", defaultRequest="storage=2Gi")
+    yield "claim-gets-no-default-size", under(claim("500Mi"), sizes)
+    yield "ratio-needs-its-own-request", under(pod_of("cpu=1 / cpu=1"), _item(ratio="memory=2"))
+    yield "pod-max-gives-no-limit", under(pod_of("/ memory=256Mi", ""), _item("Pod", max="memory=1Gi"))
