@@ -100,3 +100,9 @@ def test_a_missing_namespace(tmp_path):
 def test_the_cache_key(tmp_path, name):
     (shown,) = excerpts("The response cache")
     assert load_rule(tmp_path).relevant(request(name=name)).key == {"pod": json.loads(shown)}
+
+
+@pytest.mark.parametrize(("name", "in_key"), [("web-1", "web-1"), ("web01", "qzxjq")])
+def test_the_cache_key_covers_compared_values(tmp_path, name, in_key):
+    policy = load_rule(tmp_path, when='limit is present and size(split(pod.name, "-")) > 3')
+    assert policy.relevant(request(name=name)).key["pod"]["metadata"] == {"name": in_key}

@@ -54,7 +54,7 @@ def write_cache_key(
     droppable_fields = {(kind, field) for kind, field in used - always_read if kind in other_kinds}
     covered = frozenset(used | always_read)
 
-    texts, names = _write_tests_of_inputs(writer, uses, schema, concluded_kinds)
+    text_tests, name_tests = _write_tests_of_inputs(writer, uses, schema, concluded_kinds)
     decisive = {source: uses.find_decisive_uses(source) for source in name_fields}
     only_with = _group_by_needed_input(droppable_fields, rules)
     carried = find_carried_texts(
@@ -63,7 +63,7 @@ def write_cache_key(
         writer.definitions.by_name,
         schema,
     )
-    arguments = literal(covered), texts, names, literal(decisive), literal(only_with), literal(carried)
+    arguments = literal(covered), text_tests, name_tests, literal(decisive), literal(only_with), literal(carried)
     return f"CacheKeyFields({', '.join(arguments)})"
 
 
