@@ -10,7 +10,8 @@ define:
     given: {place: Ranked}
     is: >-
       if "ranking" not in changedRuleSets then place.usage
-      else exact(if place.pod.hasAssumedUsage then assumedAmount(resourceOf[place.signal]) otherwise 0 else measuredShare(place.pod, place.signal))
+      else exact(if place.pod.hasAssumedUsage then assumedAmount(resourceOf[place.signal]) else measuredShare(place.pod, place.signal))
+      otherwise place.usage
   ignoresAssumed:
     about: Whether the order for a resource reads another figure than the assumed usage, so that the Pod has no known place in it.
     given: {name: text}
