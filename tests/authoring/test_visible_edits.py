@@ -48,7 +48,8 @@ def test_a_changed_rule_is_named_and_is_no_house_rule(podlaw, copy, tmp_path):
     rule = "{ruleset: limit-range, version: 0.1.0, rules: [{name: maximum, when: pod.name is not empty, deny: large}]}"
     house = write(tmp_path / "house", {"policy.yaml": MANIFEST % "1.0.0", "a.yaml": rule})
     files = "examples/limit-range.yaml", "examples/memory-limit-above-max.yaml"
-    for folder, names in ((copy, "limit-range, oom-score"), (house, "limit-range/maximum")):
+    replaced = "limit-range/maximum (not applied on UPDATE/resize)"
+    for folder, names in ((copy, "limit-range, oom-score"), (house, replaced)):
         ran = podlaw("evaluate", "--rules", folder, "-f", *files)
         assert (ran.status, "house rule" in ran.out) == (1, False)
         assert ran.err.endswith(f"changes Kubernetes' rules: {names}\n")
