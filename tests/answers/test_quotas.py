@@ -90,7 +90,7 @@ def test_kubernetes_refuses_a_quota(evaluate):
 def test_a_broken_quota_is_an_error_with_its_place(evaluate):
     ran = evaluate(USED.replace("3500m", "a lot") + DEPLOYMENT)
     assert ran.status == 2
-    assert "resourceQuotas[0].status.used[requests.cpu]" in ran.out
+    assert "  status.used[requests.cpu]" in ran.out
     assert "team.yaml:1" in ran.out
 
 

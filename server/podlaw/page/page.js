@@ -51,8 +51,9 @@ async function call(method, message, retries = 10) {
     throw new CallError("The server does not answer. Is podlaw ui still running?");
   });
   const body = await response.json();
-  // On a slow machine, the first answer of new rules waits for them to be compiled.
-  if (body.code === "deadline_exceeded" && !isCompiled && retries) return call(method, message, retries - 1);
+  // On a slow machine, the first answer of new rules, or for a new version, waits for rules to be compiled.
+  const mayCompile = !isCompiled || message.kubernetes !== answers.kubernetes || message.compareWith !== answers.other;
+  if (body.code === "deadline_exceeded" && mayCompile && retries) return call(method, message, retries - 1);
   if (!response.ok) throw new CallError(body.message);
   return body;
 }
@@ -95,7 +96,7 @@ async function update() {
   part("answer").setAttribute("aria-busy", "true");
   while (isStale) {
     isStale = false;
-    const { text, other, signal } = state;
+    const { text, kubernetes, other, signal } = state;
     const loads = rules?.loads;
     try {
       const now = await evaluated();
@@ -105,7 +106,7 @@ async function update() {
       }
       const isReadable = now.objects.length > 0 || now.errors.length === 0;
       answers = isReadable
-        ? { now, other, text, signal }
+        ? { now, kubernetes, other, text, signal }
         : { ...answers, error: "This cannot be read yet", problems: now.errors };
     } catch (error) {
       if (!(error instanceof CallError)) throw error;
@@ -263,6 +264,7 @@ function memory() {
 function tools(object, count) {
   return {
     memory,
+    mayLackLimits: answers.now.suggestedNamespaces.length > 0,
     rules: () => state.rules === "shown" && rulesInEffect(object),
     place: (place) => place && lineButton(place),
     fix: ({ edits }, isRisky) =>

@@ -187,7 +187,7 @@ export function card(object, view, tools) {
   const { verdict, errors, title, reason } = object;
   const state = stateOf(object);
   const head = [
-    h("span", { class: "sign" }, SIGNS[state]),
+    h("span", { class: "sign" }, SIGNS[state === "admitted" && tools.mayLackLimits ? "warned" : state]),
     h("span", { class: "title" }, title),
     tools.file,
     h("span", { class: "state" }, STATES[state]),
