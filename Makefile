@@ -17,7 +17,7 @@ RENAMED := CPPFLAGS="$${CPPFLAGS:-} -DPyEval_CallObject=PyObject_CallObject"
 .PHONY: install example test lint types check generate from-rules proto kustomizations picture pictures dist image lock clean
 .PHONY: test-all test-long test-mutants test-generated test-install test-cluster test-kubelet test-repositories
 .PHONY: test-page test-clients test-image test-ray wheel
-.PHONY: recorders namespaces bench mutate second-opinion fuzz record differential triples
+.PHONY: recorders namespaces bench mutate second-opinion fuzz record differential triples views
 
 # The lock files are complete, so pip need not resolve them again.
 PIP_INSTALL := install --quiet --disable-pip-version-check --no-compile --no-deps
@@ -169,6 +169,9 @@ differential: install
 	@mkdir -p build
 	$(BIN)/python -m recorder.differential $(if $(COUNT),--count $(COUNT)) --seed $(SEED) --seconds $(SECONDS) --minors $(MINORS) \
 		--differences build/differences.jsonl
+
+views: install
+	$(BIN)/python -m recorder.views $(if $(COUNT),--count $(COUNT)) --seed $(SEED)
 
 triples: install
 	$(BIN)/python -m recorder.differential.triples $(if $(COUNT),--count $(COUNT)) --seed $(SEED) --minors $(MINORS)

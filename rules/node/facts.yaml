@@ -43,6 +43,7 @@ memories:
 notes:
   refusals: {type: list of text, internal: true, about: "Errors in the eviction settings, in the order in which the kubelet reads them."}
   configured: {type: list of Threshold, internal: true, about: "The configured thresholds, and those derived from them for all Pods together."}
+  summedPods: {type: list of Observation, internal: true, about: "The memory of all Pods together, where it is not measured but added up."}
   overruledSignals: {type: list of text, internal: true, about: The signals whose assumed threshold the Node contradicts.}
   inForce: {type: list of Threshold, internal: true, about: The thresholds that apply to this layout of file systems.}
   candidates: {type: list of Threshold, internal: true, about: The thresholds of which the kubelet handles one.}

@@ -186,7 +186,7 @@ stages:
   rulesets: [assumed-limits]
 - stage: nodePressure
   about: The eviction manager compares measurements with thresholds, and tries to reclaim resources.
-  rulesets: [thresholds-in-force, observations, node-pressure]
+  rulesets: [observations, thresholds-in-force, node-pressure]
 - stage: everySignal
   internal: true
   about: Pods are ranked for all signals.

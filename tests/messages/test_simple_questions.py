@@ -80,8 +80,6 @@ def test_a_signal_narrows_what_a_no_needs(ask, subject, assumed, signal, evicted
     ("on", "assumed", "evicted"),
     [
         (node(), SOME_MEMORY, NO),
-        (node(), {"memory": "3Gi"}, YES),
-        (node(), SOME_MEMORY | {"ephemeral-storage": "1Gi"}, UNKNOWN),
         (node(), {"cpu": "1"}, UNKNOWN),
         (SILENT, SOME_MEMORY, UNKNOWN),
     ],
@@ -113,7 +111,6 @@ def test_huge_pages_are_not_available_memory(ask, version, evicted):
     ("on", "settings", "assumed", "expected"),
     [
         (node(), None, SOME_MEMORY, (YES, NO)),
-        (node(), None, {"ephemeral-storage": "1Gi"}, (YES, UNKNOWN)),
         (node(), {"evictionHard": {"imagefs.available": "15%"}}, SOME_MEMORY, (NO, UNKNOWN)),
         (DISK_PRESSURE, None, SOME_MEMORY, (NO, UNKNOWN)),
     ],
@@ -133,14 +130,6 @@ def test_a_soft_threshold_counts_behind_a_hard_one(ask, soft, evicted):
     }
     measured = summary(usage("import", 400 * MI), usage("web", 300 * MI), **memory(150 * MI))
     on_node = ask(SMALL, SILENT, [pod(name="import")], summary=measured, kubelet_config=settings)
-    assert on_node.eviction.evicted == evicted
-
-
-@pytest.mark.parametrize(("assumed", "evicted"), [("1Gi", NO), ("1025Mi", UNKNOWN)])
-@pytest.mark.parametrize("signal", ["", "memory.available"])
-def test_all_pods_together_must_stay_within_the_allocatable_memory(ask, signal, assumed, evicted):
-    on, measured = node(allocatable={"memory": "2Gi"}), summary(usage("other", GI), **memory(2 * GI))
-    on_node = ask(SMALL, on, [pod(name="other")], summary=measured, assumed_usage={"memory": assumed}, signal=signal)
     assert on_node.eviction.evicted == evicted
 
 

@@ -50,6 +50,24 @@
 - change: "fits: YES -> NO"
   questions: ["kubelet 1.33, pod-level requests above the quota"]
   because: A scheduler of 1.34 counts the pod-level request of 5 CPUs, and the Node has 4.
+- change: "evicted: NO -> YES"
+  questions: ["12Mi left, and a late condition"]
+  because: The kubelet evicts in the cycle in which it measures (eviction.synchronize), and reports its conditions later.
+- change: "fits: YES -> NO"
+  questions: ["new BestEffort Pod, 12Mi left, and a late condition"]
+  because: The kubelet admits by the pressure that it has measured, not by the status of the Node (eviction.managerImpl.Admit).
+- change: "evicted: NO -> UNKNOWN"
+  questions: ["2% of the disk left, and a late condition"]
+  because: The kubelet evicts the Pod unless deleting unused images frees enough, whether or not the Node reports it yet.
+- change: "evicted: NO -> YES"
+  questions: ["above the allocatable memory, no configuration"]
+  because: Eviction starts at the allocatable memory, whatever the hard threshold is (above-allocatable in tests/kubelet/captures).
+- change: "evicted: NO -> UNKNOWN"
+  questions: [metrics beside a volume in memory]
+  because: Metrics leave out what an init container wrote to the volume. A real kubelet evicted such a Pod (the same capture).
+- change: "evicted: YES -> NO"
+  questions: [metrics of a Node with huge pages]
+  because: The kubelet takes huge pages off the allocatable memory, but not off the limit of all Pods (cm.getNodeAllocatableAbsoluteImpl).
 - change: "outcome: ADMITTED -> NOT_CHECKED"
   questions: [priority without a class]
   because: The Priority plugin rejects the Pod, unless the default PriorityClass happens to have this value.

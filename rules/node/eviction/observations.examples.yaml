@@ -128,3 +128,81 @@ examples of:
         pid.available: {signal: pid.available, available: 96, capacity: 100, time: ""}
   - given: {at: 0s, first: {podlaw: {presence: new}}, assumedUsage: {memory: "4"}, measured: {rlimit: {maxpid: 10, curproc: 12}}}
     concludes: {observations: {pid.available: {signal: pid.available, available: -2, capacity: 10, time: ""}}}
+
+  all Pods together:
+  - about: a threshold that was sent fixes the limit
+    given:
+      at: 0s
+      fillIn: true
+      settings: {evictionHard: {memory.available: "5"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      measured: {memory: {availableBytes: 20, workingSetBytes: 80}}
+      first: {}
+      statistics: {memory: {workingSetBytes: 70}}
+    concludes:
+      observations:
+        memory.available: {signal: memory.available, available: 20, capacity: 100, time: ""}
+        allocatableMemory.available: {signal: allocatableMemory.available, available: 0, capacity: 65, time: ""}
+  - about: huge pages are not allocatable, but the limit includes them
+    given:
+      at: 0s
+      fillIn: true
+      settings: {evictionHard: {memory.available: "5"}}
+      node.status: {capacity: {memory: 100, hugepages-2Mi: 10}, allocatable: {memory: 60}}
+      measured: {memory: {availableBytes: 20, workingSetBytes: 80}}
+      first: {}
+      statistics: {memory: {workingSetBytes: 70}}
+    concludes:
+      observations:
+        memory.available: {signal: memory.available, available: 20, capacity: 100, time: ""}
+        allocatableMemory.available: {signal: allocatableMemory.available, available: 5, capacity: 75, time: ""}
+  - about: the Pods use what is allocatable
+    given:
+      at: 0s
+      fillIn: true
+      settings: {evictionHard: {memory.available: "5"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      measured: {memory: {availableBytes: 20, workingSetBytes: 80}}
+      first: {}
+      statistics: {memory: {workingSetBytes: 60}}
+    silent: true
+  - about: a single cycle takes the summary as the kubelet does
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "5"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      measured: {memory: {availableBytes: 20, workingSetBytes: 80}}
+      first: {}
+      statistics: {memory: {workingSetBytes: 70}}
+    silent: true
+  - about: the summary has the figure
+    given:
+      at: 0s
+      fillIn: true
+      settings: {evictionHard: {memory.available: "5"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      measured: {memory: {availableBytes: 20, workingSetBytes: 80}, systemContainers: [{name: pods}]}
+      first: {}
+      statistics: {memory: {workingSetBytes: 70}}
+    silent: true
+  - about: a Pod is not measured
+    given:
+      at: 0s
+      fillIn: true
+      settings: {evictionHard: {memory.available: "5"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      measured: {memory: {availableBytes: 20, workingSetBytes: 80}}
+      first: {}
+      statistics: {memory: {workingSetBytes: 70}}
+      second: {}
+    silent: true
+  - about: a measured Pod was not sent
+    given:
+      at: 0s
+      fillIn: true
+      settings: {evictionHard: {memory.available: "5"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      measured: {memory: {availableBytes: 20, workingSetBytes: 80}}
+      first: {}
+      summary.pods: [{podRef: {uid: web}, memory: {workingSetBytes: 70}}, {podRef: {uid: other}}]
+    silent: true

@@ -1,11 +1,36 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: observations
-version: 0.4.0
+version: 0.5.0
 about: >-
   The values that the eviction manager reads from the statistics, by signal. They do not depend on the layout of file
   systems.
 
 rules:
+- name: all Pods together
+  about: >-
+    The metrics API has no figure for them, so their sum stands in for it. If that is more than an assumed threshold
+    allows, their real limit is at least as high.
+  source: podlaw
+  for each: {threshold: configured where threshold.signal = "allocatableMemory.available"}
+  let: {used: sum of memoryOf(pod.summaryEntry) for pod in activePods}
+  when: summary.memory.available is present and (metrics is not empty or ((fillIn otherwise false) and sumShowsPressure))
+  note:
+    summedPods:
+      signal: threshold.signal
+      time: '""'
+      available: larger(0, threshold.podsLimit - used)
+      capacity: if threshold.isGuessed then larger(threshold.podsLimit, used) else threshold.podsLimit
+  examples:
+  - about: the Pod uses 300Mi more than is allocatable, so the threshold is not 100Mi
+    given:
+      at: 0s
+      fillIn: true
+      node.status: {capacity: {memory: 2Gi}, allocatable: {memory: 724Mi}}
+      measured: {memory: {availableBytes: 1073741824, workingSetBytes: 1073741824}}
+      first: {}
+      statistics: {memory: {workingSetBytes: 1073741824}}
+    concludes: {quantities: {memory.available/hard: 314572800, allocatableMemory.available/hard: 314572800}}
+
 - name: invalid evaluation time
   source: eviction.thresholdsFirstObservedAt
   when: at is present and durationError(at) is not empty
@@ -86,8 +111,13 @@ define:
       bytesOf("containerfs.available", stats.containerFs), filesOf("containerfs.inodesFree", stats.containerFs)]
       + (list of ofMemory("allocatableMemory.available", one.memory) for one in stats.systemContainers
       where one.name = "pods" and no other in before(stats.systemContainers, one) where other.name = "pods")
-      + (if metrics is empty or stats.memory.available is absent then []
-      else list of ofAllPods(one) for one in configured where one.signal = "allocatableMemory.available")
+      + summedPods
+  sumShowsPressure:
+    about: Whether a summary lacks the figure for all Pods together, but has each of them, and they use more than is allocatable.
+    is: >-
+      (no one in summary.systemContainers where one.name = "pods") and podsExceedAllocatable
+      and (every entry in summary.pods where entry.position in matchedEntries)
+      and (every pod in activePods where hasFigure(pod.statistics, "memory"))
   withoutHugePages:
     about: The memory of a node as its kubelet sees it. A summary has this figure, but one that is made from metrics does not.
     given: {memory: MemoryStats}
@@ -96,23 +126,21 @@ define:
     - since: "1.37"
       is: >-
         if kubeletConfig.countsHugePages otherwise true
-        then MemoryStats(workingSet: memory.workingSet, time: memory.time, available: larger(0, memory.available
-        - (sum of value(node.capacity[name]) for name in keys of (node.capacity otherwise {})
-        where node.capacity[name] is present and startsWith(name, "hugepages-"))))
+        then MemoryStats(workingSet: memory.workingSet, time: memory.time, available: larger(0, memory.available - hugePagesOfNode))
         else memory
-  ofAllPods:
-    about: >-
-      The memory of all Pods together, which the metrics API does not report. Their cgroup is limited to the allocatable
-      memory plus the hard threshold.
-    given: {threshold: Threshold}
+  hugePagesOfNode:
+    about: The memory that the node sets aside as huge pages.
     is: >-
-      Observation(signal: threshold.signal, time: "", capacity: threshold.podsLimit,
-      available: larger(0, threshold.podsLimit - (sum of memoryOf(pod.summaryEntry) for pod in activePods)))
+      sum of value(node.capacity[name]) for name in keys of (node.capacity otherwise {})
+      where node.capacity[name] is present and startsWith(name, "hugepages-")
+  memoryBeforeEviction:
+    about: What all Pods together may use. The kubelet takes huge pages off the allocatable memory, but not off their cgroup.
+    is: value(node.allocatable["memory"]) + hugePagesOfNode
   podsLimit:
     about: The memory limit of the cgroup of all Pods. Absent if the Node does not say what is allocatable.
     given: {threshold: Threshold}
     is: >-
-      value(node.allocatable["memory"])
+      memoryBeforeEviction
       + value(needed(threshold, Observation(signal: threshold.signal, time: "", available: absent, capacity: value(node.capacity["memory"]))))
   ofMemory:
     about: The available memory. The capacity is the sum of available and used memory.

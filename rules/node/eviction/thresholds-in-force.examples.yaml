@@ -1,5 +1,34 @@
 examples of:
   a threshold as it is set, or as its file system follows another:
+  - about: all Pods may use 1Gi, which is 100Mi and one byte more than is allocatable
+    given:
+      at: 0s
+      fillIn: true
+      node.status: {capacity: {memory: 1073741825}, allocatable: {memory: 968884223}}
+      measured: {memory: {availableBytes: 1, workingSetBytes: 1}, systemContainers: [{name: pods, memory: {availableBytes: 1073741824, workingSetBytes: 0}}]}
+    concludes: {quantities: {memory.available/hard: 104857601, allocatableMemory.available/hard: 104857601}}
+  - about: a limit that is the whole memory says nothing about the node itself
+    given:
+      at: 0s
+      fillIn: true
+      node.status: {capacity: {memory: 1Gi}, allocatable: {memory: 824Mi}}
+      measured: {memory: {availableBytes: 1, workingSetBytes: 1}, systemContainers: [{name: pods, memory: {availableBytes: 1073741824, workingSetBytes: 0}}]}
+    concludes: {quantities: {memory.available/hard: 104857600, allocatableMemory.available/hard: 209715200}}
+  - about: the default is never lowered
+    given:
+      at: 0s
+      fillIn: true
+      node.status: {capacity: {memory: 2Gi}, allocatable: {memory: 1Gi}}
+      measured: {memory: {availableBytes: 1, workingSetBytes: 1}, systemContainers: [{name: pods, memory: {availableBytes: 1073741824, workingSetBytes: 0}}]}
+    concludes: {quantities: {memory.available/hard: 104857600, allocatableMemory.available/hard: 104857600}}
+  - about: a threshold that was sent is never raised
+    given:
+      at: 0s
+      fillIn: true
+      settings: {evictionHard: {memory.available: "5"}}
+      node.status: {capacity: {memory: 2Gi}, allocatable: {memory: 824Mi}}
+      measured: {memory: {availableBytes: 1, workingSetBytes: 1}, systemContainers: [{name: pods, memory: {availableBytes: 1073741824, workingSetBytes: 0}}]}
+    concludes: {quantities: {memory.available/hard: 5, allocatableMemory.available/hard: 5}}
   - about: of the defaults, only the one that the Node contradicts is left out
     given:
       at: 0s
@@ -103,4 +132,25 @@ examples of:
       fillIn: true
       node.status: {capacity: {memory: 1Gi}, conditions: [{type: DiskPressure, status: Unknown}, {type: MemoryPressure, status: "False"}]}
       measured: {fs: {availableBytes: 9, capacityBytes: 100}}
+    silent: true
+  - about: 5% of the disk is free
+    given:
+      at: 0s
+      fillIn: true
+      node.status: {capacity: {memory: 1Gi}, conditions: [{type: DiskPressure, status: "False"}]}
+      measured: {fs: {availableBytes: 50, capacityBytes: 1000}}
+    concludes: {nodeConditions: []}
+  - about: with less, the condition is late
+    given:
+      at: 0s
+      fillIn: true
+      node.status: {capacity: {memory: 1Gi}, conditions: [{type: DiskPressure, status: "False"}]}
+      measured: {fs: {availableBytes: 49, capacityBytes: 1000}}
+    silent: true
+  - about: so is that for memory
+    given:
+      at: 0s
+      fillIn: true
+      node.status: {capacity: {memory: 1Gi}, conditions: [{type: MemoryPressure, status: "False"}]}
+      measured: {memory: {availableBytes: 9, workingSetBytes: 9}}
     silent: true

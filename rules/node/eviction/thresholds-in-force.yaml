@@ -1,18 +1,22 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: thresholds-in-force
-version: 0.2.0
+version: 0.3.0
 about: >-
   The file system of containers has no thresholds of its own. Those of the main file system or of the image file
   system apply, depending on where containers write. Configured ones are replaced or ignored.
 
 rules:
 - name: a default that the Node contradicts
-  about: A kubelet with this threshold would report pressure. Many providers have other thresholds, and none for images.
+  about: >-
+    A kubelet with this threshold would report pressure, and many providers let a disk fill up to 90% or 95%. Beyond that,
+    and for memory, it is more likely that the condition is late, because the kubelet evicts before it reports.
   source: podlaw
   for each:
-    threshold: configured where threshold.isGuessed
+    threshold: configured where threshold.isGuessed and resourceOf[threshold.signal] != "memory"
     seen: observationsIn(summary) where seen.signal = threshold.signal
-  when: amount(needed(threshold, seen)) > seen.leavesAsItIs and reportsNoPressure(threshold.signal)
+  when: >-
+    amount(needed(threshold, seen)) > seen.leavesAsItIs and reportsNoPressure(threshold.signal)
+    and seen.leavesAsItIs >= 0.05 * exact(seen.capacity otherwise 0)
   choose: threshold.signal
   into: overruledSignals
   examples:
@@ -45,7 +49,7 @@ rules:
     choose: following(source, threshold.name, threshold.signal)
     into: inForce
   - when: not threshold.isReplaced
-    choose: threshold
+    choose: if threshold.isTooLow then threshold.asImplied else threshold
     into: inForce
   examples:
   - about: a configured threshold for containers is replaced
@@ -91,6 +95,27 @@ define:
     about: Whether a threshold is a default that stands in for settings that the request lacks.
     given: {threshold: Threshold}
     is: kubeletConfig.hard is absent and startsWith(threshold.name, "evictionHard")
+  limitOfAllPods:
+    about: The memory limit of the cgroup of all Pods, as the measurements show it.
+    is: (first seen in measurements(summary) where seen.signal = "allocatableMemory.available").capacity
+  impliedThreshold:
+    about: The hard threshold for memory. The kubelet limits all Pods together to the allocatable memory plus this amount.
+    is: limitOfAllPods - memoryBeforeEviction
+  isTooLow:
+    about: >-
+      Whether the measurements imply more than the default for memory. A limit that is the node's whole memory may include
+      its reserves, so it says nothing about the threshold for the node itself.
+    given: {threshold: Threshold}
+    is: >-
+      threshold.isGuessed and resourceOf[threshold.signal] = "memory" and ((impliedThreshold - value(threshold.quantity)) otherwise 0) > 0
+      and (threshold.signal = "allocatableMemory.available" or ((value(node.capacity["memory"]) - limitOfAllPods) otherwise 0) > 0)
+  asImplied:
+    about: A threshold for memory with the implied amount.
+    given: {threshold: Threshold}
+    is: >-
+      Threshold(name: threshold.name, signal: threshold.signal, kind: threshold.kind, gracePeriod: absent, grace: threshold.grace,
+      quantity: binaryQuantity(impliedThreshold), percentage: absent, reclaimQuantity: threshold.reclaimQuantity,
+      reclaimPercentage: threshold.reclaimPercentage)
   isOverruled:
     about: Whether the Node shows that its kubelet does not have a threshold.
     given: {threshold: Threshold}

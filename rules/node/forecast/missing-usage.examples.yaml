@@ -108,6 +108,64 @@ examples of:
       node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
       signal: pid.available
     concludes: {missingUsage: [{index: 0, unknown: [{part: otherSignals, input: "metrics", reason: "leaves out running Pods, so all Pods together may exceed the allocatable memory"}]}, {index: 0, unknown: [{part: ranks, input: "summary.pods[*].process_stats", reason: "is missing, so there is no order for pids"}]}]}
+  - about: a volume in memory may hold what the containers do not use
+    question: outlook
+    given:
+      settings: {evictionHard: {memory.available: "1"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      metrics: [{kind: NodeMetrics}]
+      measured: {memory: {availableBytes: 20, workingSetBytes: 80}}
+      first: {spec: {volumes: [{name: v, emptyDir: {medium: Memory}}]}}
+      statistics: {memory: {workingSetBytes: 50}, ephemeral-storage: {usedBytes: 0}}
+      signal: memory.available
+    concludes: {missingUsage: [{index: 0, unknown: [{part: nodePressure, input: metrics, reason: "leaves out volumes in memory, so all Pods together may exceed the allocatable memory"}]}]}
+  - about: two volumes can hold one byte too much
+    question: outlook
+    given:
+      settings: {evictionHard: {memory.available: "1"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      metrics: [{kind: NodeMetrics}]
+      measured: {memory: {availableBytes: 20, workingSetBytes: 80}}
+      first: {spec: {volumes: [{name: v, emptyDir: {medium: Memory, sizeLimit: 3}}, {name: w, emptyDir: {medium: Memory, sizeLimit: 3}}]}}
+      statistics: {memory: {workingSetBytes: 50}, ephemeral-storage: {usedBytes: 0}}
+      signal: memory.available
+      second: {}
+      secondStatistics: {memory: {workingSetBytes: 5}}
+    concludes: {}
+  - about: the volume is too small
+    question: outlook
+    given:
+      settings: {evictionHard: {memory.available: "1"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      metrics: [{kind: NodeMetrics}]
+      measured: {memory: {availableBytes: 20, workingSetBytes: 80}}
+      first: {spec: {volumes: [{name: v, emptyDir: {medium: Memory, sizeLimit: 10}}]}}
+      statistics: {memory: {workingSetBytes: 50}, ephemeral-storage: {usedBytes: 0}}
+      signal: memory.available
+    silent: true
+  - about: it is on the disk, and the containers alone show the pressure
+    question: outlook
+    given:
+      settings: {evictionHard: {memory.available: "1"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      metrics: [{kind: NodeMetrics}]
+      measured: {memory: {availableBytes: 20, workingSetBytes: 80}}
+      first: {spec: {volumes: [{name: v, emptyDir: {}}]}}
+      statistics: {memory: {workingSetBytes: 61}}
+      signal: memory.available
+    silent: true
+  - about: an assumed usage includes the volume
+    question: outlook
+    given:
+      settings: {evictionHard: {memory.available: "1"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      metrics: [{kind: NodeMetrics}]
+      measured: {memory: {availableBytes: 20, workingSetBytes: 80}}
+      first: {podlaw: {presence: new}, spec: {volumes: [{name: v, emptyDir: {medium: Memory}}]}}
+      statistics: {memory: {workingSetBytes: 50}, ephemeral-storage: {usedBytes: 0}}
+      signal: memory.available
+      assumedUsage: {memory: "50"}
+    silent: true
   - about: the whole node uses only what is allocatable
     question: outlook
     given:

@@ -58,9 +58,9 @@ rules:
     given:
       fillIn: true
       first: {podlaw: {presence: new}}
-      assumedUsage: {memory: "1", ephemeral-storage: "0"}
-      node.status: {conditions: [{type: MemoryPressure, status: "False"}]}
-      measured: {memory: {availableBytes: 9, workingSetBytes: 9}}
+      assumedUsage: {ephemeral-storage: "1"}
+      node.status: {conditions: [{type: DiskPressure, status: "False"}]}
+      measured: {fs: {availableBytes: 9, capacityBytes: 100}}
     concludes: {}
 
 - name: usage of the Pod
@@ -76,14 +76,15 @@ rules:
   - {question: outlook, given: {first: {podlaw: {presence: new}}, summary: {}, assumedUsage: {pids: "1"}}, silent: true}
 
 - name: all Pods together
-  about: The metrics API has no figure for them. Those that it leaves out may use all that the node uses.
+  about: The metrics API has no figure for them. The Pods and volumes that it leaves out may use all that the node uses.
   source: podlaw
   when: mayExceedAllocatable and not isRuledOutByNode("memory.available") and not pod.isProtected
   conclude:
     missingUsage: >-
       UnknownOfPod(index: pod.position, unknown: [Unknown(input: "metrics",
       part: if resourceOf[signal otherwise "memory.available"] = "memory" then "nodePressure" else "otherSignals",
-      reason: "leaves out running Pods, so all Pods together may exceed the allocatable memory")])
+      reason: "leaves out " + (if hasUnmeasuredPods then "running Pods" else "volumes in memory")
+      + ", so all Pods together may exceed the allocatable memory")])
   keep: each
   examples:
   - about: the node uses more than is allocatable, and one Pod is not measured
@@ -197,11 +198,26 @@ define:
       list of name for name in keys of figureOf
       where (no pod in activePods where hasFigure(pod.statistics, name) and (not pod.hasAssumedUsage or size(activePods) = 1))
   mayExceedAllocatable:
-    about: Whether running Pods that the metrics leave out could take all Pods above the allocatable memory.
+    about: Whether what the metrics leave out could take all Pods above the allocatable memory.
     is: >-
-      metrics is not empty and (any other in activePods where other.statistics is absent and not other.isStarting)
+      metrics is not empty and (hasUnmeasuredPods or volumesMayExceedAllocatable)
       and (any threshold in configured where threshold.signal = "allocatableMemory.available")
       and memoryBeyondAllocatable is present and memoryBeyondAllocatable > 0
+  hasUnmeasuredPods:
+    about: Whether a running Pod has no statistics.
+    is: any pod in activePods where pod.statistics is absent and not pod.isStarting
+  hiddenVolumeSizes:
+    about: >-
+      The size of each volume in memory; 0 if it has no limit. Files that a finished container wrote there count for the Pod,
+      but for none of its containers.
+    is: >-
+      list of plain(value(volume.emptyDir.sizeLimit otherwise 0)) for pod in activePods for volume in pod.volumes
+      where (volume.emptyDir.medium otherwise "") = "Memory" and not pod.hasAssumedUsage
+  volumesMayExceedAllocatable:
+    about: Whether full volumes in memory would take the Pods above the allocatable memory.
+    is: >-
+      hiddenVolumeSizes is not empty and memoryBeforeEviction is present and (0 in hiddenVolumeSizes
+      or (sum of most for most in hiddenVolumeSizes) + (sum of plain(memoryOf(pod.statistics)) for pod in activePods) > plain(memoryBeforeEviction))
   memoryBeyondAllocatable:
     about: What the whole node uses, less what is allocatable.
     is: >-

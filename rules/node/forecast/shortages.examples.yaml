@@ -25,18 +25,18 @@ examples of:
   - about: the Node contradicts the default threshold, so the kubelet has another one
     question: outlook
     given:
-      settings: {enforceNodeAllocatable: [none]}
       at: 0s
       fillIn: true
-      node.status: {conditions: [{type: MemoryPressure, status: "False"}]}
-      measured: {memory: {availableBytes: 1024, workingSetBytes: 101376}, rlimit: {maxpid: 9, curproc: 1}}
-      first: {}
+      node.status: {conditions: [{type: DiskPressure, status: "False"}]}
+      measured: {fs: {availableBytes: 9216, capacityBytes: 102400}, runtime: {imageFs: {availableBytes: 9216, capacityBytes: 102400}}, rlimit: {maxpid: 9, curproc: 1}}
+      first: {podlaw: {presence: new}}
+      assumedUsage: {ephemeral-storage: 8Ki}
     concludes:
       shortages:
-      - {signal: memory.available, signals: [memory.available, allocatableMemory.available], resource: memory, title: memory, state: none, available: 1024, capacity: 102400,
-         isAssumed: false, summary: "memory.available is 1Ki of 100Ki, and its threshold is not known.", pods: [], advice: []}
       - {signal: pid.available, signals: [pid.available], resource: pids, title: process IDs, state: none, available: 8, capacity: 9,
          isAssumed: false, summary: "pid.available is 8 of 9, and has no threshold.", pods: [], advice: []}
+      - {signal: nodefs.available, signals: [nodefs.available, imagefs.available, containerfs.available], resource: ephemeral-storage, title: disk space, state: none,
+         available: 1024, capacity: 102400, isAssumed: false, summary: "nodefs.available is 1Ki of 100Ki, and its threshold is not known.", pods: [], advice: []}
   - about: an assumed usage has no parts
     question: outlook
     given:

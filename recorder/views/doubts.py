@@ -1,0 +1,105 @@
+"""What a view cannot show: the thresholds that podlaw may assume, and the reasons for which it may say "unknown"."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from typing import Final, NamedTuple
+
+from recorder.views.calls import Call, View
+from recorder.views.machines import DEFAULTS, Machine, Pod, Thresholds
+
+_LOWEST_DISK_THRESHOLD: Final = 5
+
+
+def as_assumed(call: Call) -> Machine:
+    """Return the node with the default thresholds, except where the view shows that it has others."""
+    machine = call.machine
+    if call.view == View.EVERYTHING:
+        return machine
+    # The cgroup of all Pods may use the allocatable memory plus the threshold. Only a whole summary has that limit.
+    has_limit = call.view not in (View.METRICS, View.ONE_SIGNAL)
+    shown = machine.thresholds.memory if has_limit else machine.measured.pods_memory - machine.allocatable
+    thresholds = Thresholds(
+        memory=max(DEFAULTS.memory, shown),
+        nodefs=0 if _denies(call, DEFAULTS.nodefs) else DEFAULTS.nodefs,
+        imagefs=0 if _denies(call, DEFAULTS.imagefs) or call.view == View.ONE_SIGNAL else DEFAULTS.imagefs,
+    )
+    return replace(machine, thresholds=thresholds)
+
+
+def _denies(call: Call, threshold: int) -> bool:
+    """Whether the Node reports no pressure below a threshold for its disk, as it would on one of the platforms."""
+    free = 100 * call.machine.measured.free_disk / call.machine.disk
+    return "DiskPressure" not in call.conditions and _LOWEST_DISK_THRESHOLD <= free < threshold
+
+
+def _images_decide(call: Call, part: str) -> bool:
+    machine = as_assumed(call)
+    if machine.resource != "disk":
+        return False
+    kept, deleted = (call.kubelet.outcome(replace(machine, unused_images=size)) for size in (0, machine.system_disk))
+    return kept[part] != deleted[part]
+
+
+def _disk_is_unmeasured(call: Call, _: str) -> bool:
+    return call.view == View.METRICS and (_adds_files(call.machine) or "DiskPressure" in call.conditions)
+
+
+def _volume_is_unmeasured(call: Call, _: str) -> bool:
+    machine = call.machine
+    is_full = machine.pods_memory + machine.system_memory > min(machine.allocatable, machine.memory - DEFAULTS.memory)
+    return call.view == View.METRICS and is_full and any(pod.in_volume for pod in machine.measured.pods)
+
+
+def _default_is_denied(call: Call, _: str) -> bool:
+    threshold = DEFAULTS.nodefs if call.view == View.ONE_SIGNAL else DEFAULTS.imagefs
+    return call.view != View.EVERYTHING and _adds_files(call.machine) and _denies(call, threshold)
+
+
+def _condition_is_unexplained(call: Call, _: str) -> bool:
+    return not set(call.conditions) <= set(call.kubelet.conditions(as_assumed(call)))
+
+
+def _adds_files(machine: Machine) -> bool:
+    return machine.is_pod_new and machine.pods[0].disk > 0
+
+
+class Reason(NamedTuple):
+    """When an unknown is fair, and the proof: two nodes that look the same in a view, and end differently."""
+
+    applies: Callable[[Call, str], bool]
+    view: View
+    stays: Machine
+    goes: Machine
+
+
+_WRITER: Final = Machine((Pod("writer", 100, disk=5000),), "disk", is_pod_new=True, system_disk=82_000)
+_LARGE: Final = Pod("large", 2500)
+_RECOVERING: Final = replace(_WRITER, is_pod_new=False, system_disk=78_000, had_pressure=True)
+
+HIDDEN_VOLUME: Final = "metrics leave out a volume in memory"
+REASONS: Final = {
+    "metrics have no figures for the disk": Reason(
+        _disk_is_unmeasured, View.METRICS, stays=replace(_WRITER, system_disk=20_000), goes=_WRITER
+    ),
+    HIDDEN_VOLUME: Reason(
+        _volume_is_unmeasured,
+        View.METRICS,
+        stays=Machine((_LARGE, Pod("model", 50, in_volume=100)), is_pod_new=True, system_memory=800),
+        goes=Machine((_LARGE, Pod("model", 50, in_volume=500)), is_pod_new=True, system_memory=400),
+    ),
+    "the Node contradicts a default for the disk": Reason(
+        _default_is_denied,
+        View.NO_CONFIGURATION,
+        stays=replace(_WRITER, system_disk=87_000, thresholds=Thresholds(nodefs=5, imagefs=5)),
+        goes=replace(_WRITER, system_disk=87_000, thresholds=Thresholds(imagefs=0)),
+    ),
+    "deleting unused images may be enough": Reason(
+        _images_decide, View.EVERYTHING, stays=replace(_WRITER, unused_images=10_000), goes=_WRITER
+    ),
+    "no default explains a condition": Reason(
+        _condition_is_unexplained,
+        View.LATE_CONDITIONS,
+        stays=_RECOVERING,
+        goes=replace(_RECOVERING, thresholds=Thresholds(nodefs=20)),
+    ),
+}

@@ -1,0 +1,45 @@
+"""From each view of a node, podlaw says what Kubernetes' eviction manager does, as far as that view can show it."""
+
+import pytest
+
+from podlaw.messages.evaluation import evaluate
+from podlaw.v1 import policy_pb2 as pb
+from recorder.views import grading
+from recorder.views.calls import Call
+from recorder.views.doubts import REASONS
+from recorder.views.grading import Grade
+from recorder.views.sample import COUNT, MINOR, SEED, recorded_kubelet
+from recorder.views.tally import compare
+
+
+def test_no_view_of_the_recorded_nodes_has_a_fault(policy):
+    tally = compare(policy, recorded_kubelet(), MINOR, SEED, COUNT)
+    assert list(tally.faults()) == []
+
+
+@pytest.mark.parametrize("name", REASONS)
+def test_each_reason_has_two_nodes_that_look_the_same_and_end_differently(policy, name):
+    reason, kubelet = REASONS[name], recorded_kubelet()
+    stays, goes = (Call(machine, reason.view, kubelet) for machine in (reason.stays, reason.goes))
+    assert stays.request() == goes.request()
+    assert kubelet.outcome(reason.goes)["evicted"]
+    assert not kubelet.outcome(reason.stays)["evicted"]
+    assert reason.applies(stays, "evicted")
+    assert evaluate(stays.request(), policy).verdict.on_node.eviction.evicted == pb.DECISION_UNKNOWN
+
+
+@pytest.mark.parametrize(
+    ("decision", "fault"),
+    [
+        (pb.DECISION_NO, Grade.MISSED),
+        (pb.DECISION_YES, Grade.FALSE_ALARM),
+        (pb.DECISION_UNKNOWN, Grade.NEEDLESS_UNKNOWN),
+    ],
+)
+def test_a_constant_answer_fails_even_with_the_flag(policy, monkeypatch, decision, fault):
+    eviction = pb.Eviction(evicted=decision, has_assumed_thresholds=True)
+    monkeypatch.setattr(
+        grading, "evaluate", lambda *_: pb.EvaluateResponse(verdict={"on_node": {"eviction": eviction}})
+    )
+    faults = compare(policy, recorded_kubelet(), MINOR, SEED, COUNT // 2).faults()
+    assert any(line.startswith(f"no configuration, evicted: {fault}") for line in faults)
