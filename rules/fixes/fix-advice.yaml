@@ -195,8 +195,13 @@ rules:
     any finding in fix.rejections where not matches(finding.name,
     "limit-range.*(maximum|ratio)|resource-requirements/request-within-limit|quota-requirements/required-amounts")
     or (startsWith(finding.name, "limit-range/") and ("limit-range-defaulting" in changedRuleSets or "limit-range-injection" in changedRuleSets))
+    or (finding.name = "limit-range/maximum" and finding.observed is empty
+    and (any cut in fix.cuts where cut.side = "requests" and cut.resource = finding.resource))
   conclude: {isUnavoidable: true}
   examples:
+  - about: a limit is missing, and none can be both above the request and within the maximum
+    given: {fix: {changes: [{side: requests, resource: cpu, direction: lower, old: 3}], rejections: [{name: limit-range/maximum, resource: cpu}]}}
+    concludes: {isUnavoidable: true}
   - given: {fix: {rejections: [{name: limit-range/maximum}, {name: house-rules/small-containers}]}}
     concludes: {isUnavoidable: true}
   - given: {fix: {rejections: [{name: limit-range/maximum}]}}

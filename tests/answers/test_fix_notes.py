@@ -123,3 +123,10 @@ def test_a_missing_limit_beside_one_above_its_maximum(policy):
     request = Request({"pod": pod(container(limits={"cpu": "2"})), "limitRanges": [bounds]})
     steps = find_fix(policy, request, policy.evaluate(request)).steps
     assert [(step.path, step.after) for step in steps] == [("spec.limits[0].max[cpu]", "2"), ("", "")]
+
+
+def test_a_limit_alone_is_no_fix_for_a_request_above_the_maximum(policy):
+    bounds = limit_range(type="Pod", max={"memory": "2Gi"})
+    request = Request({"pod": pod(container(requests={"memory": "3Gi"})), "limitRanges": [bounds]})
+    fix = find_fix(policy, request, policy.evaluate(request))
+    assert ([change.after for change in fix.changes], fix.alternatives) == (["2Gi", "2Gi"], ())
