@@ -98,7 +98,7 @@ test-repositories: install
 		PODLAW_API_SERVER="$$programs" PODLAW_PROMTOOL="$$promtool" \
 		$(BIN)/python -m pytest -m "renderers$(if $(IS_SHORT), and not long)" tests/repositories tests/fixing tests/chart
 
-# Generated namespaces on a real control plane: see docs/proof.md.
+# Generated namespaces on a real control plane: see tests/README.md.
 namespaces: install
 	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && \
 		PODLAW_API_SERVER="$$programs" $(BIN)/python -m tests.cluster.namespaces.comparing $(if $(COUNT),--count $(COUNT)) --seed $(SEED)
@@ -141,11 +141,11 @@ LEAST ?= 100
 mutate: install
 	$(BIN)/podlaw rules mutants --cases tests/cases --shard $(SHARD) --least $(LEAST)
 
-# An interpreter in plain Python answers from the same rules: see docs/proof.md.
+# An interpreter in plain Python answers from the same rules: see tests/README.md.
 second-opinion: install
 	$(BIN)/python -m tests.second_opinion.comparing $(if $(COUNT),--count $(COUNT)) --seed $(SEED) --seconds $(SECONDS)
 
-# Fuzzes the parsers with atheris, for so many seconds each: see docs/proof.md.
+# Fuzzes the parsers with atheris, for so many seconds each: see tests/README.md.
 FUZZ_SECONDS ?= 60
 
 fuzz: install

@@ -1,8 +1,9 @@
-"""Prints docs/api.md, generated from the comments in the .proto files with `buf build`.
+"""Prints docs/api.md, generated from the comments in policy.proto with `buf build`.
 
 It leaves out the messages and fields whose comment starts with "Internal.".
 """
 
+import re
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -17,11 +18,14 @@ from google.protobuf.descriptor_pb2 import (
 )
 
 ROOT = Path(__file__).parents[1]
-FILES = ("podlaw/v1/policy.proto", "podlaw/core/v1/core.proto")
-HEAD = """# API reference
+FILE = "podlaw/v1/policy.proto"
+CORE = "../proto/podlaw/core/v1/core.proto"
+HEAD = f"""# API reference
 
 Generated from the comments in `proto/` by `make proto`. Do not edit.
+The typed objects of `podlaw.core.v1` have the fields of Kubernetes, and [core.proto]({CORE}) describes them.
 """
+_MEANINGS = re.compile(r"these meanings:\n\n(?:\|.*\n)+")  # the manual has this table on a page of its own
 _INTERNAL = " Internal."
 _MESSAGE, _FIELD, _ENUM, _VALUE, _SERVICE, _METHOD = 4, 2, 5, 2, 6, 2  # numbers of fields in descriptor.proto
 
@@ -31,7 +35,7 @@ def main() -> None:
     buf = Path(sys.executable).with_name("buf")
     built = subprocess.run([buf, "build", ROOT / "proto", "-o", "-"], check=True, capture_output=True)  # noqa: S603
     files = {file.name: file for file in FileDescriptorSet.FromString(built.stdout).file}
-    sys.stdout.write("\n".join([HEAD, *(line for name in FILES for line in _file(files[name]))]).rstrip() + "\n")
+    sys.stdout.write("\n".join([HEAD, *_file(files[FILE])]).rstrip() + "\n")
 
 
 def _file(file: FileDescriptorProto) -> Iterator[str]:
@@ -39,7 +43,7 @@ def _file(file: FileDescriptorProto) -> Iterator[str]:
     syntax = comments.get((12,))
     yield f"## `{file.package}`\n"
     if syntax is not None:
-        yield _prose(syntax.leading_comments)
+        yield _MEANINGS.sub("[their meanings](outcomes.md#what-the-answers-cover).\n", _prose(syntax.leading_comments))
     texts = {path: place.leading_comments for path, place in comments.items()}
     for number, service in enumerate(file.service):
         yield f"### {service.name}\n\n{_prose(texts[_SERVICE, number])}"
@@ -94,7 +98,8 @@ def _link(type_name: str) -> str:
     if not type_name.startswith(".podlaw."):
         return f"`{type_name.removeprefix('.')}`"
     name = type_name.rpartition(".")[2]
-    return f"[{name}](#{name.lower()})"
+    target = CORE if type_name.startswith(".podlaw.core.") else f"#{name.lower()}"
+    return f"[{name}]({target})"
 
 
 def _prose(comment: str) -> str:

@@ -25,6 +25,9 @@ stop after: range
 # `scaled` is the amount as Kubernetes compares it, nearly always in thousandths: see limit-range-arithmetic.yaml.
 rules:
 - name: minimum
+  about: >-
+    After the defaults, there must be a request, and neither it nor the limit may be below the `min` of a LimitRange.
+    Raise the amount, or lower that bound.
   source: limitranger.minConstraint
   let:
     min: stored(item.min[resource])
@@ -56,6 +59,9 @@ rules:
     silent: true
 
 - name: maximum
+  about: >-
+    After the defaults, there must be a limit, and neither it nor the request may be above the `max` of a LimitRange.
+    Set a limit within that bound if the workload can run with it, or else raise the bound.
   source: limitranger.maxConstraint
   let:
     max: stored(item.max[resource])
@@ -88,6 +94,9 @@ rules:
     silent: true
 
 - name: limit to request ratio
+  about: >-
+    The limit divided by the request must not exceed the `maxLimitRequestRatio` of a LimitRange, and neither may be
+    missing or 0. Either amount can be a default. Raising the request is safer than lowering the limit.
   source: limitranger.limitRequestRatioConstraint
   let:
     ratio: stored(item.maxLimitRequestRatio[resource])

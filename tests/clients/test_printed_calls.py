@@ -23,7 +23,7 @@ def examples(page, language, server):
     return found
 
 
-@pytest.mark.parametrize("page", [*PAGES, "../README.md"])
+@pytest.mark.parametrize("page", [*PAGES, "tutorial.md", "../README.md"])
 def test_in_python(server, capsys, monkeypatch, page):
     monkeypatch.chdir(ROOT)
     for code, output in examples(page, "python", server):

@@ -1,4 +1,4 @@
-"""Prints what a binding costs the Go webhook, for the table in clients/README.md.
+"""Prints what a binding costs the Go webhook, for the table in bench/README.md.
 
 The API server is real. The Pods and their statistics are copies of one from the guest, and a thread serves the summary.
 """

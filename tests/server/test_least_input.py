@@ -132,4 +132,4 @@ def test_the_manual_and_the_contract_have_the_same_table_of_meanings():
     row = re.compile(r"\| `(?:outcome|fits|evicted)` \| `.*")
     rows = row.findall((ROOT / "proto/podlaw/v1/policy.proto").read_text())
     assert len(rows) == 3
-    assert row.findall((ROOT / "docs/node-call.md").read_text()) == rows
+    assert row.findall((ROOT / "docs/outcomes.md").read_text()) == rows

@@ -2,7 +2,15 @@
 
 Scalars follow YAML 1.1 as far as that library supports it: ``yes`` is true, ``010`` is 8, ``1_000`` is 1000, ``1:30``
 and a date are texts. A number with a fraction passes through a 64-bit float, as in the library. The result is the
-literal that the library writes into the JSON, not the float. ``docs/manifests.md`` describes the conversion.
+literal that the library writes into the JSON, not the float. It is printed as in Go, so ``1.10`` gives ``1.1``.
+An integer above 64 bits becomes such a float too, ``1e999`` stays a text, and ``.inf`` and ``.nan`` are errors.
+The tags ``!!str``, ``!!int``, ``!!float``, ``!!bool``, ``!!null`` and ``!!binary`` select a type; others are ignored.
+
+Quantities are read from that literal, so ``cpu: 0.1`` is exactly 100m. Quotes can change how an amount is printed:
+``memory: 1e3`` becomes ``1k``, while ``memory: "1e3"`` keeps its spelling.
+
+A test compares the results with sigs.k8s.io/yaml 1.6.0. One rare case differs: here, a key that is a number with a
+fraction gets its shortest spelling, such as ``1.1``.
 """
 
 import base64

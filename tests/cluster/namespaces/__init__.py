@@ -1,1 +1,1 @@
-"""Compares what podlaw foresees for generated namespaces with what real controllers do: see docs/proof.md."""
+"""Compares what podlaw foresees for generated namespaces with what real controllers do: see tests/README.md."""

@@ -1,4 +1,8 @@
-"""Decodes files as editors and shells save them."""
+"""Decodes files as editors and shells save them: in UTF-8, or in UTF-16 with a byte order mark.
+
+Lines can end with LF, CRLF or CR. This holds for all input files, for ``podlaw.yaml`` and for the library. Rule files
+are read more strictly: they can have invalid bytes only in comments, and a duplicate key is an error there.
+"""
 
 import codecs
 import re

@@ -14,7 +14,7 @@ def run(_: argparse.Namespace) -> int:
         sys.stderr.write(f"podlaw: {missing_extra('this command', 'lsp')}\n")
         return 2
     if sys.stdin.isatty():
-        sys.stderr.write("podlaw: this command is for editors to start: see docs/editors.md\n")
+        sys.stderr.write("podlaw: this command is for editors to start: see docs/rule-language.md#editors\n")
         return 2
     RuleServer().run()
     return 0

@@ -52,7 +52,7 @@ def run(options: argparse.Namespace) -> int:
         count = sum(len(all_examples(tree, rule)) for rule in rules)
         ran = f"only the {counted(count, 'example')} of the rules ran" if count else "nothing ran"
         sys.stdout.write(
-            f"no tests found, so {ran}: add a file with `tests: NAME` and `cases:` (see rules/README.md)\n"
+            f"no tests found, so {ran}: add a file with `tests: NAME` and `cases:` (see docs/rule-language.md)\n"
         )
         status = 2 if options.tests or not count else 0
     if not options.coverage:
