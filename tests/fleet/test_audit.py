@@ -248,7 +248,7 @@ def test_objects_without_an_answer(audit, podlaw, tmp_path):
         (f"{file}:4", ""),
         (f"{file}:5", ""),
     ]
-    assert found[1]["reason"] == "spec.containers must be a list"
+    assert found[1]["reason"] == "pod.spec.containers: must be a list"
     assert found[3]["reason"] == "items is not a list"
     file.write_text(json.dumps({"kind": "List", "items": [broken, broken]}))
     assert "2 objects without an answer" in podlaw("audit", "-f", file).out

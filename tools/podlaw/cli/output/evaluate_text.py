@@ -88,7 +88,7 @@ def screen(  # noqa: PLR0913 - the first five were released
     admitted = [answer for answer in answers if answer.outcome is Outcome.ADMITTED]
     sign = _sign_of_admitted(answers, documents)
     if detail:
-        yield from _admitted(admitted, style, sign)
+        yield from _admitted(admitted, style, sign, has_doubt=bool(documents.suggested_namespaces))
     elif shown is not None and admitted:
         others = "other" if len(admitted) < len(answers) or documents.unchecked or shown else "object"
         sign = "warning" if any(answer.warnings for answer in admitted) else sign
@@ -103,9 +103,7 @@ def _sign_of_admitted(answers: Sequence[Answer], documents: Documents) -> str:
     has_gaps = documents.unchecked or any(answer.reason for answer in answers)
     only_limits = all(answer.subject.kind in LIMITING for answer in answers if answer.outcome is Outcome.ADMITTED)
     has_failed = documents.errors or any(answer.verdict is None for answer in answers)
-    if has_failed or (has_gaps and only_limits):
-        return "error"
-    return "warning" if documents.suggested_namespaces else "admitted"
+    return "error" if has_failed or (has_gaps and only_limits) else "admitted"
 
 
 def _rejections(answers: Sequence[Answer], style: Style, detail: int, printed: set[str]) -> Iterator[str]:
@@ -283,12 +281,13 @@ def _other_needs(group: Warned, style: Style) -> Iterator[str]:
     return fitted(list(map(Block, paragraphs)), 0, _MAX_OTHER_NEEDS)
 
 
-def _admitted(answers: Iterable[Answer], style: Style, sign: str) -> Iterator[str]:
+def _admitted(answers: Iterable[Answer], style: Style, sign: str, *, has_doubt: bool) -> Iterator[str]:
     for answer in answers:
         if answer.verdict is not None and not answer.refused:
             qos = answer.verdict.conclusions.qos_class
+            own = "warning" if has_doubt and answer.subject.namespace == "default" else sign
             yield style.heading(
-                sign_of(answer.warnings) if answer.warnings else sign,
+                sign_of(answer.warnings) if answer.warnings else own,
                 f"{answer.label}{f'  {qos}' if qos else ''}",
                 answer.subject.place,
             )
