@@ -5,21 +5,29 @@ examples of:
       at: 0s
       fillIn: true
       node.status: {capacity: {memory: 1073741825}, allocatable: {memory: 968884223}}
-      measured: {memory: {availableBytes: 1, workingSetBytes: 1}, systemContainers: [{name: pods, memory: {availableBytes: 1073741824, workingSetBytes: 0}}]}
+      measured: {memory: {availableBytes: 1, workingSetBytes: 1}, systemContainers: [{name: pods, memory: {availableBytes: 536870912, workingSetBytes: 536870912}}]}
     concludes: {quantities: {memory.available/hard: 104857601, allocatableMemory.available/hard: 104857601}}
   - about: a limit that is the whole memory says nothing about the node itself
     given:
       at: 0s
       fillIn: true
       node.status: {capacity: {memory: 1Gi}, allocatable: {memory: 824Mi}}
-      measured: {memory: {availableBytes: 1, workingSetBytes: 1}, systemContainers: [{name: pods, memory: {availableBytes: 1073741824, workingSetBytes: 0}}]}
+      measured: {memory: {availableBytes: 1, workingSetBytes: 1}, systemContainers: [{name: pods, memory: {availableBytes: 536870912, workingSetBytes: 536870912}}]}
     concludes: {quantities: {memory.available/hard: 104857600, allocatableMemory.available/hard: 209715200}}
+  - about: the pressure ends at the implied threshold
+    given:
+      at: 10s
+      fillIn: true
+      node.status: {capacity: {memory: 2Gi}, allocatable: {memory: 512Mi}}
+      measured: {systemContainers: [{name: pods, memory: {availableBytes: 536870912, workingSetBytes: 536870912}}]}
+      history: [{name: evictionHard memory.available of all Pods, since: 0, met: true}]
+    concludes: {observed: []}
   - about: the default is never lowered
     given:
       at: 0s
       fillIn: true
       node.status: {capacity: {memory: 2Gi}, allocatable: {memory: 1Gi}}
-      measured: {memory: {availableBytes: 1, workingSetBytes: 1}, systemContainers: [{name: pods, memory: {availableBytes: 1073741824, workingSetBytes: 0}}]}
+      measured: {memory: {availableBytes: 1, workingSetBytes: 1}, systemContainers: [{name: pods, memory: {availableBytes: 536870912, workingSetBytes: 536870912}}]}
     concludes: {quantities: {memory.available/hard: 104857600, allocatableMemory.available/hard: 104857600}}
   - about: a threshold that was sent is never raised
     given:
@@ -27,7 +35,7 @@ examples of:
       fillIn: true
       settings: {evictionHard: {memory.available: "5"}}
       node.status: {capacity: {memory: 2Gi}, allocatable: {memory: 824Mi}}
-      measured: {memory: {availableBytes: 1, workingSetBytes: 1}, systemContainers: [{name: pods, memory: {availableBytes: 1073741824, workingSetBytes: 0}}]}
+      measured: {memory: {availableBytes: 1, workingSetBytes: 1}, systemContainers: [{name: pods, memory: {availableBytes: 536870912, workingSetBytes: 536870912}}]}
     concludes: {quantities: {memory.available/hard: 5, allocatableMemory.available/hard: 5}}
   - about: of the defaults, only the one that the Node contradicts is left out
     given:

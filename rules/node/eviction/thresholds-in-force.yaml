@@ -16,7 +16,7 @@ rules:
     seen: observationsIn(summary) where seen.signal = threshold.signal
   when: >-
     amount(needed(threshold, seen)) > seen.leavesAsItIs and reportsNoPressure(threshold.signal)
-    and seen.leavesAsItIs >= 0.05 * exact(seen.capacity otherwise 0)
+    and seen.capacity is present and seen.leavesAsItIs >= 0.05 * exact(seen.capacity)
   choose: threshold.signal
   into: overruledSignals
   examples:
@@ -49,7 +49,7 @@ rules:
     choose: following(source, threshold.name, threshold.signal)
     into: inForce
   - when: not threshold.isReplaced
-    choose: if threshold.isTooLow then threshold.asImplied else threshold
+    choose: if threshold.isImplied then threshold.asImplied else threshold
     into: inForce
   examples:
   - about: a configured threshold for containers is replaced
@@ -101,20 +101,21 @@ define:
   impliedThreshold:
     about: The hard threshold for memory. The kubelet limits all Pods together to the allocatable memory plus this amount.
     is: limitOfAllPods - memoryBeforeEviction
-  isTooLow:
+  isImplied:
     about: >-
-      Whether the measurements imply more than the default for memory. A limit that is the node's whole memory may include
+      Whether the measurements imply a threshold that the request lacks. A limit that is the node's whole memory may include
       its reserves, so it says nothing about the threshold for the node itself.
     given: {threshold: Threshold}
     is: >-
-      threshold.isGuessed and resourceOf[threshold.signal] = "memory" and ((impliedThreshold - value(threshold.quantity)) otherwise 0) > 0
-      and (threshold.signal = "allocatableMemory.available" or ((value(node.capacity["memory"]) - limitOfAllPods) otherwise 0) > 0)
+      threshold.isGuessed and resourceOf[threshold.signal] = "memory" and impliedThreshold is present
+      and (threshold.signal = "allocatableMemory.available"
+      or (limitOfAllPods is present and node.capacity["memory"] is present and limitOfAllPods < value(node.capacity["memory"])))
   asImplied:
-    about: A threshold for memory with the implied amount.
+    about: A threshold for memory with the implied amount, if that is above the default.
     given: {threshold: Threshold}
     is: >-
       Threshold(name: threshold.name, signal: threshold.signal, kind: threshold.kind, gracePeriod: absent, grace: threshold.grace,
-      quantity: binaryQuantity(impliedThreshold), percentage: absent, reclaimQuantity: threshold.reclaimQuantity,
+      quantity: binaryQuantity(larger(impliedThreshold, value(threshold.quantity))), percentage: absent, reclaimQuantity: threshold.reclaimQuantity,
       reclaimPercentage: threshold.reclaimPercentage)
   isOverruled:
     about: Whether the Node shows that its kubelet does not have a threshold.
