@@ -67,6 +67,8 @@ def compared(draw: Draw, minor: str, kubernetes: Kubernetes) -> Iterator[Pair]:
     state = {"node": node(draw), "kubeletConfig": kubelets.of_cgroups(draw) | _THRESHOLD}
     state |= {"diskInfo": kubelets.disk_info(draw), "summary": usage.of_node(draw, sent, 0)}
     state["summary"]["node"]["nodeName"] = state["node"]["metadata"]["name"]
+    # A real kubelet always lists this container. Without it, podlaw adds up the Pods, and the recorder does not.
+    state["summary"]["node"].setdefault("systemContainers", [{"name": "pods"}])
     state["summary"]["pods"].append(usage.of_pod(draw, written))
     verdict = _podlaw(draw, minor, {**state, "pod": written, "limitRanges": ranges, "nodePods": sent})
     if allowed is not None:
