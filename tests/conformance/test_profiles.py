@@ -19,6 +19,7 @@ from podlaw.conformance.profiles import PROFILES
 from podlaw.conformance.program import Program
 from podlaw.installation import installed_version
 from tests.places import CASES, ROOT, RULES
+from tests.recorded import recorded
 
 FILE = CASES / "profiles.jsonl"
 EXAMPLE = ROOT / "examples" / "profiles.js"
@@ -39,9 +40,15 @@ def cases():
     return {name: [case for case in found if profile.facets_of(case)] for name, profile in PROFILES.items()}
 
 
+@pytest.fixture(scope="module")
+def with_realistic(cases):
+    found = recorded([CASES / "realistic-profiles.jsonl"], 1)
+    return {name: [*cases[name], *filter(profile.facets_of, found)] for name, profile in PROFILES.items()}
+
+
 @pytest.fixture
 def replay(podlaw, monkeypatch):
-    """Replay a corpus that has only the file of the profiles: reading all files takes seconds."""
+    """Replay a corpus that has only the plain cases of the profiles: reading all files takes seconds."""
     monkeypatch.setattr("podlaw.conformance.format.shipped_files", lambda: {f"shipped/{FILE.name}": FILE})
     return lambda *options: podlaw("cases", "replay", "shipped", *options)
 
@@ -51,9 +58,9 @@ def heading(ran):
 
 
 @pytest.mark.long
-def test_the_report_starts_with_what_it_proves(podlaw, cases, tmp_path):
+def test_the_report_starts_with_what_it_proves(podlaw, with_realistic, tmp_path):
     ran = podlaw("cases", "replay", "shipped", "--profile", "qos", "--junit", tmp_path / "report.xml")
-    count = len(cases["qos"])
+    count = len(with_realistic["qos"])
     expected = {
         "corpus": f"podlaw {installed_version()}",
         "digest": f"sha256:{hashlib.sha256((CASES / 'SHA256SUMS').read_bytes()).hexdigest()}",
@@ -66,9 +73,10 @@ def test_the_report_starts_with_what_it_proves(podlaw, cases, tmp_path):
     assert ran.status == 0
     assert list(heading(ran).items()) == list(expected.items())
     assert "\ntag " not in ran.out
-    (suite,) = ElementTree.parse(tmp_path / "report.xml").getroot()  # noqa: S314 - our own
-    assert {one.get("name"): one.get("value") for one in suite[0]} == expected
-    assert suite.get("tests") == str(count)
+    suites = ElementTree.parse(tmp_path / "report.xml").getroot()  # noqa: S314 - our own
+    for suite in suites:  # one for each file
+        assert {one.get("name"): one.get("value") for one in suite[0]} == expected
+    assert sum(int(suite.get("tests")) for suite in suites) == count
 
 
 def test_one_version_can_conform(replay, cases):
@@ -141,27 +149,32 @@ def test_the_digest_covers_content_but_not_compression(tmp_path):
     assert read_corpus([plain]).digest != read_corpus([packed]).digest
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", SINGLE)
-def test_every_version_has_every_written_case(policy, cases, name):
+def test_every_version_has_every_written_case(policy, with_realistic, name):
     minors = defaultdict(set)
-    for case in cases[name]:
+    for case in with_realistic[name]:
         minors[case.id.partition("@")[0]].add(case.kubernetes)
         assert sorted(case.expect) == sorted(PROFILES[name].facets_of(case))
     assert {frozenset(found) for found in minors.values()} == {frozenset(policy.minors)}
 
 
-def test_names_and_quantities_are_ordinary(cases):
+@pytest.mark.long
+@pytest.mark.parametrize("name", SINGLE)
+def test_names_and_quantities_are_ordinary(with_realistic, name):
     lists = "requests|limits|overhead|min|max|default|defaultRequest|maxLimitRequestRatio"
-    text = json.dumps([case.input for case in cases["all"]])
+    text = json.dumps([case.input for case in with_realistic[name]])
     found = [json.loads(one) for one in re.findall(rf'"(?:{lists})": ({{[^}}]*}})', text)]
-    assert {name for amounts in found for name in amounts} == {"cpu", "memory", "ephemeral-storage", "storage"}
+    ignored = set() if name == "limit-range" else {"nvidia.com/gpu", "hugepages-2Mi"}
+    assert set().union(*found) == {"cpu", "memory", "ephemeral-storage", "storage", *ignored}
     ordinary = re.compile(r"(0|[1-9]\d*)(\.\d?[1-9])?(m|[kMGT]|[KMGT]i)?")
     assert [amount for amounts in found for amount in amounts.values() if not ordinary.fullmatch(amount)] == []
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", SINGLE)
-def test_the_page_has_the_counts_and_the_rule_files(cases, name):
-    assert re.search(rf"^\| \[?`{name}`.* \| {len(cases[name])} \|", PAGE, re.MULTILINE)
+def test_the_page_has_the_counts_and_the_rule_files(with_realistic, name):
+    assert re.search(rf"^\| \[?`{name}`.* \| {len(with_realistic[name]):,} \|", PAGE, re.MULTILINE)
     section = PAGE.partition(f"\n## {name}\n")[2].partition("\n## ")[0]
     assert set(re.findall(r"\]\(\.\./rules/(.+?)\)", section)) == {file for file, _ in PROFILES[name].rules}
 
