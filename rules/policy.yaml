@@ -39,7 +39,7 @@ questions:
   as given: true
   in reports: false
 - question: fit
-  about: Whether the Pod fits on a node beside the Pods that are there, and why not.
+  about: Whether the Pod fits on a node together with the Pods that are there, and why not.
   stages: [rangeDefaulting, defaulting, injection, runtimeClass, preparation, runningPods, fit]
   needs: [pod, node]
   answers: [fits, fitReasons, fitResources, knownFitReasons, missingForFit, whyMissingForFit, isNodeEmpty]

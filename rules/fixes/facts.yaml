@@ -3,7 +3,7 @@ facts: 1
 about: What the search for a fix tells the rules, and what they answer.
 
 inputs:
-  written: {type: WrittenAmount, about: An amount that is no quantity or is rejected.}
+  written: {type: WrittenAmount, about: An amount that is not a quantity or is rejected.}
   change: {type: Change, about: "A kind of change, without its amounts."}
   rejection: {type: Rejection, about: The rejection to solve.}
   fix: {type: Fix, about: The result of the search.}
@@ -165,7 +165,7 @@ kinds:
     about: "An object, unit or file that uses a changed line, and is not rejected for it."
     fields:
       name: {type: text, path: name, about: Its name for people.}
-      state: {type: text, path: state, about: "`changed`, `not checked` or `not rendered`; `moved` for a field that is no request or limit."}
+      state: {type: text, path: state, about: "`changed`, `not checked` or `not rendered`; `moved` for a field that is not a request or limit."}
   Autoscaler:
     about: A HorizontalPodAutoscaler or ScaledObject.
     fields:

@@ -2,7 +2,7 @@ examples of:
   storage:
   - about: a claim
     given: {edit: {changes: [{resource: storage, direction: raise}]}}
-    concludes: {objections: ["a claim of another size may not bind, and cannot shrink again"]}
+    concludes: {objections: ["a claim of a different size may not bind, and cannot shrink again"]}
   - about: local storage
     given: {edit: {kind: StatefulSet, changes: [{resource: ephemeral-storage, direction: raise}]}}
     concludes: {objections: [its ephemeral storage decides when the Pod is evicted]}

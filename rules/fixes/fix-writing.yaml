@@ -16,7 +16,7 @@ rules:
   - when: edit.kind = "StatefulSet"
     conclude: {objections: '"a StatefulSet must be deleted and created again to change the size of its claims"'}
     keep: each
-  - conclude: {objections: '"a claim of another size may not bind, and cannot shrink again"'}
+  - conclude: {objections: '"a claim of a different size may not bind, and cannot shrink again"'}
     keep: each
   examples:
   - about: the templates of claims are immutable
@@ -30,13 +30,13 @@ rules:
   about: A change would spread the slip to another amount, or hide the warning about it.
   for each: {warning: edit.slips}
   when: any step in edit.changes where step.resource = warning.resource
-  conclude: {objections: 'message "the {warning.resource} amount {warning.observed} looks like a slip"'}
+  conclude: {objections: 'message "the {warning.resource} amount {warning.observed} looks like a typo"'}
   keep: each
   examples:
   - about: the limit would follow a request of 250 cores
     given:
       edit: {changes: [{resource: cpu, direction: raise}], warnings: [{name: amounts/too-many-cores, resource: cpu, observed: "250"}]}
-    concludes: {objections: [the cpu amount 250 looks like a slip]}
+    concludes: {objections: [the cpu amount 250 looks like a typo]}
 
 - name: slip that stays
   when: >-

@@ -146,7 +146,7 @@ define:
     given: {demand: Demand}
     is: minus(demand.atRest, demand.current)
   isRunning:
-    about: Whether an object is no hook, and neither it nor its first Pod or claim is rejected.
+    about: Whether an object is not a hook, and neither it nor its first Pod or claim is rejected.
     given: {demand: Demand}
     is: >-
       demand.hookPhases is empty and not demand.invalid and not demand.object.hasRejectedTemplate
@@ -254,7 +254,7 @@ define:
       if matches(resourceOf(key) + " " + text(amountOf(need, key)), ".*(memory|storage) [0-9]{7,}")
       then message "{amountOf(need, key) as bytes rounded up}" else text(amountOf(need, key))
   defaultsIn:
-    about: The defaults that count under a key. That of an init container that is no sidecar counts only if it sets the amount of the Pod.
+    about: The defaults that count under a key. That of an init container that is not a sidecar counts only if it sets the amount of the Pod.
     given: {template: Template, key: text}
     is: >-
       list of filled for filled in template.defaults

@@ -54,16 +54,16 @@ examples of:
       resourceQuotas.1: {metadata: {name: other}, spec: {hard: {memory: 1Gi}}}
       template: {}
       second: {kind: HelmRelease, unknownUsage: true}
-    warns: ["HelmRelease second takes an unknown share of it, so its sum is open"]
+    warns: ["HelmRelease second uses an unknown part of this quota, so the total is not checked"]
   - about: a running workload needs quota to replace its Pods
     given:
       hard: {cpu: 9}
       object: {metadata: {uid: a}}
       template: {}
       second: {apiVersion: serving.knative.dev/v1, kind: Service, templates: [{copies: 1, quotaUsage: {q/cpu: 1}}]}
-    warns: ["Service second takes an unknown share of it, so its sum is open"]
+    warns: ["Service second uses an unknown part of this quota, so the total is not checked"]
   - given: {hard: {cpu: 9}, object: {kind: Pod}, podSpec: {}, second: {kind: HelmRelease, unknownUsage: true}}
-    warns: ["HelmRelease second takes an unknown share of it, so its sum is open"]
+    warns: ["HelmRelease second uses an unknown part of this quota, so the total is not checked"]
   - about: the usage includes a stored object
     given: {hard: {cpu: 9}, template: {}, second: {kind: HelmRelease, metadata: {uid: a}, unknownUsage: true}}
     silent: true

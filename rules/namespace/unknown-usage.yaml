@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: unknown-usage
-version: 0.3.0
+version: 0.3.1
 about: Objects whose quota usage depends on Pods or containers that no manifest shows. They count as not checked.
 for each: {object: objects}
 
@@ -76,11 +76,11 @@ rules:
   when: >-
     unknownUser is present and (any object in objects where not object.takesUnknownShare
     and (any key in keys of hard where quotaOf(key) = quota.name and needsRoom(object, key)))
-  warn: "{unknownUser.kind} {unknownUser.name} takes an unknown share of it, so its sum is open"
+  warn: "{unknownUser.kind} {unknownUser.name} uses an unknown part of this quota, so the total is not checked"
   explain: {notChecked: '"room"'}
   examples:
   - given: {hard: {cpu: 9}, template: {}, second: {kind: HelmRelease, unknownUsage: true}}
-    warns: ["HelmRelease second takes an unknown share of it, so its sum is open"]
+    warns: ["HelmRelease second uses an unknown part of this quota, so the total is not checked"]
   - given: {hard: {cpu: 9}, object: {kind: Pod, metadata: {uid: a}}, podSpec: {}, second: {kind: HelmRelease, unknownUsage: true}}
     silent: true
 

@@ -83,7 +83,7 @@ define:
     given: {scaler: Object, container: Container}
     is: (chosenPolicy(scaler, container).values otherwise "") = "RequestsOnly"
   ceilingOf:
-    about: The lower of two bounds, each of which may be absent. As for the autoscaler, 0 is no bound.
+    about: The lower of two bounds, each of which may be absent. As for the autoscaler, 0 is not a bound.
     given: {one: optional quantity, other: optional quantity}
     is: min of bound for bound in [one otherwise 0, other otherwise 0] where bound != 0
   rangeCeiling:

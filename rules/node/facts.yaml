@@ -461,7 +461,7 @@ kinds:
       text: {type: text, about: The remark in plain English.}
       bytes: {type: optional int64, about: "The value of the kernel, in whole pages."}
   Gauge:
-    about: An observation beside a threshold of its signal.
+    about: An observation compared with a threshold of its signal.
     fields:
       seen: {type: Observation, about: The observation.}
       threshold: {type: optional Threshold, about: The threshold.}

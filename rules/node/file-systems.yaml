@@ -15,7 +15,7 @@ define:
     is: diskInfo.containerFs otherwise areSeparate(summary.imageFs, summary.containerFs)
   areSeparate:
     about: >-
-      Whether statistics are of different file systems. Free space and inodes are no evidence: they change between
+      Whether statistics are of different file systems. Free space and inodes are not evidence: they change between
       two measurements.
     given: {left: FileSystem, right: FileSystem}
     is: left.capacity is present and right.capacity is present and left.capacity != right.capacity

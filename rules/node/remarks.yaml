@@ -147,7 +147,7 @@ define:
     given: {size: int64}
     is: size mod kernelPageSize otherwise 0
   inWholePages:
-    about: The remark about a memory limit that is no whole number of pages.
+    about: The remark about a memory limit that is not a whole number of pages.
     given: {part: text, written: int64}
     is: >-
       Remark(kind: "pageRounding", part: part, bytes: written - pastPage(written),

@@ -2,7 +2,7 @@
 ruleset: inputs
 version: 0.2.0
 about: >-
-  A new Pod is not checked if its admission depends on a class that the request lacks. A priority or overhead beside the
+  A new Pod is not checked if its admission depends on a class that the request lacks. A priority or overhead together with the
   name of its class is believed, because the API server writes both before it calls any webhook.
 on: [CREATE]
 

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: priority-class
 version: 0.1.0
-about: The Priority plugin rejects a new Pod whose PriorityClass does not exist, or has another priority.
+about: The Priority plugin rejects a new Pod whose PriorityClass does not exist, or has a different priority.
 on: [CREATE]
 
 rules:

@@ -2,7 +2,7 @@
 ruleset: runtime-class
 version: 0.2.0
 about: >-
-  The RuntimeClass plugin sets the overhead of the Pod, and rejects a Pod with another one. If the request has no
+  The RuntimeClass plugin sets the overhead of the Pod, and rejects a Pod with a different one. If the request has no
   RuntimeClass, the overhead in the Pod counts as it is.
 on: [CREATE]
 

@@ -38,7 +38,7 @@ examples of:
   too much memory:
   - about: the same in a limit
     given: {container: {requests: {memory: 127Gi}, limits: {cpu: 500m, memory: 512Gi}}}
-    warns: ["memory limit 512Gi of container app is very large beside 500m cpu: mebibytes are written Mi"]
+    warns: ["memory limit 512Gi of container app is very large for 500m cpu: mebibytes are written Mi"]
   - about: nothing else says that the container is large
     given: {container: {limits: {memory: 512Gi}}}
     warns: ["memory limit 512Gi of container app is very large without any cpu: mebibytes are written Mi"]
@@ -50,7 +50,7 @@ examples of:
     warns: ["memory limit 512Gi of container app is very large without any cpu: mebibytes are written Mi"]
   - about: 1024Gi is read as 1Ti
     given: {container: {requests: {cpu: 1, memory: 1024Gi}}}
-    warns: ["memory request 1Ti of container app is very large beside 1 cpu: mebibytes are written Mi"]
+    warns: ["memory request 1Ti of container app is very large for 1 cpu: mebibytes are written Mi"]
   - about: another unit is no slip of this kind
     given: {container: {requests: {cpu: 1, memory: 512G}}}
     silent: true

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: amounts
-version: 0.4.0
+version: 0.4.1
 about: Amounts that are valid, but hardly meant. A fix starts from the amount in `meant`, and `--fix` leaves them all alone.
 on: [CREATE]
 explain: {topic: '"slip"'}
@@ -121,7 +121,7 @@ rules:
     and (if cpu is present then cpu <= 1 else (no name in keys of container.limits where matches(name, ".+/.+")))
   warn: >-
     memory {withoutEnd(list, "s")} {amount} of container {container.name} is very large
-    {if cpu is present then "beside " + text(cpu) else "without any"} cpu: mebibytes are written Mi
+    {if cpu is present then "for " + text(cpu) else "without any"} cpu: mebibytes are written Mi
   explain:
     subject: container.name
     resource: '"memory"'
@@ -131,7 +131,7 @@ rules:
   examples:
   - about: Gi for Mi in a request
     given: {container: {requests: {cpu: 1, memory: 128Gi}}}
-    warns: ["memory request 128Gi of container app is very large beside 1 cpu: mebibytes are written Mi"]
+    warns: ["memory request 128Gi of container app is very large for 1 cpu: mebibytes are written Mi"]
   - about: a large machine
     given: {container: {requests: {cpu: 1, memory: 512Gi}, limits: {cpu: 1001m}}}
     silent: true

@@ -42,7 +42,11 @@ ENDS = {
     ),
     "only limits": (
         [limit_range(default={"cpu": "1"})],
-        "✓ 1 LimitRange would be admitted; there is no workload or claim -v shows more",
+        "✓ 1 LimitRange is valid -v shows more",
+    ),
+    "only limits, with a warning": (
+        [limit_range(default={"cpu": "500"}, defaultRequest={"cpu": "100m"})],
+        "! 1 LimitRange is valid, with a warning -v shows more",
     ),
     "a rejected limit": ([limit_range(min={"cpu": "2"}, max={"cpu": "1"})], "✗ 1 LimitRange rejected -v shows more"),
 }

@@ -10,7 +10,7 @@ from tests.builders import container, deployment, limit_range, node, pod
 
 CONTENTS = {
     "": "is empty",
-    "replicas: 2\nimage: app\n": "has no Kubernetes object: there is no `kind` beside image, replicas",
+    "replicas: 2\nimage: app\n": "has no Kubernetes object: there is no `kind`, only image, replicas",
     "{}": "has no Kubernetes object, only {}",
     "apiVersion: v1\nkind: Config\nclusters: []\n": "is a kubeconfig, not a manifest",
     '{"kind": "Status", "apiVersion": "v1", "message": "no"}': "is a response of the API server, not a manifest: no",

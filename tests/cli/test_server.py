@@ -48,10 +48,10 @@ def test_a_server_that_requires_tokens(tmp_path, podlaw):
     ("files", "error"),
     [
         (("--ca", "none"), "none: No such file or directory"),
-        (("--ca", "LICENSE"), "LICENSE is not a certificate, or has another private key"),
+        (("--ca", "LICENSE"), "LICENSE is not a certificate, or has a different private key"),
         (("--token", "README.md"), "README.md is not a file with one token"),
         (("--cert", "{ca}"), "--cert, --key and --token need --ca: without it, there is no TLS"),
-        (("--ca", "{ca}", "--cert", "{ca}"), "{ca} is not a certificate, or has another private key"),
+        (("--ca", "{ca}", "--cert", "{ca}"), "{ca} is not a certificate, or has a different private key"),
     ],
 )
 @pytest.mark.usefixtures("ca")

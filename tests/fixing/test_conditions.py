@@ -38,19 +38,19 @@ DECISIONS = {
         limit_range(min={"ephemeral-storage": "1Gi"}),
     ),
     "no Node has more than 95m": (*NEAR, node(allocatable={"cpu": "95m"})),
-    "slip You can set requests.cpu: 250m": (deployment(container(requests={"cpu": 250}, limits={"cpu": "500m"})),),
-    "slip You can set requests.memory: 512Mi": (
+    "typo You can set requests.cpu: 250m": (deployment(container(requests={"cpu": 250}, limits={"cpu": "500m"})),),
+    "typo You can set requests.memory: 512Mi": (
         deployment(container(requests={"memory": 512})),
         limit_range(min={"memory": "1Ki"}),
     ),
-    "the memory amount 512Gi looks like a slip Correct that amount first": (
+    "the memory amount 512Gi looks like a typo Correct that amount first": (
         deployment(container(requests={"memory": "512Gi"}, limits={"memory": "256Gi"})),
     ),
-    "the cpu amount 200 looks like a slip Correct that amount first": (
+    "the cpu amount 200 looks like a typo Correct that amount first": (
         deployment(container(requests={"cpu": 20})),
         limit_range(default={"cpu": 200}, maxLimitRequestRatio={"cpu": 4}),
     ),
-    "the memory amount 2Ti looks like a slip": (
+    "the memory amount 2Ti looks like a typo": (
         deployment(container(requests={"memory": "2048Gi", "cpu": "100m"}, limits={"memory": "1024Gi"})),
     ),
     "would get a warning": (*NEAR, autoscaler(10), quota({"requests.cpu": "950m"})),
@@ -253,13 +253,13 @@ def test_the_manifests_of_a_release_stay(repository, folder, is_released):
 )
 def test_a_change_that_follows_or_hides_a_slip_is_no_plain_fix(repository, amounts, bounds, label):
     text = words(repository({"app.yaml": yaml.dump_all([deployment(container(**amounts)), limit_range(**bounds)])}))
-    assert (f"{label}:" in text, "looks like a slip" in text) == (True, label != "Fix")
+    assert (f"{label}:" in text, "looks like a typo" in text) == (True, label != "Fix")
 
 
 def test_a_guess_at_a_slip_is_risky(repository):
     app = deployment(container(requests={"cpu": 250}, limits={"cpu": "500m"}))
     text = words(repository({"app.yaml": yaml.dump(app)}))
-    assert "Risky change: requests.cpu: 250m Risk: the cpu amount 250 is taken for a slip" in text
+    assert "Risky change: requests.cpu: 250m Risk: cpu: 250 looks like a typo for 250m" in text
 
 
 def test_a_job_cannot_be_changed_but_a_cron_job_can(repository):

@@ -23,7 +23,7 @@ def argo_set(**generator):
         (argo(targetRevision="v1.0"), "origin and revision"),
         (argo(path="missing"), "not checked as a whole"),
         (argo(path=".."), "not checked as a whole"),
-        (argo(path="bare"), "another namespace"),
+        (argo(path="bare"), "a different namespace"),
         (argo(kustomize={"replicas": [{"name": "web", "count": 9}]}), "does not apply kustomize"),
         (argo(plugin={}), "does not apply plugin"),
         (argo(directory={"exclude": "a.yaml"}), "does not apply directory.exclude"),
@@ -33,10 +33,10 @@ def argo_set(**generator):
         (flux(images=[{"name": "web", "newTag": "latest"}]), "does not apply images"),
         (argo() | {"spec": [1]}, "origin and revision"),
         (argo_set(git={"repoURL": URL, "directories": [{"path": "apps/*"}]}), ""),
-        (argo_set(list={"elements": [{"path": "apps/shop"}, {"path": "bare"}]}), "another namespace"),
+        (argo_set(list={"elements": [{"path": "apps/shop"}, {"path": "bare"}]}), "a different namespace"),
         (argo_set(clusters={}), "what it deploys"),
         (flux(targetNamespace="shop"), ""),
-        (flux(targetNamespace="other"), "another namespace"),
+        (flux(targetNamespace="other"), "a different namespace"),
         (flux(patches=[{"patch": "[]"}]), "patches"),
         (flux(sourceRef={"kind": "OCIRepository", "name": "own"}), "not a GitRepository of the input"),
         (flux(sourceRef={"kind": "GitRepository", "name": "other"}), "not a GitRepository of the input"),
@@ -113,7 +113,7 @@ def test_a_chart_is_rendered_as_argo_installs_it(repository, helm, text):
 def test_a_declared_release_must_be_that_of_the_application(repository):
     files = FILES | SIZED | {"app.yaml": json.dumps(argo(path="chart", helm={"releaseName": "one"}))}
     unit = "units: [{paths: [chart], namespace: shop, release: %s}]"
-    assert "another release name" in words(repository(files | {"podlaw.yaml": unit % "two"}))
+    assert "a different release name" in words(repository(files | {"podlaw.yaml": unit % "two"}))
     assert repository({"podlaw.yaml": unit % "one"}, "--strict").status == 0
 
 

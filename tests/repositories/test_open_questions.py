@@ -18,7 +18,7 @@ WEB = {"web/Chart.yaml": CHART, "web/templates/app.yaml": LARGE}
 def test_an_unknown_neighbour_leaves_only_the_sum_open(repository):
     unknown = manifest("Portal", "p", "example.com/v1", spec={"web": {"requests": {"cpu": "1"}}})
     ran = repository({"all.yaml": yaml.dump_all([deployment(), deployment(name="b"), quota({"pods": "9"}), unknown])})
-    assert words(ran).count("Portal p takes an unknown share") == 1
+    assert words(ran).count("Portal p uses an unknown part") == 1
     assert "? 1 not checked, 2 admitted, 1 ResourceQuota not checked" in words(ran)
 
 

@@ -55,4 +55,4 @@ def test_a_placeholder_as_a_count_gets_no_tick_without_a_quota(repository, field
     template = {"spec": {"containers": [container()], "restartPolicy": "Never"}}
     objects = manifest("Job", "once", "batch/v1", spec={field: count, "template": template}), deployment(replicas=count)
     text = words(repository({"all.yaml": yaml.dump_all(objects)}))
-    assert ("NUM_NODES is no number" in text, "? 2 not checked" in text) == (is_open, is_open), text
+    assert ("NUM_NODES is not a number" in text, "? 2 not checked" in text) == (is_open, is_open), text

@@ -105,7 +105,7 @@ def test_what_flux_deploys_into_another_namespace(repository, moved, staying, re
 def test_another_release(repository):
     files = FILES | chart(deployment()) | {"app.yaml": json.dumps(argo(path="web", helm={"releaseName": "one"}))}
     files["podlaw.yaml"] = "units: [{paths: [web], namespace: shop, release: two}]"
-    assert "its chart was checked with another release name" in words(repository(files))
+    assert "its chart was checked with a different release name" in words(repository(files))
 
 
 def test_an_empty_chart(repository):

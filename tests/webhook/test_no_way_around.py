@@ -156,7 +156,7 @@ def owned_by(value, kind, version):
 @pytest.mark.parametrize(
     ("label", "user", "denial"),
     [
-        ("driver", None, "no driver (its owner Spark a does not count: ann is no controller of Kubernetes)"),
+        ("driver", None, "no driver (its owner Spark a does not count: ann is not a controller of Kubernetes)"),
         ("driver", CONTROLLER, ""),
         ("web", None, "no Spark"),
         ("run", {"username": "operator"}, ""),

@@ -35,8 +35,8 @@
 // | field | yes | no | neither |
 // |---|---|---|---|
 // | `outcome` | `ADMITTED`: the rules accept the object, under the LimitRanges and ResourceQuotas that you sent. The node plays no part. | `REJECTED`: a rule rejects it. | `NOT_CHECKED`: an input that you did not send, or that cannot be read, could get it rejected. |
-// | `fits` | `YES`: the Node has enough resources for the Pod's requests, and nothing in the input reports an obstacle. A condition that is not listed reports none. Selectors, affinity and ports do not count. | `NO`: a resource is insufficient, or node pressure keeps the Pod away. | `UNKNOWN`: the Node is cordoned, is not Ready or has a taint that the Pod does not tolerate, or an input is missing. |
-// | `evicted` | `YES`: the input shows that the kubelet evicts the Pod, for its storage limits or for any signal. An OOM kill is no eviction. | `NO`: the Pod is within its storage limits, and node pressure spares it. With a `signal`, only the figures of that signal are needed. A condition that is False rules out its pressure, unless you assume a usage of that resource. | `UNKNOWN`: a needed figure is missing, or the input shows pressure that may or may not reach the Pod. |
+// | `fits` | `YES`: the Node has enough resources for the Pod's requests, and nothing in the input reports an obstacle. A missing condition is not an obstacle. Selectors, affinity and ports do not count. | `NO`: a resource is insufficient, or node pressure keeps the Pod away. | `UNKNOWN`: the Node is cordoned, is not Ready or has a taint that the Pod does not tolerate, or an input is missing. |
+// | `evicted` | `YES`: the input shows that the kubelet evicts the Pod, for its storage limits or for any signal. An OOM kill is not an eviction. | `NO`: the Pod is within its storage limits, and node pressure spares it. With a `signal`, only the figures of that signal are needed. A condition that is False rules out its pressure, unless you assume a usage of that resource. | `UNKNOWN`: a needed figure is missing, or the input shows pressure that may or may not reach the Pod. |
 //
 // For a Deployment or another workload, or for whole files, call EvaluateManifests.
 //
@@ -459,7 +459,7 @@ type EvaluateRequest struct {
 	Facets []string `protobuf:"bytes,10,rep,name=facets,proto3" json:"facets,omitempty"`
 	// The Kubernetes version, such as "1.35", "v1.35" or "1.35.4"; only the minor version counts. Default: that of
 	// the Node's kubelet, or else of the policy. Admission and the scheduler use 1.33 only if it is named here, and 1.34
-	// beside such a kubelet. The verdict names the version of admission. An unknown version is an error that lists the known ones.
+	// with such a kubelet. The verdict names the version of admission. An unknown version is an error that lists the known ones.
 	Kubernetes string `protobuf:"bytes,3,opt,name=kubernetes,proto3" json:"kubernetes,omitempty"`
 	// Whether the nearest version that the policy covers may answer for an unknown one. The verdict then names the
 	// version that answered, and has the warning "kubernetes/nearest-version".
@@ -1162,7 +1162,7 @@ type NodeState struct {
 	// The eviction signal to ask about, such as "memory.available". Default without a question: every signal.
 	Signal string `protobuf:"bytes,6,opt,name=signal,proto3" json:"signal,omitempty"`
 	// The kubelet's configuration: a KubeletConfiguration as JSON or YAML, or the output of /configz.
-	// Fields that no rule reads are ignored; thresholds in another form, such as the kubelet's flags, get a warning.
+	// Fields that no rule reads are ignored; thresholds in a different form, such as the kubelet's flags, get a warning.
 	KubeletConfig string `protobuf:"bytes,4,opt,name=kubelet_config,json=kubeletConfig,proto3" json:"kubelet_config,omitempty"`
 	// Advanced. Which file systems are separate. Default: those with different capacities in the summary.
 	DiskInfo *DiskInfo `protobuf:"bytes,5,opt,name=disk_info,json=diskInfo,proto3" json:"disk_info,omitempty"`
@@ -1394,7 +1394,7 @@ type EvaluateResponse struct {
 	// Advanced. The answers to all questions about the node that the request allows. Only if it has a node, and neither
 	// a question nor a facet about the node. The verdict is then about the admission of the pod, and absent without a pod.
 	Answers []*Answer `protobuf:"bytes,3,rep,name=answers,proto3" json:"answers,omitempty"`
-	// The node and its pods. Only with the facet "nodeReport", or beside `answers`.
+	// The node and its pods. Only with the facet "nodeReport", or together with `answers`.
 	NodeReport *NodeReport `protobuf:"bytes,4,opt,name=node_report,json=nodeReport,proto3" json:"node_report,omitempty"`
 	// The Kubernetes version of node_report, if there is neither a verdict nor an answer to name it.
 	Kubernetes *string `protobuf:"bytes,20,opt,name=kubernetes,proto3,oneof" json:"kubernetes,omitempty"`
@@ -2274,7 +2274,7 @@ func (x *ObjectAnswer) GetOwnFindings() []int32 {
 	return nil
 }
 
-// How the verdict on an object differs in another Kubernetes version.
+// How the verdict on an object differs in a different Kubernetes version.
 type VersionComparison struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The other version.
@@ -2676,7 +2676,7 @@ type Pressure struct {
 	Summary string `protobuf:"bytes,10,opt,name=summary,proto3" json:"summary,omitempty"`
 	// The pods with a measured usage, in the order of eviction. Only under pressure, or for the signal of the request.
 	Pods []*Consumer `protobuf:"bytes,11,rep,name=pods,proto3" json:"pods,omitempty"`
-	// What is used outside pods. Only beside `pods`.
+	// What is used outside pods. Only together with `pods`.
 	OutsidePods *Consumer `protobuf:"bytes,12,opt,name=outside_pods,json=outsidePods,proto3" json:"outside_pods,omitempty"`
 	// What to do, in plain English. Only under pressure.
 	Advice        []string `protobuf:"bytes,13,rep,name=advice,proto3" json:"advice,omitempty"`
@@ -2902,7 +2902,7 @@ type PodOnNode struct {
 	Requests map[string]string `protobuf:"bytes,5,rep,name=requests,proto3" json:"requests,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// Its effective limits, by resource.
 	Limits map[string]string `protobuf:"bytes,6,rep,name=limits,proto3" json:"limits,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	// Whether it fits beside the other pods. Only for the pod of the request.
+	// Whether it fits together with the other pods. Only for the pod of the request.
 	Fit *Fit `protobuf:"bytes,7,opt,name=fit,proto3" json:"fit,omitempty"`
 	// The cgroup of the whole pod.
 	Cgroup *Cgroup `protobuf:"bytes,8,opt,name=cgroup,proto3" json:"cgroup,omitempty"`
@@ -4493,7 +4493,7 @@ type Outcome struct {
 	Values []*Value `protobuf:"bytes,6,rep,name=values,proto3" json:"values,omitempty"`
 	// The conclusions about the object. Absent if there are none.
 	Conclusions *Conclusions `protobuf:"bytes,7,opt,name=conclusions,proto3" json:"conclusions,omitempty"`
-	// Whether the checks started with another LimitRange than the first of that order.
+	// Whether the checks started with a LimitRange other than the first of that order.
 	OtherFirst bool `protobuf:"varint,8,opt,name=other_first,json=otherFirst,proto3" json:"other_first,omitempty"`
 	// The number of orders that can lead to this answer.
 	Orders        int32 `protobuf:"varint,9,opt,name=orders,proto3" json:"orders,omitempty"`

@@ -38,7 +38,7 @@ def _no_object(document: Any) -> str:
 
 def _keys(document: Any) -> str:
     if isinstance(document, dict):
-        return f": there is no `kind` beside {_listed(list(document))}" if document else ", only {}"
+        return f": there is no `kind`, only {_listed(list(document))}" if document else ", only {}"
     return ", only a list" if isinstance(document, list) else ", only text"
 
 

@@ -64,7 +64,7 @@ class PodGroup:
         """Why the workload gets no tick: a placeholder in a count may be a slip. "" if it has none."""
         keys = "replicas", "minReplicas", "maxReplicas", "podsPerReplica", "totalPods"
         placeholder = placeholder_in(" ".join(text for key in keys for text in self._texts(key)))
-        return placeholder and f"{placeholder} is no number: replace it"
+        return placeholder and f"{placeholder} is not a number: replace it"
 
     @property
     def replicas(self) -> int | None:

@@ -42,7 +42,9 @@ def known_part(subject: Subject, roles: Roles) -> KnownPart:
         if role in ("names", "classes"):
             subject = replace(subject, value=changed(subject.value, path, ANY_VARIABLE.sub(_stand_in, text)))
             if placeholder_in(text):  # it may be a slip, so the object gets no tick
-                subject = replace(subject, unchecked=subject.unchecked or f"{variable[0][:100]} is no name: replace it")
+                subject = replace(
+                    subject, unchecked=subject.unchecked or f"{variable[0][:100]} is not a name: replace it"
+                )
             subject = replace(subject, unknown_usage=reason) if role == "classes" else subject
             continue
         subject = replace(subject, unchecked=subject.unchecked or reason)

@@ -92,7 +92,7 @@ def asks_decision_alone(fields: dict[str, Any], policy: Policy, errors: list[Fie
         return False
     if not (_COMPATIBLE_FACETS.issuperset(facets) and _INCOMPATIBLE_FIELDS.isdisjoint(fields)):
         others = [f"facets[{number}]" for number, facet in enumerate(facets) if facet not in _COMPATIBLE_FACETS]
-        text = f"cannot be combined with the facet {DECISION!r}, which only takes jsonPatch and object beside it"
+        text = f"cannot be combined with the facet {DECISION!r}, which allows only jsonPatch and object"
         errors += (
             FieldViolation(field, text, INVALID) for field in (*others, *sorted(_INCOMPATIBLE_FIELDS & fields.keys()))
         )

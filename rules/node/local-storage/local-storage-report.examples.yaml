@@ -41,7 +41,7 @@ examples of:
         - {part: volume settings, amount: "1", isCounted: true, because: files of a ConfigMap}
         - {part: volume data, amount: "2", isCounted: false, because: not local storage}
         checks:
-        - {check: emptyDir, part: volume cache, most: 1Mi, used: 2Mi, left: -1Mi, isOver: true, toChange: "1Mi less in use, or a limit of at least 2Mi"}
+        - {check: emptyDir, part: volume cache, most: 1Mi, used: 2Mi, left: -1Mi, isOver: true, toChange: "a limit of at least 2Mi, or it must use 1Mi less"}
         - {check: pod, part: the Pod, most: 3Gi, used: 1Ki, left: 3145727Ki, isOver: false, toChange: ""}
         - {check: container, part: container app, most: 1Gi, used: 1Ki, left: 1048575Ki, isOver: false, toChange: ""}
   - about: a sidecar adds to the limit of the Pod; an equal amount does not exceed it; a Git repository counts
@@ -140,10 +140,10 @@ examples of:
         - {part: volume b, amount: "1048578", isCounted: true, because: an emptyDir on disk}
         - {part: volume c, amount: "1152921504606846977", isCounted: true, because: an emptyDir on disk}
         checks:
-        - {check: emptyDir, part: volume a, most: 2Mi, used: "2097153", left: "-1", isOver: true, toChange: "1Ki less in use, or a limit of at least 3Mi"}
-        - {check: emptyDir, part: volume b, most: "1", used: "1048578", left: "-1048577", isOver: true, toChange: "2Mi less in use, or a limit of at least 2Mi"}
+        - {check: emptyDir, part: volume a, most: 2Mi, used: "2097153", left: "-1", isOver: true, toChange: "a limit of at least 3Mi, or it must use 1Ki less"}
+        - {check: emptyDir, part: volume b, most: "1", used: "1048578", left: "-1048577", isOver: true, toChange: "a limit of at least 2Mi, or it must use 2Mi less"}
         - {check: emptyDir, part: volume c, most: 1Ei, used: "1152921504606846977", left: "-1", isOver: true,
-           toChange: "1Ki less in use, or a limit of at least 1152921504606846977"}
+           toChange: "a limit of at least 1152921504606846977, or it must use 1Ki less"}
   - about: logs that are half of the usage get the bound of their rotation
     question: localStorageReport
     given:
@@ -160,7 +160,7 @@ examples of:
         - {part: writable layer of app, amount: 1Mi, isCounted: true, because: a writable layer}
         - {part: logs of app, amount: 1Mi, isCounted: true, because: logs}
         checks:
-        - {check: pod, part: the Pod, most: 1Mi, used: '2097153', left: '-1048577', isOver: true, toChange: '2Mi less in use, or a limit of at least 3Mi'}
+        - {check: pod, part: the Pod, most: 1Mi, used: '2097153', left: '-1048577', isOver: true, toChange: 'a limit of at least 3Mi, or it must use 2Mi less'}
         - check: container
           part: container app
           most: 1Mi

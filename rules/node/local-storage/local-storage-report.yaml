@@ -43,7 +43,7 @@ rules:
         - {part: logs of bar, amount: 1Gi, isCounted: true, because: logs}
         - {part: volume scratch, amount: 7Gi, isCounted: true, because: an emptyDir on disk}
         checks:
-        - {check: pod, part: the Pod, most: 6Gi, used: 8Gi, left: -2Gi, isOver: true, toChange: "2Gi less in use, or a limit of at least 8Gi"}
+        - {check: pod, part: the Pod, most: 6Gi, used: 8Gi, left: -2Gi, isOver: true, toChange: "a limit of at least 8Gi, or it must use 2Gi less"}
         - {check: container, part: container bar, most: 6Gi, used: 1Gi, left: 5Gi, isOver: false, toChange: ""}
 
 internal: true
@@ -126,7 +126,7 @@ define:
     is: >-
       if exceeds(amount(used), most)
       then StorageLimit(check: check, part: name, most: most, used: used, left: most - used, isOver: true,
-      toChange: message "{roundedUp(used - most)} less in use, or a limit of at least {roundedUp(used)}")
+      toChange: message "a limit of at least {roundedUp(used)}, or it must use {roundedUp(used - most)} less")
       else StorageLimit(check: check, part: name, most: most, used: used, left: most - used, isOver: false, toChange: "")
   forLogs:
     about: A limit that is exceeded mostly by logs needs room for all files that their rotation keeps.

@@ -111,4 +111,4 @@ def _answer(line: bytes, case: Case) -> dict[str, Any]:
         answer = decode(line, LINE)
         if answer.get("id") == case.id and isinstance(answer.get("expect"), dict | None):
             return answer
-    raise _ProtocolError(f"wrote a line that is no answer to this case: {line[:100].decode(errors='replace')!r}")
+    raise _ProtocolError(f"wrote a line that does not answer this case: {line[:100].decode(errors='replace')!r}")

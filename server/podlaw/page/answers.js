@@ -53,7 +53,7 @@ export function differences({ verdict, comparison, outcome }) {
   const isRejected = outcome === "ADMISSION_REJECTED";
   const hasValues = all.some(({ kind }) => kind === "value");
   const texts = all.map(({ kind, name, before, after }) => {
-    if (kind === "outcome") return allowed ? "admits it" : `rejects it${isRejected ? " at another stage" : ""}`;
+    if (kind === "outcome") return allowed ? "admits it" : `rejects it${isRejected ? " at a different stage" : ""}`;
     if (kind === "value") return "sets other requests or limits, as marked below";
     if (kind === "rejection" || kind === "warning")
       return after ? `also says: ${after}` : allowed !== isRejected && `does not say: ${before}`;

@@ -272,7 +272,7 @@ function tools(object, count) {
       h(
         "button",
         { type: "button", class: isRisky ? "" : "primary", onclick: () => apply(edits) },
-        isRisky ? "Cut anyway" : "Apply the fix",
+        isRisky ? "Lower it anyway" : "Apply the fix",
       ),
     copy: (text) => h("button", { type: "button", onclick: (event) => copy(text, event.target) }, "Copy"),
     isOpen: () => toggled.get(object.title) ?? ((count < 4 && state.view !== "eviction") || stateOf(object) !== "admitted"),

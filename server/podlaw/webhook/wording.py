@@ -43,7 +43,7 @@ def rejection_text(subject: Subject, finding: pb.Finding, *, is_certain: bool = 
 def unproven_owner_text(pod: Subject, finding: pb.Finding, user: str) -> Text:
     """Return the denial of a house rule that would not apply if the owner of a Pod were certain."""
     owner = object_name(pod.value, POD)
-    doubt = f"its owner {owner.kind} {owner.name} does not count: {user} is no controller of Kubernetes"
+    doubt = f"its owner {owner.kind} {owner.name} does not count: {user} is not a controller of Kubernetes"
     return Text(rejection_text(pod, finding).heading, f"{finding.summary} ({doubt})", finding.name)
 
 

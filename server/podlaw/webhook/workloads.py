@@ -126,7 +126,7 @@ class WorkloadReview:
     async def _way_out(self, subject: Subject, response: pb.EvaluateResponse) -> str:
         """Return how a controller may get a Pod or claim that the rules reject; "" if it cannot."""
         if any(outcome.allowed for outcome in response.orders.outcomes):
-            return "another order of the LimitRanges admits them, and the order is random"
+            return "a different order of the LimitRanges admits them, and the order is random"
         if subject.kind != CLAIM or RANDOM in subject.name:
             return ""
         try:

@@ -287,7 +287,7 @@ class _Result:
         settings = (f for f in self.verdict.trace if f.effect in SETTING)
         rules = [f.rule for f in settings if _is_at(self.fact_schema, f.target, place)]
         if not rules:
-            return f"{place} is {amount} in `given`; only `overwrite` replaces a value, and only by another amount"
+            return f"{place} is {amount} in `given`; only `overwrite` replaces a value, and only by a different amount"
         return (
             f"{rules[0].finding} set {place} to {amount}: write `overwrite` to replace that, and read "
             "`container.writtenRequests` or `container.writtenLimits` for what the author wrote"

@@ -19,5 +19,5 @@ def covered_version(version: str, minors: Sequence[str], source: str) -> str:
 
     nearest, notice = nearest_version(version, minors)
     if notice:
-        write_errors([f"{source}: {notice}; --kubernetes chooses another version"])
+        write_errors([f"{source}: {notice}; --kubernetes chooses a different version"])
     return nearest

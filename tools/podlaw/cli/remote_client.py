@@ -92,7 +92,7 @@ def _credentials(authority: Path, certificate: Path | None, key: Path | None) ->
         if certificate is not None:
             context.load_cert_chain(certificate, key, password="")
     except (ssl.SSLError, ValueError):
-        raise OSError(f"{certificate or authority} is not a certificate, or has another private key") from None
+        raise OSError(f"{certificate or authority} is not a certificate, or has a different private key") from None
     return grpc.ssl_channel_credentials(roots, secret, chain)
 
 

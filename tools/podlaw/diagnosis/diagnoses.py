@@ -157,7 +157,7 @@ class Examination:
                 verdict.allowed = False
         if subject.dry_run is None or _EXCEEDED not in subject.dry_run.message or is_held_up or answer.refused:
             return answer
-        note = f"a quota does not allow one more beside those that exist: {subject.dry_run.message}"
+        note = f"a quota does not allow one more in addition to those that exist: {subject.dry_run.message}"
         gap = "in the dry run, a quota has less left than podlaw expects" if is_changed and not is_full else ""
         return replace(answer, subject=replace(subject, dry_run=DryRun(note=note)), gap=answer.gap or gap)
 

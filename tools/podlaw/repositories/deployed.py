@@ -24,8 +24,10 @@ _FOREIGN: Final = "nothing shows that it deploys from the origin and revision of
 _NO_SOURCE: Final = "its source is not a GitRepository of the input: add that with -f, or check what it deploys there"
 _UNREAD: Final = "the folder that it deploys was not checked as a whole: name it under `units` in podlaw.yaml"
 _UNAPPLIED: Final = "podlaw does not apply {}: pipe what it deploys to `-f -`"
-_OTHER_RELEASE: Final = "its chart was checked with another release name, namespace or values: set them in podlaw.yaml"
-_MOVED: Final = "what it deploys was checked in another namespace: set that of the unit in podlaw.yaml"
+_OTHER_RELEASE: Final = (
+    "its chart was checked with a different release name, namespace or values: set them in podlaw.yaml"
+)
+_MOVED: Final = "what it deploys was checked in a different namespace: set that of the unit in podlaw.yaml"
 _SUBFOLDER: Final = "Argo CD reads no subfolders without directory.recurse, so it does not deploy the {} in {}"
 
 
@@ -227,7 +229,7 @@ def _unapplied(top: Path, target: Target) -> list[str]:
     names += sorted(file.name for file in folder.glob(".argocd-source*.yaml"))
     is_chart = _is_chart(folder)
     if (folder / CHART).is_file() and not is_chart:
-        names.append("a chart beside a kustomization")
+        names.append("a chart together with a kustomization")
     if target.values and not is_chart:
         names.append("helm.valueFiles")
     elif not all(file.is_relative_to(top) and os.path.isfile(file) for file in _values(top, target)):  # noqa: PTH113

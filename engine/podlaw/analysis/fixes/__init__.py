@@ -109,7 +109,7 @@ def _followed_slips(trials: Trials, changes: Amounts) -> list[str]:
     slips = (slip for slip in trials.slips({resource for _, resource in edits}) if slip.get("at") not in mended)
     observed = {slip["resource"]: slip.get("observed") for slip in slips}
     return [
-        f"the {resource} amount {amount} looks like a slip: correct it first" for resource, amount in observed.items()
+        f"the {resource} amount {amount} looks like a typo: correct it first" for resource, amount in observed.items()
     ]
 
 
@@ -225,7 +225,7 @@ def _is_solved_by(trials: Trials, harmless: Amounts, widenings: tuple[Step, ...]
 def _changing(trials: Trials, changes: Amounts, advice: Mapping[str, Any]) -> Fix:
     edits = trials.edits(changes).items()
     guesses = (
-        f"the {amount[1]} amount {text_at(trials.object, amount)} is taken for a slip: check that {text} is enough"
+        f"{amount[1]}: {text_at(trials.object, amount)} looks like a typo for {text}; check that this is enough"
         for amount, text in edits
         if amount in trials.guessed
     )

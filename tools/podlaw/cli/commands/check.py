@@ -72,7 +72,7 @@ def _edited_in_place(folder: Path) -> Iterator[str]:
     with suppress(PolicyError):  # the files cannot be read, which is reported
         if edits := edits_in_place(rule_files(folder)):
             yield f"the shipped rules have been edited: {', '.join(edits)}"
-            yield "  to try a change beside the original, see docs/change-a-rule.md"
+            yield "  to try a change alongside the original, see docs/change-a-rule.md"
             yield "  to make it a part of podlaw, follow step 4 of CONTRIBUTING.md"
 
 

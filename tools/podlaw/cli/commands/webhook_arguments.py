@@ -42,7 +42,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 COMMAND: Final = Command(
     "webhook",
-    "warn or deny in a cluster, and apply house defaults",
+    "run the admission webhook",
     add_arguments,
     ("podlaw webhook --listen 0.0.0.0:8443 --tls-cert tls.crt --tls-key tls.key",),
 )

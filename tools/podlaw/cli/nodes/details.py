@@ -39,6 +39,7 @@ class Details:
     measured_at: str
     asked_signal: str
     names: InputNames
+    has_kubelet_config: bool = False
 
     @classmethod
     def of(
@@ -57,6 +58,7 @@ class Details:
             has_conditions=bool(evidence) and ("nodeConditions" in overview or "conditionsOfNode" in overview),
             reported_conditions=overview.get("conditionsOfNode", ()),
             not_ready=overview.get("notReady", ""),
+            has_kubelet_config="kubeletConfig" in inputs,
             config_error=overview.get("configError", ""),
             default_settings=overview.get("filledIn", {}),
             signals=list(overview["rankings"]),

@@ -9,6 +9,7 @@ from podlaw.cli.nodes.details import Details
 from podlaw.cli.nodes.new_pods import NewPod
 from podlaw.cli.nodes.outcomes import RECLAIMING, TIE_NOTE, order_of, outcome
 from podlaw.cli.nodes.text import IN_BYTES, pod_name, size, table, wrapped
+from podlaw.cli.output.on_node import DEFAULTS_UNDER_CONFIGURATION
 from podlaw.cli.output.style import Style
 from podlaw.manifests.names import amounts, counted
 from podlaw.messages.findings import labelled
@@ -113,7 +114,9 @@ def _doubts(details: Details, report: pb.NodeReport, parts: Collection[str]) -> 
 def _notes(details: Details, report: pb.NodeReport, causes: Causes) -> Iterator[str]:
     """Yield what the cause rests on, all warnings of house rules, and the first gaps in the input."""
     assumed = any(pressure.is_assumed for pressure in report.pressures)
-    if assumed:
+    if assumed and details.has_kubelet_config:
+        yield DEFAULTS_UNDER_CONFIGURATION
+    elif assumed:
         yield "Assumed: the kubelet's default thresholds. --kubelet-config sets the real ones."
     unmeasured = [pod for pod in report.pods if any(doubt.input == "node.summary.pods" for doubt in pod.unknown)]
     if unmeasured:
@@ -219,7 +222,7 @@ def _ranks(pods: Sequence[pb.PodOnNode], ranked: Sequence[str], style: Style) ->
 
 def _reasons(pods: Sequence[pb.PodOnNode], signal: str) -> Iterator[str]:
     if places := order_of(pods, signal):
-        yield f"eviction order for {signal} (--signal explains another):"
+        yield f"eviction order for {signal} (--signal selects the signal):"
     yield from (f"  {place.label} {pod_name(place.pod)} {place.rank.reason}" for place in places)
 
 
@@ -234,7 +237,7 @@ def _storage(pod: pb.PodOnNode) -> Iterator[str]:
     yield f"  uses {size(storage.used) if storage.used else 'an unknown amount'}:"
     yield from _terms(storage.usage_terms)
     for check in storage.checks:
-        change = f", too much. Needed: {check.to_change}" if check.is_over else ""
+        change = f", too much. It needs {check.to_change}" if check.is_over else ""
         yield f"  {check.part} uses {size(check.used)} of {check.limit}{change}"
 
 

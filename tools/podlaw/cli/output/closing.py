@@ -102,7 +102,9 @@ def closing_lines(answers: Sequence[Answer], documents: Documents, style: Style,
     if documents.suggested_namespaces and documents.used_namespaces == {"default"}:
         fine += " in namespace default"
     remarks = ", ".join(f"{signs[sign]:,} {words}" for sign, words in _REMARKS.items() if signs[sign])
-    other = "other object" if admitted or has_problems else "object"
+    warned = f"warnings about {counted(others['warning'], 'other object')}"
+    if not (admitted or has_problems):
+        warned = "with a warning" if sum(len(answer.warnings) for answer in answers) == 1 else "with warnings"
     parts = (
         (errors, counted(errors, "error")),
         (rejected, f"{rejected:,} rejected"),
@@ -110,7 +112,7 @@ def closing_lines(answers: Sequence[Answer], documents: Documents, style: Style,
         (unrendered, f"{counted(unrendered, 'unit')} not rendered"),
         (admitted or not has_problems, f"{fine} ({remarks})" if remarks else fine),
         (len(tally.limits), ", ".join(tally.limit_texts)),
-        (others["warning"], f"warnings about {counted(others['warning'], other)}"),
+        (others["warning"], warned),
         (others["error"], f"{counted(others['error'], 'other object')} checked only in part"),
         (notices, f"{counted(notices, 'warning')} about files"),
     )
@@ -140,8 +142,10 @@ def _all_admitted(tally: Tally, answers: Sequence[Answer]) -> str:
     workloads = tally.objects[Outcome.ADMITTED] - tally.claims
     if kinds := _together({"workload": workloads, "claim": tally.claims}):
         return f"{kinds} would be admitted"
-    limits = _together({kind: sum(answer.subject.kind == kind for answer in answers) for kind in LIMITING})
-    return f"{limits or 'nothing'} would be admitted; there is no workload or claim"
+    limits = {kind: sum(answer.subject.kind == kind for answer in answers) for kind in LIMITING}
+    if total := sum(limits.values()):
+        return f"{_together(limits)} {'is' if total == 1 else 'are'} valid"
+    return "there is no workload or claim"
 
 
 def _together(numbers: dict[str, int]) -> str:

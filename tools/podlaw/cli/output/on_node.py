@@ -15,6 +15,8 @@ from podlaw.manifests.names import counted
 from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, UNUSABLE, doubt_finding, doubt_on_node, has_room, unasked_doubt
 from podlaw.v1 import policy_pb2 as pb
 
+DEFAULTS_UNDER_CONFIGURATION: Final = "Assumed: the defaults, where your configuration sets no hard threshold."
+_DEFAULTS: Final = "Assumed: the default eviction thresholds. Add the kubelet's configuration."
 _STEPS: Final = {"node": "add it to -f", "summary": "add one with each Pod's usage to -f (see `podlaw node --help`)"}
 
 
@@ -64,7 +66,8 @@ def on_node_lines(
     ]
     names = _input_names(documents)
     if any(pod.eviction.has_assumed_thresholds for _, pod in placed):
-        yield from style.paragraph("Assumed: the default eviction thresholds. Add the kubelet's configuration.", 0, 2)
+        is_configured = names and all("kubeletConfig" in one.files for one in names.values())
+        yield from style.paragraph(DEFAULTS_UNDER_CONFIGURATION if is_configured else _DEFAULTS, 0, 2)
     if sum(new_pod_count(answer.subject) for answer, pod in placed if pod.eviction.is_assumed) > 1:
         yield from style.paragraph("Assumed: the usage of one new Pod at a time, not of all together.", 0, 2)
     for doubt in filter(None, dict.fromkeys(unasked_doubt(pod, names[pod.node_name].cause) for _, pod in placed)):

@@ -27,7 +27,7 @@ def order_lines(answer: "Answer", style: Style) -> Iterator[str]:
 
 
 def _outcome(one: pb.Outcome) -> str:
-    order = f"{', '.join(one.order)}{' (checked in another order)' if one.other_first else ''}"
+    order = f"{', '.join(one.order)}{' (checked in a different order)' if one.other_first else ''}"
     if one.allowed:
         filled = [f"{value.path} {value.value}" for value in one.values if value.origin.kind == pb.ORIGIN_KIND_FILLED]
         return f"{order}: admitted, with {', '.join(filled) or 'no defaults'}"
