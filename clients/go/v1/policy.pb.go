@@ -4110,7 +4110,8 @@ type Eviction struct {
 	// Advanced. Whether one cycle of the kubelet evicts the pod if it has exactly these statistics: it skips a check
 	// without figures.
 	FirstCycle Decision `protobuf:"varint,7,opt,name=first_cycle,json=firstCycle,proto3,enum=podlaw.v1.Decision" json:"first_cycle,omitempty"`
-	// Whether the thresholds are the kubelet's defaults, because NodeState.kubelet_config sets none.
+	// Whether the thresholds are assumed, because NodeState.kubelet_config sets none. They are then the kubelet's
+	// defaults, unless the Node and the summary imply a higher one for memory.
 	HasAssumedThresholds bool `protobuf:"varint,8,opt,name=has_assumed_thresholds,json=hasAssumedThresholds,proto3" json:"has_assumed_thresholds,omitempty"`
 	// The other pods that go because of the assumed usage of this one, in the order of eviction.
 	Victims       []*Victim `protobuf:"bytes,9,rep,name=victims,proto3" json:"victims,omitempty"`

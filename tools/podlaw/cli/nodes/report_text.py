@@ -117,7 +117,7 @@ def _notes(details: Details, report: pb.NodeReport, causes: Causes) -> Iterator[
     if assumed and details.has_kubelet_config:
         yield DEFAULTS_UNDER_CONFIGURATION
     elif assumed:
-        yield "Assumed: the kubelet's default thresholds. --kubelet-config sets the real ones."
+        yield "Assumed: the kubelet's thresholds. --kubelet-config sets the real ones."
     unmeasured = [pod for pod in report.pods if any(doubt.input == "node.summary.pods" for doubt in pod.unknown)]
     if unmeasured:
         yield f"Without statistics, and so first in the order: {counted(len(unmeasured), 'Pod')}."
