@@ -72,6 +72,7 @@ test-generated: install recorders
 	timeout 10m $(MAKE) second-opinion COUNT=$(if $(IS_SHORT),1000,5000)
 	timeout 20m $(MAKE) differential COUNT=4000 MINORS=$(COMPARED)
 	timeout 20m $(MAKE) triples COUNT=800 MINORS=$(COMPARED)
+	$(if $(IS_SHORT),,timeout 20m $(MAKE) views)
 
 # Builds the Go programs with Kubernetes' code. The first build takes minutes.
 recorders:
