@@ -24,7 +24,7 @@ rules:
   source: podlaw
   for each: {other: nodePods}
   when: other.isElsewhere and (no earlier in before(nodePods, other) where earlier.position in elsewhere)
-  warn: 'Pods of other nodes do not count: {size(elsewhere)}, such as {other.name} on {other.boundNode}'
+  warn: 'Pods of other nodes do not count: {size(elsewhere)}, such as {other.name} on {other.chosenNode}'
   explain: {at: 'message "nodePods[{other.position}].spec.nodeName"'}
   examples:
   - about: the Pods of a whole cluster get one warning
@@ -110,6 +110,18 @@ rules:
       - {status: {conditions: [{type: Ready, status: "False"}, {type: PodScheduled, status: "True"}]}}
       - {spec: {nodeName: a}, status: {conditions: [{type: PodScheduled, status: "False"}]}}
     concludes: {placements: [{index: 0, patch: {podlaw: {presence: elsewhere}}}]}
+  - about: a nominated Pod counts on its node
+    question: placement
+    given:
+      node: {metadata: {name: a}}
+      nodePods:
+      - {status: {nominatedNodeName: a, conditions: [{type: PodScheduled, status: "False"}]}}
+      - {status: {nominatedNodeName: b, conditions: [{type: PodScheduled, status: "False"}]}}
+    concludes: {placements: [{index: 1, patch: {podlaw: {presence: elsewhere}}}]}
+  - about: without a Node, this may be that node
+    question: placement
+    given: {nodePods: [{status: {nominatedNodeName: a, conditions: [{type: PodScheduled, status: "False"}]}}]}
+    silent: true
   - about: a copy of such a Pod that is on the node is no duplicate
     question: placement
     given:
@@ -154,13 +166,17 @@ define:
     about: Whether two Pods on the node have the same name. On most nodes, this saves a search for each Pod.
     is: size(distinct(list of other.name for other in nodePods)) != size(nodePods)
   isElsewhere:
-    about: Whether a Pod is bound to another node. Its rules need the Node, so replicas on different nodes can share an answer without one.
+    about: Whether a Pod belongs to another node. Its rules need the Node, so replicas on different nodes can share an answer without one.
     given: {listed: Pod}
-    is: node.nodeName is not empty and listed.boundNode is not empty and listed.boundNode != node.nodeName
+    is: node.nodeName is not empty and listed.chosenNode is not empty and listed.chosenNode != node.nodeName
   isUnscheduled:
     about: Whether a Pod waits for the scheduler. One without a node and without that condition was written by hand, and counts.
     given: {listed: Pod}
-    is: listed.boundNode is empty and (any one in listed.conditions where one.type = "PodScheduled" and one.status = "False")
+    is: listed.chosenNode is empty and (any one in listed.conditions where one.type = "PodScheduled" and one.status = "False")
+  chosenNode:
+    about: The node that a Pod is bound to, or else the one on which the scheduler keeps room for it.
+    given: {listed: Pod}
+    is: if listed.boundNode is empty then listed.nominatedNode else listed.boundNode
   areNamesakes:
     about: Whether two unfinished Pods have the same namespace and name.
     given: {left: Pod, right: Pod}

@@ -120,3 +120,10 @@ def test_a_shortage_of_cpu_is_not_blamed_on_the_proposed_memory(replay, cpu, fit
     out = replay(found, "deploy/api", "-n", "default", kubelet="kill-below-limit", now=SOON_AFTER).out
     assert "try a limit of" in out
     assert ("The new Pod waits until a node has more cpu free" not in out) == fits
+
+
+def test_a_summary_with_quantities_gives_the_same_advice(why, monkeypatch):
+    expected, captured = why("kill-below-limit", "deploy/api"), capture("kill-below-limit")
+    typed = re.sub(r'(?<=Bytes": )\d+', lambda found: f'"{int(found[0]) / 1024}Ki"', json.dumps(captured["summary"]))
+    monkeypatch.setattr("tests.diagnosis.conftest.capture", lambda name: capture(name) | {"summary": json.loads(typed)})
+    assert why("kill-below-limit", "deploy/api") == expected

@@ -7,8 +7,8 @@ import pytest
 from podlaw.engine import RequestError
 from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
-from tests.builders import GI, MI, container, limit_range, pod, summary, usage
-from tests.messages.bindings import METRICS, POD_METRICS, binding, node_metrics, sent, stored
+from tests.builders import GI, MI, container, limit_range, node, pod, summary, usage
+from tests.messages.bindings import METRICS, POD_METRICS, SUMMARY, binding, node_metrics, sent, stored
 
 YES, NO, UNKNOWN = pb.DECISION_YES, pb.DECISION_NO, pb.DECISION_UNKNOWN
 OF_NODE = {key: value for key, value in node_metrics("3096Mi").items() if key != "kind"}
@@ -71,17 +71,21 @@ def test_parts_above_the_storage_limit_need_no_total(policy, volume, parts, tota
 
 
 @pytest.mark.parametrize(
-    ("condition", "bound_to", "fits"),
+    ("condition", "bound_to", "nominated", "fits"),
     [
-        ({"type": "PodScheduled", "status": "False"}, "", YES),
-        ({"type": "PodScheduled", "status": "False"}, "node-1", NO),
-        ({"type": "PodScheduled", "status": "True"}, "", NO),
-        ({"type": "Ready", "status": "False"}, "", NO),
+        ({"type": "PodScheduled", "status": "False"}, "", "", YES),
+        ({"type": "PodScheduled", "status": "False"}, "node-1", "", NO),
+        ({"type": "PodScheduled", "status": "True"}, "", "", NO),
+        ({"type": "Ready", "status": "False"}, "", "", NO),
+        ({"type": "PodScheduled", "status": "False"}, "", "node-1", NO),
+        ({"type": "PodScheduled", "status": "False"}, "", "node-2", YES),
+        ({"type": "PodScheduled", "status": False}, "", "", YES),
+        ({"type": "PodScheduled", "status": True}, "", "", NO),
     ],
 )
-def test_an_unscheduled_pod_takes_nothing(policy, condition, bound_to, fits):
+def test_an_unscheduled_pod_takes_nothing(policy, condition, bound_to, nominated, fits):
     giant = stored(container(requests={"cpu": "32"}), name="giant", nodeName=bound_to)
-    giant["status"]["conditions"] = [condition]
+    giant["status"] |= {"conditions": [condition], "nominatedNodeName": nominated}
     request = binding(pod(container(requests={"cpu": "1"})), pods=[giant])
     request.operation = pb.OPERATION_CREATE
     response = evaluate(request, policy)
@@ -109,6 +113,7 @@ HARD = {"memory.available": "400Mi"}
         ({"spec": {"kubelet": {"evictionHard": HARD}}}, "spec.kubelet.evictionHard"),
         ({"data": {"kubelet": "evictionHard:\n  memory.available: 400Mi"}}, "data.kubelet"),
         ({"kubeletconfig": {"evictionHard": HARD, "eviction_soft": HARD}}, "eviction_soft"),
+        ({"nodefs.available": "20%"}, "nodefs.available"),
         ({"kind": "KubeletConfiguration", "EvictionHard": HARD}, "EvictionHard"),
         ({"evictionHard": HARD, "evictionSoft": HARD, "evictionSoftGracePeriod": {"memory.available": "1m"}}, ""),
         ({"maxPods": 60, "eviction_hard": None, "featureGates": {"HugepageAwareEviction": True}}, ""),
@@ -119,13 +124,30 @@ def test_thresholds_that_are_not_read_get_a_message(policy, podlaw, tmp_path, se
     for findings in (response.verdict.findings, response.node_report.findings):
         assert [path in one.message for one in findings if one.name == "node-state/not-read"] == [True] * bool(path)
     (tmp_path / "kubelet.json").write_text(json.dumps(settings))
-    ran = podlaw("node", "--kubelet-config", tmp_path / "kubelet.json")
+    (tmp_path / "summary.json").write_text(json.dumps(SUMMARY))
+    ran = podlaw("node", "--kubelet-config", tmp_path / "kubelet.json", "--summary", tmp_path / "summary.json")
     assert (ran.status, path in ran.err) == (2 if path else 0, True)
 
 
-@pytest.mark.parametrize(("key", "status"), [("eviction-hard", 2), ("evictionHard", 0)])
-def test_such_a_configuration_among_manifests_is_an_error(podlaw, tmp_path, key, status):
-    objects = pod(), summary(usage()), {"kind": "KubeletConfiguration", key: HARD}
-    (tmp_path / "all.yaml").write_text("\n---\n".join(map(json.dumps, objects)))
-    ran = podlaw("evaluate", "-f", tmp_path / "all.yaml")
-    assert (ran.status, key in ran.err) == (status, bool(status))
+@pytest.mark.parametrize(
+    ("command", "status"),
+    [
+        ("node --kubelet-config kubelet", 0),
+        ("node --kubelet-config kubelet --node node --pod pod", 0),
+        ("node --kubelet-config kubelet --pods pod --summary of-pods", 0),
+        ("node simulate --kubelet-config kubelet --pods pod --steps steps", 2),
+        ("evaluate -f pod node kubelet", 0),
+        ("evaluate -f pod of-pods kubelet", 0),
+        ("evaluate -f pod of-node kubelet", 2),
+        ("evaluate -f kubelet of-node pod", 2),
+    ],
+)
+def test_such_a_file_is_an_error_only_beside_figures_of_the_node(podlaw, tmp_path, monkeypatch, command, status):
+    monkeypatch.chdir(tmp_path)
+    files = {"pod": pod(), "node": node(), "of-pods": summary(usage()), "of-node": SUMMARY}
+    files["steps"] = {"at": "0s", "summary": SUMMARY}
+    files["kubelet"] = {"kind": "KubeletConfiguration", "eviction-hard": "memory.available<400Mi"}
+    for name, value in files.items():
+        (tmp_path / name).write_text(json.dumps(value))
+    ran = podlaw(*command.split())
+    assert (ran.status, "eviction-hard" in ran.out + ran.err) == (status, True), ran.out + ran.err

@@ -31,11 +31,17 @@ def why_not(value: Any, kind: str, *, is_file: bool = False) -> str:
     """Return why a document is not of one of the two kinds; "" if it may be. A file must show a sign of its kind."""
     if (found := kubelet_kind(value)) not in ("", kind):
         return f"is {_TITLES.get(found, f'of kind {found[:100]}')}, not {_TITLES[kind]}"
-    if is_file and kind == CONFIGURATION and (reason := unread_thresholds(value)):
-        return reason
     keys = value if isinstance(value, dict) else ()
     has_sign = any(key in ("node", "pods") if kind == SUMMARY else _SETTING.match(key) for key in keys)
-    return "" if found or has_sign or not is_file else f"is not {_TITLES[kind]}"
+    if found or has_sign or not is_file:
+        return ""
+    return (kind == CONFIGURATION and unread_thresholds(value)) or f"is not {_TITLES[kind]}"
+
+
+def needs_thresholds(summary: Any) -> bool:
+    """Whether a summary has figures of the node itself. Those of Pods alone are compared with no threshold."""
+    measured = at(summary, ("node",))
+    return isinstance(measured, dict) and any(part and isinstance(part, dict | list) for part in measured.values())
 
 
 def configuration(value: dict[str, Any]) -> Any:
@@ -47,10 +53,11 @@ def unread_thresholds(value: Any) -> str:
     """Return where a configuration has eviction thresholds in another form than the kubelet's; "" if it has none."""
     settings = configuration(value) if isinstance(value, dict) else {}
     others = {key: inner for key, inner in settings.items() if key not in ("evictionHard", "evictionSoft", "metadata")}
-    if (path := next(_threshold_paths(others, ()), None)) is None:
+    bare_signals = [(key,) for key in others if str(key).endswith(".available")]
+    if not (paths := [*bare_signals, *_threshold_paths(others, ())]):
         return ""
     return (
-        f"has thresholds in {path_text(path)[:100]}, which podlaw does not read: use the output of the kubelet's "
+        f"has thresholds in {path_text(paths[0])[:100]}, which podlaw does not read: use the output of the kubelet's "
         "/configz, or write evictionHard or evictionSoft at the top level, with a map like {memory.available: 400Mi}"
     )
 

@@ -25,6 +25,8 @@ MESSAGES: Final[dict[str, Any]] = {
 
 _SHIPPED_NAMES: Final = ("fieldNames", "metadataNames", "resourcesNames", "specNames")
 """Lists of the names of fields. Shipped rules search them for misspellings, which a message cannot have."""
+_NOMINATION: Final = "nominatedNode"
+"""It matters only for a neighbour that waits for the scheduler, which gets a warning of its own."""
 
 
 class _Gap(NamedTuple):
@@ -102,7 +104,8 @@ def _walk(schema: FactSchema, kind: str, descriptor: Any, start: tuple[str, ...]
         inner = field and message_in(field)
         if inner and element.kind:
             yield from _walk(schema, element.name, inner, start + fact.path)
-        elif inner or not field:  # a message has only some of the fields, so it cannot be read as a whole
+        elif (inner or not field) and fact.name != _NOMINATION:
+            # A message has only some of the fields, so it cannot be read as a whole.
             yield fact.name, ".".join(start + fact.path)
 
 

@@ -36,6 +36,7 @@ from podlaw.engine.inspection import questions
 from podlaw.engine.questions import minor_of
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.documents import Documents
+from podlaw.manifests.kubelet_files import needs_thresholds
 from podlaw.manifests.subjects import POD
 from podlaw.messages.evaluation import evaluate
 from podlaw.messages.findings import labelled
@@ -124,7 +125,8 @@ def _inputs(options: argparse.Namespace, files: NodeFiles) -> tuple[dict[str, An
     if "metrics" in given:
         inputs["metrics"] = files.metrics(given["metrics"], inputs["node"], inputs["nodePods"])
     if "kubelet_config" in given:
-        inputs["kubeletConfig"] = files.settings(given["kubelet_config"])
+        is_measured = bool(options.steps) or "metrics" in inputs or needs_thresholds(inputs.get("summary"))
+        inputs["kubeletConfig"] = files.settings(given["kubelet_config"], needs_thresholds=is_measured)
     if options.signal:
         inputs["signal"] = options.signal
     steps = files.steps(options.steps) if options.steps else []

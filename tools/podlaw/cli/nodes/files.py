@@ -12,7 +12,7 @@ from podlaw.manifests.decoder import ManifestError, decode_all
 from podlaw.manifests.documents import FILE, Documents, Place
 from podlaw.manifests.gaps import EVERYWHERE, INCOMPLETE, is_incomplete
 from podlaw.manifests.json_path import changed, text_at
-from podlaw.manifests.kubelet_files import CONFIGURATION, SUMMARY, configuration, why_not
+from podlaw.manifests.kubelet_files import CONFIGURATION, SUMMARY, configuration, unread_thresholds, why_not
 from podlaw.manifests.metrics import metrics_inputs
 from podlaw.manifests.named_files import ANY, mismatch
 from podlaw.manifests.subjects import LIMIT_RANGE, POD, Source, Subject
@@ -112,9 +112,12 @@ class NodeFiles:
         self.errors += (f"{_label(name)}: {error.field}: {error.description}" for error in errors)
         return inputs["metrics"]
 
-    def settings(self, name: Name) -> Any:
+    def settings(self, name: Name, *, needs_thresholds: bool = False) -> Any:
         """Return the settings of a kubelet, from its configuration file or the output of /configz."""
-        return configuration(self.document(name, CONFIGURATION))
+        document = self.document(name, CONFIGURATION)
+        if needs_thresholds and (reason := unread_thresholds(document)):
+            self.errors.append(f"{_label(name)}: {reason}")
+        return configuration(document)
 
     def steps(self, name: str) -> list[dict[str, Any]]:
         """Return a sequence of observations: the documents of a file, or the list `steps` in its only document."""
