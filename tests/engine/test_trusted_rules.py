@@ -14,7 +14,7 @@ REQUEST = Request({"pod": {"metadata": {"name": "web"}, "spec": {"containers": [
 @pytest.fixture
 def shipped(tmp_path, monkeypatch):
     folder = shutil.copytree(ROOT / "tests/language/base", tmp_path / "rules")
-    monkeypatch.setattr("podlaw.engine.policy.shipped_folder", folder.resolve)
+    monkeypatch.setattr("podlaw.engine.syntax.rule_files.shipped_folder", folder.resolve)
     return folder
 
 
