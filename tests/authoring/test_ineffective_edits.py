@@ -152,6 +152,15 @@ def test_a_changed_top_of_a_copied_file(mine, settings, says):
     assert [says in hint.message for hint in hints(mine)] == [True]
 
 
+def test_a_setting_that_a_copy_leaves_out_stays_in_force(mine):
+    top, rules = bounds()
+    del top["stop after"]
+    write_bounds(mine, top, *rules)
+    assert ["`stop after`" in hint.message for hint in hints(mine)] == [True]
+    write_bounds(mine, top, changed(rules[2]))
+    assert hints(mine) == []
+
+
 @pytest.mark.long
 @pytest.mark.parametrize("folder", [*sorted(FOLDERS.iterdir()), ROOT / "examples/house"], ids=lambda path: path.name)
 def test_edits_that_work_get_no_hint(folder):
@@ -163,6 +172,7 @@ def test_edits_that_work_get_no_hint(folder):
     [
         ("max becomes default", "write `limit-range-defaulting/max-becomes-default`"),
         ("limit-range/max-becomes-default", "write `limit-range-defaulting/max-becomes-default`"),
+        ("limit-range/ratio", f"write `{RATIO}`"),
         ("limit-range.maximum", "write `limit-range/maximum`"),
         ("over its own limits", "write `local-storage/over-its-own-limits`"),
         ("local-storage/over its own limits", "write `local-storage/over-its-own-limits`"),

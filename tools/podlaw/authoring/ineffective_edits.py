@@ -62,13 +62,15 @@ def _gaps(tree: PolicyTree) -> Iterator[Problem]:
 
 
 def _left_out(tree: PolicyTree, copy: RuleSet, merged: RuleSet) -> Iterator[Problem]:
-    """Yield a hint if a file seems to be a whole copy with rules deleted: it repeats a rule unchanged, or has none."""
+    """Yield a hint if a file seems to be a whole copy with parts deleted: it repeats a rule unchanged, or has none."""
     originals = {_meaning(rule) for off in tree.switched_off for rule in off.originals}
     if copy.rules and originals.isdisjoint(map(_meaning, explained_rules(copy))):
         return
     if staying := staying_rules(tree, merged):
         message = f"hint: what this file leaves out stays in force: {', '.join(staying)}"
         yield copy.place.problem(message, "to remove a rule, list it under `switch off` in policy.yaml")
+    if copy.rules and merged.stop_after and not copy.stop_after:
+        yield copy.place.problem("hint: `stop after` stays in force, although this file leaves it out", _FULL_COPY)
 
 
 def staying_rules(tree: PolicyTree, merged: RuleSet) -> list[str]:
