@@ -17,7 +17,7 @@ rules:
   conclude:
     cgroupTier: tierOf[pod.class]
     qosReason: >-
-      if "qos-class" in changedRuleSets then "the rule set qos-class is changed"
+      if (any name in changedRuleSets where name in ["qos-class/*", "qos-class/class"]) then "the rule set qos-class is changed"
       else if pod.class != pod.computedClass then message "the class in its status is fixed for life; its resources would give {pod.computedClass}"
       else pod.classReason
   examples:
@@ -39,7 +39,8 @@ rules:
     concludes: {qosReason: the class in its status is fixed for life; its resources would give BestEffort}
   - {kubernetes: "1.36", given: {container: {}, podLevel: {}}, concludes: {qosReason: the pod-level resources set no cpu or memory request or limit}}
   - {kubernetes: "1.37", given: {container: {}, podLevel: {}}, concludes: {qosReason: no container sets a cpu or memory request or limit}}
-  - {given: {changedRuleSets: [qos-class], container: {}}, concludes: {qosReason: the rule set qos-class is changed}}
+  - {given: {changedRuleSets: [qos-class/*], container: {}}, concludes: {qosReason: the rule set qos-class is changed}}
+  - {given: {changedRuleSets: [qos-class/class], container: {}}, concludes: {qosReason: the rule set qos-class is changed}}
 
 define:
   class:

@@ -1,5 +1,5 @@
 ruleset: pods
-version: 0.6.0
+version: 0.7.0
 about: Definitions about Pods, as the kubelet sees them.
 
 internal: true
@@ -22,7 +22,11 @@ define:
   whyProtected:
     about: Why the kubelet does not evict a protected Pod.
     given: {pod: Pod}
-    is: ("the kubelet never evicts it, because " + replacedIn(pod.isProtected)) otherwise "the kubelet never evicts static and critical Pods"
+    is: ("the kubelet never evicts it, because " + pod.changedProtection) otherwise "the kubelet never evicts static and critical Pods"
+  changedProtection:
+    about: What protects a Pod, if a folder may protect others than Kubernetes does.
+    given: {pod: Pod}
+    is: if "pods" in changedRuleSets then "these rules protect it" else replacedIn(pod.isProtected)
   isNodeCritical:
     internal: false
     about: Whether the Pod is protected and has the priority class system-node-critical.

@@ -1,6 +1,7 @@
 examples of:
   guaranteed class lost:
-  - {given: {changedRuleSets: [qos-class], container: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}, sidecar: {}}, silent: true}
+  - {given: {changedRuleSets: [qos-class/*], container: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}, sidecar: {}}, silent: true}
+  - {given: {changedRuleSets: [qos-class/class], container: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}, sidecar: {}}, silent: true}
   - about: the request of the sidecar is lower than its limit
     given: {container: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}, sidecar: {requests: {cpu: 100m}, limits: {cpu: 1, memory: 1Gi}}}
     warns:

@@ -16,7 +16,8 @@ rules:
       ("does not have equal requests and limits of " + join(list of name for name in classResources where not hasEqualAmounts(container, name), " and "))
   when: >-
     pod.resources is absent and pod.computedClass = "Burstable" and container.ownClass != "Guaranteed"
-    and different is present and pod.isMeantToBeGuaranteed and "qos-class" not in changedRuleSets
+    and different is present and pod.isMeantToBeGuaranteed
+    and (no name in changedRuleSets where name in ["qos-class/*", "qos-class/class"])
   warn: the pod is Burstable instead of Guaranteed, because container {container.name} {cause}
   explain:
     subject: container.name

@@ -1,6 +1,6 @@
 examples of:
   lone limit:
-  - {given: {changedRuleSets: [local-storage], container: {limits: {ephemeral-storage: 1Gi}}, pod.spec.containers.1: {name: logs}}, silent: true}
+  - {given: {changedRuleSets: [local-storage/over-its-own-limits], container: {limits: {ephemeral-storage: 1Gi}}, pod.spec.containers.1: {name: logs}}, silent: true}
   - {given: {changedRuleSets: [storage-budget], container: {limits: {ephemeral-storage: 1Gi}}, pod.spec.containers.1: {name: logs}}, silent: true}
   - given:
       container: {limits: {ephemeral-storage: 6Gi}}
@@ -8,7 +8,7 @@ examples of:
     silent: true
 
   volume above budget:
-  - {given: {changedRuleSets: [local-storage], container: {limits: {ephemeral-storage: 1Gi}}, pod.spec.volumes: [{name: data, emptyDir: {sizeLimit: 2Gi}}]}, silent: true}
+  - {given: {changedRuleSets: [local-storage/over-its-own-limits], container: {limits: {ephemeral-storage: 1Gi}}, pod.spec.volumes: [{name: data, emptyDir: {sizeLimit: 2Gi}}]}, silent: true}
   - about: overhead adds to the budget
     given: {container: {requests: {ephemeral-storage: 0}, limits: {ephemeral-storage: 1Gi}}, pod.spec.overhead: {ephemeral-storage: 1Gi}, volume: {emptyDir: {sizeLimit: 5Gi}}}
     warns:
@@ -100,7 +100,7 @@ examples of:
     silent: true
 
   memory volume evicts when full:
-  - {given: {changedRuleSets: [local-storage], container: {}, pod.spec.volumes: [{name: data, emptyDir: {medium: Memory, sizeLimit: 1M}}]}, silent: true}
+  - {given: {changedRuleSets: [local-storage/*], container: {}, pod.spec.volumes: [{name: data, emptyDir: {medium: Memory, sizeLimit: 1M}}]}, silent: true}
   - given: {container: {limits: {memory: 2}}, volume: {emptyDir: {medium: Memory, sizeLimit: 1}}}
     warns:
     - >-

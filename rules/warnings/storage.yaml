@@ -121,7 +121,7 @@ rules:
     trouble: >-
       message "gets the pod evicted when it is full: the kernel rounds its sizeLimit of {size} up to whole pages, so it can hold
       more than that. Use a multiple of 4Ki, such as {mebibytes}Mi"
-  when: size > 0 and not isMultipleOf(size, 4Ki) and (not pod.hasMemoryCap or value(size) < pod.limitOfMemory) and "local-storage" not in changedRuleSets
+  when: size > 0 and not isMultipleOf(size, 4Ki) and (not pod.hasMemoryCap or value(size) < pod.limitOfMemory) and evictsAsShipped
   warn: "{volume.path} {trouble}"
   explain:
     summary: message "volume {volume.name} {trouble}"
@@ -149,7 +149,10 @@ define:
     is: volume.emptyDir is present and volume.emptyDir.medium = "Memory"
   isBudgetAsShipped:
     about: Whether the rule sets that compute and enforce the budget are unchanged.
-    is: '"storage-budget" not in changedRuleSets and "local-storage" not in changedRuleSets'
+    is: '"storage-budget" not in changedRuleSets and evictsAsShipped'
+  evictsAsShipped:
+    about: Whether the rule that enforces limits on local storage is unchanged.
+    is: no name in changedRuleSets where name in ["local-storage/*", "local-storage/over-its-own-limits"]
   writesTo:
     about: Whether a container can write to a volume.
     given: {container: Container, volume: Volume}

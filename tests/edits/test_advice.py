@@ -1,5 +1,7 @@
 """Advice that rests on a changed rule is confirmed or left out, and the plain facts remain."""
 
+import shutil
+
 import pytest
 
 from podlaw.analysis.fixes import find_fix
@@ -8,6 +10,8 @@ from podlaw.engine import Policy, Request
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, limit_range, pod
 from tests.edits.edits import FOLDERS, POTATO
+from tests.places import RULES
+from tests.rule_folders import edit, write
 
 pytestmark = pytest.mark.long
 GI = 2**30
@@ -89,3 +93,32 @@ def test_a_pod_above_its_limit_is_not_said_to_be_within_it():
 def test_no_warning_threatens_an_eviction_that_is_switched_off(podlaw):
     text = podlaw("explain", "--rules", FOLDERS / "no-storage-eviction", "-f", POTATO).out
     assert ("6Gi" in text, "evicts" in text) == (True, False), text
+
+
+def test_an_assumed_usage_gives_no_rank_where_an_added_figure_decides(tmp_path):
+    folder = shutil.copytree(FOLDERS / "rss", tmp_path / "rules")
+    edit(folder / "node/ranking.yaml", "exact(stats.rss otherwise 0)", "exact(stats.memory otherwise 0)")
+    edit(folder / "node/ranking.yaml", "{highest: above, name: excess}", "{highest: stats.rss otherwise 0}")
+    others = [(named("a"), 2), (named("b"), 1)]
+    assert list(on_node(folder, named("new"), others, assumed_usage={"memory": "3Gi"}).ranks) == []
+    within = named("new", requests={"memory": "4Gi"})
+    assert [one.rank for one in on_node(folder, within, others, assumed_usage={"memory": "3Gi"}).ranks] == [3]
+
+
+@pytest.mark.parametrize(
+    ("change", "warnings"),
+    [
+        (('until: "1.37"\n  on: [CREATE]', 'until: "1.35"\n  on: [CREATE]'), {"storage", "quality-of-service"}),
+        (('["cpu", "memory"]', '["memory"]'), {"storage"}),
+    ],
+)
+def test_a_warning_outlives_the_change_of_another_rule_in_the_set(tmp_path, change, warnings):
+    manifest = "policy: mine\nversion: 1.0.0\nextends: kubernetes-resources\n"
+    manifest += "switch off: {local-storage/statistics-of-a-volume-without-bytes: our summaries lack them}"
+    write(tmp_path, {"policy.yaml": manifest, "class.yaml": (RULES / "qos/qos-class.yaml").read_text()})
+    edit(tmp_path / "class.yaml", *change)
+    amounts = {"cpu": "1", "memory": "1Gi"}
+    logs = container(requests=amounts, limits=amounts | {"ephemeral-storage": "1Gi"}) | {"name": "logs"}
+    asked = pod(container(requests=amounts, limits=amounts), logs)
+    asked["spec"]["initContainers"] = [container() | {"name": "proxy", "restartPolicy": "Always"}]
+    assert {one.rule.ruleset for one in Policy.load(tmp_path).evaluate(Request({"pod": asked})).findings} == warnings

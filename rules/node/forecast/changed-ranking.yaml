@@ -17,4 +17,11 @@ define:
     given: {name: text}
     is: >-
       "ranking" in changedRuleSets
-      and (any place in ranked where place.pod.hasAssumedUsage and resourceOf[place.signal] = name and place.usage != place.footprint)
+      and (any place in ranked where place.pod.hasAssumedUsage and resourceOf[place.signal] = name
+      and (place.usage != place.footprint or place.restsOnAddedFigure))
+  restsOnAddedFigure:
+    about: Whether a place in the order for memory depends on a figure that a folder adds to the statistics.
+    given: {place: Ranked}
+    is: >-
+      any other in ranked where other.signal = place.signal and other.name != place.name
+      and ("rank by " + resourceOf[place.signal] + ": " + decidingKey(place, other)) in changedRuleSets

@@ -265,6 +265,13 @@ examples of:
   - question: outlook
     given: {first: {podlaw: {presence: new}}, second: {}, statistics: {podRef: {uid: api}, memory: {workingSetBytes: 1}}, assumedUsage: {ephemeral-storage: "1"}, signal: memory.available, onlyPod: true}
     concludes: {missingUsage: [{index: 0, unknown: [{part: nodePressure, input: "assumedUsage[memory]", reason: is missing}]}, {index: 0, unknown: [{part: ranks, input: "assumedUsage[memory]", reason: is missing}]}]}
+  - about: the deciding key reads a figure that cannot be assumed
+    question: outlook
+    given: {changedRuleSets: [ranking, "rank by memory: excess"], first: {podlaw: {presence: new}}, second: {}, statistics: {podRef: {uid: api}, memory: {workingSetBytes: 1}}, assumedUsage: {memory: "2", ephemeral-storage: "0"}, signal: memory.available, onlyPod: true}
+    concludes: {missingUsage: [{index: 0, unknown: [{part: ranks, input: "assumedUsage[memory]", reason: is not the figure by which these rules rank Pods}]}]}
+  - question: outlook
+    given: {changedRuleSets: [ranking, "rank by memory: none"], first: {podlaw: {presence: new}}, second: {}, statistics: {podRef: {uid: api}, memory: {workingSetBytes: 1}}, assumedUsage: {memory: "2", ephemeral-storage: "0"}, signal: memory.available, onlyPod: true}
+    silent: true
 
   threshold:
   - about: the Pod writes to a disk that is below the default threshold

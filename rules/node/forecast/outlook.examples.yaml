@@ -48,6 +48,13 @@ examples of:
          reason: "has no statistics and has priority 0; before web, which has priority 2000000000"}
       - {index: 0, signals: [pid.available], rank: 2, podCount: 2, criterion: priority, resource: pids, request: 0, priority: 2000000000, usage: 0,
          reason: "uses 0 process IDs and has priority 2000000000; after api, which has priority 0; it is critical, so the kubelet skips it"}
+  - about: edited rules can protect a Pod that is not critical
+    question: outlook
+    given: {changedRuleSets: [pods], first: {spec: {priority: 2000000000}}, statistics: {process_stats: {process_count: 0}}, signal: pid.available}
+    concludes:
+      ranks:
+      - {index: 0, signals: [pid.available], rank: 1, podCount: 1, criterion: none, resource: pids, request: 0, priority: 2000000000, usage: 0,
+         reason: "uses 0 process IDs; these rules protect it, so the kubelet skips it"}
   - question: outlook
     given:
       first: {spec: {containers: [{name: app, resources: {requests: {ephemeral-storage: 1Gi}, limits: {ephemeral-storage: 2Gi}}}]}}

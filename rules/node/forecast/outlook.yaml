@@ -34,7 +34,7 @@ rules:
       isAssumed: assumptionMark,
       reason: usagePhrase(place, if place.pod.hasAssumedUsage then "is assumed to use" else "uses")
       + ((" and " + keyInWords(place, criterion)) otherwise "") + neighbour
-      + (if place.pod.isProtected then "; " + (replacedIn(place.pod.isProtected) otherwise "it is critical") + ", so the kubelet skips it" else ""),
+      + (if place.pod.isProtected then "; " + (place.pod.changedProtection otherwise "it is critical") + ", so the kubelet skips it" else ""),
       resource: resourceOf[place.signal], request: place.requested, limit: place.limited, priority: place.pod.priority,
       usage: if hasFigure(place.pod.statistics, resourceOf[place.signal]) then roundUp(place.usage) else absent)
   keep: each
