@@ -34,7 +34,7 @@
 //
 // | field | yes | no | neither |
 // |---|---|---|---|
-// | `outcome` | `ADMITTED`: the rules accept the object, under the LimitRanges and ResourceQuotas that you sent. The node plays no part. | `REJECTED`: a rule rejects it. | `NOT_CHECKED`: an input that you did not send, or that cannot be read, could get it rejected. |
+// | `outcome` | `ADMITTED`: the rules accept the object, under the LimitRanges and ResourceQuotas that you sent. The state of the node plays no part. | `REJECTED`: a rule rejects it. | `NOT_CHECKED`: an input that you did not send, or that cannot be read, could get it rejected. |
 // | `fits` | `YES`: the Node has enough resources for the Pod's requests, and nothing in the input reports an obstacle. A missing condition is not an obstacle. Selectors, affinity and ports do not count. | `NO`: a resource is insufficient, or node pressure keeps the Pod away. | `UNKNOWN`: the Node is cordoned, is not Ready or has a taint that the Pod does not tolerate, or an input is missing. |
 // | `evicted` | `YES`: the input shows that the kubelet evicts the Pod, for its storage limits or for any signal. An OOM kill is not an eviction. | `NO`: the Pod is within its storage limits, and node pressure spares it. With a `signal`, only the figures of that signal are needed. A condition that is False rules out its pressure, unless you assume a usage of that resource. | `UNKNOWN`: a needed figure is missing, or the input shows pressure that may or may not reach the Pod. |
 //
