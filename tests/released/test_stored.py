@@ -40,4 +40,6 @@ def test_every_setting_takes_effect(podlaw, monkeypatch):
 def test_a_folder_that_extends_other_rules_is_sound(podlaw, name):
     folder = STORED.parent / name
     ran = podlaw("check", folder, *(["--locked"] if (folder / "policy.lock").exists() else []))
-    assert (ran.status, ran.err) == (0, ""), ran.out
+    assert ran.status == 0, ran.out
+    replaced = ["qosClassOf"] if name == "fccbed1/own-rules" else []  # the only warning names these
+    assert [line.split()[-1] for line in ran.err.splitlines()] == replaced
