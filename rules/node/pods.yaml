@@ -62,10 +62,10 @@ define:
   summaryEntry:
     about: >-
       The measured statistics of a Pod - by UID, by the UID in the annotation of a mirror Pod, or by namespace and name if the Pod
-      or the entry has no UID. Of two entries, the last counts.
+      or the entry has no UID. Of two entries, the last counts. An entry with neither name nor UID can only be that of a single Pod.
     given: {pod: Pod}
     is: >-
-      (last entry in summary.pods where entry.uid = pod.uid and (entry.uid is not empty or entry.name is empty))
+      (last entry in summary.pods where entry.uid = pod.uid and (entry.uid is not empty or (entry.name is empty and size(nodePods) < 2)))
       otherwise ((last entry in summary.pods where entry.uid = (pod.mirror otherwise "") and entry.uid is not empty)
       otherwise (last entry in summary.pods where entry.name = pod.name and entry.name is not empty
       and (entry.uid is empty or pod.uid is empty) and namespaceOrDefault(entry.namespace) = namespaceOrDefault(pod.namespace)))

@@ -1,12 +1,16 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: statistics
-version: 0.3.0
+version: 0.4.0
 about: Statistics and Pods that do not belong together. The definition `summaryEntry` says how they are matched.
 rules:
 - name: without Pod
   source: podlaw
   for each: {entry: unmatchedEntries}
-  warn: 'the statistics of Pod {quoted(entry.name)} (namespace {quoted(entry.namespace)}, UID {quoted(entry.uid)}) are not used: they match no Pod, or a later entry replaces them'
+  let:
+    problem: >-
+      if entry.name is empty and entry.uid is empty then message "an entry are not used: pods[{entry.position}].podRef.name is missing in the summary"
+      else message "Pod {quoted(entry.name)} (namespace {quoted(entry.namespace)}, UID {quoted(entry.uid)}) are not used: they match no Pod, or a later entry replaces them"
+  warn: the statistics of {problem}
   explain: {at: 'message "summary.pods[{entry.position}].podRef"'}
   examples:
   - about: another UID is another Pod, whatever its name
@@ -15,6 +19,12 @@ rules:
   - about: two Pods that share their statistics use no second entry
     given: {first: {}, second: {metadata: {name: api, uid: web}}, summary: {pods: [{podRef: {uid: web}}, {podRef: {uid: old}}]}}
     warns: ['the statistics of Pod "" (namespace "", UID "old") are not used: they match no Pod, or a later entry replaces them']
+  - about: an entry that names no Pod belongs to none of several
+    given: {nodePods: [{metadata: {name: web}}, {metadata: {name: api}}], summary: {pods: [{podRef: {}}]}}
+    warns: ["the statistics of an entry are not used: pods[0].podRef.name is missing in the summary"]
+  - {given: {nodePods: [{metadata: {name: web}}], summary: {pods: [{podRef: {}}]}}, silent: true}
+  - given: {nodePods: [{metadata: {name: web}}], summary: {pods: [{podRef: {name: api}}]}}
+    warns: ['the statistics of Pod "api" (namespace "", UID "") are not used: they match no Pod, or a later entry replaces them']
   - {given: {first: {}, statistics: {}}, silent: true}
   - {given: {first: {}, statistics: {podRef: {name: web, namespace: default}}}, silent: true}
   - {given: {first: {metadata: {name: web}}, statistics: {podRef: {name: web, uid: u}}}, silent: true}

@@ -1,5 +1,6 @@
 """What a new user types first leads to the answer, if they follow what is printed."""
 
+import json
 import os
 import re
 import shlex
@@ -11,6 +12,7 @@ from pathlib import Path
 
 import pytest
 
+from tests import builders
 from tests.cli.typos import FILES
 from tests.places import ROOT
 
@@ -101,6 +103,29 @@ def test_the_order_of_three_pods_with_the_summary_of_the_help(podlaw):
     ran = podlaw("node", "--pods", "abc.yaml", "--summary", "usage.yaml")
     assert (ran.status, re.findall(r"\d\. (\w) uses", ran.out.partition("\n\n")[0])) == (0, ["a", "b", "c"])
     assert "conditions: unknown" in ran.out
+
+
+@pytest.mark.parametrize("reference", ["podRef: {nmae: c}", "podref: {name: c}", "name: c"])
+def test_usage_without_a_name_belongs_to_no_pod(podlaw, reference):
+    Path("usage.yaml").write_text(
+        "pods:\n- {podRef: {name: a}, memory: {workingSetBytes: 300Mi}}\n"
+        f"- {{{reference}, memory: {{workingSetBytes: 900Mi}}}}\n"
+    )
+    text = words(podlaw("node", "--pods", "abc.yaml", "--summary", "usage.yaml"))
+    assert re.findall(r"\d\. (\w) uses (\w+)", text) == [("a", "300Mi")]
+    assert text.count("pods[1].podRef.name is missing") == 1
+
+
+@pytest.mark.parametrize(("limit", "is_evicted"), [("6Gi", True), ("7Gi", False)])
+def test_local_storage_with_the_entry_of_the_help(podlaw, limit, is_evicted):
+    (entry,) = re.findall(r"- .*usedBytes: 7Gi.*", podlaw("node", "--help").out)
+    Path("usage.yaml").write_text(f"pods:\n{entry}")
+    pod = builders.pod(builders.container(limits={"ephemeral-storage": limit}), name="a")
+    Path("a.json").write_text(json.dumps(builders.within("default", pod)))
+    ran = podlaw("node", "--pods", "a.json", "--summary", "usage.yaml")
+    assert (ran.status, f"7Gi of {limit}" in ran.out) == (int(is_evicted), True)
+    assert ("usage exceeds" in ran.out.splitlines()[0]) == is_evicted
+    assert ("rank is unknown" in ran.out, "uses 7Gi:" in ran.out) == (False, False)
 
 
 def test_a_pod_that_is_alone_has_no_rank(podlaw):

@@ -13,7 +13,10 @@ without a cluster, this --summary gives the eviction order of Pods a, b and c:
   - {podRef: {name: b, namespace: default}, memory: {workingSetBytes: 400Mi}}
   - {podRef: {name: c, namespace: default}, memory: {workingSetBytes: 900Mi}}
 
-and this --node gives their OOM scores:
+an entry like this checks a Pod against its storage limit:
+  - {podRef: {name: a}, ephemeral-storage: {usedBytes: 7Gi}}
+
+and this --node gives the OOM scores:
   kind: Node
   metadata: {name: node-1}
   status: {capacity: {cpu: 4, memory: 8Gi, ephemeral-storage: 99Gi, pods: 110}}

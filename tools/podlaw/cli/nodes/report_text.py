@@ -40,16 +40,18 @@ def report_text(
     The tables of all Pods are left out unless ``is_verbose``, or the node has no measurements that could name a cause.
     """
     arrivals = [_new_pod(pod, style) for pod in new_pods]
+    running = [pod for pod in report.pods if pod_name(pod) not in details.finished]
+    sums = map(_storage, running)
     if not report.pressures:
-        running = [pod for pod in report.pods if pod_name(pod) not in details.finished]
         reasons = _reasons(running, next(iter(details.signals), ""))
-        has_order = any(pod.ranks for pod in running)  # then nobody has asked for those of other resources
-        tables = _tables(details, report, _PARTS.keys() - {"ranks"} if has_order and not is_verbose else _PARTS, style)
-        paragraphs = [_reported(details, report), *arrivals, reasons, *tables, _measure(details)]
+        has_answer = any(pod.ranks or pod.storage.used for pod in running)  # then nobody has asked for other orders
+        is_brief = has_answer and not (is_verbose or details.asked_signal)
+        tables = _tables(details, report, _PARTS.keys() - {"ranks"} if is_brief else _PARTS, style)
+        paragraphs = [_reported(details, report), *arrivals, *sums, reasons, *tables, _measure(details)]
     else:
         causes = Causes(details, report, style)
         is_about_new_pods = bool(new_pods) and causes.is_calm and not details.asked_signal
-        tables = _tables(details, report, _PARTS, style) if is_verbose else [_notes(details, report, causes)]
+        tables = [*_tables(details, report, _PARTS, style), *sums] if is_verbose else [_notes(details, report, causes)]
         order = [] if is_about_new_pods else [causes.order()]
         steps = [] if is_about_new_pods else [causes.next_steps()]
         paragraphs = [*causes.causes(), *order, *tables, *arrivals, *steps]
@@ -87,7 +89,6 @@ def _tables(details: Details, report: pb.NodeReport, parts: Collection[str], sty
         _containers(running, style),
         (f"  {pod_name(pod)}: {remark.text}" for pod in running for remark in pod.remarks),
         _ranks(running, details.signals, style),
-        *(_storage(pod) for pod in running),
     ]
 
 
@@ -234,8 +235,9 @@ def _storage(pod: pb.PodOnNode) -> Iterator[str]:
     yield f"{pod_name(pod)}: {pod.eviction.message}"
     yield f"  limit {storage.budget or 'none'}:"
     yield from _terms(storage.budget_terms)
-    yield f"  uses {size(storage.used) if storage.used else 'an unknown amount'}:"
-    yield from _terms(storage.usage_terms)
+    if storage.usage_terms:
+        yield f"  uses {size(storage.used) if storage.used else 'an unknown amount'}:"
+        yield from _terms(storage.usage_terms)
     for check in storage.checks:
         change = f", too much. It needs {check.to_change}" if check.is_over else ""
         yield f"  {check.part} uses {size(check.used)} of {check.limit}{change}"
