@@ -92,6 +92,17 @@ def test_an_input_that_is_no_call(podlaw, file, changes, message):
     assert message in ran.err
 
 
+def test_each_workload_is_recorded_with_its_own_pod_although_daemon_sets_are_placed_first(podlaw, file):
+    given, labels = DEFAULTED["input"], {"app": "agent"}
+    template = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "agent", "image": "agent:1"}]}}
+    spec = {"selector": {"matchLabels": labels}, "template": template}
+    daemon_set = {"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"name": "agent"}, "spec": spec}
+    objects = file({"apiVersion": "v1", "kind": "List", "items": [given["node"], given["pod"], daemon_set]})
+    cases = map(json.loads, podlaw("cases", "record", "-f", objects).out.splitlines())
+    pods = [case["input"]["pod"] for case in cases if "onNode" in case["expect"]]
+    assert [pod["spec"]["containers"][0]["name"] for pod in pods] == ["app", "agent"]
+
+
 def test_manifests_with_a_node_are_recorded_as_whole_calls(podlaw, file):
     given = DEFAULTED["input"]
     objects = file({"apiVersion": "v1", "kind": "List", "items": [*given["limitRanges"], given["node"], given["pod"]]})

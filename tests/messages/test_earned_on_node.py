@@ -145,8 +145,8 @@ def test_commands_need_only_the_figures_of_what_is_assumed(podlaw, tmp_path, dis
 @pytest.mark.parametrize(
     ("given", "options", "says"),
     [
-        ([node()], [SOME_MEMORY], "/stats/summary"),
-        ([node(), summary(**DISK)], [SOME_MEMORY], "summary.node"),
+        ([node()], [SOME_MEMORY], "is missing"),
+        ([node(), summary(**DISK)], [SOME_MEMORY], "has no measurements"),
         ([of_cluster(**NO_CONDITIONS)], [], ""),
         ([node(conditions=[{"type": "DiskPressure", "status": "Unknown"}])], [], "does not rule out"),
         ([node() | {"spec": {"unschedulable": True}}], [], "uncordon"),

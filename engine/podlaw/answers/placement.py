@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -36,10 +36,12 @@ def with_nodes(  # noqa: PLR0913, PLR0917 - the first five were released
     state: pb.NodeState | None = None,
     report: pb.NodeReport | None = None,
     wanted: pb.EvaluateRequest | None = None,
+    on_placed: Callable[[Answer], None] = lambda _: None,
 ) -> Iterator[Answer]:
     """Yield the result of ``single_answers``; where there is a node, each Pod has ``on_node`` and its findings.
 
-    ``report`` receives the report on the first node that has a summary.
+    ``report`` receives the report on the first node that has a summary. Pods are not placed in the order of the
+    answers, so ``on_placed`` gets each one right after the questions about it.
     """
     remaining, wanted = iter(list(singles)), wanted or pb.EvaluateRequest()
     context = pb.EvaluateRequest(kubernetes=wanted.kubernetes, time=wanted.time)
@@ -64,7 +66,10 @@ def with_nodes(  # noqa: PLR0913, PLR0917 - the first five were released
             placer.add_nodes(files, state or pb.NodeState(), pb.NodeReport() if report is None else report)
         named = nodes if is_for_all else named
         daemons_first = sorted(pods, key=lambda answer: not _is_daemon(answer.subject))  # they have no choice of node
-        placed = {id(answer): placer.placed(answer) for answer in daemons_first}
+        placed = {}
+        for answer in daemons_first:
+            placed[id(answer)] = placer.placed(answer)
+            on_placed(placed[id(answer)])
         yield from (placed.get(id(answer), answer) for answer in answers)
 
 

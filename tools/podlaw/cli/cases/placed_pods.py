@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from podlaw.answers.answer import Answer
 from podlaw.answers.local_client import LocalClient
 from podlaw.answers.pipeline import single_answers
 from podlaw.answers.placement import with_nodes
@@ -24,10 +25,13 @@ def node_inputs(documents: Documents, policy: Policy, kubernetes: str) -> dict[i
         return response
 
     found = {}
-    wanted = pb.EvaluateRequest(kubernetes=kubernetes)
-    for answer in with_nodes(single_answers(documents, wanted, ask), documents, ask, wanted=wanted):
+
+    def keep_call(answer: Answer) -> None:
         if answer.verdict is not None and (message := calls.get(answer.verdict.on_node.node_name)):
             inputs = engine_request(message, policy).inputs
             found[id(answer.subject)] = {"pod": inputs["pod"], **node_input(inputs, message.node)}
         calls.clear()
+
+    wanted = pb.EvaluateRequest(kubernetes=kubernetes)
+    list(with_nodes(single_answers(documents, wanted, ask), documents, ask, wanted=wanted, on_placed=keep_call))
     return found

@@ -16,7 +16,7 @@ from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, UNUSABLE, doubt_finding
 from podlaw.v1 import policy_pb2 as pb
 
 DEFAULTS_UNDER_CONFIGURATION: Final = "Assumed: the defaults, where your configuration sets no hard threshold."
-_DEFAULTS: Final = "Assumed: the default eviction thresholds. Add the kubelet's configuration."
+_DEFAULTS: Final = "Assumed: the eviction thresholds. Add the kubelet's configuration."
 _STEPS: Final = {"node": "add it to -f", "summary": "add one with each Pod's usage to -f (see `podlaw node --help`)"}
 
 
