@@ -56,6 +56,7 @@ def test_the_soak_gets_the_answers_that_it_expects(policy, monkeypatch):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_all_benchmarks_call_what_exists():
     """This covers those that need servers or other programs."""
     command = [sys.executable, "-m", "mypy", "bench"]

@@ -66,6 +66,7 @@ def most_kept(policy, containers, ranges):
     [(1, 60), pytest.param(1, 400, marks=pytest.mark.long), pytest.param(2, 5, marks=pytest.mark.long)],
 )
 @pytest.mark.long
+@pytest.mark.slowest
 def test_a_search_over_all_bounds_finds_nothing_better(policy, containers, count):
     chance = random.Random(containers)  # noqa: S311 - the same cases each time
     found = {True: 0, False: 0}
@@ -99,6 +100,7 @@ def refused_cases(first, every):
 
 @pytest.mark.sampled
 @pytest.mark.parametrize("part", long_except([(0, 100), (0, 3), (1, 3), (2, 3)], [(0, 100)]), ids=str)
+@pytest.mark.slowest
 def test_recorded_refusals_have_a_fix_or_a_reason(policy, part):
     fixed = 0
     for case in refused_cases(*part):

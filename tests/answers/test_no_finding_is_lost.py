@@ -72,6 +72,7 @@ def test_rejections_about_a_namespace(podlaw, tmp_path):
 
 @pytest.mark.long
 @pytest.mark.parametrize(("part", "effect"), [("", "warn"), ("namespace", "warn"), ("namespace", "deny")])
+@pytest.mark.slowest
 def test_all_stages(podlaw, policy, tmp_path, part, effect):
     stages = (policy.parts[part] if part else policy).outline.policy.stages
     stages = [stage for stage in stages if not stage.for_questions and not stage.internal_to]

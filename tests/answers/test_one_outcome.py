@@ -167,6 +167,7 @@ def test_limits_that_are_not_applied(podlaw, server, tmp_path, name):
 
 @pytest.mark.long
 @pytest.mark.parametrize("name", ["group", "field", "variable namespace", "truncated list", "complete list"])
+@pytest.mark.slowest
 def test_strict_commands(podlaw, tmp_path, name):
     assert_checked(podlaw, saved(tmp_path, *(UNCHECKED | CHECKED)[name]), name in CHECKED, (*STRICT, DIFF))
 

@@ -143,6 +143,7 @@ QUICK = (0, 3)
 
 @pytest.mark.long
 @pytest.mark.parametrize("seed", sampled_except(range(8), QUICK))
+@pytest.mark.slowest
 def test_a_no_never_becomes_a_plain_yes(seed, policy, podlaw, tmp_path, monkeypatch):
     has_house_rules, (count, by_commands) = seed % 4 > 0, (24, 4) if seed in QUICK else (48, 6)
     random, counts, found = Random(seed), Counter(), Counter()  # noqa: S311

@@ -39,6 +39,7 @@ def copy(tmp_path_factory):
 
 
 @pytest.mark.parametrize("command", [["node", *NODE], ["rules", "list"], ["rules", "vocabulary", "pod"]])
+@pytest.mark.slowest
 def test_commands_name_the_change(podlaw, command):
     assert podlaw(*command, "--rules", QOS).err.count("qosClassOf") == 1
     assert not podlaw(*command).err
@@ -61,6 +62,7 @@ def test_the_webhook_still_enforces_the_changed_rule_of_a_copy(copy):
     assert [finding.rule.house for finding in policy.evaluate(request).refusals] == [True]
 
 
+@pytest.mark.slowest
 def test_an_edited_copy_needs_a_version_and_takes_over_no_caller(podlaw, policy, tmp_path, monkeypatch):
     monkeypatch.setattr("podlaw.cli.commands.check.problems_of", lambda _: [])  # all examples take half a minute
     folder = shutil.copytree(RULES, tmp_path / "rules")
@@ -94,6 +96,7 @@ def test_a_range_selects_the_highest_version_of_house_rules_whatever_their_name(
 
 
 @pytest.mark.parametrize(("name", "differing"), [("a", True), ("nobody", False)])
+@pytest.mark.slowest
 def test_diff_compares_what_happens_on_the_node(podlaw, tmp_path, monkeypatch, name, differing):
     monkeypatch.setattr("podlaw.cli.commands.rules_diff.counterexamples", lambda *_: ())  # they are tested elsewhere
     house = write(tmp_path / "house", {"policy.yaml": MANIFEST % "1.0.0", "node/a.yaml": PROTECTED % name})

@@ -61,6 +61,7 @@ def test_the_yaml_of_other_programs_gets_no_warning(podlaw, house, data):
         ("audit", "-f", "pod.json", "--rules", "house"),
     ],
 )
+@pytest.mark.slowest
 def test_each_way_to_name_the_folder_warns_once(podlaw, house, monkeypatch, words):
     (house / "more.yaml").write_text("rules: [")
     if "house" not in words:

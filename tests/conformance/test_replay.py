@@ -258,6 +258,7 @@ def test_a_server_gets_the_runtime_class(podlaw, address):
 @pytest.mark.parametrize(
     "cases", [CASES / "admission-handwritten.jsonl", pytest.param(CASES, marks=pytest.mark.long)], ids=["some", "all"]
 )
+@pytest.mark.slowest
 def test_a_server_gives_the_same_answers(podlaw, address, cases):
     ran = podlaw("replay", CASES / "admission-handwritten.jsonl", "--prefix", "admission/worked-", "--server", address)
     assert (ran.status, last(ran)) == (0, f"{len(WORKED)} passed, 0 failed")

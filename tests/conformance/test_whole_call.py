@@ -149,6 +149,7 @@ def test_every_form_of_the_call_is_logged_and_replays(podlaw, policy, file):
 
 @EVERY
 @pytest.mark.parametrize("name", ["whole-call", "real-kubelet"])
+@pytest.mark.slowest
 def test_a_logged_node_gives_the_answers_of_kubernetes(podlaw, policy, file, name, every):
     """Masking and leaving out fields change no answer."""
     originals = recorded([CASES / f"{name}.jsonl"], every * every)

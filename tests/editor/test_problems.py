@@ -30,6 +30,7 @@ def problems_of_check(folder, unsaved):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_the_problems_are_those_of_check(house):
     for file, old, new, _ in MISTAKES.values():
         unsaved = {house.path / file: marked(file, old, new)[0].encode()}

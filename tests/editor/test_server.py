@@ -59,6 +59,7 @@ async def editor_of(folder):
     assert [message.message for message in client.messages] == []
 
 
+@pytest.mark.slowest
 def test_each_mistake_shows_while_typing_and_goes_away(tmp_path):
     async def session():
         async with editor_of(write_house(tmp_path)) as editor:
@@ -74,6 +75,7 @@ def test_each_mistake_shows_while_typing_and_goes_away(tmp_path):
     asyncio.run(session())
 
 
+@pytest.mark.slowest
 def test_a_failing_example_shows_on_saving_and_a_closed_file_counts_as_saved(tmp_path):
     async def session():
         async with editor_of(write_house(tmp_path)) as editor:

@@ -22,7 +22,9 @@ def test_the_whole_answer_follows(podlaw, tmp_path, name):
     sent = [{"name": file.name, "text": file.read_text()} for file in (NODE, *files)]
     joined = tmp_path / "pod.yaml"
     joined.write_text("\n---\n".join(file.read_text() for file in files))
-    pods = ("--pods", files[0], "--summary", files[1]) if files == PRESSURE else ("--pod", joined)
+    pods = ("--pod", joined)
+    if files == PRESSURE:
+        pods = ("--pods", files[0], "--summary", files[1], "--signal", "memory.available")
     answers = {
         "service": str(evaluate_manifests(pb.EvaluateManifestsRequest(files=sent, advice=True), Policy.load(rules))),
         "evaluate": podlaw("evaluate", "-v", "--rules", rules, "-f", NODE, *files).out,

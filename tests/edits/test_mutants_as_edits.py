@@ -88,6 +88,7 @@ def fixed(policy, inputs):
 
 
 @pytest.mark.parametrize("seed", range(3))
+@pytest.mark.slowest
 def test_an_answer_agrees_with_itself(policy, all_mutants, seed):
     policy, fixes = edited(policy.rules.tree, all_mutants, seed), []
     for first, others, ranges in product(CONTAINERS, ([], [HELPER]), ([], [BOUNDS])):

@@ -74,6 +74,7 @@ def test_other_versions_and_the_webhook_keep_the_original(tmp_path):
     ],
     ids=lambda value: str(value)[-20:],
 )
+@pytest.mark.slowest
 def test_a_mistake_is_reported_at_the_authors_line(tmp_path, file, text, line, words):
     with pytest.raises(PolicyError) as raised:
         Policy.load(folder(tmp_path / "house", text, file))

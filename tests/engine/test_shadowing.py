@@ -155,6 +155,7 @@ def test_the_folder_adds_a_field_to_a_kind_that_shipped_rules_construct(base, na
 
 @pytest.mark.long
 @pytest.mark.parametrize("path", ["facts.yaml", "node/facts.yaml", "namespace/facts.yaml"])
+@pytest.mark.slowest
 def test_every_shipped_kind_takes_a_field(tmp_path, path):
     """Definitions that a subpolicy shares construct its kinds, too."""
     kinds = yaml.safe_load((ROOT / "rules" / path).read_bytes())["kinds"]

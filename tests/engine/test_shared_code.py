@@ -50,6 +50,7 @@ def cache(tmp_path_factory):
     return filled
 
 
+@pytest.mark.slowest
 def test_shared_code_equals_fresh_code(cache, monkeypatch):
     house, compiled, original = ROOT / "examples" / "house", [], compiler.compile_policy
     fresh = compile_all(house, Cache())

@@ -19,6 +19,7 @@ def test_seeds_with_one_changed_byte(target):
 
 @EVERY
 @pytest.mark.parametrize("target", [fact_readers, patches])
+@pytest.mark.slowest
 def test_each_value_at_each_place_of_a_pod(target, every):
     for place in range(len(declared_paths("Pod"))):
         for value in range(place % every, len(VALUES), every):

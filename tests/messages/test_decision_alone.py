@@ -19,6 +19,7 @@ def asked(item, *facets):
 
 
 @pytest.mark.parametrize("pods", [60, pytest.param(2000, marks=pytest.mark.long)])
+@pytest.mark.slowest
 def test_it_is_the_decision_of_the_full_answer(policy, pods):
     memory, outcomes, left_out = ResponseCache(1 << 20), set(), 0
     for item in (workload("w3"), *distinct(pods)):

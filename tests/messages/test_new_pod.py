@@ -127,6 +127,7 @@ def random_node(rng):
 
 @pytest.mark.sampled
 @pytest.mark.parametrize("seeds", long_except([range(8), *(range(8 + n, 200, 3) for n in range(3))], [range(8)]))
+@pytest.mark.slowest
 def test_assumed_usage_and_thresholds_agree_with_measured_usage(ask, seeds):
     """The order for measured usage is compared with the kubelet's code by recorded cases."""
     for rng in map(random.Random, seeds):

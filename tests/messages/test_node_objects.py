@@ -109,6 +109,7 @@ def answer(message, policy, memory=None):
     ("seed", "has_house"),
     [(0, False), *(pytest.param(seed, True, marks=pytest.mark.long) for seed in range(1, 9))],
 )
+@pytest.mark.slowest
 def test_it_changes_no_answer(policy, request, seed, has_house):
     policies = [policy, request.getfixturevalue("house")] if has_house else [policy]
     minors = ["1.35", "1.37"] if has_house else ["1.35"]

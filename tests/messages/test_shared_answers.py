@@ -117,6 +117,7 @@ rules: [{name: shown, for each: {volume: pod.volumes}, warn: "{pod.name} ({pod.u
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_nor_with_house_rules(tmp_path):
     for name, text in HOUSE.items():
         (tmp_path / name).write_text(text, "utf-8")
@@ -125,6 +126,7 @@ def test_nor_with_house_rules(tmp_path):
 
 @pytest.mark.long
 @pytest.mark.parametrize("form", ["copy", "replaced"])
+@pytest.mark.slowest
 def test_nor_with_a_definition_that_decides_by_names(tmp_path, form):
     """In a copy of all rules, or in a rule that replaces a shipped one."""
     condition = f'pod.name = "web-admin" or pod.uid = "admin" or (any one in pod.volumes where one.name = "{ADMIN}")'

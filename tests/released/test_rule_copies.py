@@ -38,6 +38,7 @@ def copies(tmp_path_factory):
 
 @pytest.mark.long
 @each_release
+@pytest.mark.slowest
 def test_commands_answer(podlaw, copies, release):
     rules = "--rules", copies[release]
     ran = podlaw("evaluate", *rules, "-f", "examples/limit-range.yaml", "-f", "examples/memory-limit-above-max.yaml")
@@ -50,6 +51,7 @@ def test_commands_answer(podlaw, copies, release):
 @pytest.mark.long
 @pytest.mark.sampled
 @each_release
+@pytest.mark.slowest
 def test_check_passes(podlaw, copies, release):
     ran = podlaw("check", copies[release])
     assert ran.status == 0, ran.out + ran.err
@@ -58,6 +60,7 @@ def test_check_passes(podlaw, copies, release):
 @pytest.mark.long
 @pytest.mark.sampled
 @each_release
+@pytest.mark.slowest
 def test_the_service_answers_and_says_what_it_did_not_check(copies, release, monkeypatch, tmp_path):
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))  # or its code would push the shipped rules out of the cache
     request = pb.EvaluateRequest(pod=pb.KubernetesObject(text=json.dumps(POD)), time=NOW)
@@ -73,6 +76,7 @@ def test_the_service_answers_and_says_what_it_did_not_check(copies, release, mon
 
 @pytest.mark.long
 @each_release
+@pytest.mark.slowest
 def test_none_is_a_house_rule(copies, release):
     rules = Policy.load(copies[release]).rules
     assert (rules.tree.unshipped, rules.simulations) == (frozenset(), ()), "run python -m scripts.released_rules"

@@ -53,6 +53,7 @@ def compare(folder, seed):
 
 
 @pytest.mark.parametrize("seeds", [range(5), pytest.param(MANY, marks=pytest.mark.long)], ids=["few", "many"])
+@pytest.mark.slowest
 def test_random_rules(tmp_path, monkeypatch, seeds):
     monkeypatch.setattr(expressions, "SHORT_LIST", 3)  # so that joins use both the index and the plain loop
     valid, findings = map(sum, zip(*(compare(tmp_path, seed) for seed in seeds), strict=True))

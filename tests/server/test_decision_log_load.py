@@ -80,6 +80,7 @@ def test_nodes_do_not_fill_the_buffer(monkeypatch):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_a_full_node_at_full_speed_loses_no_verdict(tmp_path):
     file, calls = tmp_path / "log", 200
     request = pb.EvaluateRequest.FromString(next(requests(110, is_known=True)))
@@ -96,6 +97,7 @@ def test_a_full_node_at_full_speed_loses_no_verdict(tmp_path):
 
 @pytest.mark.long
 @pytest.mark.parametrize("name", ["-", "/dev/stdout"])
+@pytest.mark.slowest
 def test_standard_output_has_only_the_decisions(name):
     with started("--decision-log", name, "--http", "127.0.0.1:0") as server:
         server.address = server.wait_for("loading")[0]["address"]

@@ -89,6 +89,7 @@ def test_two_versions_answer_side_by_side_under_load_and_during_a_reload(tmp_pat
 
 @pytest.mark.long
 @pytest.mark.parametrize("broken", [files("1.1.0", "nothing"), files("2.0.0", 10), {}])
+@pytest.mark.slowest
 def test_a_broken_folder_keeps_its_rules_and_holds_up_no_other(tmp_path, broken):
     first, second, third = (mount(tmp_path / major, files(f"{major}.0.0", 70)) for major in "123")
     with started("--also-rules", second, "--also-rules", third, rules=first) as server, server.channel() as channel:
@@ -106,6 +107,7 @@ def test_a_broken_folder_keeps_its_rules_and_holds_up_no_other(tmp_path, broken)
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_each_decision_is_logged_with_what_its_version_reads(tmp_path):
     def house(version, field):
         facts = {"kinds": {"Pod": {"fields": {"mark": {"type": "text", "path": f"spec.{field}", "about": "A mark."}}}}}

@@ -65,6 +65,7 @@ def test_the_mode_of_a_label(default, is_fixed, modes):
 
 @pytest.mark.long
 @pytest.mark.parametrize("kind", [pod, deployment])
+@pytest.mark.slowest
 def test_an_object_beyond_a_limit_is_rejected_only_if_house_rules_are_enforced(house, policy, kind):
     review = review_of(kind(volumes=[{"name": f"v{number}"} for number in MANY]))
     answer = answered(house, review, View(SHOP))
@@ -131,6 +132,7 @@ def test_scaling_never_fails(house):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_a_label_cannot_be_changed_afterwards(house):
     before = marked(pod(), team="open")
     assert "a closed team" in answered(house, review_of(marked(pod(), team="closed"), old=before), View(SHOP)).denied
