@@ -97,7 +97,6 @@ def test_all_stages_of_a_node(podlaw, policy, tmp_path, output):
     assert said(podlaw("node", *files, "--rules", rules, "-o", output).out) == {*messages, "SAIDplacementX"}
 
 
-@pytest.mark.long
 def test_a_stage_whose_findings_nothing_shows_is_an_error(tmp_path, policy):
     stage = policy.parts["fixes"].outline.policy.stages[0].name
     rules = f"ruleset: own\nversion: 1.0.0\nstage: {stage}\nrules: [{{name: a, warn: lost}}]"

@@ -47,7 +47,6 @@ def test_a_namespace_in_the_manifests_counts(podlaw, tmp_path, namespace, refuse
     assert [one["name"] for one in found["verdict"]["findings"]] == refused
 
 
-@pytest.mark.long
 def test_exceptions_are_listed(podlaw):
     listed = podlaw("exceptions", "--rules", HOUSE)
     assert listed.status == 0
@@ -93,7 +92,6 @@ def test_defaults_of_the_house_count_on_a_node(podlaw, tmp_path):
 
 
 @pytest.mark.parametrize(("team", "users", "unused"), [("search", "Pod lab/web", 0), ("shop", "nothing in these", 1)])
-@pytest.mark.long
 def test_exceptions_that_nothing_uses_are_listed(podlaw, tmp_path, team, users, unused):
     (tmp_path / "pod.yaml").write_text(POD.replace("{name: web,", f"{{name: web, labels: {{team: {team}}},"), "utf-8")
     ran = podlaw("exceptions", "--rules", HOUSE, "-f", tmp_path)

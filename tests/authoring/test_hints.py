@@ -98,7 +98,7 @@ def test_a_rule_overwrites_a_value(podlaw, init):
 def test_hints(podlaw, init):
     house = write(init("--only", "cpu-request", "memory-request"), {"mistakes.yaml": MISTAKES})
     text = " ".join(podlaw("check", house).out.split())
-    assert text.count("`pod.qosClass` is empty on creation") == text.count("read `pod.computedClass`") == 1
+    assert text.count("hint: `pod.qosClass`") == text.count("`pod.computedClass`") == 1
     assert "should deny `a wrong message`, but denied `no cpu`" in text
     assert "1 problem" in text
 

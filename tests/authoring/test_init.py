@@ -210,3 +210,11 @@ def test_a_ratio_proposes_the_smallest_request(podlaw, tmp_path, resource, reque
         json.dumps(builders.pod(builders.container(requests={resource: requested}, limits={resource: limit})))
     )
     assert f"Fix: requests.{resource}: {fixed}\n" in podlaw("evaluate", "-f", file, "--rules", tmp_path / "house").out
+
+
+def test_rules_that_wait_for_a_value_are_listed_apart(podlaw, tmp_path):
+    active, waiting = podlaw("init", tmp_path / "house").out.split(
+        "These do nothing until parameters.yaml has their value:"
+    )
+    assert "max-limits" in waiting
+    assert "max-limits" not in active

@@ -263,3 +263,19 @@ def test_answers_can_differ_although_no_rule_does(podlaw, tmp_path):
         policy.write_text(re.sub(r"kubernetes: \[.*?\]", f"kubernetes: {minors}", policy.read_text()))
     ran = podlaw("rules", "diff", old, new, "-f", "examples/nothing-declared.yaml")
     assert (ran.status, "house/late: 1 now rejected" in ran.out) == (1, True)
+
+
+def test_the_words_for_a_rule_that_is_switched_off(podlaw, tmp_path):
+    rule = "limit-range/limit-to-request-ratio"
+    (house := tmp_path / "house").mkdir()
+    (house / "policy.yaml").write_text(
+        f"policy: house\nversion: 1.0.0\nextends: kubernetes-resources\nswitch off: {{{rule}: why}}\n"
+    )
+    (tmp_path / "pod.yaml").write_text(
+        "{kind: LimitRange, metadata: {name: a}, spec: {limits: [{type: Container, maxLimitRequestRatio: {cpu: 2}}]}}"
+        "\n---\n{kind: Pod, metadata: {name: web}, spec: {containers: [{name: app, image: 'app:1'}]}}"
+    )
+    ran = podlaw("rules", "diff", "shipped", house, "-f", tmp_path / "pod.yaml")
+    assert f"podlaw: warning: this is a simulation: house changes Kubernetes' rules: {rule}" in ran.err
+    assert f"{rule} switched off\n" in ran.out
+    assert f"Answers that differ: 1 of 2 requests\n\n  {rule}: 1 now admitted\n" in ran.out

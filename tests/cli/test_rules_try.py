@@ -12,7 +12,6 @@ def test_a_value_is_that_after_defaults_also_in_a_rejected_pod(podlaw):
     assert (ran.status, ran.out.splitlines()[1:]) == (0, ["  container app: [300m, 350m]  (list of quantity)"])
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     ("arguments", "line"),
     [

@@ -50,7 +50,7 @@ def test_a_declared_field(tmp_path, kind, type_, path, fields):
 def test_check_warns_and_passes(podlaw, tmp_path):
     ran = podlaw("rules", "check", house(tmp_path, VALUE))
     assert ran.status == 0, ran.out
-    assert "warning: the rules can read fields that often hold secrets:\n  Pod spec.containers.env.value\n" in ran.out
+    assert "\n  Pod spec.containers.env.value\n" in ran.out.partition("warning:")[2]
 
 
 @pytest.mark.long

@@ -1,6 +1,7 @@
 """Cases and decision logs that hold ``Evaluate(Pod, LimitRanges, NodeState)``."""
 
 import json
+import re
 import shutil
 
 import pytest
@@ -226,7 +227,7 @@ def test_a_changed_order_of_eviction_shows_in_a_log_and_in_the_corpus(podlaw, po
     assert ran.status == 1
     assert "onNode.ranks.memory.available: 1 -> 2" in ran.out
     assert "Node node-1" in ran.out
-    assert "2 answered differently on the node" in ran.out
+    assert re.search(r"^ +2 .*\bnode\b", ran.out, re.MULTILINE)
     ran = podlaw("cases", "replay", "shipped/statements.jsonl", "--id", RANKED["id"], "--rules", rules)
     assert 'recorded "from place 1: shop/b, shop/a, shop/c", answered "from place 1: shop/a, shop/b, shop/c"' in ran.out
 

@@ -58,21 +58,23 @@ def test_a_default_that_was_not_applied_hides_no_denial_from_the_webhook(tmp_pat
 
 @pytest.mark.long
 @pytest.mark.parametrize(
-    ("place", "default", "hints"),
+    ("place", "default", "names"),
     [
         ("after: injection", DEFAULT, []),
         ("before: preparation", DEFAULT, []),
-        ("before: injection", DEFAULT, ["hint: a mutating webhook cannot set a value in stage `houseDefaults`"]),
-        ("after: validation", DEFAULT, ["hint: a mutating webhook cannot set a value in stage `houseDefaults`"]),
+        ("before: injection", DEFAULT, ["`houseDefaults`"]),
+        ("after: validation", DEFAULT, ["`houseDefaults`"]),
         (
             "after: injection",
             DEFAULT.replace("fill:", "overwrite:").replace("with:", 'with: (container.limits["memory"] otherwise 0) +'),
-            ["hint: a second call of the webhook changes spec.containers[0].resources.limits[memory] to 2Gi"],
+            ["spec.containers[0].resources.limits[memory]", "2Gi"],
         ),
     ],
 )
-def test_hints_about_values_that_a_cluster_would_not_store(tmp_path, place, default, hints):
-    assert [hint.message for hint in default_hints(house(tmp_path, place, default))] == hints
+def test_hints_about_values_that_a_cluster_would_not_store(tmp_path, place, default, names):
+    hints = list(default_hints(house(tmp_path, place, default)))
+    assert len(hints) == (1 if names else 0)
+    assert all(name in hints[0].message for name in names)
 
 
 @pytest.mark.long

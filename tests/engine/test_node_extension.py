@@ -10,8 +10,6 @@ from podlaw.engine.loading.loader import load
 from tests.places import RULES
 from tests.server.on_node import NODE, pod, summary
 
-pytestmark = pytest.mark.long
-
 HOUSE = {
     "policy.yaml": """\
 policy: house
@@ -68,6 +66,7 @@ rules:
 }
 
 
+@pytest.mark.long
 def test_an_extension_adds_replaces_and_switches_off(tmp_path):
     (tmp_path / "node").mkdir()
     for name, text in HOUSE.items():
@@ -92,6 +91,7 @@ def edited(tmp_path, name, *changes):
     return folder
 
 
+@pytest.mark.long
 def test_one_edit_of_the_class_reaches_the_node(tmp_path):
     folder = edited(tmp_path, "qos/qos-class.yaml", ('= 0 then "BestEffort"', '= 0 then "Guaranteed"'))
     state = api.node_state(NODE)
@@ -111,6 +111,7 @@ def test_unknown_names_in_a_subpolicy(tmp_path):
     ]
 
 
+@pytest.mark.long
 def test_only_the_feature_gate_is_defined_twice(policy):
     tree = policy.rules.tree
     own = {definition.name for rule_set in tree.parts["node"].rule_sets.values() for definition in rule_set.definitions}

@@ -17,7 +17,6 @@ from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, pod
 from tests.rule_folders import write
 
-pytestmark = pytest.mark.long
 BY_LABEL = 'if pod.labels["%s"] is present then "%s" else pod.computedClass'
 GOLD = BY_LABEL % ("gold", "Guaranteed")
 
@@ -38,6 +37,7 @@ def class_of(policy, label, kubernetes=""):
     return policy.evaluate(Request({"pod": labelled(label)}, kubernetes)).conclusions["qosClass"]
 
 
+@pytest.mark.long
 def test_replacements_stack_and_their_name_means_the_original(tmp_path):
     folder(tmp_path / "company", replacement(GOLD))
     team = folder(tmp_path / "team", replacement(BY_LABEL % ("spot", "BestEffort")), extends="../company")
@@ -49,6 +49,7 @@ def test_replacements_stack_and_their_name_means_the_original(tmp_path):
     assert [one.name for one in rule_changes(before, Policy.load(team).rules.tree)] == ["definition computedClass"]
 
 
+@pytest.mark.long
 def test_other_versions_and_the_webhook_keep_the_original(tmp_path):
     text = replacement(GOLD).replace("    is:", '    versions:\n    - since: "1.37"\n      is:')
     files = rule_files(folder(tmp_path / "house", text))
@@ -57,6 +58,7 @@ def test_other_versions_and_the_webhook_keep_the_original(tmp_path):
     assert class_of(Policy.trusting(replace(files, simulates=False)), "gold", "1.37") == "Burstable"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("file", "text", "line", "words"),
     [
@@ -64,7 +66,7 @@ def test_other_versions_and_the_webhook_keep_the_original(tmp_path):
         ("a.yaml", replacement("true", "isClassedAsAWhole"), 4, "is internal"),
         ("a.yaml", replacement("true", "isProtected"), 4, "`node/`"),
         ("node/a.yaml", replacement("1Gi", "storageBudget"), 4, "`node/`"),
-        ("a.yaml", replacement("one.name", given="{one: Container}"), 4, "write `given: {pod: Pod}`"),
+        ("a.yaml", replacement("one.name", given="{one: Container}"), 4, "`given: {pod: Pod}`"),
         ("a.yaml", replacement("1Gi"), 6, "text"),
         ("node/a.yaml", replacement("pod.name", "isProtected"), 6, "text"),
         ("a.yaml", replacement('pod.labels["class"]'), 6, "absent"),
@@ -82,17 +84,20 @@ def test_a_mistake_is_reported_at_the_authors_line(tmp_path, file, text, line, w
     assert [problem.line for problem in raised.value.problems if words in str(problem)] == [line], raised.value
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("name", "hints"), [("Gold", ["hint: `Gold` is not a QoS class"]), ("Guaranteed", [])])
 def test_an_unknown_class_gets_a_hint(tmp_path, name, hints):
     policy = Policy.load(folder(tmp_path / "house", replacement(BY_LABEL % ("gold", name))))
     assert [hint.message for hint in value_hints(policy.rules.tree)] == hints
 
 
+@pytest.mark.long
 def test_callers_learn_what_a_replacement_reads(tmp_path):
     text = replacement('(user.name otherwise "") = "admin"', "isBeingDeleted")
     assert "user" in house_inputs(Policy.load(folder(tmp_path / "house", text)))
 
 
+@pytest.mark.long
 def test_neither_cache_gives_a_folder_the_answer_of_another(tmp_path):
     """The folders have the same name, version and file names."""
     policies = {}

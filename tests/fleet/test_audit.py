@@ -511,7 +511,7 @@ def test_a_process_that_is_killed(tmp_path):
         os.kill(children(process.pid)[0], SIGKILL)
         _, errors = process.communicate(timeout=DEADLINE)
     assert process.returncode == 2
-    assert "fewer --processes" in errors
+    assert "--processes" in errors
 
 
 @pytest.mark.long

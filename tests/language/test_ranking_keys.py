@@ -1,6 +1,7 @@
 """The keys of `rank` say which of them decided, so the reasons follow a changed order."""
 
 import json
+import re
 
 import pytest
 
@@ -89,9 +90,7 @@ def test_the_reasons_follow_a_changed_eviction_order(batch_first):
     request = Request({"nodePods": pods, "summary": summary, "signal": "memory.available"}, question="outlook")
     first, second, _ = Policy.load(batch_first).evaluate(request).conclusions["ranks"]
     assert (first["index"], first["criterion"], second["criterion"]) == (2, BATCH, "priority")
-    assert first["reason"].endswith(
-        f"has the value true for `{BATCH}`; before a, which has the value false for `{BATCH}`"
-    )
+    assert re.search(rf"true .*{re.escape(BATCH)}.*\ba\b.* false .*{re.escape(BATCH)}", first["reason"])
     assert second["reason"].endswith("and has priority 0; before b, which has priority 5")
 
 

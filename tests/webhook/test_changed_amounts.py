@@ -68,7 +68,6 @@ def test_their_examples_hold(podlaw, house):
     assert (ran.status, "no tests found, so only the 5 examples" in ran.out) == (0, True)
 
 
-@pytest.mark.long
 def test_explain_names_the_rule_that_removed_an_amount(podlaw, house, tmp_path):
     pod = builders.pod(builders.container(limits=LIMITS))
     (tmp_path / "pod.json").write_text(json.dumps(pod))

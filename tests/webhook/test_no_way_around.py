@@ -153,7 +153,6 @@ def owned_by(value, kind, version):
     return value | {"metadata": value["metadata"] | {"ownerReferences": [reference]}}
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("is_update", [False, True])
 @pytest.mark.parametrize(
     ("label", "user", "denial"),
