@@ -95,7 +95,7 @@ check_generated_files() {
     copy_checkout
     ln -s "$PWD/.venv" "$copy/.venv"
     PYTHONPATH=$copy/engine:$copy/proto:$copy/server:$copy/tools make --silent -C "$copy" --old-file=install generate
-    diff --recursive --brief --exclude-from=<(ignored_names) . "$copy" ||
+    diff --recursive --brief --exclude-from=<(ignored_names) . "$copy" | sed 's/^Files \(.*\) and .* differ$/\1/' ||
         { echo "These generated files are out of date: run \`make generate\`."; return 1; }
 }
 

@@ -8,7 +8,7 @@ cache=${XDG_CACHE_HOME:-$HOME/.cache}/podlaw/conda-forge
 prefix=$cache/${1//[^a-zA-Z0-9.]/-}-$(cksum <<<"$*" | cut -d' ' -f1)
 mkdir -p -- "$cache"
 exec 9>"$cache/lock" # installations share their downloads
-flock 9
+if command -v flock >/dev/null; then flock 9; fi # macOS lacks it
 
 if [[ ! -e $prefix/.ready ]]; then
     command -v micromamba >/dev/null ||
