@@ -4,7 +4,6 @@ import os
 import re
 import resource
 import shutil
-import sys
 import time
 from collections.abc import Sequence
 from contextlib import suppress
@@ -94,7 +93,7 @@ class Runner:
             return output.read()
 
     def _wait(self, process: "subprocess.Popen[bytes]", name: str, streams: Sequence[IO[bytes]]) -> None:
-        if sys.platform == "linux":
+        if hasattr(resource, "prlimit"):  # only Linux has it
             with suppress(OSError, ValueError):  # it has ended, or has a lower limit
                 resource.prlimit(process.pid, resource.RLIMIT_DATA, (MAX_MEMORY, MAX_MEMORY))
                 resource.prlimit(process.pid, resource.RLIMIT_CPU, (_MAX_CPU_SECONDS, _MAX_CPU_SECONDS))
