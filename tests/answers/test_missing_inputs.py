@@ -184,6 +184,7 @@ def test_an_empty_uid_does_not_make_a_pod_stored(policy, memory, uid):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_the_description_lists_what_house_rules_read(house, policy):
     assert policy_message(house).house_inputs == ["namespace", "pod", "priorityClass", "time", "user"]
     assert policy_message(policy).house_inputs == []

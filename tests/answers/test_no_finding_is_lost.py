@@ -62,6 +62,7 @@ def outputs(podlaw, rules, formats):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_rejections_about_a_namespace(podlaw, tmp_path):
     rules, messages = generated(tmp_path, "namespace", ["apply"], "deny")
     for name, ran in outputs(podlaw, rules, FORMATS):
@@ -86,6 +87,7 @@ def test_all_stages(podlaw, policy, tmp_path, part, effect):
 
 @pytest.mark.long
 @pytest.mark.parametrize("output", ["text", "json"])
+@pytest.mark.slowest
 def test_all_stages_of_a_node(podlaw, policy, tmp_path, output):
     stages = policy.parts["node"].outline.policy.stages
     names = [stage.name for stage in stages if stage.name not in ON_REQUEST and not stage.internal_to]

@@ -333,6 +333,7 @@ def test_an_audit_asks_for_defaults_only_if_a_pod_has_some(policy, monkeypatch):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_rules_see_the_owner(podlaw, tmp_path):
     rules = tmp_path / "house"
     rules.mkdir()

@@ -49,6 +49,7 @@ def test_added_and_removed_files_are_edits():
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_commands_name_the_edit(podlaw, edited):
     assert not is_untouched(edited)
     assert podlaw("rules", "list").err.endswith(": ranking\n")

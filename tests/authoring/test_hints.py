@@ -56,6 +56,7 @@ def test_a_fresh_folder_hides_no_rejection(init):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_an_admission_that_depends_on_a_default_says_so(init):
     house = init("--with-defaults")
 
@@ -82,6 +83,7 @@ def test_each_file_finds_its_schema_in_the_folder(init):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_a_rule_overwrites_a_value(podlaw, init):
     house = write(init("--only", "image-tag"), {"equal.yaml": OVERWRITE})
     assert podlaw("check", house).status == 0
@@ -95,6 +97,7 @@ def test_a_rule_overwrites_a_value(podlaw, init):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_hints(podlaw, init):
     house = write(init("--only", "cpu-request", "memory-request"), {"mistakes.yaml": MISTAKES})
     text = " ".join(podlaw("check", house).out.split())
@@ -104,6 +107,7 @@ def test_hints(podlaw, init):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_counter_examples_show_the_difference_in_realistic_amounts(podlaw, init, tmp_path):
     old = init("--only", "image-tag", "memory-limit", "memory-ratio")
     edit(old / "parameters.yaml", "Warning: 4", "Warning: 2.5")
@@ -163,6 +167,7 @@ def test_a_diff_names_the_version_that_a_change_needs(podlaw, tmp_path, version,
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_counter_examples_for_a_count_and_for_another_resource(podlaw, init, tmp_path):
     equal = OVERWRITE.replace('["memory"]', "[resource]").replace(
         "containers}", """containers, resource: '["memory"]'}"""

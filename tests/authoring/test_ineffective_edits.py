@@ -117,6 +117,7 @@ def test_lost_operations_are_named(mine):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_lost_versions_are_named_by_all_commands(podlaw, mine):
     top, rules = bounds()
     proposal = changed(rules[2]) | {"since": "1.36"}

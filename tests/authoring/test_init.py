@@ -51,6 +51,7 @@ def house(podlaw, tmp_path):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_the_rules_are_sound_and_have_sources(podlaw, house):
     ran = podlaw("check", house)
     assert (ran.status, ran.err) == (0, "")
@@ -86,12 +87,14 @@ def test_what_the_rules_say_about_workloads(podlaw, house, tmp_path):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_a_file_can_be_deleted(podlaw, house):
     (house / "image-tag.yaml").unlink()
     assert podlaw("check", house).out.startswith("8 rules in 9 rule sets: all are sound")
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_only_some_rules(podlaw, tmp_path):
     ran = podlaw("init", tmp_path / "house", "--only", "image-tag", "memory-request")
     assert ran.status == 0
@@ -149,6 +152,7 @@ SIZED = {"cpu": "1", "memory": "1Gi", "ephemeral-storage": "1Gi"}
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_a_rule_that_is_named_has_a_value_and_the_table_no_other(podlaw, tmp_path):
     ran = podlaw("init", tmp_path / "house", "--only", *NEW)
     assert "do nothing" not in ran.out
@@ -179,6 +183,7 @@ def test_a_team_sets_its_own_amounts_and_exemptions(podlaw, tmp_path):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_other_amounts_break_no_example(podlaw, tmp_path):
     house = tmp_path / "house"
     podlaw("init", house, "--with-defaults", "--only", *OLDER, *NEW, "required-limits", "max-requests", "max-ratios")

@@ -145,6 +145,7 @@ def test_a_change_that_is_a_mistake_is_refused(tmp_path):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_every_mutant_of_the_shipped_rules_has_a_name_of_its_own(policy):
     found = mutants(policy.rules.tree)
     assert len({mutant.key for mutant in found}) == len(found) > 1000

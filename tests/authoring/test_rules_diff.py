@@ -162,6 +162,7 @@ def test_the_layout_is_no_difference(podlaw, tmp_path, after):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_mutants_have_counter_examples(tmp_path):
     """Only those that answer as the rules do have none: where a default is far from what it is compared with."""
     old = Policy.load(write(tmp_path / "old", RULE_SET.replace(EXCEPTION, "")))
@@ -211,6 +212,7 @@ def test_a_comparison_in_a_house_and_the_objects_that_it_concerns(podlaw, tmp_pa
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_a_comparison_in_a_copy_of_the_shipped_rules(podlaw, tmp_path):
     file = "limit-range/limit-range.yaml"
     copy = changed(

@@ -45,6 +45,7 @@ def test_commands_name_the_change(podlaw, command):
     assert not podlaw(*command).err
 
 
+@pytest.mark.slowest
 def test_a_changed_rule_is_named_and_is_no_house_rule(podlaw, copy, tmp_path):
     rule = "{ruleset: limit-range, version: 0.1.0, rules: [{name: maximum, when: pod.name is not empty, deny: large}]}"
     house = write(tmp_path / "house", {"policy.yaml": MANIFEST % "1.0.0", "a.yaml": rule})

@@ -119,6 +119,7 @@ def test_a_field_that_a_version_does_not_know_is_not_decoded(policy, minor, is_k
 
 @pytest.mark.long
 @pytest.mark.parametrize(("named", "status"), [("", 0), (', kubernetes: "1.33"', 1)])
+@pytest.mark.slowest
 def test_examples_and_tests_skip_a_version_without_their_fields_unless_they_name_it(podlaw, tmp_path, named, status):
     for name, text in FOLDER.items():
         (tmp_path / name).write_text(text.replace("%s", named), "utf-8")
@@ -135,6 +136,7 @@ def test_a_definition_since_1_34_holds_on_1_33_unless_another_version_does(tmp_p
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_a_test_that_passed_before_1_33_was_added_still_passes(podlaw, tmp_path):
     rule = '{name: never, since: "1.34", deny: never, examples: [{given: {container: {}}, denies: [never]}]}'
     case = "{name: rejected, given: {container: {}}, expect: {allowed: false}}"

@@ -58,6 +58,7 @@ def heading(ran):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_the_report_starts_with_what_it_proves(podlaw, with_realistic, tmp_path):
     ran = podlaw("cases", "replay", "shipped", "--profile", "qos", "--junit", tmp_path / "report.xml")
     count = len(with_realistic["qos"])

@@ -211,6 +211,7 @@ def test_a_comparison_of_rules_includes_the_node(podlaw, policy, file, monkeypat
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_a_changed_order_of_eviction_shows_in_a_log_and_in_the_corpus(podlaw, policy, file, tmp_path):
     rules = shutil.copytree(RULES, tmp_path / "rules")
     ranking = rules / "node/eviction/ranking.yaml"

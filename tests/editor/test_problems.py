@@ -58,6 +58,7 @@ def test_a_stage_that_cannot_reject_is_reported_in_the_file_that_rejects(house):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_in_a_copy_of_all_rules_a_shared_definition_is_checked_in_the_subpolicies(tmp_path):
     folder = OpenFolder(shutil.copytree(RULES, tmp_path / "rules"))
     assert folder.update({}) == []

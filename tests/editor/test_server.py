@@ -94,6 +94,7 @@ def test_a_failing_example_shows_on_saving_and_a_closed_file_counts_as_saved(tmp
     asyncio.run(session())
 
 
+@pytest.mark.slowest
 def test_completion_hover_and_definition_count_columns_in_utf16(tmp_path):
     async def session():
         async with editor_of(write_house(tmp_path)) as editor:

@@ -105,6 +105,7 @@ def test_a_folder_that_is_opened_with_a_broken_file_still_completes(house):
 
 
 @pytest.mark.parametrize("count", [40, pytest.param(400, marks=pytest.mark.long)])
+@pytest.mark.slowest
 def test_half_written_text_is_answered(house, count):
     chance, answered = random.Random(count), 0  # noqa: S311
     texts = [*FILES.items(), ("memory.yaml", (RULES / "limit-range" / "limit-range.yaml").read_text())]

@@ -17,6 +17,7 @@ pytestmark = pytest.mark.long
 
 @pytest.mark.sampled
 @pytest.mark.parametrize("name", EDITS)
+@pytest.mark.slowest
 def test_the_whole_answer_follows(podlaw, tmp_path, name):
     (files, says, never), rules = EDITS[name], FOLDERS / name
     sent = [{"name": file.name, "text": file.read_text()} for file in (NODE, *files)]

@@ -23,6 +23,7 @@ def test_the_subpolicies_about_kubernetes_have_the_new_version(rules):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_it_gives_the_answers_of_the_previous_version(podlaw, rules, tmp_path):
     web = builders.deployment(builders.container(requests={"cpu": "600m"}), replicas=2)
     large = builders.pod(builders.container(requests={"cpu": "1"}, limits={"cpu": "3"}), name="large")

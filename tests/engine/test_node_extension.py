@@ -67,6 +67,7 @@ rules:
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_an_extension_adds_replaces_and_switches_off(tmp_path):
     (tmp_path / "node").mkdir()
     for name, text in HOUSE.items():

@@ -21,6 +21,7 @@ def test_random_cases_match_as_in_python() -> None:
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_many_random_cases_match_as_in_python() -> None:
     assert sum(compare(seed) for seed in range(FEW, FEW + SEEDS)) > 100 * SEEDS
 

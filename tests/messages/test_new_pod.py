@@ -216,6 +216,7 @@ def test_a_request_without_a_pod(policy, fields, field, text):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_rules_without_assumed_usage_say_so(ask, tmp_path):
     shutil.unpack_archive(ROOT / "tests" / "released" / "28000ff" / "rules.tar.xz", tmp_path, filter="data")
     old = Policy.load(tmp_path / "rules")

@@ -55,6 +55,7 @@ def test_the_report_asks_for_no_ranking_twice(policy):
 
 @pytest.mark.long
 @pytest.mark.parametrize(("stage", "when"), [("usage", "true"), ("ranking", '(signal otherwise "") = "pid.available"')])
+@pytest.mark.slowest
 def test_house_rules_of_other_questions_still_warn(tmp_path, stage, when):
     (tmp_path / "policy.yaml").write_text("policy: house\nversion: 1.0.0\nextends: kubernetes-resources\n", "utf-8")
     (tmp_path / "watching.yaml").write_text(HOUSE.replace("STAGE", stage).replace("WHEN", f"'{when}'"), "utf-8")

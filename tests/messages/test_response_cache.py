@@ -48,6 +48,7 @@ def requests(policy, every):
 
 
 @pytest.mark.parametrize("every", [600, pytest.param(50, marks=pytest.mark.long)])
+@pytest.mark.slowest
 def test_recorded_cases_are_answered_alike(policy, monkeypatch, every):
     monkeypatch.setattr(fix_search, "MAX_COMBINATIONS", 0)  # the search for a fix would take most of the time
     memory = ResponseCache(LARGE)

@@ -18,6 +18,7 @@ LONG = ("rules diff",)
 @pytest.mark.parametrize(
     "name", [pytest.param(name, marks=pytest.mark.long) if name in LONG else name for name in COMMANDS]
 )
+@pytest.mark.slowest
 def test_a_command_keeps_its_keys(podlaw, monkeypatch, tmp_path, name):
     monkeypatch.chdir(PROJECT)
     with recorded_cluster(tmp_path) as (kubeconfig, _):

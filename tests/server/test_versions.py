@@ -52,6 +52,7 @@ def test_the_shipped_policy_serves_callers_of_its_first_version(policy):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_two_versions_answer_side_by_side_under_load_and_during_a_reload(tmp_path):
     highest = {"1.0.0": 70, "2.0.0": 30, "2.1.0": 50}
     old, new = mount(tmp_path / "old", files("1.0.0", 70)), mount(tmp_path / "new", files("2.0.0", 30))

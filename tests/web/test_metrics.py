@@ -65,6 +65,7 @@ def test_the_rules_are_named(server):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_what_is_kept_of_nodes_is_measured_and_dropped_on_a_reload():
     request = MessageToDict(pb.EvaluateRequest.FromString(next(requests(5, is_known=True))))
     with serving("--default-seconds", 30, "--http", "127.0.0.1:0") as running:
