@@ -70,6 +70,8 @@ def compared(draw: Draw, minor: str, kubernetes: Kubernetes) -> Iterator[Pair]:
     # A real kubelet always lists this container. Without it, podlaw adds up the Pods, and the recorder does not.
     state["summary"]["node"].setdefault("systemContainers", [{"name": "pods"}])
     state["summary"]["pods"].append(usage.of_pod(draw, written))
+    for entry in state["summary"]["pods"]:  # likewise, podlaw adds up the parts where the recorder takes no total as 0
+        entry.setdefault("ephemeral-storage", {}).setdefault("usedBytes", 0)
     verdict = _podlaw(draw, minor, {**state, "pod": written, "limitRanges": ranges, "nodePods": sent})
     if allowed is not None:
         yield "admitted", allowed, not is_rejected(verdict)
@@ -147,8 +149,7 @@ def _eviction(kubernetes: Kubernetes, given: Object, answer: pb.PodOnNode) -> It
             for signal, eviction in cycle["evictions"].items()
             for victim in eviction["pods"]
         )
-    is_budget_unchecked = not check and answer.storage.budget and "ephemeral-storage" not in entries[-1]
-    is_unknown = (is_victim_unknown or is_budget_unchecked) and given["nodePods"][-1]["spec"]["priority"] < _CRITICAL
+    is_unknown = is_victim_unknown and given["nodePods"][-1]["spec"]["priority"] < _CRITICAL
     yield "evicted", None if is_unknown else bool(check), _decided(answer.eviction.first_cycle)
     if check:
         yield "check", check, answer.eviction.check
