@@ -32,23 +32,6 @@ rules:
     given: {node.metadata: {name: a}, nodePods: [{}, {metadata: {name: api}, spec: {nodeName: b}}, {spec: {nodeName: c}}]}
     warns: ["Pods of other nodes do not count: 2, such as api on b"]
 
-- name: not scheduled
-  source: podlaw
-  let:
-    waiting: list of other for other in nodePods where other.isUnscheduled and other.presence is empty
-    example: item(waiting, 0)
-  when: example is present
-  warn: 'Pods that the scheduler has not placed do not count: {size(waiting)}, such as {example.name}; set spec.nodeName to count one'
-  explain: {at: '"nodePods"'}
-  examples:
-  - question: placement
-    given: {nodePods: [{metadata: {name: web}}, {metadata: {name: api}, status: {conditions: [{type: PodScheduled, status: "False"}]}}]}
-    warns: ["Pods that the scheduler has not placed do not count: 1, such as api; set spec.nodeName to count one"]
-  - about: nobody has listed a Pod of the manifests as being on the node
-    question: placement
-    given: {nodePods: [{podlaw: {presence: unbound}, status: {conditions: [{type: PodScheduled, status: "False"}]}}]}
-    silent: true
-
 - name: the Pod of the request
   about: If the node has this Pod already, it takes that place, and the identity that its author could not write. A manifest alone does not show that it runs.
   source: pod.podStrategy.PrepareForCreate, priority.admitPod
@@ -76,6 +59,27 @@ rules:
     given: {container: {}, nodePods: [{metadata: {name: api}}, {metadata: {name: web}}]}
     concludes: {placements: [{index: 1, patch: {podlaw: {presence: replaced}}}]}
   - {question: placement, given: {container: {}, nodePods: [{metadata: {name: web}, status: {phase: Failed}}]}, silent: true}
+
+- name: not scheduled
+  source: podlaw
+  let:
+    waiting: list of other for other in nodePods where other.isUnscheduled and other.presence is empty and (arrival.index is absent or other.position != arrival.index)
+    example: item(waiting, 0)
+  when: example is present
+  warn: 'Pods that the scheduler has not placed do not count: {size(waiting)}, such as {example.name}; set spec.nodeName to count one'
+  explain: {at: '"nodePods"'}
+  examples:
+  - question: placement
+    given: {nodePods: [{metadata: {name: web}}, {metadata: {name: api}, status: {conditions: [{type: PodScheduled, status: "False"}]}}]}
+    warns: ["Pods that the scheduler has not placed do not count: 1, such as api; set spec.nodeName to count one"]
+  - about: nobody has listed a Pod of the manifests as being on the node
+    question: placement
+    given: {nodePods: [{podlaw: {presence: unbound}, status: {conditions: [{type: PodScheduled, status: "False"}]}}]}
+    silent: true
+  - about: the Pod of the request counts, also while it waits
+    question: placement
+    given: {container: {}, nodePods: [{metadata: {name: web}, status: {conditions: [{type: PodScheduled, status: "False"}]}}]}
+    silent: true
 
 - name: a Pod on the node
   source: priority.admitPod

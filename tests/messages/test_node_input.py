@@ -5,6 +5,7 @@ import json
 import pytest
 
 from podlaw.engine import RequestError
+from podlaw.messages import typed
 from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import GI, MI, container, limit_range, node, pod, summary, usage
@@ -91,6 +92,34 @@ def test_an_unscheduled_pod_takes_nothing(policy, condition, bound_to, nominated
     response = evaluate(request, policy)
     assert response.verdict.on_node.fit.fits == fits
     assert ("giant" in [other.object.name for other in response.node_report.pods]) == (fits == NO)
+
+
+def waiting_pod(cpu):
+    waiting = stored(container(requests={"cpu": cpu}), name="waiting", nodeName="")
+    return waiting | {"status": {"phase": "Pending", "conditions": [{"type": "PodScheduled", "status": "False"}]}}
+
+
+@pytest.mark.parametrize(
+    ("nomination", "fits"),
+    [(b"\x5a\x06node-1", NO), (b"\x5a\x06node-2", YES), (b"\x5a\x00", YES), (b"", YES), (b"\x58\x01", YES)],
+    ids=["this node", "another node", "empty", "absent", "not a text"],
+)
+def test_a_typed_pod_keeps_its_nomination(policy, nomination, fits):
+    """In k8s.io/api, nominatedNodeName is field 11 of PodStatus."""
+    request = binding(pod(container(requests={"cpu": "1"})), pods=[])
+    request.operation = pb.OPERATION_CREATE
+    neighbour = request.node.pods.add().pod
+    typed.write(neighbour, waiting_pod("32"))
+    neighbour.status.MergeFromString(nomination)
+    assert evaluate(request, policy).verdict.on_node.fit.fits == fits
+
+
+@pytest.mark.parametrize(("cpu", "fits"), [("3", YES), ("32", NO)])
+def test_a_waiting_pod_may_list_itself(policy, cpu, fits):
+    response = evaluate(binding(waiting_pod(cpu), pods=[waiting_pod(cpu)]), policy)
+    assert response.verdict.on_node.fit.fits == fits
+    assert "not-scheduled" not in str(response)
+    assert "not-scheduled" in str(evaluate(binding(pods=[waiting_pod(cpu)]), policy))
 
 
 def test_a_template_becomes_a_neighbour_through_admission(policy):

@@ -5,7 +5,7 @@ object.
 """
 
 import datetime
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any, Final
 
 from google.protobuf.descriptor import FieldDescriptor
@@ -22,6 +22,9 @@ EMBEDDED: Final = frozenset(
     {"podlaw.core.v1.Volume.volume_source", "podlaw.core.v1.EphemeralContainer.ephemeral_container_common"}
 )
 """Embedded messages: in JSON, their fields are in the outer object."""
+
+_UNDECLARED: Final = {"podlaw.core.v1.PodStatus": {11: "nominatedNodeName"}}
+"""Texts that a message lacks, by Kubernetes' field numbers. They are read from the bytes that its clients marshal."""
 
 _QUANTITY: Final = "podlaw.core.v1.Quantity"
 _TIME: Final = "podlaw.core.v1.Time"
@@ -49,7 +52,15 @@ def to_json(message: Message) -> dict[str, Any]:
             found[field.json_name] = read
     if len(UnknownFieldSet(message)):
         found[UNKNOWN] = _unknown(message)
+        if names := _UNDECLARED.get(message.DESCRIPTOR.full_name):
+            found.update(_undeclared(message, names))
     return found
+
+
+def _undeclared(message: Message, names: dict[int, str]) -> Iterator[tuple[str, str]]:
+    for field in UnknownFieldSet(message):
+        if field.field_number in names and isinstance(field.data, bytes) and field.data:
+            yield names[field.field_number], field.data.decode(errors="replace")
 
 
 def without_unknown(operations: list[dict[str, Any]]) -> list[dict[str, Any]]:
@@ -145,6 +156,13 @@ def field_at(descriptor: Any, path: tuple[str, ...]) -> Any:
         elif field.json_name == path[0]:
             return field_at(field.message_type, path[1:]) if path[1:] and message_in(field) else field
     return None
+
+
+def is_undeclared(descriptor: Any, path: tuple[str, ...]) -> bool:
+    """Whether the value at a path of JSON is read although the message has no field for it."""
+    if path[1:]:
+        descriptor = (field := field_at(descriptor, path[:-1])) and message_in(field)
+    return descriptor is not None and path[-1] in _UNDECLARED.get(descriptor.full_name, {}).values()
 
 
 def write(message: Message, value: dict[str, Any]) -> None:
