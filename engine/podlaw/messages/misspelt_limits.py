@@ -10,7 +10,7 @@ from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.misspellings import misspellings
 from podlaw.manifests.plain_json import encode
 from podlaw.manifests.subjects import LIMIT_RANGE, QUOTA
-from podlaw.messages.snake_case import ADVICE
+from podlaw.messages.snake_case import ADVICE, is_from_to_dict
 
 _INPUTS: Final = (("limitRanges", LIMIT_RANGE), ("resourceQuotas", QUOTA))
 _MAX_CACHED: Final = 256
@@ -35,7 +35,7 @@ def _reason(kind: str, value: Any) -> str:
     title = f"{kind} {text_at(value, 'metadata', 'name')}".strip()
     limits = {key: inner for key, inner in value.items() if key not in ("metadata", "status")}
     if entry and (gap := misspelt_limit(title, "", islice(misspellings(entry, limits), 1))):
-        return f"{gap.reason}; {ADVICE}" if "api_version" in value else gap.reason
+        return f"{gap.reason}; {ADVICE}" if is_from_to_dict(value) else gap.reason
     if len(_correct) >= _MAX_CACHED:
         _correct.clear()
     if len(encode(value)) <= _MAX_SIZE:

@@ -11,7 +11,7 @@ from podlaw.manifests.deep_json import decode_deep
 from podlaw.manifests.plain_json import decode, encode
 from podlaw.manifests.reasons import INVALID, REQUIRED, TOO_DEEP
 from podlaw.messages import typed
-from podlaw.messages.snake_case import ADVICE
+from podlaw.messages.snake_case import ADVICE, is_from_to_dict
 from podlaw.v1 import policy_pb2 as pb
 
 _KINDS: Final = {
@@ -83,7 +83,7 @@ def _checked(
         found = value.get(key, wanted)
         if found != wanted:
             text = f"is {str(found)[:60]!r} where {wanted!r} is wanted"
-            if found is None and "api_version" in value:
+            if found is None and is_from_to_dict(value):
                 text += f"; {ADVICE}"
             elif (path, key) == ("pod", "kind") and found not in _KINDS.values():
                 errors.append(FieldViolation("pod.kind", f"{text}; {_USE_MANIFESTS}", INVALID))

@@ -23,6 +23,11 @@ class UnreadField(NamedTuple):
     reason: str
 
 
+def is_from_to_dict(value: Mapping[str, Any]) -> bool:
+    """Whether an object comes from ``to_dict()``, which writes this key even if it has no value."""
+    return "api_version" in value
+
+
 def snake_case_field(inputs: Mapping[str, Any], policy: Policy, *, is_on_node: bool) -> UnreadField | None:
     """Return the first such field. The rules about nodes count only if they are asked."""
     if not _SNAKE_KEY.search(encode(inputs)):
