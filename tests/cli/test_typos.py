@@ -113,3 +113,16 @@ def test_a_kind_twice_within_an_object_needs_no_separator(run):
     pod = FILES["pod.yaml"].replace("spec:", "  labels: {kind: a, kind: b}\nspec:")
     _, text = run("evaluate -f pod.yaml", {"pod.yaml": pod})
     assert ("appears twice" in text, "---" in text) == (True, False)
+
+
+@pytest.mark.parametrize(("available", "is_higher"), [("1524Mi", True), ("1124Mi", False)])
+def test_a_default_that_the_measurements_overrule(run, available, is_higher):
+    """The limit of all Pods is the allocatable memory plus the threshold."""
+    pods = f"  systemContainers: [{{name: pods, memory: {{workingSetBytes: 5Gi, availableBytes: {available}}}}}]\n"
+    files = {
+        "node.yaml": FILES["node.yaml"] + "  allocatable: {cpu: 4, memory: 6Gi, pods: 110}\n",
+        "summary.yaml": FILES["summary.yaml"].replace("pods:", pods + "pods:"),
+    }
+    _, text = run(f"{NODE} -v", FILES | files)
+    assert ("500Mi" in text) == is_higher, text
+    assert "assumed unless the node shows otherwise" in text

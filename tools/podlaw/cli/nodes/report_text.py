@@ -157,7 +157,7 @@ def _measure(details: Details) -> Iterator[str]:
 def _heading(details: Details, report: pb.NodeReport, parts: Collection[str]) -> Iterator[str]:
     yield (f"node {report.name}, " if report.name else "") + status_line(details, report)
     if details.default_settings and report.pressures:  # without measurements, no threshold plays a part
-        yield f"  assumed settings, the defaults of the kubelet: {amounts(details.default_settings)}"
+        yield f"  the kubelet's defaults, assumed unless the node shows otherwise: {amounts(details.default_settings)}"
     yield from (f"  {remark}" for remark in remarks(details, report, parts))
 
 
