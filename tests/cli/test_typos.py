@@ -126,3 +126,14 @@ def test_a_default_that_the_measurements_overrule(run, available, is_higher):
     _, text = run(f"{NODE} -v", FILES | files)
     assert ("500Mi" in text) == is_higher, text
     assert "assumed unless the node shows otherwise" in text
+
+
+@pytest.mark.parametrize(("amount", "errors"), [("300MB", 1), ("300Mi", 0)])
+def test_an_audit_names_the_file_of_a_summary(run, amount, errors):
+    files = {
+        "pod.yaml": FILES["pod.yaml"].replace("spec:", "spec:\n  nodeName: worker"),
+        "summary.yaml": FILES["summary.yaml"].replace("314572800", amount),
+    }
+    _, text = run("audit -f pod.yaml --nodes summary.yaml", files)
+    assert ("summary.yaml: pods[" in text, FORBIDDEN.search(text)) == (True, None), text
+    assert text.count("workingSetBytes") == text.count("1 object without an answer") == errors

@@ -8,9 +8,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
 from podlaw.answers.answer import Answer, Outcome
+from podlaw.answers.input_names import InputNames
 from podlaw.answers.local_client import LocalClient
 from podlaw.answers.pipeline import answers
-from podlaw.cli.output.input_names import InputNames
 from podlaw.cli.output.on_node import name_inputs
 from podlaw.cli.output.results import is_clean
 from podlaw.cli.output.style import Style

@@ -8,6 +8,7 @@ from typing import IO, Any, Final
 from zlib import crc32
 
 from podlaw.analysis.handover import receiver
+from podlaw.answers.input_names import InputNames
 from podlaw.answers.node_overview import build_overview, names_in_rules
 from podlaw.answers.old_node_rules import report_from
 from podlaw.engine import Policy, RequestError
@@ -23,7 +24,7 @@ from podlaw.manifests.subjects import POD
 from podlaw.messages.evaluation import evaluate
 from podlaw.messages.findings import labelled
 from podlaw.messages.nearest_version import kubelet_version, nearest_version
-from podlaw.messages.outcome import cause_of
+from podlaw.messages.outcome import UNUSABLE
 from podlaw.messages.request_builder import state_with
 from podlaw.v1 import policy_pb2 as pb
 
@@ -68,7 +69,8 @@ def node_tally(
             of_cluster = question.versions.get(node[0], "")  # for files, podlaw.yaml names it
             version = side.kubernetes or ("" if node[0] else of_cluster) or kubelet_version(nodes.get(node))
             version, _ = nearest_version(version or of_cluster, policy.minors)
-            tally.update(_facts(node, inputs, policy, version))
+            files = {} if summaries[node].is_relative_to(folder) else {"summary": str(summaries[node])}
+            tally.update(_facts(node, inputs, InputNames(files), policy, version))
     return tally
 
 
@@ -89,22 +91,26 @@ def _sort(parts: Iterable[Part], summaries: Container[Node], folder: Path) -> di
     return nodes
 
 
-def _facts(node: Node, inputs: Mapping[str, Any], policy: Policy, version: str) -> Iterator[Fact]:
+def _facts(node: Node, inputs: Mapping[str, Any], sources: InputNames, policy: Policy, version: str) -> Iterator[Fact]:
     name = f"{node[1]}{f' in {node[0]}' if node[0] else ''}"
     try:
         response = evaluate(pb.EvaluateRequest(kubernetes=version, node=state_with(inputs)), policy)
     except RequestError as error:
-        yield from (("failed", name, question, str(error)) for question in _QUESTIONS)
+        yield "failed", name, "Node", str(error)
         return
-    for answer in response.answers:
-        if answer.refused and answer.question in _QUESTIONS:
-            yield "failed", name, answer.question, answer.refused
     report = response.node_report
-    warnings = list(map(labelled, report.findings))
+    errors = sources.errors(report.findings)
+    unusable = {finding.field for finding in report.findings if finding.name == UNUSABLE}
+    warnings = [labelled(finding) for finding in report.findings if finding.name != UNUSABLE]
+    if failures := {one.refused for one in response.answers if one.refused and one.question in _QUESTIONS}:
+        yield from (("failed", name, "Node", text) for text in errors.values() or failures)
+    else:
+        warnings += errors.values()
     warnings += (f"Pod {pod.object.name}: {labelled(finding)}" for pod in report.pods for finding in pod.findings)
     if not receiver(policy):
         report = report_from(build_overview(inputs, response.answers, version))
-    warnings += (cause_of(gap) for pod in report.pods for gap in pod.unknown if gap.part == "ranks")
+    gaps = (gap for pod in report.pods for gap in pod.unknown if gap.part == "ranks" and gap.input not in unusable)
+    warnings += map(sources.cause, gaps)
     yield from (("warning", name, text) for text in dict.fromkeys(warnings))
     names = {f"nodePods[{index}]": pod for index, pod in enumerate(names_in_rules(inputs["nodePods"]))}
     for pod in report.pods:

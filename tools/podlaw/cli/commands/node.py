@@ -11,6 +11,7 @@ from google.protobuf.json_format import MessageToDict
 
 from podlaw.analysis.handover import receiver
 from podlaw.answers.answer import Answer, Outcome
+from podlaw.answers.input_names import InputNames
 from podlaw.answers.local_client import LocalClient
 from podlaw.answers.node_overview import build_overview
 from podlaw.answers.old_node_rules import report_from
@@ -24,7 +25,6 @@ from podlaw.cli.nodes.report_text import forecast, remarks, report_text, status_
 from podlaw.cli.nodes.simulation import simulate
 from podlaw.cli.nodes.text import pod_name, steps_text
 from podlaw.cli.options import LAYOUTS
-from podlaw.cli.output.input_names import InputNames
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable, printable_json, write_errors
 from podlaw.cli.rules_folder import rules_folder

@@ -4,9 +4,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Self
 
+from podlaw.answers.input_names import InputNames
 from podlaw.answers.node_overview import name_of
 from podlaw.cli.nodes.text import eviction_text
-from podlaw.cli.output.input_names import InputNames
 from podlaw.diagnosis.symptoms import oom_kills
 from podlaw.diagnosis.usage import workload_of
 from podlaw.manifests.json_path import at, text_at

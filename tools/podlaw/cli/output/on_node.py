@@ -5,9 +5,9 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 from podlaw.answers.answer import Answer
+from podlaw.answers.input_names import InputNames
 from podlaw.answers.node_files import node_files
 from podlaw.answers.node_room import TOGETHER, new_pod_count
-from podlaw.cli.output.input_names import InputNames
 from podlaw.cli.output.style import Style
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import text_at
