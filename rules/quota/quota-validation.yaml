@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-validation
-version: 0.1.1
+version: 0.1.2
 about: API validation of the names, amounts and scopes in a ResourceQuota.
 on: [CREATE, UPDATE, UPDATE/resize, UPDATE/status]
 
@@ -34,6 +34,11 @@ rules:
   when: quotaNameErrors(resource) is not empty
   deny: {field: "spec.hard[{resource}]", type: FieldValueInvalid, detail: "{error}"}
   each: {error: quotaNameErrors(resource)}
+  explain:
+    summary: >-
+      if contains(resource, "/") then ""
+      else message "spec.hard[{resource}] is not a resource that a quota can limit" + (didYouMean(resource, commonInQuotas)
+      otherwise "; use a name such as requests.cpu or count/jobs.batch")
   examples:
   - given: {quotaSpec: {hard: {cores: 1}}}
     denies: [must be a standard resource type or fully qualified, must be a standard resource for quota]
@@ -212,6 +217,12 @@ define:
     is: >-
       resourceNameErrors(name)
       + (if contains(name, "/") or isStandardInQuotas(name) then [] else ["must be a standard resource for quota"])
+  commonInQuotas:
+    about: The names to suggest for a misspelt one.
+    is: >-
+      ["cpu", "memory", "ephemeral-storage", "requests.cpu", "requests.memory", "requests.ephemeral-storage", "requests.storage",
+      "limits.cpu", "limits.memory", "limits.ephemeral-storage", "pods", "services", "services.nodeports", "services.loadbalancers",
+      "secrets", "configmaps", "persistentvolumeclaims"]
   isStandardInQuotas:
     about: Whether a ResourceQuota can limit a resource whose name has no prefix.
     given: {name: text}

@@ -137,3 +137,10 @@ def test_an_audit_names_the_file_of_a_summary(run, amount, errors):
     _, text = run("audit -f pod.yaml --nodes summary.yaml", files)
     assert ("summary.yaml: pods[" in text, FORBIDDEN.search(text)) == (True, None), text
     assert text.count("workingSetBytes") == text.count("1 object without an answer") == errors
+
+
+@pytest.mark.parametrize(("key", "errors"), [("requests.memroy", 1), ("Pods", 1), ("pods", 0)])
+def test_a_key_of_a_quota(run, key, errors):
+    quota = f"apiVersion: v1\nkind: ResourceQuota\nmetadata:\n  name: team\nspec:\n  hard:\n    {key}: 9\n"
+    status, text = run("evaluate -f quota.yaml other.yaml", FILES | {"quota.yaml": quota})
+    assert status == text.count(f"spec.hard[{key}]") == text.count("did you mean") == errors, text
