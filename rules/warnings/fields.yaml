@@ -2,7 +2,7 @@
 ruleset: fields
 version: 0.3.0
 about: >-
-  Misspelt fields around the resources of a container. The API server ignores them unless the client asks for strict
+  Misspelt fields in containers and emptyDirs. The API server ignores them unless the client asks for strict
   validation, as kubectl does.
 on: [CREATE]
 
@@ -38,6 +38,34 @@ rules:
     warns: ['the resources of container app have the unknown field "limit", which kubectl rejects and other clients ignore']
   - given: {container: {limits: {memory: 1Gi}, requests: {memory: 1Gi}, claims: []}}
     silent: true
+
+- name: misspelt field of an empty dir
+  source: core/v1.EmptyDirVolumeSource
+  for each:
+    volume: pod.volumes where volume.emptyDir is present
+    name: 'volume.emptyDir.fieldNames where not (name in ["medium", "sizeLimit"])'
+  let: {hint: 'didYouMean(name, ["medium", "sizeLimit"])'}
+  when: hint is present
+  warn: 'an emptyDir has the unknown field "{name}", which kubectl rejects and other clients ignore{hint}'
+  explain: {at: 'volume.path + ".emptyDir." + name'}
+  examples:
+  - given: {container: {}, volume: {emptyDir: {Medium: Memory}}}
+    warns: ['an emptyDir has the unknown field "Medium", which kubectl rejects and other clients ignore; did you mean "medium"?']
+  - given: {container: {}, volume: {emptyDir: {medium: Memory, sizeLimit: 1Gi, mode: 448}}}
+    silent: true
+
+- name: misspelt medium
+  about: The API server accepts any medium.
+  source: emptydir.SetUpAt
+  for each: {volume: pod.volumes where volume.emptyDir is present and volume.emptyDir.medium is not empty}
+  when: volume.emptyDir.medium != "Memory" and didYouMean(volume.emptyDir.medium otherwise "", ["Memory"]) is present
+  warn: 'an emptyDir has the unknown medium "{volume.emptyDir.medium}", which the kubelet cannot mount; did you mean "Memory"?'
+  explain: {at: 'volume.path + ".emptyDir.medium"'}
+  examples:
+  - given: {container: {}, volume: {emptyDir: {medium: memory}}}
+    warns: ['an emptyDir has the unknown medium "memory", which the kubelet cannot mount; did you mean "Memory"?']
+  - {given: {container: {}, volume: {emptyDir: {medium: Memory}}}, silent: true}
+  - {given: {container: {}, volume: {emptyDir: {medium: HugePages}}}, silent: true}
 
 - name: pod-level resources are dropped
   about: The feature gate PodLevelResources is off by default.

@@ -144,3 +144,18 @@ def test_a_key_of_a_quota(run, key, errors):
     quota = f"apiVersion: v1\nkind: ResourceQuota\nmetadata:\n  name: team\nspec:\n  hard:\n    {key}: 9\n"
     status, text = run("evaluate -f quota.yaml other.yaml", FILES | {"quota.yaml": quota})
     assert status == text.count(f"spec.hard[{key}]") == text.count("did you mean") == errors, text
+
+
+@pytest.mark.parametrize(
+    ("right", "typed"),
+    [("sizeLimit", "SizeLimit"), ("sizeLimit", "sizelimit"), ("medium", "medum"), ("Memory", "memory")],
+)
+def test_a_mistake_in_an_empty_dir(run, right, typed):
+    status, text = run(WITH_LIMITS, FILES | {"pod.yaml": FILES["pod.yaml"].replace(right, typed)})
+    assert (status, text.count(f'did you mean "{right}"?'), "✓" in text) == (0, 1, False), text
+
+
+@pytest.mark.parametrize("medium", ["Memory", "HugePages-2Mi", '""'])
+def test_a_correct_empty_dir(run, medium):
+    _, text = run(WITH_LIMITS, FILES | {"pod.yaml": FILES["pod.yaml"].replace("Memory", medium)})
+    assert "✓" in text
