@@ -159,3 +159,13 @@ def test_a_mistake_in_an_empty_dir(run, right, typed):
 def test_a_correct_empty_dir(run, medium):
     _, text = run(WITH_LIMITS, FILES | {"pod.yaml": FILES["pod.yaml"].replace("Memory", medium)})
     assert "✓" in text
+
+
+@pytest.mark.parametrize(("resources", "errors"), [("{}", 1), ("{requests: {cpu: 1}, limits: {cpu: 4}}", 0)])
+def test_a_ratio_alone_has_a_next_step(run, resources, errors):
+    files = {
+        "limits.yaml": re.sub(r"(?s)defaultRequest.*(?=maxLimit)", "", FILES["limits.yaml"]),
+        "pod.yaml": FILES["other.yaml"].replace("image: db", f"image: db, resources: {resources}"),
+    }
+    status, text = run("evaluate -f pod.yaml limits.yaml", files)
+    assert status == text.count("set a request, and a limit of at most 4 times as much") == errors, text
