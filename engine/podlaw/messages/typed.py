@@ -58,7 +58,8 @@ def to_json(message: Message) -> dict[str, Any]:
 
 
 def _undeclared(message: Message, names: dict[int, str]) -> Iterator[tuple[str, str]]:
-    for field in UnknownFieldSet(message):
+    fields = UnknownFieldSet(message)
+    for field in (fields[index] for index in range(len(fields))):
         if field.field_number in names and isinstance(field.data, bytes) and field.data:
             yield names[field.field_number], field.data.decode(errors="replace")
 
