@@ -97,6 +97,13 @@ def test_a_folder_can_declare_the_same_name(house):
     assert Policy.load(house("secretValue", define={"secretValue": {"is": '"mine"'}})).digest
 
 
+def test_a_folder_can_declare_the_same_field(house):
+    folder = house("pod.secretField")
+    fields = {"secretField": {"type": "text", "path": "metadata.uid", "about": "Its UID."}}
+    (folder / "facts.yaml").write_text(yaml.dump({"facts": 1, "kinds": {"Pod": {"fields": fields}}}))
+    assert Policy.load(folder).digest
+
+
 def test_the_copy_of_a_shipped_rule_uses_what_that_rule_uses(house):
     copied = {"secretValue": {"is": '"a"'}}
     assert Policy.load(house("pod.secretMember + secretValue", ruleset="base", stage=None, define=copied)).digest
