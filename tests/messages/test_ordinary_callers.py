@@ -98,6 +98,20 @@ def test_a_typed_pod_is_not_checked_if_it_cannot_carry_what_a_rule_reads(house, 
     assert ask(house, facets, pod=given).outcome == ADMITTED
 
 
+@pytest.mark.long
+@pytest.mark.parametrize("name", ["nomination", "nominatedNode"])
+def test_a_house_rule_does_not_rely_on_the_nomination_of_a_typed_pod(tmp_path, name):
+    field = {"type": "text", "path": "status.nominatedNodeName", "about": "Where it will go."}
+    rule = {"name": "nominated", "when": f'pod.{name} = "edge"', "deny": "not at the edge"}
+    rules = {"ruleset": "house", "version": "1.0.0", "stage": "houseRules", "rules": [rule]}
+    (tmp_path / "policy.yaml").write_text(POLICY)
+    (tmp_path / "facts.yaml").write_text(json.dumps({"facts": 1, "kinds": {"Pod": {"fields": {name: field}}}}))
+    (tmp_path / "house.yaml").write_text(json.dumps(rules))
+    policy, given = Policy.load(tmp_path), pod() | {"status": {"nominatedNodeName": "edge"}}
+    assert ask(policy, pod=given).outcome == REJECTED
+    assert evaluate(pb.EvaluateRequest(pod=typed_object("pod", given)), policy).outcome == NOT_CHECKED
+
+
 @pytest.mark.parametrize(
     ("fields", "outcome"),
     [

@@ -159,13 +159,6 @@ def field_at(descriptor: Any, path: tuple[str, ...]) -> Any:
     return None
 
 
-def is_undeclared(descriptor: Any, path: tuple[str, ...]) -> bool:
-    """Whether the value at a path of JSON is read although the message has no field for it."""
-    if path[1:]:
-        descriptor = (field := field_at(descriptor, path[:-1])) and message_in(field)
-    return descriptor is not None and path[-1] in _UNDECLARED.get(descriptor.full_name, {}).values()
-
-
 def write(message: Message, value: dict[str, Any]) -> None:
     """Replace the content of a message with a JSON value, including its unknown fields.
 

@@ -11,7 +11,7 @@ from podlaw.engine.syntax.facts import FactSchema, Field
 from podlaw.manifests.state import NOT_CHECKED
 from podlaw.messages.objects import is_typed
 from podlaw.messages.outcome import rejections_among
-from podlaw.messages.typed import field_at, is_undeclared, message_in
+from podlaw.messages.typed import field_at, message_in
 from podlaw.v1 import policy_pb2 as pb
 
 MESSAGES: Final[dict[str, Any]] = {
@@ -25,6 +25,9 @@ MESSAGES: Final[dict[str, Any]] = {
 
 _SHIPPED_NAMES: Final = ("fieldNames", "metadataNames", "resourcesNames", "specNames")
 """Lists of the names of fields. Shipped rules search them for misspellings, which a message cannot have."""
+
+_NOMINATION: Final = "nominatedNode"
+"""Only Kubernetes' own bytes carry it. The shipped rules warn of a waiting Pod without it, but a house rule cannot."""
 
 
 class _Gap(NamedTuple):
@@ -102,7 +105,7 @@ def _walk(schema: FactSchema, kind: str, descriptor: Any, start: tuple[str, ...]
         inner = field and message_in(field)
         if inner and element.kind:
             yield from _walk(schema, element.name, inner, start + fact.path)
-        elif inner or not (field or is_undeclared(descriptor, fact.path)):
+        elif inner or not (field or fact.name == _NOMINATION):
             # A message has only some of the fields, so it cannot be read as a whole.
             yield fact.name, ".".join(start + fact.path)
 

@@ -12,6 +12,7 @@ from podlaw.engine import FieldViolation, RequestError
 from podlaw.manifests.decoder import REQUEST, ManifestError, decode_all
 from podlaw.manifests.gaps import INCOMPLETE, is_incomplete
 from podlaw.manifests.subjects import LIMIT_RANGE
+from podlaw.messages.snake_case import is_from_to_dict
 
 Manifest: TypeAlias = Mapping[str, Any] | str | bytes | PathLike[str]
 """An object, YAML or JSON text, or the path of a file with such text."""
@@ -66,7 +67,7 @@ def _items(value: object, argument: str, kind: str) -> Iterator[dict[str, Any]]:
         raise invalid(argument, "is empty")
     if is_incomplete(value):
         raise invalid(argument, INCOMPLETE)
-    if "api_version" in value:
+    if is_from_to_dict(value):
         raise invalid(argument, "has Python's field names; use ApiClient().sanitize_for_serialization(), not to_dict()")
     if isinstance(value.get("items"), list):
         for index, item in enumerate(value["items"]):
