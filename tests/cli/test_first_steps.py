@@ -58,6 +58,7 @@ def test_the_command_that_was_meant(podlaw, typed, meant):
     ran = podlaw(*typed.split())
     assert (ran.status, ran.err.splitlines()[1:]) == (2, [f"try: podlaw {meant}"])
     assert podlaw(*shlex.split(meant)).status == 0
+    assert ("--pods" in ran.err) == typed.startswith("node")
 
 
 @pytest.mark.parametrize("typed", ["evaluate --config pod.yaml", "evaluate -f pod.yaml --wide", "rules check --wide"])

@@ -73,6 +73,7 @@ class _Parser(argparse.ArgumentParser):
         unknown = re.match(r"argument COMMAND: invalid choice: '(.*?)'", message)
         if meant_command := self._with_files(message):
             problem = "this command has no -f" if "-f" in self._typed[1:] else "name manifests with -f"
+            problem += "; name a node's Pods with --pods" if self._typed[0] == "node" else ""
             self.exit(2, f"{self.prog}: error: {problem}\ntry: {shlex.join(meant_command)}\n")
         if unknown:
             import difflib
