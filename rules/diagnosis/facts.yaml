@@ -88,6 +88,7 @@ kinds:
         path: spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms
         about: The required node affinity. One term must match.
       tolerations: {type: list of Toleration, path: spec.tolerations, about: The tolerations.}
+      usesHostNetwork: {type: boolean, path: spec.hostNetwork, about: Whether it shares the network of its node.}
   NodeSelectorTerm:
     about: Requirements that must all hold.
     fields:

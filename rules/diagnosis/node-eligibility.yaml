@@ -16,15 +16,27 @@ rules:
     concludes: {isEligibleNode: true}
 
 - name: node of a DaemonSet
-  about: The controller adds tolerations for a cordon, and for the taints that Kubernetes sets.
+  about: The controller adds tolerations for a cordon, and for some taints that Kubernetes sets.
   source: daemon.NodeShouldRunDaemonPod, util.AddOrUpdateDaemonPodTolerations
   conclude:
-    isDaemonNode: matchesNode and (every key in barringTaints where startsWith(key, "node.kubernetes.io/"))
+    isDaemonNode: matchesNode and (every taint in candidateNode.taints where not taint.barsPod or taint.sparesDaemons)
   examples:
   - given: {waitingPod: {spec: {}}, candidateNode: {spec: {unschedulable: true, taints: [{key: node.kubernetes.io/unschedulable, effect: NoSchedule}]}}}
     concludes: {isDaemonNode: true}
   - given: {waitingPod: {spec: {}}, candidateNode: {spec: {taints: [{key: pool, effect: NoSchedule}]}}}
     concludes: {isDaemonNode: false}
+  - given: {waitingPod: {spec: {}}, candidateNode: {spec: {taints: [{key: node.kubernetes.io/disk-pressure, effect: NoSchedule}]}}}
+    concludes: {isDaemonNode: true}
+  - given: {waitingPod: {spec: {}}, candidateNode: {spec: {taints: [{key: node.kubernetes.io/not-ready, effect: NoExecute}]}}}
+    concludes: {isDaemonNode: true}
+  - given: {waitingPod: {spec: {}}, candidateNode: {spec: {taints: [{key: node.kubernetes.io/not-ready, effect: NoSchedule}]}}}
+    concludes: {isDaemonNode: false}
+  - given: {waitingPod: {spec: {}}, candidateNode: {spec: {taints: [{key: node.kubernetes.io/out-of-service, effect: NoExecute}]}}}
+    concludes: {isDaemonNode: false}
+  - given: {waitingPod: {spec: {}}, candidateNode: {spec: {taints: [{key: node.kubernetes.io/network-unavailable, effect: NoSchedule}]}}}
+    concludes: {isDaemonNode: false}
+  - given: {waitingPod: {spec: {hostNetwork: true}}, candidateNode: {spec: {taints: [{key: node.kubernetes.io/network-unavailable, effect: NoSchedule}]}}}
+    concludes: {isDaemonNode: true}
 
 - name: pressure
   source: nodelifecycle.doNoScheduleTaintingPass
@@ -65,9 +77,18 @@ define:
       and (waitingPod.terms is empty or (any term in waitingPod.terms where term.selectsNode))
   barringTaints:
     about: The keys of the taints that keep the Pod away.
+    is: list of taint.key for taint in candidateNode.taints where taint.barsPod
+  barsPod:
+    about: Whether a taint keeps the Pod away.
+    given: {taint: Taint}
+    is: taint.effect != "PreferNoSchedule" and not isTolerated(taint.key, taint.value, taint.effect)
+  sparesDaemons:
+    about: Whether the controller of DaemonSets adds a toleration for a taint.
+    given: {taint: Taint}
     is: >-
-      list of taint.key for taint in candidateNode.taints
-      where taint.effect != "PreferNoSchedule" and not isTolerated(taint.key, taint.value, taint.effect)
+      if taint.effect = "NoExecute" then taint.key in ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]
+      else if taint.key = "node.kubernetes.io/network-unavailable" then waitingPod.usesHostNetwork
+      else taint.key = "node.kubernetes.io/unschedulable" or pressures[taint.key] is present
   labelValues:
     about: The value of a label of the node; none if it lacks the label.
     given: {key: text}

@@ -46,11 +46,11 @@ rules:
     name: 'volume.emptyDir.fieldNames where not (name in ["medium", "sizeLimit"])'
   let: {hint: 'didYouMean(name, ["medium", "sizeLimit"])'}
   when: hint is present
-  warn: 'an emptyDir has the unknown field "{name}", which kubectl rejects and other clients ignore{hint}'
+  warn: 'emptyDir {volume.name} has the unknown field "{name}", which kubectl rejects and other clients ignore{hint}'
   explain: {at: 'volume.path + ".emptyDir." + name'}
   examples:
-  - given: {container: {}, volume: {emptyDir: {Medium: Memory}}}
-    warns: ['an emptyDir has the unknown field "Medium", which kubectl rejects and other clients ignore; did you mean "medium"?']
+  - given: {container: {}, volume: {name: cache, emptyDir: {Medium: Memory}}}
+    warns: ['emptyDir cache has the unknown field "Medium", which kubectl rejects and other clients ignore; did you mean "medium"?']
   - given: {container: {}, volume: {emptyDir: {medium: Memory, sizeLimit: 1Gi, mode: 448}}}
     silent: true
 
@@ -59,11 +59,11 @@ rules:
   source: emptydir.SetUpAt
   for each: {volume: pod.volumes where volume.emptyDir is present and volume.emptyDir.medium is not empty}
   when: volume.emptyDir.medium != "Memory" and didYouMean(volume.emptyDir.medium otherwise "", ["Memory"]) is present
-  warn: 'an emptyDir has the unknown medium "{volume.emptyDir.medium}", which the kubelet cannot mount; did you mean "Memory"?'
+  warn: 'emptyDir {volume.name} has the unknown medium "{volume.emptyDir.medium}", which the kubelet cannot mount; did you mean "Memory"?'
   explain: {at: 'volume.path + ".emptyDir.medium"'}
   examples:
-  - given: {container: {}, volume: {emptyDir: {medium: memory}}}
-    warns: ['an emptyDir has the unknown medium "memory", which the kubelet cannot mount; did you mean "Memory"?']
+  - given: {container: {}, volume: {name: cache, emptyDir: {medium: memory}}}
+    warns: ['emptyDir cache has the unknown medium "memory", which the kubelet cannot mount; did you mean "Memory"?']
   - {given: {container: {}, volume: {emptyDir: {medium: Memory}}}, silent: true}
   - {given: {container: {}, volume: {emptyDir: {medium: HugePages}}}, silent: true}
 

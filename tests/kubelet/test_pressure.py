@@ -68,7 +68,7 @@ class TestDiskPressure:
         evict_all(guest, policy, DISK, least | {"important": 20, "within": 10, "critical": 10})
         advice = [advice_for(guest, manifest) for manifest in (volume, layer)]
         assert [one["cause"] for one in advice] == ["disk-pressure", "disk-pressure"]
-        # No request is the fix: the node was so short that the kubelet also evicted the Pod within its request.
+        # A request would not help: the node was so short that the kubelet also evicted the Pod within its request.
         assert [one["changes"] for one in advice] == [[], []]
 
 
