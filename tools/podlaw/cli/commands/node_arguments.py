@@ -14,7 +14,7 @@ without a cluster, this --summary gives the eviction order of Pods a, b and c:
   - {podRef: {name: c, namespace: default}, memory: {workingSetBytes: 900Mi}}
 
 an entry like this checks a Pod against its storage limit:
-  - {podRef: {name: a}, ephemeral-storage: {usedBytes: 7Gi}}
+  - {podRef: {name: a, namespace: default}, ephemeral-storage: {usedBytes: 7Gi}}
 
 and this --node gives the OOM scores:
   kind: Node

@@ -62,8 +62,9 @@ class NodeFiles:
                     found.append(item)
                     self.places[id(item)] = str(place if item is value else place.item(index))
                 else:
+                    step = "; give it to --node, in a file of its own" if item_kind == "Node" else ""
                     self.errors.append(
-                        f"{place}: contains a {item_kind or 'value that is not an object'} instead of a {kind}"
+                        f"{place}: contains a {item_kind or 'value that is not an object'} instead of a {kind}{step}"
                     )
         return found
 
