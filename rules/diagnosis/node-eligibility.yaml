@@ -50,19 +50,18 @@ rules:
   - given: {waitingPod: {spec: {}}, candidateNode: {metadata: {name: a}, spec: {taints: [{key: node.kubernetes.io/memory-pressure, effect: NoSchedule}]}}}
     concludes:
       pressureAdvice: >-
-        Node a has the taint node.kubernetes.io/memory-pressure: it is low on memory, and takes no BestEffort Pod.
-        A Pod with a memory request tolerates that taint.
+        Node a has the taint node.kubernetes.io/memory-pressure: it is low on memory, and takes this Pod only after some is freed.
   - given: {waitingPod: {spec: {}}, candidateNode: {spec: {taints: [{key: node.kubernetes.io/disk-pressure, effect: NoSchedule}, {key: pool, effect: NoSchedule}]}}}
     silent: true
 
 internal: true
 tables:
   pressures:
-    about: What the taints of a node under pressure mean.
+    about: What the taints of a node under pressure mean. A request adds no toleration, unless the plugin PodTolerationRestriction is on.
     by: [key]
     gives: text
     rows:
-      node.kubernetes.io/memory-pressure: low on memory, and takes no BestEffort Pod. A Pod with a memory request tolerates that taint.
+      node.kubernetes.io/memory-pressure: low on memory, and takes this Pod only after some is freed.
       node.kubernetes.io/disk-pressure: low on disk space or inodes, and takes no Pod until some are freed.
       node.kubernetes.io/pid-pressure: low on process IDs, and takes no Pod until some are freed.
 

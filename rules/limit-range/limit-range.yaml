@@ -113,7 +113,7 @@ rules:
   - when: limit is absent or scaled(limit, scale) = 0
     deny: "{resource} max limit to request ratio per {item.type} is {ratio}, but no limit is specified or limit is 0"
     explain:
-      summary: 'message "{usage.title} has no {resource} limit, but LimitRange {range.name} limits the ratio; set a limit of at most {amount(ratio)} times its request"'
+      summary: 'message "{usage.title} has no {resource} limit, but LimitRange {range.name} limits the ratio of limit to request"'
       at: entry(usage.limitsField, resource)
       atMost: largestLimit(request, ratio, scale)
   - when: providedRatio(limitPerRequest, ratio) > allowedRatio(ratio)

@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from podlaw.answers.daemon_nodes import runs_on
 from podlaw.answers.response import evaluate_manifests
 from podlaw.manifests.json_path import changed
 from podlaw.v1 import policy_pb2 as pb
@@ -69,3 +70,33 @@ def test_who_is_left_without_room(policy, objects, without_room):
     warnings = {"node-room/together", "node-fit/does-not-fit"}
     assert pods
     assert [one.object.name for one in pods if warnings & {each.name for each in one.findings}] == without_room
+
+
+def only_pod(policy, *objects):
+    request = pb.EvaluateManifestsRequest(files=[{"text": "\n---\n".join(map(json.dumps, objects))}])
+    return evaluate_manifests(request, policy).objects[0].verdict.on_node
+
+
+@pytest.mark.parametrize(
+    ("name", "effect", "is_tolerated"),
+    [
+        *((f"{resource}-pressure", "NoSchedule", True) for resource in ("memory", "disk", "pid")),
+        *((name, "NoExecute", True) for name in ("not-ready", "unreachable")),
+        *((name, "NoSchedule", False) for name in ("not-ready", "unreachable", "out-of-service")),
+        ("unschedulable", "NoSchedule", True),
+        ("network-unavailable", "NoSchedule", True),
+        ("out-of-service", "NoExecute", False),
+    ],
+)
+def test_the_tolerations_that_the_controller_adds(policy, name, effect, is_tolerated):
+    """They are those of AddOrUpdateDaemonPodTolerations. The choice of Nodes and the fit each have a rule for them."""
+    daemon = agent(hostNetwork=True)
+    tainted = worker("a", taints=[{"key": f"node.kubernetes.io/{name}", "effect": effect}])
+    assert runs_on(daemon["spec"]["template"], tainted) == is_tolerated
+    assert (only_pod(policy, daemon, tainted).fit.fits == pb.DECISION_YES) == is_tolerated
+
+
+@pytest.mark.parametrize(("workload", "step"), [(agent(), "end the pressure"), (WEB, "or use another node")])
+def test_a_daemon_set_is_not_sent_away_from_pressure(policy, workload, step):
+    full = changed(worker("a"), ("status", "conditions"), [{"type": "DiskPressure", "status": "True"}])
+    assert any(finding.summary.endswith(step) for finding in only_pod(policy, workload, full).findings)

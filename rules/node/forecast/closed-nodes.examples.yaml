@@ -36,12 +36,21 @@ examples of:
     question: newPod
     given: {first: {podlaw: {presence: new}, spec: {priority: 2000000000, nodeName: a}}, node.spec: {unschedulable: true, taints: [{key: gpu, effect: NoSchedule}]}}
     silent: true
-  - about: a DaemonSet tolerates a cordon and the other taints of Kubernetes, but no custom one
+  - about: a DaemonSet tolerates a cordon, but no custom taint
     question: newPod
     given:
       first: {podlaw: {presence: new, isDaemon: true}, spec: {priority: 2000000000}}
       node.spec: {unschedulable: true, taints: [{key: node.kubernetes.io/unschedulable, effect: NoSchedule}, {key: soft, effect: PreferNoSchedule}, {key: gpu, effect: NoSchedule}]}
     concludes: {fitDoubts: [{part: fit, input: node.spec.taints, reason: "has gpu:NoSchedule; tolerate it, or use another node"}]}
+  - about: nor does it tolerate every taint of Kubernetes
+    question: newPod
+    given:
+      first: {podlaw: {presence: new, isDaemon: true}, spec: {priority: 2000000000}}
+      node.spec: {taints: [{key: node.kubernetes.io/not-ready, effect: NoExecute}, {key: node.kubernetes.io/not-ready, effect: NoSchedule}, {key: node.kubernetes.io/out-of-service, effect: NoExecute}]}
+    concludes:
+      fitDoubts:
+      - {part: fit, input: node.spec.taints, reason: "has node.kubernetes.io/not-ready:NoSchedule; tolerate it, or use another node"}
+      - {part: fit, input: node.spec.taints, reason: "has node.kubernetes.io/out-of-service:NoExecute; tolerate it, or use another node"}
   - about: the kubelet checks NoExecute; key, value and effect must all match
     question: newPod
     given:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: closed-nodes
-version: 0.2.0
+version: 0.3.0
 about: >-
   A node with room may still not take a new Pod. Admission plugins and webhooks add tolerations that podlaw does not see,
   so the fit is then unknown.
@@ -45,9 +45,18 @@ define:
       for taint in node.taints otherwise []
       where (taint.effect = "NoExecute" or (taint.effect = "NoSchedule" and pod.boundNode is empty)) and not toleratesTaint(pod, taint))
   toleratesTaint:
-    about: Whether a Pod tolerates a taint. The controller of a DaemonSet adds tolerations for those that Kubernetes sets.
+    about: Whether a Pod tolerates a taint.
     given: {pod: Pod, taint: Taint}
     is: >-
-      (pod.isDaemon and startsWith(taint.key, "node.kubernetes.io/"))
+      (pod.isDaemon and taint.sparesDaemons)
       or (any one in pod.tolerations where one.effect in ["", taint.effect] and one.key in ["", taint.key]
       and (one.operator = "Exists" or (one.operator in ["", "Equal"] and one.value = taint.value)))
+  sparesDaemons:
+    about: >-
+      Whether the controller of DaemonSets adds a toleration for a taint. That for the network needs `hostNetwork`,
+      which is assumed, because a typed Pod cannot carry it.
+    given: {taint: Taint}
+    is: >-
+      any name in (if taint.effect = "NoExecute" then ["not-ready", "unreachable"]
+      else ["memory-pressure", "disk-pressure", "pid-pressure", "unschedulable", "network-unavailable"])
+      where taint.key = "node.kubernetes.io/" + name

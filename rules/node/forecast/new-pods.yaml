@@ -92,7 +92,7 @@ rules:
     summary: >-
       (if obstacle.by = "kubelet" then message "the kubelet rejects the Pod while the node has {obstacle.cause}"
       else message "the scheduler avoids the node while it has the taint {obstacle.cause}")
-      + ": end the pressure, or use another node"
+      + ": end the pressure" + (if pod.isDaemon then "" else ", or use another node")
     subject: pod.name
   examples:
   - question: newPod
