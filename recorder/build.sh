@@ -15,7 +15,8 @@ for minor; do
 	program=$programs/recorder-$minor-$digest
 	if [ ! -x "$program" ]; then
 		flock 9
-		[ -x "$program" ] || nice -n 10 ./go.sh "$minor" build -ldflags="-s -w" -o "$program.new" . >&2
+		# Optimising all of Kubernetes would take longer than the recorder ever runs.
+		[ -x "$program" ] || GOGC=400 nice -n 10 ./go.sh "$minor" build -gcflags="all=-N -l -dwarf=false" -ldflags="-s -w" -o "$program.new" . >&2
 		if [ -f "$program.new" ]; then
 			mv "$program.new" "$program"
 			find "$programs" -name "recorder-$minor-*" ! -path "$program" -delete # older states of the sources
