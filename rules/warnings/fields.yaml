@@ -39,6 +39,7 @@ rules:
   - given: {container: {limits: {memory: 1Gi}, requests: {memory: 1Gi}, claims: []}}
     silent: true
 
+# These warnings do not name the volume: if a rule reads the names of volumes, replicas cannot share a cached answer.
 - name: misspelt field of an empty dir
   source: core/v1.EmptyDirVolumeSource
   for each:
@@ -46,11 +47,11 @@ rules:
     name: 'volume.emptyDir.fieldNames where not (name in ["medium", "sizeLimit"])'
   let: {hint: 'didYouMean(name, ["medium", "sizeLimit"])'}
   when: hint is present
-  warn: 'emptyDir {volume.name} has the unknown field "{name}", which kubectl rejects and other clients ignore{hint}'
+  warn: 'an emptyDir has the unknown field "{name}", which kubectl rejects and other clients ignore{hint}'
   explain: {at: 'volume.path + ".emptyDir." + name'}
   examples:
-  - given: {container: {}, volume: {name: cache, emptyDir: {Medium: Memory}}}
-    warns: ['emptyDir cache has the unknown field "Medium", which kubectl rejects and other clients ignore; did you mean "medium"?']
+  - given: {container: {}, volume: {emptyDir: {Medium: Memory}}}
+    warns: ['an emptyDir has the unknown field "Medium", which kubectl rejects and other clients ignore; did you mean "medium"?']
   - given: {container: {}, volume: {emptyDir: {medium: Memory, sizeLimit: 1Gi, mode: 448}}}
     silent: true
 
@@ -59,11 +60,11 @@ rules:
   source: emptydir.SetUpAt
   for each: {volume: pod.volumes where volume.emptyDir is present and volume.emptyDir.medium is not empty}
   when: volume.emptyDir.medium != "Memory" and didYouMean(volume.emptyDir.medium otherwise "", ["Memory"]) is present
-  warn: 'emptyDir {volume.name} has the unknown medium "{volume.emptyDir.medium}", which the kubelet cannot mount; did you mean "Memory"?'
+  warn: 'an emptyDir has the unknown medium "{volume.emptyDir.medium}", which the kubelet cannot mount; did you mean "Memory"?'
   explain: {at: 'volume.path + ".emptyDir.medium"'}
   examples:
-  - given: {container: {}, volume: {name: cache, emptyDir: {medium: memory}}}
-    warns: ['emptyDir cache has the unknown medium "memory", which the kubelet cannot mount; did you mean "Memory"?']
+  - given: {container: {}, volume: {emptyDir: {medium: memory}}}
+    warns: ['an emptyDir has the unknown medium "memory", which the kubelet cannot mount; did you mean "Memory"?']
   - {given: {container: {}, volume: {emptyDir: {medium: Memory}}}, silent: true}
   - {given: {container: {}, volume: {emptyDir: {medium: HugePages}}}, silent: true}
 
