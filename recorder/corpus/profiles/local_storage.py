@@ -69,6 +69,9 @@ def _pods() -> Iterator[Named]:
     two = pod_of(_limit("512Mi"), _limit("512Mi"), volumes=[_volume()])
     yield "at-the-sum", _using(two, layers={"app": 512 * MI}, volumes={"scratch": 512 * MI})
     yield "one-byte-above", _using(two, layers={"app": 512 * MI}, logs={"log": 1}, volumes={"scratch": 512 * MI})
+    with_hosts = _using(two, layers={"app": 512 * MI}, volumes={"scratch": 512 * MI})
+    with_hosts["summary"]["pods"][0]["ephemeral-storage"]["usedBytes"] += 4096  # /etc/hosts is in no listed part
+    yield "total-above-its-parts", with_hosts
     yield "come-before-containers", _using(pod_of(_limit("1Gi")), layers={"app": 2 * GI})
     yield "requests-limit-nothing", _using(pod_of("ephemeral-storage=1Gi / memory=1Gi"), layers={"app": 9 * GI})
     yield "container-without-a-limit", _using(pod_of(_limit("1G"), ""), layers={"log": GI})
