@@ -46,8 +46,6 @@ def write_cache_key(
 
     bodies = [definition.body for definition in writer.definitions.by_name.values()]
     uses = StringUses(rules, bodies, writer.depends_on_values, concluded_kinds)
-    if uses.prints_facts:
-        return "None"
 
     other_kinds = schema.kinds.keys() - concluded_kinds
     name_fields = [(kind, field) for kind, field in sorted(used) if field == "name" and kind not in concluded_kinds]
@@ -68,8 +66,8 @@ def write_cache_key(
 
 
 def _uses_whole_objects(rule: CheckedRule) -> bool:
-    """Whether a rule compares, merges or ranks objects, which involves fields that it does not name."""
-    return ANY_FIELD in rule.reads | rule.writes or any(isinstance(case.effect, Take | Rank) for case in rule.cases)
+    """Whether a rule compares, prints, merges or ranks objects, which involves fields that it does not name."""
+    return ANY_FIELD in rule.reads or any(isinstance(case.effect, Take | Rank) for case in rule.cases)
 
 
 def _collect_sources(rules: Iterable[CheckedRule]) -> set[Source]:

@@ -20,7 +20,7 @@ from podlaw.engine.checker.reachability import named
 from podlaw.engine.checker.terms import Operation, Term
 from podlaw.engine.runtime.passes import DecisiveUse, Source
 from podlaw.engine.syntax.expression_tree import expressions
-from podlaw.engine.syntax.types import BOOL, INT64, QUANTITY, TEXT, innermost
+from podlaw.engine.syntax.types import BOOL, INT64, QUANTITY, TEXT
 
 _PURE: Final[frozenset[Operation]] = frozenset(
     {"negative", "binary", "otherwise", "compare", "test", "and", "or", "not", "if", "call", "apply", "lookup", "list"}
@@ -56,8 +56,6 @@ class StringUses:
         self._concluded_kinds = concluded
         self._is_pure = is_pure
         self._roots_by_source = defaultdict[Source, list[_Root]](list)
-        self.prints_facts = False
-        """Whether a rule calls ``text()`` on a fact. That gives its name without reading a field, so it goes unseen."""
 
         roots = [_Root(body) for body in definitions]
         for rule in rules:
@@ -67,8 +65,6 @@ class StringUses:
             for term in root.term.all():
                 if source := _get_source(term):
                     sources.add(source)
-                elif term.operation == "call" and term.data == "text" and _holds_facts(term.parts[0]):
-                    self.prints_facts = True
             for source in sources:
                 self._roots_by_source[source].append(root)
 
@@ -198,11 +194,6 @@ def _get_source(term: Term) -> Source | None:
     if term.operation == "input":
         return "input", term.data
     return None
-
-
-def _holds_facts(term: Term) -> bool:
-    element = innermost(term.type)
-    return (element.entry or element).kind
 
 
 def find_leaves(term: Term, is_pure: Callable[[Term], bool]) -> dict[str, Term] | None:
