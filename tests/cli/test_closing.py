@@ -18,14 +18,14 @@ ENDS = {
     "no limits": (
         [deployment(), pod(SMALL, name="a"), claim()],
         (
-            "✓ 2 workloads and 1 claim would be admitted -v shows more Pods: 1 Guaranteed, 1 BestEffort. No LimitRange "
+            "✓ 2 workloads and 1 claim would be admitted -v shows more QoS: 1 Guaranteed, 1 BestEffort. No LimitRange "
             "was found: to check against those of your cluster, add their file to -f."
         ),
     ),
     "limits do not count": (
         [deployment(), limit_range(default={"cpu": "1"}), quota({"pods": "9"}), ELSEWHERE],
         (
-            "✓ 2 workloads would be admitted -v shows more Pods: 1 Burstable, 1 BestEffort. Checked against LimitRange "
+            "✓ 2 workloads would be admitted -v shows more QoS: 1 Burstable, 1 BestEffort. Checked against LimitRange "
             "bounds and ResourceQuota compute; no limits were found for 1 object."
         ),
     ),
@@ -38,7 +38,7 @@ ENDS = {
     ),
     "a StatefulSet counts once": (
         [STATEFUL, limit_range(type="PersistentVolumeClaim", min={"storage": "2Gi"})],
-        "✗ 1 rejected -v shows more Pods: 1 Guaranteed. Checked against LimitRange bounds.",
+        "✗ 1 rejected -v shows more QoS: 1 Guaranteed. Checked against LimitRange bounds.",
     ),
     "only limits": (
         [limit_range(default={"cpu": "1"})],
