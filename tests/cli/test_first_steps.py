@@ -97,12 +97,24 @@ def test_a_namespace_that_is_meant_keeps_its_tick(podlaw, pod, options):
     assert ("✓ 1 workload" in text, "-n shop" in text) == (True, False)
 
 
+def save_summary_of_the_help(podlaw, first_key="node"):
+    (summary,) = re.findall(rf"^ +{first_key}:\n(?: +.*\n)+", podlaw("node", "--help").out, re.MULTILINE)
+    Path("usage.yaml").write_text(textwrap.dedent(summary))
+
+
 def test_the_order_of_three_pods_with_the_summary_of_the_help(podlaw):
     assert words(podlaw("node", "--pods", "abc.yaml")).count("--summary") == 1
-    (summary,) = re.findall(r"^ +pods:\n(?: +[- ] .*\n)+", podlaw("node", "--help").out, re.MULTILINE)
-    Path("usage.yaml").write_text(textwrap.dedent(summary))
+    save_summary_of_the_help(podlaw)
     ran = podlaw("node", "--pods", "abc.yaml", "--summary", "usage.yaml")
-    assert (ran.status, re.findall(r"\d\. (\w) uses", ran.out.partition("\n\n")[0])) == (0, ["a", "b", "c"])
+    assert (ran.status, re.findall(r"\d\. (\w) ", ran.out)) == (1, ["a", "b", "c"])
+    assert ran.out.startswith("The node is short of memory.")
+    assert "unknown" not in ran.out
+
+
+def test_the_summary_of_the_help_without_the_node(podlaw):
+    save_summary_of_the_help(podlaw, "pods")
+    ran = podlaw("node", "--pods", "abc.yaml", "--summary", "usage.yaml")
+    assert (ran.status, re.findall(r"\d\. (\w) uses", ran.out.partition("\n\n")[0])[:3]) == (0, ["a", "b", "c"])
     assert "conditions: unknown" in ran.out
 
 
@@ -118,9 +130,8 @@ def test_usage_without_a_name_belongs_to_no_pod(podlaw, reference):
 
 
 @pytest.mark.parametrize(("limit", "is_evicted"), [("6Gi", True), ("7Gi", False)])
-def test_local_storage_with_the_entry_of_the_help(podlaw, limit, is_evicted):
-    (entry,) = re.findall(r"- .*usedBytes: 7Gi.*", podlaw("node", "--help").out)
-    Path("usage.yaml").write_text(f"pods:\n{entry}")
+def test_local_storage_with_a_typed_entry(podlaw, limit, is_evicted):
+    Path("usage.yaml").write_text("pods:\n- {podRef: {name: a}, ephemeral-storage: {usedBytes: 7Gi}}")
     pod = builders.pod(builders.container(limits={"ephemeral-storage": limit}), name="a")
     Path("a.json").write_text(json.dumps(builders.within("default", pod)))
     ran = podlaw("node", "--pods", "a.json", "--summary", "usage.yaml")

@@ -7,16 +7,28 @@ from podlaw.cli import options
 from podlaw.cli.command import Command
 
 _TYPED_FILES: Final = """\
-without a cluster, this --summary gives the eviction order of Pods a, b and c:
+without a cluster, type the --summary. This node is short of memory:
+  node:
+    memory: {availableBytes: 92Mi, workingSetBytes: 8100Mi}
+    fs: &disk
+      {availableBytes: 60Gi, capacityBytes: 99Gi, inodesFree: 800, inodes: 900}
+    runtime: {imageFs: *disk}
+    systemContainers:
+    - {name: pods, memory: {availableBytes: 6292Mi, workingSetBytes: 1900Mi}}
   pods:
-  - {podRef: {name: a, namespace: default}, memory: {workingSetBytes: 600Mi}}
-  - {podRef: {name: b, namespace: default}, memory: {workingSetBytes: 400Mi}}
-  - {podRef: {name: c, namespace: default}, memory: {workingSetBytes: 900Mi}}
+  - podRef: {name: a, namespace: default}
+    memory: {workingSetBytes: 600Mi}
+    ephemeral-storage: {usedBytes: 7Gi}
+    volume: [{name: data, usedBytes: 1Gi}]
+  - podRef: {name: b, namespace: default}
+    memory: {workingSetBytes: 400Mi}
+    ephemeral-storage: {usedBytes: 1Gi}
+  - podRef: {name: c, namespace: default}
+    memory: {workingSetBytes: 900Mi}
+    ephemeral-storage: {usedBytes: 1Gi}
+for only the eviction order and storage limits, leave out the part `node`.
 
-an entry like this checks a Pod against its storage limit:
-  - {podRef: {name: a, namespace: default}, ephemeral-storage: {usedBytes: 7Gi}}
-
-and this --node gives the OOM scores:
+this --node gives the OOM scores:
   kind: Node
   metadata: {name: node-1}
   status: {capacity: {cpu: 4, memory: 8Gi, ephemeral-storage: 99Gi, pods: 110}}
