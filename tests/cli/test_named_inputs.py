@@ -10,6 +10,9 @@ from tests.builders import container, deployment, limit_range, node, pod
 
 CONTENTS = {
     "": "is empty",
+    '{"uid": "1", "kind": {"kind": "Pod"}, "operation": "CREATE", "object": {}}': (
+        "is an admission request, not a manifest: give podlaw the value of its field `object`"
+    ),
     "replicas: 2\nimage: app\n": "has no Kubernetes object: there is no `kind`, only image, replicas",
     "{}": "has no Kubernetes object, only {}",
     "apiVersion: v1\nkind: Config\nclusters: []\n": "is a kubeconfig, not a manifest",

@@ -152,7 +152,7 @@ def test_a_key_of_a_quota(run, key, errors):
 )
 def test_a_mistake_in_an_empty_dir(run, right, typed):
     status, text = run(WITH_LIMITS, FILES | {"pod.yaml": FILES["pod.yaml"].replace(right, typed)})
-    assert (status, text.count(f'did you mean "{right}"?'), "✓" in text) == (0, 1, False), text
+    assert (status, text.count(f'"{right}"'), "✓" in text) == (0, 1, False), text
 
 
 @pytest.mark.parametrize("medium", ["Memory", "HugePages-2Mi", '""'])

@@ -130,3 +130,9 @@ def test_the_dry_run_of_a_rejected_pod(podlaw, tmp_path, answer, note):
     with recorded_cluster(tmp_path, **more) as (kubeconfig, _):
         ran = podlaw("why", "deploy/web", "--dry-run", "--kubeconfig", kubeconfig)
     assert note in " ".join(ran.out.split())
+
+
+def test_a_namespace_without_workloads(replay):
+    ran = replay([])
+    assert ran.status == 2
+    assert "has no workloads, or does not exist" in " ".join(ran.err.split())

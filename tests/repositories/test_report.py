@@ -20,9 +20,9 @@ ELSEWHERE = deployment() | {"metadata": {"name": "web", "namespace": "other"}}
     [
         (
             {"a": [deployment()], "b": [deployment(ONE)]},
-            "1 workload would be admitted -v shows more Pods: 1 Burstable.",
+            "1 workload would be admitted -v shows more QoS: 1 Burstable.",
         ),
-        ({"a": [deployment(), deployment()]}, "1 workload would be admitted -v shows more Pods: 1 BestEffort."),
+        ({"a": [deployment(), deployment()]}, "1 workload would be admitted -v shows more QoS: 1 BestEffort."),
         ({"a": [deployment(LARGE), BOUNDS], "b": [deployment()]}, "✗ 1 rejected -v shows more Checked against"),
         ({"a": [RELEASE, pod()], "b": [RELEASE]}, "? 1 not checked, 1 admitted"),
         ({"a": [NAMELESS], "b": [NAMELESS]}, "2 workloads would be admitted"),
@@ -59,7 +59,8 @@ SHOWN = {
     "if the other autoscalers scale up": ([*scaled("a", 3), *scaled("b", 3), quota({"cpu": 5})], True),
     "allows only 5": ([*scaled("a", 6), quota({"cpu": 5})], True),
     "with the autoscalers at their maximum": ([*scaled("a", 5), quota({"cpu": 5})], False),
-    "update will be slow": ([deployment(ONE, replicas=4), quota({"cpu": 4})], False),
+    "allows 1 of 2 extra Pods": ([deployment(ONE, replicas=8), quota({"cpu": 9})], False),
+    "update will be slow": ([deployment(ONE, replicas=4), quota({"cpu": 4})], True),
     "update gets stuck:": ([deployment(ONE), quota({"cpu": 1})], True),
     "stuck while Jobs run": ([deployment(ONE), ONCE, quota({"cpu": 2})], False),
     "two runs need": ([OFTEN, quota({"cpu": 1})], False),
@@ -138,3 +139,13 @@ def test_the_table_of_a_quota_has_the_keys_that_only_an_update_exceeds(repositor
 )
 def test_a_slip_is_named_once_wherever_it_is_written(repository, slipped, text):
     assert words(repository({"all.yaml": yaml.dump(slipped)})).count(text) == 1
+
+
+@pytest.mark.parametrize(
+    ("line", "may_be_a_mistake"), [("    image: ${IMAGE}", True), ("{{- if .Values.limited }}", False)]
+)
+def test_a_syntax_error_after_a_variable_keeps_its_message(repository, line, may_be_a_mistake):
+    broken = f"apiVersion: v1\nkind: Pod\nspec:\n  containers:\n  - name: app\n{line}\n   resources: {{}}\n"
+    text = words(repository({"broken.yaml": broken, "web.yaml": yaml.dump(pod(ONE))}))
+    assert "helm template" in text
+    assert ("expected" in text) == may_be_a_mistake

@@ -22,6 +22,8 @@ def mismatch(documents: Sequence[Any], kinds: Collection[str], wanted: Sequence[
         return other
     named = sorted(set(kinds) - {""})
     if not named and not any(text_at(document, "kind") for document in documents):
+        if text_at(documents[0], "kind", "kind") and "object" in documents[0]:
+            return "is an admission request, not a manifest: give podlaw the value of its field `object`"
         return f"has no Kubernetes object{_keys(documents[0])}"
     if named and wanted != ANY and set(wanted).isdisjoint(named):
         return f"has no {wanted[0]}, only {_listed(named)}"

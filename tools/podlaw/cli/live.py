@@ -134,6 +134,8 @@ def live_documents(
         documents = read_sources(sources, namespace, settings)
     else:
         documents = _all_workloads(inventory, namespace, settings)
+        if not (documents.subjects or documents.unchecked or selection.is_everywhere):
+            documents.emptiness = f"namespace {namespace} has no workloads, or does not exist; choose another with -n"
     documents.remarks += idle_remarks(documents.subjects, table)
     kinds = kinds_read(selection.rules, version) if selection.rules else set(BESIDE)  # a server's rules may read all
     for part in documents.parts:

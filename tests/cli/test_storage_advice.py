@@ -1,0 +1,54 @@
+"""Advice about local storage covers logs, volumes and the disk of the node."""
+
+import pytest
+import yaml
+
+from tests.builders import container, manifest, pod
+
+SIZE = {"cpu": "4", "memory": "8Gi", "ephemeral-storage": "100Gi", "pods": "110"}
+NODE = manifest("Node", "node-1", status={"capacity": SIZE, "conditions": [{"type": "Ready", "status": "True"}]})
+LOG_SETTINGS = {"containerLogMaxSize": "100Mi", "containerLogMaxFiles": 3}
+CONFIGURATION = {"apiVersion": "kubelet.config.k8s.io/v1beta1", "kind": "KubeletConfiguration", **LOG_SETTINGS}
+
+
+@pytest.fixture
+def screen(podlaw, tmp_path):
+    def run(command, *objects):
+        file = tmp_path / "objects.yaml"
+        file.write_text(yaml.dump_all([*objects, NODE]))
+        return " ".join(podlaw(command, "-f", file).out.split())
+
+    return run
+
+
+def evicted_pod(message, app, **spec):
+    status = {"phase": "Failed", "reason": "Evicted", "message": message}
+    return pod(app, nodeName="node-1", **spec) | {"status": status}
+
+
+@pytest.mark.parametrize(
+    ("settings", "logs"), [([], "50Mi"), ([CONFIGURATION], "300Mi"), ([{"kubeletconfig": LOG_SETTINGS}], "300Mi")]
+)
+def test_the_log_settings_among_the_files_count(screen, settings, logs):
+    message = "Pod ephemeral local storage usage exceeds the total limit of containers 80Mi. "
+    saved = evicted_pod(message, container(limits={"ephemeral-storage": "80Mi"}))
+    assert f"Logs grow to {logs}" in screen("evaluate", saved, *settings)
+
+
+@pytest.mark.parametrize(("limit", "is_too_small"), [("49Mi", True), ("50Mi", False)])
+@pytest.mark.parametrize("others", [[], [container("large", limits={"ephemeral-storage": "1Gi"})]])
+def test_a_limit_below_the_size_of_logs(screen, limit, is_too_small, others):
+    text = screen("explain", pod(container(limits={"ephemeral-storage": limit}), *others))
+    assert text.count("logs can grow to 50Mi") == int(is_too_small)
+
+
+@pytest.mark.parametrize("empty_dir", [{}, {"sizeLimit": "2Gi"}])
+@pytest.mark.parametrize(("usage", "may_be_the_disk"), [("1023Mi", True), ("1Gi", False)])
+def test_a_volume_does_not_hide_a_full_disk(screen, empty_dir, usage, may_be_the_disk):
+    message = (
+        "The node was low on resource: ephemeral-storage. Threshold quantity: 3Gi, available: 2Gi. "
+        f"Container app was using {usage}, request is 0, has larger consumption of ephemeral-storage. "
+    )
+    app = container() | {"volumeMounts": [{"name": "data", "mountPath": "/data"}]}
+    saved = evicted_pod(message, app, volumes=[{"name": "data", "emptyDir": empty_dir}])
+    assert ("enlarge the disk" in screen("evaluate", saved)) == may_be_the_disk
