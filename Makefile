@@ -16,7 +16,7 @@ RENAMED := CPPFLAGS="$${CPPFLAGS:-} -DPyEval_CallObject=PyObject_CallObject"
 
 .PHONY: install example test lint types check generate from-rules proto kustomizations picture pictures dist image lock clean
 .PHONY: test-all test-long test-mutants test-generated test-install test-cluster test-kubelet test-repositories
-.PHONY: test-page test-clients test-image test-ray wheel
+.PHONY: test-page test-clients test-image test-ray wheel whole-history
 .PHONY: recorders namespaces bench mutate second-opinion fuzz record differential triples views
 
 # The lock files are complete, so pip need not resolve them again.
@@ -228,15 +228,18 @@ dist: install
 	@ls dist
 
 # Tries those files, and the git URL of the last commit, outside the checkout. It needs the package index.
-wheel: dist
+wheel: whole-history dist
 	$(BIN)/python -m pytest -m wheel tests/packaging $(if $(IS_SHORT),--sample=$(SEED))
 
 # The same with the newest and the oldest Python, and with current compilers. It needs micromamba.
-test-install: install
+test-install: whole-history install
 	pythons="$$(scripts/conda_forge.sh python=3.15)/python" && compilers="$$(scripts/conda_forge.sh gcc=15)/gcc" && \
 		$(if $(IS_SHORT),,pythons="$$pythons:$$(scripts/conda_forge.sh python=3.11)/python" &&) \
 		$(if $(IS_SHORT),,compilers="$$compilers:$$(scripts/conda_forge.sh clang)/clang" &&) \
 		PODLAW_PYTHONS="$$pythons" PODLAW_COMPILERS="$$compilers" $(MAKE) wheel
+
+whole-history:
+	@bash scripts/require_history.sh
 
 # BUILDER can be podman or buildah, BASE any Debian image with Python 3.11 to 3.15.
 BUILDER ?= docker

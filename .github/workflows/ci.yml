@@ -16,6 +16,8 @@ jobs:
         stage: [static, example, test, python-3.15, long, comparison, cluster, browser, wheel]
     steps:
     - uses: actions/checkout@v5
+      with:
+        fetch-depth: 0 # the stage wheel needs the whole history
     - uses: actions/setup-python@v6
       with:
         python-version: "3.11"

@@ -10,6 +10,12 @@ from tests.packaging.running import COMPILERS, PYTHONS, install_commands, releas
 from tests.places import ROOT
 
 
+def pytest_runtest_setup(item):
+    """In a shallow checkout, fail before any fixture can give it to pip."""
+    if item.get_closest_marker("wheel"):
+        run(ROOT, "bash", "scripts/require_history.sh")
+
+
 @pytest.fixture(scope="session")
 def wheel():
     """The wheel, which `make dist` has built from the source archive."""
