@@ -15,3 +15,11 @@ def test_the_link_restores_the_whole_state(tab, url):
     assert page.locator("#editor").input_value() == (RELEASE / "project" / "team.yaml").read_text("utf-8")
     assert [page.locator(name).input_value() for name in ("#kubernetes", "#other")] == ["1.36", "1.37"]
     assert page.locator("#objects").get_attribute("data-rules") == "shown"
+
+
+def test_the_link_restores_the_namespace(tab, url):
+    link = (RELEASE.parent / "686086d/link.txt").read_text("ascii").strip()
+    page = tab.context.new_page()
+    page.goto(f"{url}#{link}")
+    page.get_by_role("button", name="Undo").wait_for()
+    assert "are in shop" in page.locator("#notes").inner_text()
