@@ -14,6 +14,7 @@ from podlaw.cli.main import main
 from podlaw.cli.remote_client import RemoteClient
 from podlaw.conformance.comparison import differences
 from podlaw.conformance.format import in_shard, read_cases
+from tests import builders
 from tests.places import CASES
 from tests.serving import DEADLINE, serving
 
@@ -66,6 +67,20 @@ def test_a_difference_is_shown_with_a_command_that_shows_it_again(podlaw, file):
     repeated = podlaw(*command[1:])
     assert last(repeated) == "0 passed, 1 failed"
     assert f"admission.allowed: recorded {json.dumps(not allowed)}" in repeated.out
+
+
+def test_a_failed_case_shows_its_input_when_it_is_asked_for(podlaw, file):
+    pod = builders.pod(builders.container(image="\x85##[error]", limits={"cpu": 0.5}))
+    failing = {"id": "one", "kubernetes": "1.35", "input": {"pod": pod}, "expect": {"qosClass": "BestEffort"}}
+    path = file(WORKED[0], failing)
+    whole = podlaw("replay", path).out
+    assert "  input: " not in whole
+    assert "To see the input" in whole
+    assert "  input: " not in podlaw("replay", path, "--id", WORKED[0]["id"]).out
+
+    single = podlaw("replay", path, "--id", "one").out
+    printed = single.partition("  input: ")[2].partition("\n")[0]
+    assert json.loads(printed) == failing["input"]
 
 
 @pytest.mark.parametrize(

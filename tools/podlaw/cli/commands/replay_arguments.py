@@ -34,7 +34,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     for name, metavar, what in (
         ("operation", "OPERATION", "only cases of this operation"),
         ("prefix", "TEXT", "only cases whose id starts with TEXT"),
-        ("id", "ID", "only the case with this id"),
+        ("id", "ID", "only this case; a failure shows its input"),
         ("facets", "NAMES", "only these facets, separated by commas"),
     ):
         parser.add_argument(f"--{name}", metavar=metavar, action=options.StoreGiven, default="", help=what)
