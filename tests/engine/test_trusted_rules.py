@@ -6,6 +6,7 @@ import pytest
 
 from podlaw.engine import Policy, PolicyError, Request
 from podlaw.engine.syntax.rule_files import rule_files
+from podlaw.server.policy_versions import load_versions
 from tests.places import ROOT
 
 REQUEST = Request({"pod": {"metadata": {"name": "web"}, "spec": {"containers": []}}})
@@ -37,6 +38,13 @@ def test_an_error_shows_when_the_rule_is_needed_and_in_every_full_check(shipped)
     ):
         with pytest.raises(PolicyError, match="no field `colour`"):
             use()
+
+
+def test_a_server_does_not_wait_until_an_edited_rule_is_needed(shipped):
+    assert load_versions([shipped], list)
+    add_rule(shipped, "pod.colour is empty")
+    with pytest.raises(PolicyError, match="no field `colour`"):
+        load_versions([shipped], list)
 
 
 def test_a_syntax_error_shows_at_once(shipped):

@@ -11,7 +11,7 @@ from podlaw.v1 import policy_pb2 as pb
 
 METHODS: Final = tuple(method.name for method in pb.DESCRIPTOR.services_by_name["PolicyService"].methods)
 
-READY, FAILED, PREPARED, CHANGED, NEEDS_FILES = "ready", "failed", "prepared", "changed", "needs files"
+READY, FAILED, PREPARED, CHANGED, STARTED = "ready", "failed", "prepared", "changed", "started"
 """The reports of the process that loads the rules."""
 
 LOCKED: Final = "--locked"
@@ -19,6 +19,17 @@ LOCKED: Final = "--locked"
 
 NO_SIMULATION: Final = "--no-simulation"
 """Its argument for answers about a real cluster, which follows no replaced or switched-off rule of Kubernetes."""
+
+
+class LoadRequest(NamedTuple):
+    """What the server tells the process that loads the rules, once that has started."""
+
+    served_files: bytes
+    """The pickled files of the policies that answer now; empty if there are none."""
+    in_use: frozenset[str]
+    """The methods and compiled modules that calls have used. They are prepared before the new rules answer."""
+    prepares_all: bool
+    """Whether everything else is prepared by then, too."""
 
 
 class Job(NamedTuple):

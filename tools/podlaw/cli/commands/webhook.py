@@ -37,6 +37,7 @@ def run(options: argparse.Namespace) -> int:
         delay_seconds=options.delay,
         grace_seconds=options.grace,
         observers=(_log_failure, webhook.observe),
+        prepares_changes=True,  # a review has no time to compile rules, and its object could pass unchecked
         locked=options.locked,
         simulates=False,
     )

@@ -1,0 +1,61 @@
+"""What the process that loads the rules does ahead of calls, so that callers do not spend their deadlines on it.
+
+Preparing everything takes much longer than preparing what callers use, so the rules can answer between the two parts.
+"""
+
+from collections.abc import Collection, Iterable, Iterator
+from math import inf
+from typing import Final
+
+from podlaw.engine import Policy
+from podlaw.engine.precompilation import modules_in_use, precompile, precompile_modules, precompile_questions
+from podlaw.messages.description import policy_message
+from podlaw.messages.response_cache import AdaptiveResponseCache
+from podlaw.server.answering import answer
+from podlaw.server.jobs import Job
+from podlaw.v1 import policy_pb2 as pb
+
+_POD: Final = '{"kind": "Pod", "metadata": {"name": "a"}, "spec": {"containers": [{"name": "c%d", "image": "a"}]}}'
+_RANGE: Final = "{kind: LimitRange, metadata: {name: a}, spec: {limits: [{type: Container, max: {a.example/a: 1}}]}}"
+_FIRST_CALLS: Final = 20
+
+
+def names_in_use(jobs: Iterable[Job], policies: Iterable[Policy]) -> set[str]:
+    """Return the methods of some jobs, and the compiled modules that this process has needed so far."""
+    names = {job.method for job in jobs}
+    for policy in policies:
+        names |= modules_in_use(policy)
+    return names
+
+
+def prepare_expected_calls(policy: Policy, in_use: Collection[str]) -> None:
+    """Prepare what calls have used so far. If there were none, prepare the main call for the default version."""
+    if in_use:
+        precompile_modules(policy, in_use)
+    else:
+        list(precompile_questions(policy, policy.default_minor, shares=policy.outline.has_house_rules))
+    if "DescribePolicy" in in_use:
+        policy_message(policy)
+
+    next(policy.compile())  # this raises errors of the rules, which a call would turn into a status
+    _make_first_calls(policy)
+
+
+def prepare_rest(policies: Iterable[Policy]) -> Iterator[str]:
+    """Describe and compile everything; yield after each step, so that the process can fork workers in between."""
+    for policy in policies:
+        policy_message(policy)
+        yield "description"
+        yield from precompile(policy)
+
+
+def _make_first_calls(policy: Policy) -> None:
+    """Answer some calls, which import and generate code. The workers that are forked later share that code."""
+    memory = AdaptiveResponseCache(0)
+    limit_range = pb.KubernetesObject(text=_RANGE)
+    for number in range(_FIRST_CALLS):
+        pod = pb.KubernetesObject(text=_POD % number)
+        facets = ["values"] if number % 2 else []
+        request = pb.EvaluateRequest(pod=pod, limit_ranges=[limit_range], facets=facets)
+        job = Job("Evaluate", request.SerializeToString(), request_id="", deadline=inf, turn=inf)
+        answer(job, policy, lambda: False, memory)

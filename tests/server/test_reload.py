@@ -1,0 +1,127 @@
+"""New rules answer as soon as they have compiled what callers use."""
+
+import asyncio
+import shutil
+import sys
+from contextlib import asynccontextmanager
+
+import pytest
+
+from podlaw.engine import Policy, compiler
+from podlaw.engine.cache import Cache
+from podlaw.engine.precompilation import modules_in_use
+from podlaw.messages.evaluation import evaluate
+from podlaw.server.access import Caller
+from podlaw.server.preparation import prepare_expected_calls
+from podlaw.server.process import Server, Settings
+from podlaw.v1 import policy_pb2 as pb
+from tests.places import RULES, SMALL_RULES
+from tests.server.on_node import NODE, pod, sent
+from tests.server.scripted import _path, until  # noqa: F401 - a fixture
+from tests.serving import DEADLINE
+
+pytestmark = pytest.mark.long
+
+HELD_LOADER = """
+import pathlib, sys, time
+from podlaw.server import worker
+
+folder = pathlib.Path(sys.argv[1])
+
+def prepare_expected_calls(policy, in_use):
+    (folder / "in-use").write_text(" ".join(sorted(in_use)))
+    next(policy.compile())
+
+def prepare_rest(policies):
+    while (folder / "hold").exists():
+        (folder / "held").touch()
+        time.sleep(0.01)
+        yield "a step"
+
+worker.prepare_expected_calls, worker.prepare_rest = prepare_expected_calls, prepare_rest
+worker._LOOK_SECONDS = 0.05
+worker.main(folder / "rules")
+"""
+"""Its preparation does not end while the file `hold` exists."""
+
+
+@asynccontextmanager
+async def held_server(folder, **settings):
+    """A prepared server, whose later preparations are held."""
+    shutil.copytree(SMALL_RULES, folder / "rules")
+    command = sys.executable, "-c", HELD_LOADER, str(folder)
+    server = Server(command, Settings(listen="", workers=1, grace_seconds=0, **settings))
+    await server.start()
+    try:
+        await until(lambda: server.is_prepared)
+        (folder / "hold").touch()
+        yield server
+    finally:
+        await server.stop()
+
+
+def edit(folder, version="9"):
+    """Put something before the version of a rule set."""
+    file = folder / "rules" / "sample.yaml"
+    (folder / "new").write_text(file.read_text().replace("version: ", f"version: {version}", 1))
+    (folder / "new").replace(file)
+
+
+async def describe(server):
+    answer = await server.calls.answer("DescribePolicy", Caller("unix:"), "id", DEADLINE, lambda: asyncio.sleep(0, b""))
+    assert not answer.status
+    return pb.DescribePolicyResponse.FromString(answer.data).policy.digest
+
+
+def test_edits_answer_during_the_preparation_unless_they_are_broken(tmp_path):
+    async def run():
+        async with held_server(tmp_path) as server:
+            first = await describe(server)
+            edit(tmp_path)
+            await until(lambda: server.reloads[True] == 1)
+            second = await describe(server)
+            assert (tmp_path / "in-use").read_text() == f"{server.dispatcher.rules.minors[0]}//CREATE DescribePolicy"
+
+            edit(tmp_path)
+            await until(lambda: server.reloads[True] == 2)
+            third = await describe(server)
+            assert len({first, second, third}) == 3
+
+            edit(tmp_path, "[")
+            await until(lambda: server.load_error)
+            assert await describe(server) == third
+            assert not server.dispatcher.rules.is_prepared
+
+            (tmp_path / "hold").unlink()
+            await until(lambda: server.dispatcher.rules.is_prepared)
+            assert await describe(server) == third
+
+    asyncio.run(run())
+
+
+def test_a_server_can_keep_the_old_rules_until_the_new_ones_are_prepared(tmp_path):
+    async def run():
+        async with held_server(tmp_path, prepares_changes=True) as server:
+            old = await describe(server)
+            edit(tmp_path)
+            await until((tmp_path / "held").exists)
+            assert await describe(server) == old
+
+            (tmp_path / "hold").unlink()
+            await until(lambda: server.reloads[True])
+            assert await describe(server) != old
+
+    asyncio.run(run())
+
+
+def test_only_a_new_kind_of_call_needs_the_compiler(monkeypatch):
+    old, new = Policy.load(RULES), Policy.load(RULES)
+    request = pb.EvaluateRequest(pod=sent(pod("web")), node=pb.NodeState(node=sent(NODE)), kubernetes="1.36")
+    before = evaluate(request, old)
+    prepare_expected_calls(new, {*modules_in_use(old), "1.35/a question of the old rules/CREATE"})
+
+    monkeypatch.delattr(compiler, "compile_policy")
+    monkeypatch.setattr(Cache, "read", lambda *_: None)
+    assert evaluate(request, new) == before
+    with pytest.raises(ImportError, match="compile_policy"):
+        new.rules.compiled("1.34", None, "CREATE")
