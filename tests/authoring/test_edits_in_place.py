@@ -1,16 +1,23 @@
 """An edit of `rules/` in a checkout does not pass for Kubernetes."""
 
+import io
+import json
+import pickle
 import shutil
 from dataclasses import replace
 
 import pytest
 
-from podlaw.engine import Policy
+from podlaw.engine import Policy, PolicyError, Problem
 from podlaw.engine.shipped_record import is_untouched
 from podlaw.engine.simulations import edits_in
 from podlaw.engine.syntax.rule_files import RuleFile, rule_files
+from tests.builders import container, pod
+from tests.cluster.fake_cluster import fake_cluster
 from tests.places import ROOT, RULES
 from tests.rule_folders import edit
+from tests.webhook.conftest import DEFAULT, limit_range, namespace
+from tests.webhook.real_cluster import deployment
 
 RANKING = "node/eviction/ranking.yaml"
 _READERS = "engine.syntax.rule_files", "cli.rules_folder", "cli.options", "cli.folder_warnings", "cli.commands.check"
@@ -75,3 +82,45 @@ def test_diff_needs_the_original(podlaw, edited):
 def test_diff_says_that_both_sides_are_one_folder(podlaw):
     ran = podlaw("rules", "diff", "shipped", RULES)
     assert (ran.status, "same folder" in ran.err) == (0, True)
+
+
+IN_ADMISSION = "limit-range/limit-range-injection.yaml", "item.default[", "item.defualt["
+ON_A_NODE = RANKING, "{lowest: above,", "{lowest: abvoe,"
+POD = "-f examples/limit-range.yaml examples/nothing-declared.yaml"
+
+
+@pytest.mark.long
+@pytest.mark.sampled
+@pytest.mark.parametrize(
+    ("typo", "command"),
+    [
+        (IN_ADMISSION, f"evaluate {POD}"),
+        (IN_ADMISSION, f"explain {POD}"),
+        (IN_ADMISSION, f"quota {POD}"),
+        (IN_ADMISSION, f"upgrade --from 1.35 --to 1.37 {POD}"),
+        (IN_ADMISSION, f"audit {POD}"),
+        (IN_ADMISSION, "why -n shop"),
+        (IN_ADMISSION, f"rules exceptions {POD}"),
+        (IN_ADMISSION, f"cases record {POD}"),
+        (IN_ADMISSION, "cases replay tests/cases/admission-handwritten.jsonl"),
+        (IN_ADMISSION, "cases answer"),
+        (ON_A_NODE, "evaluate -f examples/node-state"),
+        (ON_A_NODE, "node --pods examples/tutorial/pods.yaml --summary examples/tutorial/low-memory.json"),
+    ],
+)
+def test_a_typo_leads_to_its_line(podlaw, edited, monkeypatch, typo, command):
+    path, right, wrong = typo
+    edit(edited / path, right, wrong)
+    line = (edited / path).read_text().partition(wrong)[0].count("\n") + 1
+    case = json.dumps({"facets": ["admission"], "input": {"pod": pod(container())}})
+    monkeypatch.setattr("sys.stdin", io.TextIOWrapper(io.BytesIO(case.encode())))
+
+    with fake_cluster(edited.parent, namespace("shop"), limit_range("shop", DEFAULT), deployment("web")) as cluster:
+        monkeypatch.setenv("KUBECONFIG", str(cluster.kubeconfig))
+        ran = podlaw(*command.split())
+    assert (ran.status, f"{path}:{line}:" in ran.err) == (2, True), ran
+
+
+def test_problems_reach_the_parent_of_a_worker_process():
+    error = PolicyError([Problem("rules/a.yaml", 3, 1, "a typo")])
+    assert pickle.loads(pickle.dumps(error)).problems == error.problems  # noqa: S301

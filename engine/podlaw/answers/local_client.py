@@ -3,7 +3,7 @@
 from collections.abc import Callable
 
 from podlaw.answers.answer import RefusedQuestion
-from podlaw.engine import Policy
+from podlaw.engine import Policy, PolicyError
 from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
 
@@ -23,6 +23,8 @@ class LocalClient:
         """Return the answer, or raise :class:`RefusedQuestion`."""
         try:
             return evaluate(request, self._policy, self._is_cancelled)
+        except PolicyError:  # the shipped rules are checked on first use, and may have been edited
+            raise
         except self._errors as error:
             from podlaw.messages.status import status_of
 

@@ -7,7 +7,7 @@ from typing import Any, Final
 from podlaw.cli.rules_folder import rules_folder
 from podlaw.conformance.facets import FACETS, CaseError, expectation
 from podlaw.conformance.whole_call import local_call
-from podlaw.engine import Policy, UnsupportedRequest
+from podlaw.engine import Policy, PolicyError, UnsupportedRequest
 from podlaw.manifests.decoder import ManifestError, decode, encode
 
 _MAX_ERROR: Final = 500
@@ -34,6 +34,8 @@ def answer(line: bytes, policy: Policy) -> dict[str, Any]:
         message = f"not supported yet: {error}"
     except (ManifestError, CaseError) as error:
         message = f"the line cannot be read: {error}"
+    except PolicyError:  # a mistake in the rules is not the fault of this case
+        raise
     except Exception as error:  # an error in one case must not stop the others
         message = f"{type(error).__name__}: {error}"
     return {"id": name, "error": message[:_MAX_ERROR]}
