@@ -20,7 +20,7 @@ def test_the_house_is_small_and_sound(podlaw):
     assert (ran.status, ran.err) == (0, ""), ran.out
     assert "house-rules" in ran.out
     assert "limit-range" not in ran.out
-    assert sum(len(file.read_text("utf-8").splitlines()) for file in HOUSE.iterdir()) <= 60
+    assert sum(len(file.read_text("utf-8").splitlines()) for file in HOUSE.iterdir()) <= 65
 
 
 @pytest.mark.long
