@@ -1,7 +1,7 @@
 """The base class of the expression checker, with shared helpers."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
@@ -53,11 +53,14 @@ class CheckerBase(ABC):
         definitions: dict[str, Definition],
         tables: Mapping[str, Table],
         replacing_files: Collection[str] = (),
+        extended_folders: Sequence[str] = (),
     ) -> None:
         """Take the fact schema, and the definitions and tables by name; definitions are checked when first used.
 
         ``replacing_files`` contain copies of rules of the extended policy, and may use its internal words as these do.
+        ``extended_folders`` are the folders that the policy builds on; each extends the one before it.
         """
+        self.extended_folders = extended_folders
         self.replacing_files = replacing_files
         self.fact_schema = fact_schema
         self.tables = {**tables, **{one.name: one for table in tables.values() for one in table.named_columns()}}
