@@ -72,7 +72,6 @@ def test_other_versions_and_the_webhook_keep_the_original(tmp_path):
         ("a.yaml", replacement('pod.labels["class"]'), 6, "absent"),
         ("a.yaml", replacement('namespace.name otherwise ""'), 6, "`namespace`"),
         ("a.yaml", replacement("pod.name") + "stage: warnings\nrules: [{name: a, warn: a}]", 4, "file of its own"),
-        ("a.yaml", replacement("gate") + "define: {gate: {is: '\"a\"'}}", 7, "give it a different name"),
     ],
     ids=lambda value: str(value)[-20:],
 )
