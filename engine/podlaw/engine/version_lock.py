@@ -1,29 +1,30 @@
 """Records what each version of a policy and its rule sets means, and finds changes without a higher version."""
 
-import hashlib
 import json
 import re
-from dataclasses import replace
+import shlex
+from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, Final
+from typing import Final
 
-from podlaw.engine.codegen.digest import summary
 from podlaw.engine.errors import PolicyError, Problem
-from podlaw.engine.loading.parsed_files import SCHEMAS, parse_file
+from podlaw.engine.lock_digests import COPIES, POLICY, Versions, digest_as_merged, digest_as_written
 from podlaw.engine.policy import Policy
-from podlaw.engine.syntax.rule_files import MANIFEST, RuleFiles, rule_files
-from podlaw.engine.syntax.yaml_nodes import plain_value
-from podlaw.engine.values.own_names import unqualified
+from podlaw.engine.syntax.rule_files import RuleFiles, rule_files
 from podlaw.engine.values.versions import version_number
 
 LOCK_FILE: Final = "policy.lock"
-POLICY: Final = "the policy"
-_EXTENDED: Final = "the extended policy"
-_WITHOUT_MEANING: Final = ("version", "also serves", "extends", "examples")
 _VERSION: Final = re.compile(r"[0-9]{1,9}(\.[0-9]{1,9}){2}")
 
-Versions = dict[str, dict[str, str]]
-"""The ``version`` and the ``digest`` of each part, by its name."""
+
+@dataclass(frozen=True, slots=True)
+class LockComparison:
+    """What a lock has ``recorded``, and what its folder has ``now``. They are equal if the lock holds."""
+
+    recorded: Versions
+    now: Versions
+    may_be_upgrade: bool = False
+    """Whether they can differ without any edit, because the lock depends on the shipped rules of its release."""
 
 
 def versions_of(policy: Policy, folder: Path | RuleFiles) -> Versions:
@@ -31,56 +32,38 @@ def versions_of(policy: Policy, folder: Path | RuleFiles) -> Versions:
 
     The shipped policy does not count.
     """
-    main, files = policy.rules.tree, folder if isinstance(folder, RuleFiles) else rule_files(folder)
-    versions = _extended_versions(files)
-    meaning: list[Any] = [_declarations(files), *(entry["digest"] for entry in versions.values())]
-    for tree in (main, *main.parts.values()):
-        for rule_set in sorted(tree.own_rule_sets, key=lambda rule_set: unqualified(rule_set.name)):
-            own = replace(
-                rule_set,
-                name=unqualified(rule_set.name),
-                rules=tuple(tree.own_rules(rule_set)),
-                definitions=tuple(item for item in rule_set.definitions if tree.is_own(item.place.file)),
-                tables=tuple(table for table in rule_set.tables if tree.is_own(table.place.file)),
-            )
-            meaning.append(digest := summary(own, ()).digest)
-            if tree.is_own(rule_set.place.file):  # replaced rules keep the version of the shipped rule set
-                versions[f"rule set {own.name}"] = {"version": own.version, "digest": digest}
-        sources = (source for source in tree.sources() if tree.is_own(source.rule.place.file))
-        meaning += [(unqualified(source.stage), unqualified(source.rule_set.name)) for source in sources]
-    meaning += [_without_about(json.loads(table)) for table in main.kinds[bool(main.extends) :]]
-    digest = hashlib.sha256(json.dumps(meaning, sort_keys=True).encode()).hexdigest()
-    return {POLICY: {"version": policy.version, "digest": digest}, **versions}
+    return digest_as_written(policy, folder if isinstance(folder, RuleFiles) else rule_files(folder))
 
 
-def _extended_versions(files: RuleFiles) -> Versions:
-    """Return the version of each extended folder, by the name of its policy: a path can differ between machines."""
-    if not files.extended_folders():
-        return {}
-    nearest = files.extended[-1]
-    policy = Policy.from_files(nearest)
-    own = versions_of(policy, nearest)
-    versions = {name: entry for name, entry in own.items() if name.startswith(_EXTENDED)}
-    name = f"{_EXTENDED} {policy.outline.policy.name}"
-    return {**versions, f"{name} ({len(versions) + 1})" if name in versions else name: own[POLICY]}
+def compare_lock(recorded: Versions, policy: Policy, files: RuleFiles) -> LockComparison:
+    """Compare a lock with its folder. In a lock from before 0.7.0, the unchanged parts get their present digests."""
+    now = digest_as_written(policy, files)
+    is_as_written = any(COPIES in entry for entry in recorded.values())
+    if not recorded or recorded == now or is_as_written:
+        return LockComparison(recorded, now)
+
+    merged = digest_as_merged(policy, files, recorded)
+    if recorded == merged:
+        return LockComparison(now, now)
+
+    unchanged = {name: now[name] for name in recorded if name in now and recorded[name] == merged.get(name)}
+    updated = recorded | unchanged
+
+    # An upgrade changes no version, and no part that merging leaves as it is written.
+    differing = [name for name in updated if updated[name] != now.get(name)]
+    may_be_upgrade = bool(differing) and all(
+        name in now and updated[name]["version"] == now[name]["version"] and merged.get(name) != now[name]
+        for name in differing
+    )
+    return LockComparison(updated, now, may_be_upgrade)
 
 
-def _declarations(files: RuleFiles) -> dict[str, Any]:
-    """Return what the files of stages and facts mean."""
-    declarations = {}
-    for file in files.files:
-        if file.path.rpartition("/")[2] in SCHEMAS and (node := parse_file(file).node) is not None:
-            content = _without_about(plain_value(node))
-            if file.path == MANIFEST:
-                content["switch off"] = sorted(content.get("switch off", ()))  # without the reasons
-            declarations[file.path] = {key: content[key] for key in content if key not in _WITHOUT_MEANING}
-    return declarations
-
-
-def _without_about(value: Any) -> Any:
-    if isinstance(value, dict):
-        return {key: _without_about(item) for key, item in value.items() if key != "about" or isinstance(item, dict)}
-    return list(map(_without_about, value)) if isinstance(value, list) else value
+def advise_renewal(folder: Path) -> tuple[str, str]:
+    """Return the possible cause and the next step for a lock that an upgrade may have invalidated."""
+    return (
+        "an upgrade of podlaw may be the cause, if the lock is from before 0.7.0",
+        f"if no rule was edited, run `podlaw rules check {shlex.quote(str(folder))} --renew-lock`",
+    )
 
 
 def unraised(before: Versions, now: Versions) -> list[str]:
@@ -106,10 +89,13 @@ def require_locked(policy: Policy, files: RuleFiles, folder: Path) -> None:
     if not recorded:
         hint = "write it with `podlaw rules check --lock`"
         raise PolicyError([Problem(str(file), 1, 1, "the lock file is missing, and --locked needs it", hint)])
-    now = versions_of(policy, files)
+
+    comparison = compare_lock(recorded, policy, files)
+    recorded, now = comparison.recorded, comparison.now
     differing = [name for name in recorded | now if recorded.get(name) != now.get(name)]
     if not differing:
         return
+
     messages = []
     for name in [name for name in differing if name != POLICY] or differing:  # the policy changes with each rule set
         if name not in now:
@@ -119,6 +105,8 @@ def require_locked(policy: Policy, files: RuleFiles, folder: Path) -> None:
         else:
             messages.append(f"{name} differs from the lock file")
     hint = "restore the files; if the change is meant, run `podlaw rules check --lock`"
+    if comparison.may_be_upgrade:
+        hint = "; ".join(advise_renewal(folder))
     raise PolicyError([Problem(str(file), 1, 1, message, hint) for message in messages])
 
 

@@ -15,6 +15,9 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     lock.add_argument(
         "--locked", action="store_true", help="for CI: fail if rules or versions differ from those in policy.lock"
     )
+    lock.add_argument(
+        "--renew-lock", action="store_true", help="after an upgrade of podlaw: like --lock, but no version has to rise"
+    )
 
 
 COMMAND: Final = Command(
