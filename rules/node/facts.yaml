@@ -225,6 +225,7 @@ kinds:
     about: The status of a container.
     fields:
       waiting: {type: optional Other, path: state.waiting, about: Present while it waits to start.}
+      terminated: {type: optional Other, path: state.terminated, internal: true, about: Present after it has ended.}
   Excess:
     about: An assumed usage above the capacity of the node.
     fields:

@@ -1,5 +1,5 @@
 ruleset: pods
-version: 0.7.0
+version: 0.8.0
 about: Definitions about Pods, as the kubelet sees them.
 
 internal: true
@@ -53,7 +53,11 @@ define:
     given: {pod: Pod}
     is: >-
       pod.summaryEntry is absent and not pod.isOfRequest
-      and (pod.phase = "Pending" or (pod.statuses is not empty and (every status in pod.statuses where status.waiting is present)))
+      and (pod.phase = "Pending" or (pod.statuses is not empty and (every status in pod.statuses where status.isDown)))
+  isDown:
+    about: Whether a container does not run. Between two restarts, its state is terminated at first, and then waiting.
+    given: {status: ContainerStatus}
+    is: status.waiting is present or status.terminated is present
   statistics:
     internal: false
     about: The statistics of a Pod, or those that stand for its assumed usage.

@@ -74,6 +74,16 @@ def test_a_limit_stops_the_pod_before_it_harms_others(on_node):
     assert YES not in (answer.eviction.evicted, *dict(victims(answer)).values())
 
 
+@pytest.mark.parametrize(("state", "decision"), [("waiting", YES), ("terminated", YES), ("running", UNKNOWN)])
+def test_a_typed_neighbour_between_two_restarts_frees_nothing(policy, state, decision):
+    request = binding(stored(priority=9), assumed_usage={"memory": "901Mi"})
+    neighbour = stored(name="unmeasured", phase="Running", nodeName="node-1")
+    neighbour["status"]["containerStatuses"] = [{"name": "app", "state": {state: {}}}]
+    json_format.ParseDict(neighbour, request.node.pods.add().pod, ignore_unknown_fields=True)
+    answer = evaluate(request, policy).verdict.on_node
+    assert victims(answer) == [("shop/unmeasured", UNKNOWN), ("shop/a", decision)]
+
+
 def test_neighbours_that_start_are_counted_once_and_decide_no_rank(on_node):
     starting = [stored(name=name, nodeName="node-1") for name in "xy"]
     answer = on_node(pods=NEIGHBOURS + starting, assumed_usage={"memory": "700Mi"}, signal="memory.available")

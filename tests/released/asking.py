@@ -31,6 +31,7 @@ except ModuleNotFoundError:  # the names of 0.1.0
     from engine import Policy, RequestError
 
 ANSWERS = Path(__file__).resolve().with_name("answers.jsonl")
+HAS_VICTIMS = hasattr(pb, "Victim")  # since 0.4.0
 
 
 def read_questions():
@@ -54,7 +55,15 @@ def call(request, policy):
         "evicted": on_node.get("eviction", {}).get("evicted"),
     }
     parts = {part: word.removeprefix("ADMISSION_").removeprefix("DECISION_") for part, word in words.items() if word}
+    if HAS_VICTIMS and parts.get("evicted") in ("YES", "NO") and request.get("node", {}).get("assumedUsage"):
+        parts["victims"] = describe_victims(on_node["eviction"].get("victims", ()))
     return parts | {f"rank by {rank['signal']}": rank["rank"] for rank in on_node.get("ranks", ())}
+
+
+def describe_victims(victims):
+    if any(victim["evicted"] != "DECISION_YES" for victim in victims):
+        return "UNKNOWN"
+    return ", ".join(victim["pod"] for victim in victims) or "none"
 
 
 def run(question):

@@ -41,6 +41,15 @@
   because: The caller pinned house rules of version 0.1.0, which reject the Pod. In 0.5.0, the shipped rules answered instead.
 
 # These were wrong in some of the clusters that their input describes.
+- change: "victims: none -> UNKNOWN"
+  questions: [growing Pod within its request at the threshold]
+  because: The kubelet ranks by the usage at the moment when the threshold is crossed, so the neighbour goes if the Pod grows slowly.
+- change: "victims: default/cache, default/queue -> UNKNOWN"
+  questions: [growing Pod with a minimum reclaim]
+  because: If the first neighbour goes early, the Pod grows into the minimum reclaim, and the second stays. The first is still a certain victim.
+- change: "rank by memory.available: 3 -> 2"
+  questions: [growing Pod beside a crashing neighbour]
+  because: A crashed Pod ranks first only until it has statistics again, whether its container is waiting or terminated.
 - change: "outcome: ADMITTED -> REJECTED"
   questions: ["kubelet 1.33, pod-level requests above the quota"]
   because: A kubelet can be older than its API server. One of 1.34.3 rejected such a Pod.

@@ -4103,6 +4103,7 @@ type Eviction struct {
 	// The signal, for node pressure.
 	Signal string `protobuf:"bytes,3,opt,name=signal,proto3" json:"signal,omitempty"`
 	// The kubelet's message if its first cycle evicts the pod; otherwise the reason in plain English.
+	// A last sentence says if its neighbours may go instead while it grows to its assumed usage.
 	Message string `protobuf:"bytes,4,opt,name=message,proto3" json:"message,omitempty"`
 	// Whether the kubelet never evicts this pod, because it is static or critical.
 	IsProtected bool `protobuf:"varint,5,opt,name=is_protected,json=isProtected,proto3" json:"is_protected,omitempty"`
@@ -4218,7 +4219,7 @@ type Victim struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Its name with the namespace, as "namespace/name".
 	Pod string `protobuf:"bytes,1,opt,name=pod,proto3" json:"pod,omitempty"`
-	// YES, or UNKNOWN if something else may end the pressure first.
+	// YES, or UNKNOWN if something else may end the pressure first, or if it depends on how fast the other pod grows.
 	Evicted       Decision `protobuf:"varint,2,opt,name=evicted,proto3,enum=podlaw.v1.Decision" json:"evicted,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: observations
-version: 0.5.0
+version: 0.6.0
 about: >-
   The values that the eviction manager reads from the statistics, by signal. They do not depend on the layout of file
   systems.
@@ -28,6 +28,16 @@ rules:
       node.status: {capacity: {memory: 2Gi}, allocatable: {memory: 724Mi}}
       measured: {memory: {availableBytes: 1073741824, workingSetBytes: 1073741824}}
       first: {}
+      statistics: {memory: {workingSetBytes: 1073741824}}
+    concludes: {quantities: {memory.available/hard: 314572800, allocatableMemory.available/hard: 314572800}}
+  - about: a neighbour between two restarts adds nothing to the sum
+    given:
+      at: 0s
+      fillIn: true
+      node.status: {capacity: {memory: 2Gi}, allocatable: {memory: 724Mi}}
+      measured: {memory: {availableBytes: 1073741824, workingSetBytes: 1073741824}}
+      first: {}
+      second: {status: {containerStatuses: [{state: {waiting: {}}}]}}
       statistics: {memory: {workingSetBytes: 1073741824}}
     concludes: {quantities: {memory.available/hard: 314572800, allocatableMemory.available/hard: 314572800}}
 
@@ -113,11 +123,11 @@ define:
       where one.name = "pods" and no other in before(stats.systemContainers, one) where other.name = "pods")
       + summedPods
   sumShowsPressure:
-    about: Whether a summary lacks the figure for all Pods together, but has each of them, and they use more than is allocatable.
+    about: Whether a summary lacks the figure for all Pods together, but has each that runs, and they use more than is allocatable.
     is: >-
       (no one in summary.systemContainers where one.name = "pods") and podsExceedAllocatable
       and (every entry in summary.pods where entry.position in matchedEntries)
-      and (every pod in activePods where hasFigure(pod.statistics, "memory"))
+      and (every pod in activePods where hasFigure(pod.statistics, "memory") or pod.isStarting)
   withoutHugePages:
     about: The memory of a node as its kubelet sees it. A summary has this figure, but one that is made from metrics does not.
     given: {memory: MemoryStats}

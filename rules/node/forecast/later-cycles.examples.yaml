@@ -5,7 +5,186 @@ examples of:
     given: {at: 0s, settings: {evictionHard: {pid.available: "3"}}, measured: {rlimit: {maxpid: 20, curproc: 17}}, first: {}, statistics: {process_stats: {process_count: 9}}}
     silent: true
 
+  neighbour that may go while the Pod grows:
+  - about: the Pod crosses the threshold at 5, and ties with its neighbour
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}}
+      measured: {memory: {availableBytes: 14, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}]
+      assumedUsage: {memory: "30"}
+    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: false}]}
+  - about: it crosses it at 6, and is first by then
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}}
+      measured: {memory: {availableBytes: 15, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}]
+      assumedUsage: {memory: "30"}
+    silent: true
+  - about: under another order, that is not known
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}}
+      measured: {memory: {availableBytes: 15, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}]
+      assumedUsage: {memory: "30"}
+      changedRuleSets: [ranking]
+    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: false}]}
+  - about: it crosses the threshold again at 8, which is 4 above its request
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}}
+      measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {memory: 4}}}]}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
+      assumedUsage: {memory: "30"}
+    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: false}, {pod: default/b, signal: memory.available, isCertain: false}]}
+  - about: with a smaller request, it is before the second neighbour by then
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}}
+      measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {memory: 3}}}]}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
+      assumedUsage: {memory: "30"}
+    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: false}]}
+  - about: either of two neighbours that tie may go
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}}
+      measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 5}}]
+      assumedUsage: {memory: "30"}
+    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: false}, {pod: default/b, signal: memory.available, isCertain: false}]}
+  - about: at 6, the minimum reclaim takes the second neighbour too
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}, evictionMinimumReclaim: {memory.available: "2"}}
+      measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {memory: 2}}}]}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
+      assumedUsage: {memory: "30"}
+    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: false}, {pod: default/b, signal: memory.available, isCertain: false}]}
+  - about: a minimum reclaim does not make the kubelet start earlier
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}, evictionMinimumReclaim: {memory.available: "7"}}
+      measured: {memory: {availableBytes: 15, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
+      assumedUsage: {memory: "30"}
+    silent: true
+  - about: but the kubelet may still be freeing it
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}, evictionMinimumReclaim: {memory.available: "7"}}
+      measured: {memory: {availableBytes: 15, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
+      assumedUsage: {memory: "30"}
+      node.status: {conditions: [{type: MemoryPressure, status: "True"}]}
+    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: true}, {pod: default/b, signal: memory.available, isCertain: false}]}
+  - about: a running Pod starts from its present usage, with which it is first
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}}
+      measured: {memory: {availableBytes: 6, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: web, uid: web}, podlaw: {presence: running}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: web}, memory: {workingSetBytes: 6}}]
+      assumedUsage: {memory: "30"}
+    silent: true
+  - about: the same on a Node that reports the pressure
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}}
+      measured: {memory: {availableBytes: 6, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: web, uid: web}, podlaw: {presence: running}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: web}, memory: {workingSetBytes: 6}}]
+      assumedUsage: {memory: "30"}
+      node.status: {conditions: [{type: MemoryPressure, status: "True"}]}
+    silent: true
+  - about: with one byte less, it ties
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}}
+      measured: {memory: {availableBytes: 7, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: web, uid: web}, podlaw: {presence: running}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: web}, memory: {workingSetBytes: 5}}]
+      assumedUsage: {memory: "6"}
+    concludes: {}
+  - about: the neighbour goes at any pace
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}}
+      measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}]
+      assumedUsage: {memory: "30"}
+    silent: true
+
   fate:
+  - about: the neighbours that can go on the way free just enough
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}}
+      measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: low, uid: low}, spec: {priority: -1}}, {metadata: {name: a, uid: a}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}}]
+      summary.pods: [{podRef: {uid: low}, memory: {workingSetBytes: 3}}, {podRef: {uid: a}, memory: {workingSetBytes: 6}}]
+      assumedUsage: {memory: "11"}
+      onlyPod: true
+    concludes: {laterCycles: [{index: 2, isCertain: true, signal: memory.available, message: "the kubelet evicts the Pod before the pressure on memory.available ends. If the Pod grows slowly, its neighbours may go instead"}]}
+  - about: they free one byte too little
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}}
+      measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: low, uid: low}, spec: {priority: -1}}, {metadata: {name: a, uid: a}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}}]
+      summary.pods: [{podRef: {uid: low}, memory: {workingSetBytes: 3}}, {podRef: {uid: a}, memory: {workingSetBytes: 6}}]
+      assumedUsage: {memory: "12"}
+      onlyPod: true
+    concludes: {laterCycles: [{index: 2, isCertain: true, signal: memory.available, message: "the kubelet evicts the Pod before the pressure on memory.available ends"}]}
+  - about: the Pod can grow into the minimum reclaim
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}, evictionMinimumReclaim: {memory.available: "3"}}
+      measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}]
+      assumedUsage: {memory: "7"}
+      onlyPod: true
+    concludes: {laterCycles: [{index: 1, isCertain: true, signal: memory.available, message: "the kubelet evicts the Pod before the pressure on memory.available ends. If the Pod grows slowly, its neighbours may go instead"}]}
+  - about: a Pod that does not grow is not spared
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}, evictionMinimumReclaim: {memory.available: "3"}}
+      measured: {memory: {availableBytes: 5, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: web, uid: web}, podlaw: {presence: running}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: web}, memory: {workingSetBytes: 7}}]
+      assumedUsage: {memory: "7"}
+      onlyPod: true
+    concludes: {laterCycles: [{index: 1, isCertain: true, signal: memory.available, message: "the kubelet evicts the Pod before the pressure on memory.available ends"}]}
   - about: other rules may not evict in this order
     question: outlook
     given: {changedRuleSets: [node-pressure-eviction], at: 0s, settings: {evictionHard: {pid.available: "9"}}, measured: {rlimit: {maxpid: 20, curproc: 17}}, nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}], summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]}
@@ -220,6 +399,66 @@ examples of:
     warns: ["the kubelet evicts the Pod before the pressure on pid.available ends"]
 
   victim:
+  - about: if the first neighbour goes early, the Pod grows into the minimum reclaim, and the second stays
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}, evictionMinimumReclaim: {memory.available: "3"}}
+      measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
+      assumedUsage: {memory: "7"}
+    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: true}, {pod: default/b, signal: memory.available, isCertain: false}]}
+  - about: with one more byte, it crosses the threshold again
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}, evictionMinimumReclaim: {memory.available: "3"}}
+      measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
+      assumedUsage: {memory: "8"}
+    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: true}, {pod: default/b, signal: memory.available, isCertain: true}]}
+  - about: the minimum reclaim alone takes both neighbours
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}, evictionMinimumReclaim: {memory.available: "5"}}
+      measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
+      assumedUsage: {memory: "4"}
+    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: true}, {pod: default/b, signal: memory.available, isCertain: true}]}
+  - about: one byte less of it does not
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}, evictionMinimumReclaim: {memory.available: "4"}}
+      measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
+      assumedUsage: {memory: "4"}
+    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: true}, {pod: default/b, signal: memory.available, isCertain: false}]}
+  - about: the Pod goes first, but at no usage does that free the minimum reclaim
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}, evictionMinimumReclaim: {memory.available: "3"}}
+      measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {priority: -1}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}]
+      assumedUsage: {memory: "5"}
+    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: true}]}
+  - about: a neighbour between two restarts frees nothing
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}}
+      measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: crashed, uid: crashed}, status: {containerStatuses: [{state: {terminated: {}}}]}}, {metadata: {name: a, uid: a}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}]
+      assumedUsage: {memory: "3"}
+    concludes: {victims: [{pod: default/crashed, signal: memory.available, isCertain: false}, {pod: default/a, signal: memory.available, isCertain: true}]}
   - about: a changed order that reads the same usage keeps the forecast
     question: outlook
     given:

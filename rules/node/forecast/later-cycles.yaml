@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: later-cycles
-version: 0.3.0
+version: 0.4.0
 about: >-
   Whether a Pod is evicted by the time the pressure ends, if usage stays as it is. Each cycle evicts one Pod, until enough
   is free. The first cycle is decided in outlook.yaml.
@@ -11,6 +11,11 @@ rules:
   for each:
     forecast: forecasts where forecast.gauge.toFree is present
     place: forecast.queue where (place.pod.isAskedAbout or assumedPod is present) and (forecast.isBlurred or place.pod.position in forecast.doomed)
+  let:
+    isCaused: staysOtherwise(forecast, place)
+    ahead: before(forecast.queue, place)
+    makesRoomToGrow: isCaused and not place.pod.isOfRequest and (no other in ahead where other.pod.isOfRequest)
+    goal: if makesRoomToGrow then forecast.gauge.toFreeAtAnyPace else forecast.gauge.toFree
   note:
     fates:
       index: place.pod.position
@@ -18,13 +23,33 @@ rules:
       isDue: forecast.gauge.isDue
       isCertain: >-
         forecast.gauge.isDue and not forecast.isBlurred and place.pod.statistics is present and pressureDoubts is empty and not isKilledFirst
-        and freeTooLittle(mayGoFirst(forecast, place, before(forecast.queue, place)), forecast.gauge.toFree - forecast.reclaimable)
-      isCaused: forecast.addedAmount > 0 and (sum of other.footprint for other in before(forecast.queue, place) where not other.pod.isOfRequest) >= forecast.toFreeAnyway
+        and freeTooLittle(mayGoFirst(forecast, place, ahead), goal - forecast.reclaimable)
+      isCaused: isCaused
   examples:
   - about: one Pod has to go
     question: outlook
     given: {at: 0s, settings: {evictionHard: {pid.available: "9"}}, measured: {rlimit: {maxpid: 20, curproc: 17}}, first: {}, statistics: {process_stats: {process_count: 9}}}
     concludes: {}
+
+- name: neighbour that may go while the Pod grows
+  about: It stays if the Pod uses everything at once, so it is never certain to go.
+  source: eviction.synchronize
+  for each:
+    forecast: forecasts where assumedPod is present
+    place: forecast.neighbours where place.pod.position in forecast.doomedOnTheWay and place.pod.position not in forecast.doomed
+  note:
+    fates: {index: place.pod.position, signal: place.signal, isDue: forecast.gauge.isDue, isCertain: "false", isCaused: "staysOtherwise(forecast, place)"}
+  examples:
+  - about: the threshold is crossed at 3, when the neighbour still uses more
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "1"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: new}, podlaw: {presence: new}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}]
+      assumedUsage: {pids: "6"}
+    concludes: {victims: [{pod: default/a, signal: pid.available, isCertain: false}]}
 
 - name: fate
   source: eviction.synchronize
@@ -35,7 +60,8 @@ rules:
   when: own is present and (sure is present or pod.evictionDoubts is empty)
   conclude:
     laterCycles: >-
-      LaterCycle(index: pod.position, isCertain: own.isCertain, signal: own.signal, message: fateInWords(own))
+      LaterCycle(index: pod.position, isCertain: own.isCertain, signal: own.signal,
+      message: fateInWords(own) + (if own.isCertain and pod.growthCaveat is present then ". " + pod.growthCaveat else ""))
   keep: each
   examples:
   - about: the first Pod frees one too few
@@ -158,6 +184,12 @@ define:
     about: How much of a shortage the assumed usage adds.
     given: {forecast: Forecast}
     is: exact(sum of added.amount for added in addedUsage where added.signal = forecast.gauge.seen.signal)
+  staysOtherwise:
+    about: Whether a Pod would stay without the assumed usage, because the neighbours before it would free enough.
+    given: {forecast: Forecast, place: Ranked}
+    is: >-
+      forecast.addedAmount > 0
+      and (sum of other.footprint for other in before(forecast.queue, place) where not other.pod.isOfRequest) >= forecast.toFreeAnyway
   toFreeAnyway:
     about: What the kubelet has to free without the assumed usage.
     given: {forecast: Forecast}

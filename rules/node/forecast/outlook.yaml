@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: outlook
-version: 0.7.0
+version: 0.8.0
 about: For each Pod, whether the kubelet evicts it, and its place in each eviction order with the reason.
 rules:
 - name: order of a signal
@@ -59,7 +59,7 @@ rules:
     outlooks: >-
       Outlook(index: pod.position, evicted: if pod.evictionDoubts is empty and soft is absent then check is present else absent, check: check,
       signal: if check is present then pod.underPressure.signal else absent, isProtected: pod.isProtected, isAssumed: assumptionMark,
-      message: if check is present then localStorageMessage[pod.nameOnNode] otherwise pod.underPressure.message
+      message: if check is present then localStorageMessage[pod.nameOnNode] otherwise (pod.underPressure.message + ((pod.growthCaveat + ".") otherwise ""))
       else if soft is present then "it is " + soft else if pod.evictionDoubts is empty then pod.whyItStays else absent,
       used: if isMeasured and hasTotal then pod.storageInUse else absent,
       usageTerms: if isMeasured and not pod.hasAssumedUsage then usageTerms(pod) else absent,
