@@ -5,6 +5,7 @@ from dataclasses import replace
 from typing import Final, NamedTuple
 
 from recorder.views.calls import Call, View
+from recorder.views.growth import outcome
 from recorder.views.machines import DEFAULTS, Machine, Pod, Thresholds
 
 _LOWEST_DISK_THRESHOLD: Final = 5
@@ -19,7 +20,7 @@ def as_assumed(call: Call) -> Machine:
     has_limit = call.view not in (View.METRICS, View.ONE_SIGNAL)
     shown = machine.thresholds.memory if has_limit else machine.measured.pods_memory - machine.allocatable
     thresholds = Thresholds(
-        memory=max(DEFAULTS.memory, shown),
+        memory=max(DEFAULTS.memory, int(shown)),
         nodefs=0 if _denies(call, DEFAULTS.nodefs) else DEFAULTS.nodefs,
         imagefs=0 if _denies(call, DEFAULTS.imagefs) or call.view == View.ONE_SIGNAL else DEFAULTS.imagefs,
     )
@@ -36,8 +37,16 @@ def _images_decide(call: Call, part: str) -> bool:
     machine = as_assumed(call)
     if machine.resource != "disk":
         return False
-    kept, deleted = (call.kubelet.outcome(replace(machine, unused_images=size)) for size in (0, machine.system_disk))
+    kept, deleted = (outcome(call.kubelet, replace(machine, unused_images=size)) for size in (0, machine.system_disk))
     return kept[part] != deleted[part]
+
+
+def _grace_period_decides(call: Call, part: str) -> bool:
+    machine = as_assumed(call)
+    if not machine.has_soft_threshold:
+        return False
+    lasting, brief = (outcome(call.kubelet, replace(machine, is_pressure_brief=is_brief)) for is_brief in (False, True))
+    return lasting[part] != brief[part]
 
 
 def _disk_is_unmeasured(call: Call, _: str) -> bool:
@@ -75,6 +84,7 @@ class Reason(NamedTuple):
 _WRITER: Final = Machine((Pod("writer", 100, disk=5000),), "disk", is_pod_new=True, system_disk=82_000)
 _LARGE: Final = Pod("large", 2500)
 _RECOVERING: Final = replace(_WRITER, is_pod_new=False, system_disk=78_000, had_pressure=True)
+_BEYOND_SOFT: Final = Machine((_LARGE,), thresholds=Thresholds(soft_memory=500), system_memory=1200)
 
 HIDDEN_VOLUME: Final = "metrics leave out a volume in memory"
 REASONS: Final = {
@@ -95,6 +105,9 @@ REASONS: Final = {
     ),
     "deleting unused images may be enough": Reason(
         _images_decide, View.EVERYTHING, stays=replace(_WRITER, unused_images=10_000), goes=_WRITER
+    ),
+    "the pressure may end within a grace period": Reason(
+        _grace_period_decides, View.EVERYTHING, stays=replace(_BEYOND_SOFT, is_pressure_brief=True), goes=_BEYOND_SOFT
     ),
     "no default explains a condition": Reason(
         _condition_is_unexplained,

@@ -11,6 +11,7 @@ from podlaw.v1 import policy_pb2 as pb
 from recorder.differential.draw import Draw
 from recorder.views.calls import Call, View
 from recorder.views.doubts import HIDDEN_VOLUME, REASONS, as_assumed
+from recorder.views.growth import Evictions, outcome
 from recorder.views.kubelet import Kubelet
 from recorder.views.machines import DEFAULTS, machine
 
@@ -18,7 +19,10 @@ from recorder.views.machines import DEFAULTS, machine
 class Grade(StrEnum):
     """How an answer compares with what the kubelet does."""
 
-    RIGHT = "right"
+    RIGHT_YES = "right yes"
+    RIGHT_NO = "right no"
+    ONLY_AT_ONCE = "yes, but may stay"
+    """The Pod goes if it uses everything at once, and the message says that others may go instead."""
     FAIR_UNKNOWN = "fair unknown"
     ASSUMED_MISS = "assumed: missed"
     ASSUMED_ALARM = "assumed: false alarm"
@@ -32,26 +36,18 @@ class Grade(StrEnum):
 FAULTS: Final = (Grade.MISSED, Grade.FALSE_ALARM, Grade.NEEDLESS_UNKNOWN)
 _ASSUMED: Final = {Grade.MISSED: Grade.ASSUMED_MISS, Grade.FALSE_ALARM: Grade.ASSUMED_ALARM}
 
+GROWTH: Final = "a neighbour goes or stays depending on how the Pod grows"
+CRASH: Final = "a crashing neighbour may be running again by then"
+
 
 class Result(NamedTuple):
     """The grade of ``evicted`` or ``victims``, with the reason of a fair unknown."""
 
     part: str
     grade: Grade
-    reason: str = ""
-
-
-class Forecast(NamedTuple):
-    """The Pods that go according to podlaw, and those that go or may go."""
-
-    certain: set[str]
-    possible: set[str]
-
-    def error(self, gone: frozenset[str]) -> Grade | None:
-        """Return how the forecast contradicts an outcome, if it does."""
-        if gone - self.possible:
-            return Grade.MISSED
-        return Grade.FALSE_ALARM if self.certain - gone else None
+    reason: str
+    has_eviction: bool
+    """Whether the true answer is yes in any run."""
 
 
 def calls(kubelet: Kubelet, seed: int, count: int) -> Iterator[Call]:
@@ -73,24 +69,58 @@ def graded(call: Call, policy: Policy, minor: str) -> Iterator[Result]:
     request = call.request()
     request.kubernetes = minor
     answer = evaluate(request, policy).verdict.on_node
-    real, assumed = call.kubelet.outcome(call.machine), call.kubelet.outcome(as_assumed(call))
+    real = outcome(call.kubelet, call.machine)
     for part, forecast in _forecasts(call, answer):
-        reasons = [name for name, reason in REASONS.items() if reason.applies(call, part)]
-        if error := forecast.error(real[part]):
-            names_a_pod = error == Grade.FALSE_ALARM or answer.eviction.evicted == pb.DECISION_YES
-            if answer.eviction.has_assumed_thresholds and not forecast.error(assumed[part]):
-                yield Result(part, _ASSUMED[error])
-            else:
-                yield Result(part, Grade.WRONG_ORDER if HIDDEN_VOLUME in reasons and names_a_pod else error)
-        elif forecast.certain == forecast.possible:
-            yield Result(part, Grade.RIGHT)
-        elif reasons:
-            yield Result(part, Grade.FAIR_UNKNOWN, reasons[0])
-        else:
-            yield Result(part, Grade.NEEDLESS_UNKNOWN)
+        grade, reason = _grade(call, part, forecast, answer.eviction)
+        yield Result(part, grade, reason, has_eviction=bool(real[part].possible))
 
 
-def _forecasts(call: Call, answer: pb.PodOnNode) -> Iterator[tuple[str, Forecast]]:
+def _grade(call: Call, part: str, forecast: Evictions, eviction: pb.Eviction) -> tuple[Grade, str]:
+    """Return the grade of one part of an answer, and the reason if it is a fair unknown."""
+    real = outcome(call.kubelet, call.machine)[part]
+    assumed = outcome(call.kubelet, as_assumed(call))[part]
+    reasons = [name for name, reason in REASONS.items() if reason.applies(call, part)]
+    has_caveat = part == "evicted" and "instead" in eviction.message
+
+    if error := _find_error(forecast, real, has_caveat=has_caveat):
+        if eviction.has_assumed_thresholds and not _find_error(forecast, assumed, has_caveat=has_caveat):
+            return _ASSUMED[error], ""
+        names_a_pod = error == Grade.FALSE_ALARM or eviction.evicted == pb.DECISION_YES
+        if HIDDEN_VOLUME in reasons and names_a_pod:
+            return Grade.WRONG_ORDER, ""
+        return error, ""
+
+    if not forecast.possible:
+        return Grade.RIGHT_NO, ""
+    if forecast.certain == forecast.possible:
+        return Grade.RIGHT_YES if real.certain else Grade.ONLY_AT_ONCE, ""
+
+    if part == "victims":
+        reasons += _explain_possible_victims(call, forecast, assumed)
+    if reasons:
+        return Grade.FAIR_UNKNOWN, reasons[0]
+    return Grade.NEEDLESS_UNKNOWN, ""
+
+
+def _find_error(forecast: Evictions, truth: Evictions, *, has_caveat: bool) -> Grade | None:
+    """Return how a forecast contradicts the runs, if it does. A yes with a caveat has to hold in only one of them."""
+    if truth.possible - forecast.possible:
+        return Grade.MISSED
+    confirmed = truth.possible if has_caveat else truth.certain
+    return Grade.FALSE_ALARM if forecast.certain - confirmed else None
+
+
+def _explain_possible_victims(call: Call, forecast: Evictions, truth: Evictions) -> list[str]:
+    """Return the reason for doubts about single neighbours. It excuses no doubt about the others."""
+    if forecast == truth:
+        return [GROWTH]
+    crashing = {pod.name for pod in call.machine.pods if pod.crash_state}
+    if forecast == Evictions(truth.certain - crashing, truth.possible):
+        return [CRASH]
+    return []
+
+
+def _forecasts(call: Call, answer: pb.PodOnNode) -> Iterator[tuple[str, Evictions]]:
     subject, *others = (pod.name for pod in call.machine.pods)
     yield "evicted", _forecast({subject: answer.eviction.evicted})
     if call.machine.is_pod_new:
@@ -100,8 +130,8 @@ def _forecasts(call: Call, answer: pb.PodOnNode) -> Iterator[tuple[str, Forecast
         yield "victims", _forecast(victims)
 
 
-def _forecast(decisions: dict[str, pb.Decision]) -> Forecast:
-    return Forecast(
-        certain={name for name, decision in decisions.items() if decision == pb.DECISION_YES},
-        possible={name for name, decision in decisions.items() if decision != pb.DECISION_NO},
+def _forecast(decisions: dict[str, pb.Decision]) -> Evictions:
+    return Evictions(
+        certain=frozenset(name for name, decision in decisions.items() if decision == pb.DECISION_YES),
+        possible=frozenset(name for name, decision in decisions.items() if decision != pb.DECISION_NO),
     )

@@ -3,12 +3,17 @@
 import json
 from dataclasses import dataclass, field, replace
 from hashlib import sha256
+from typing import Final
 
 from recorder.chain import Kubernetes
 from recorder.differential.draw import Object
 from recorder.differential.recorders import RecorderError
 from recorder.views import objects
 from recorder.views.machines import Machine
+
+_CYCLE_SECONDS: Final = 10
+_SIGNALS: Final = {"memory": "memory.available", "disk": "nodefs.available"}
+_MAX_CANDIDATES: Final = 8
 
 
 @dataclass
@@ -17,28 +22,35 @@ class Kubelet:
 
     kubernetes: Kubernetes | None = None
     cycles: dict[str, dict[str, list[str]]] = field(default_factory=dict)
+    _conditions: dict[Machine, list[str]] = field(default_factory=dict)
+    _relieved: dict[Machine, Machine] = field(default_factory=dict)
 
     def conditions(self, machine: Machine) -> list[str]:
         """Return the conditions of pressure at the time of the call."""
-        return self._cycle(machine.measured, [_step(machine.measured, 0)])["conditions"]
+        measured = machine.measured
+        if measured not in self._conditions:
+            self._conditions[measured] = self._cycle(measured, [_step(measured, 0)])["conditions"]
+        return self._conditions[measured]
 
-    def outcome(self, machine: Machine) -> dict[str, frozenset[str]]:
-        """Return the first Pod, if it goes, and the others that go only because it is new."""
-        gone, subject = self._evicted(machine), {machine.pods[0].name}
-        return {"evicted": gone & subject, "victims": gone - subject - self._evicted(machine.measured)}
+    def relieve(self, machine: Machine) -> Machine:
+        """Return the node when the kubelet has nothing more to evict, if usage stays as it is."""
+        if machine not in self._relieved:
+            self._relieved[machine] = self._run_cycles(machine)
+        return self._relieved[machine]
 
-    def _evicted(self, machine: Machine) -> frozenset[str]:
-        gone: list[str] = []
-        steps = [_step(machine, 0)]  # the manager remembers the thresholds of earlier steps, for the minimum reclaim
-        while evicted := self._cycle(machine, steps)["evicted"]:
+    def _run_cycles(self, start: Machine) -> Machine:
+        machine = start
+        while True:
+            cycle = self._cycle(machine, _steps_since(start, machine))
+            if cycle["reclaimed"]:
+                machine = _delete_images(machine)
+
+            evicted = cycle["evicted"]
+            if not evicted:
+                return machine
             if len(evicted) > 1:
                 raise RecorderError(f"the kubelet chooses at random among {evicted} on {machine}")
-            gone += evicted
-            machine = machine.without(gone)
-            if machine.resource == "disk":
-                machine = _cleaned(machine)
-            steps.append(_step(machine, len(steps)))
-        return frozenset(gone)
+            machine = machine.without(evicted)
 
     def _cycle(self, machine: Machine, steps: list[Object]) -> dict[str, list[str]]:
         pods = [objects.manifest(pod) for pod in machine.pods]
@@ -47,16 +59,53 @@ class Kubelet:
         if digest not in self.cycles:
             if self.kubernetes is None:
                 raise RecorderError("this node is not recorded: run `python -m recorder.views.sample`")
+            if len(pods) > _MAX_CANDIDATES:
+                given = _keep_first_candidate(self.kubernetes, given, _SIGNALS[machine.resource])
             cycle = self.kubernetes(given, "steps")["steps"][-1]
             evicted = {name for eviction in cycle["evictions"].values() for name in eviction["pods"]}
-            self.cycles[digest] = {"conditions": cycle["nodeConditions"], "evicted": sorted(evicted)}
+            self.cycles[digest] = {
+                "conditions": cycle["nodeConditions"],
+                "reclaimed": sorted(cycle.get("nodeReclaim", ())),
+                "evicted": sorted(evicted),
+            }
         return self.cycles[digest]
 
 
-def _cleaned(machine: Machine) -> Machine:
+def _keep_first_candidate(kubernetes: Kubernetes, given: Object, signal: str) -> Object:
+    """Return the input with only the Pod that Kubernetes would evict first. The figures of the node stay.
+
+    If several thresholds are met, the recorder repeats a cycle 200 times, which takes a second with 100 Pods.
+    """
+    *earlier, step = given["steps"]
+    summary = step["summary"]
+    first = kubernetes({"nodePods": given["nodePods"], "summary": summary, "signal": signal}, "evicted")["evicted"]
+
+    pods = [pod for pod in given["nodePods"] if pod["metadata"]["name"] == first]
+    entries = [entry for entry in summary["pods"] if entry["podRef"]["name"] == first]
+    return given | {"nodePods": pods, "steps": [*earlier, step | {"summary": summary | {"pods": entries}}]}
+
+
+def _delete_images(machine: Machine) -> Machine:
     return replace(machine, system_disk=machine.system_disk - machine.unused_images, unused_images=0)
 
 
-def _step(machine: Machine, number: int) -> Object:
-    before, after = objects.summary(machine), objects.summary(_cleaned(machine))
-    return {"at": f"{10 * number}s", "summary": before, "summaryAfterReclaim": after}
+def _steps_since(start: Machine, machine: Machine) -> list[Object]:
+    """Return the current cycle, after the first one if the manager has to remember which thresholds it crossed.
+
+    The pressure only falls, so the cycles in between would tell it nothing more.
+    """
+    if machine.has_soft_threshold and not machine.is_pressure_brief:
+        return [_first_step(start), _step(machine, objects.GRACE_SECONDS)]
+    if machine.minimum_reclaim and machine != start:
+        return [_first_step(start), _step(machine, _CYCLE_SECONDS)]
+    return [_step(machine, 0)]
+
+
+def _first_step(machine: Machine) -> Object:
+    """Return a cycle of which only the thresholds matter. Without statistics, its Pods are ranked much faster."""
+    return {"at": "0s", "summary": {"node": objects.summary(machine)["node"]}}
+
+
+def _step(machine: Machine, seconds: int) -> Object:
+    after_reclaim = {"node": objects.summary(_delete_images(machine))["node"]}
+    return {"at": f"{seconds}s", "summary": objects.summary(machine), "summaryAfterReclaim": after_reclaim}

@@ -1,5 +1,6 @@
 """Generates whole nodes, including what no caller can see. All amounts are in MiB."""
 
+import math
 from collections.abc import Callable, Container
 from dataclasses import dataclass, replace
 from typing import Final, Literal
@@ -11,13 +12,16 @@ Resource = Literal["memory", "disk"]
 
 @dataclass(frozen=True)
 class Thresholds:
-    """The hard thresholds of a kubelet, and its minimum reclaim. Those of disks are percentages; 0 means none."""
+    """The thresholds of a kubelet, and its minimum reclaim. Those of disks are percentages; 0 means none."""
 
     memory: int = 100
     nodefs: int = 10
     imagefs: int = 15
     inodes: int = 5
     disk_reclaim: int = 0
+    memory_reclaim: int = 0
+    soft_memory: int = 0
+    soft_nodefs: int = 0
 
 
 DEFAULTS: Final = Thresholds()
@@ -28,16 +32,18 @@ class Pod:
     """What a Pod requests and uses. ``in_volume`` is memory that a finished init container has filled."""
 
     name: str
-    in_app: int
+    in_app: float
     in_sidecar: int = 0
     in_volume: int = 0
     memory_request: int = 0
-    disk: int = 0
+    disk: float = 0
     disk_request: int = 0
     priority: int = 0
+    crash_state: str = ""
+    """The state of its container between two restarts, in which the Pod has no statistics."""
 
     @property
-    def memory(self) -> int:
+    def memory(self) -> float:
         """The working set of the whole Pod."""
         return self.in_app + self.in_sidecar + self.in_volume
 
@@ -59,14 +65,26 @@ class Machine:
     """The part of ``system_disk`` that the kubelet can delete."""
     had_pressure: bool = False
     """Whether the resource was short a moment ago."""
+    is_pressure_brief: bool = False
+    """Whether usage falls again within the grace period of a soft threshold."""
 
     @property
-    def pods_memory(self) -> int:
+    def names(self) -> frozenset[str]:
+        """The names of all Pods."""
+        return frozenset(pod.name for pod in self.pods)
+
+    @property
+    def running_pods(self) -> list[Pod]:
+        """The Pods that have statistics."""
+        return [pod for pod in self.pods if not pod.crash_state]
+
+    @property
+    def pods_memory(self) -> float:
         """What all Pods use together."""
         return sum(pod.memory for pod in self.pods)
 
     @property
-    def free_disk(self) -> int:
+    def free_disk(self) -> float:
         """What neither Pods nor the system use."""
         return self.disk - self.system_disk - sum(pod.disk for pod in self.pods)
 
@@ -74,6 +92,51 @@ class Machine:
     def measured(self) -> "Machine":
         """The node at the time of the call, when a new Pod has not started."""
         return replace(self, pods=self.pods[1:], is_pod_new=False) if self.is_pod_new else self
+
+    @property
+    def has_soft_threshold(self) -> bool:
+        """Whether the resource has a soft threshold."""
+        soft = self.thresholds.soft_memory if self.resource == "memory" else self.thresholds.soft_nodefs
+        return soft > 0
+
+    @property
+    def room(self) -> float:
+        """How much more of the resource can be used before the kubelet acts."""
+        thresholds = self.thresholds
+        if self.is_pressure_brief:
+            thresholds = replace(thresholds, soft_memory=0, soft_nodefs=0)
+
+        if self.resource == "disk":
+            percentage = max(thresholds.nodefs, thresholds.imagefs, thresholds.soft_nodefs)
+            return self.free_disk - self.disk * percentage / 100 if percentage else math.inf
+
+        threshold = max(thresholds.memory, thresholds.soft_memory)
+        if not threshold:
+            return math.inf
+        for_pods = self.memory - self.system_memory - threshold
+        return min(for_pods, self.allocatable) - self.pods_memory
+
+    @property
+    def minimum_reclaim(self) -> float:
+        """How much of the resource the kubelet frees beyond a threshold."""
+        if self.resource == "disk":
+            return self.disk * self.thresholds.disk_reclaim / 100
+        return self.thresholds.memory_reclaim
+
+    @property
+    def usage(self) -> float:
+        """What the first Pod uses of the resource."""
+        return self.pods[0].disk if self.resource == "disk" else self.pods[0].memory
+
+    def with_usage(self, usage: float) -> "Machine":
+        """Return the node at the moment when its first Pod uses this much of the resource."""
+        subject, *others = self.pods
+        if self.resource == "disk":
+            subject = replace(subject, disk=usage)
+        else:
+            # The kubelet ranks by the total, and the other parts decide what is in the manifest.
+            subject = replace(subject, in_app=usage - subject.in_sidecar - subject.in_volume)
+        return replace(self, pods=(subject, *others))
 
     def without(self, names: Container[str]) -> "Machine":
         """Return the node after some Pods have gone."""
@@ -92,11 +155,14 @@ PLATFORMS: Final[dict[str, tuple[Thresholds, Callable[[int], int]]]] = {
     "AKS, 30 Pods": (Thresholds(imagefs=0), lambda _: 50 + 20 * 30),
     "AKS before 1.29": (Thresholds(memory=750, imagefs=0), _tiered_reserve),
     "k3s": (Thresholds(memory=0, nodefs=5, imagefs=5, inodes=0, disk_reclaim=10), lambda _: 0),
+    "soft thresholds": (Thresholds(soft_memory=500, soft_nodefs=15, imagefs=0), lambda _: 600),
+    "minimum reclaim": (Thresholds(memory=500, memory_reclaim=300), lambda _: 1024),
 }
 """The thresholds of each platform, and the memory that it reserves on a node of some size."""
 
 _PRIORITIES: Final = (0, 0, 0, 0, 0, 1000, -10)
 _CRITICAL: Final = 2_000_000_000
+_LARGE_PODS: Final = 10
 
 
 def machine(draw: Draw) -> Machine:
@@ -104,14 +170,15 @@ def machine(draw: Draw) -> Machine:
     thresholds, reserve = draw.choice(list(PLATFORMS.values()))
     resource: Resource = "memory" if draw.chance(0.6) else "disk"
     is_full = draw.chance(2 / 3)
+    is_large = draw.chance(0.1)
 
-    memory = draw.choice((4096, 8192, 16384))
+    memory = 16384 if is_large else draw.choice((4096, 8192, 16384))
     allocatable = memory - reserve(memory) - thresholds.memory
     system_memory = int(max(reserve(memory), 500) * draw.uniform(0.3, 1.2))
     pods_memory = int(allocatable * draw.uniform(0.2, 0.6))
     if is_full and resource == "memory":
         most = memory - max(reserve(memory), system_memory)
-        pods_memory = most - draw.randint(1, 2 * max(thresholds.memory, DEFAULTS.memory))
+        pods_memory = most - draw.randint(1, 2 * max(thresholds.memory, thresholds.soft_memory, DEFAULTS.memory))
 
     disk = draw.choice((20_480, 51_200, 102_400))
     used = disk * (draw.uniform(0.8, 0.99) if is_full and resource == "disk" else draw.uniform(0.2, 0.6))
@@ -119,12 +186,17 @@ def machine(draw: Draw) -> Machine:
 
     is_pod_new = draw.chance(0.5)
     pods: list[Pod] = []
-    while not pods or _has_tie(pods) or sum(pod.memory_request for pod in pods) > allocatable:
-        count = draw.randint(3, 7)
+    while not pods or sum(pod.memory_request for pod in pods) > allocatable:
+        count = draw.randint(30, 110) if is_large else draw.randint(3, 7)
         shares = zip(_shares(draw, pods_memory, count), _shares(draw, used - system_disk, count), strict=True)
-        pods = [_pod(draw, number, *share) for number, share in enumerate(shares)]
+        pods = _break_ties([_pod(draw, number, *share) for number, share in enumerate(shares)])
+    if draw.chance(0.15):
+        pods.append(Pod("crashing", in_app=0, crash_state=draw.choice(("waiting", "terminated"))))
     if is_pod_new and resource == "memory":
-        pods[0] = replace(pods[0], disk=0)
+        # A Pod that wants more than is left crosses the threshold long before it has its final rank.
+        beyond = draw.randint(1, memory // 8) if is_full and draw.chance(0.5) else 0
+        pods[0] = replace(pods[0], disk=0, in_app=pods[0].in_app + beyond)
+        pods = _break_ties(pods)
     return Machine(
         pods=tuple(pods),
         resource=resource,
@@ -141,7 +213,8 @@ def machine(draw: Draw) -> Machine:
 
 
 def _shares(draw: Draw, total: float, count: int) -> list[int]:
-    weights = [draw.uniform(1, 6) for _ in range(count)]
+    """Divide a total among some Pods. Those after the first few are small, like most Pods of a large node."""
+    weights = [draw.uniform(1, 6) if number < _LARGE_PODS else draw.uniform(0.1, 0.5) for number in range(count)]
     return [int(total * weight / sum(weights)) for weight in weights]
 
 
@@ -160,8 +233,19 @@ def _pod(draw: Draw, number: int, memory: int, disk: int) -> Pod:
     )
 
 
-def _has_tie(pods: list[Pod]) -> bool:
-    """Whether the kubelet might choose at random, so that the node has no single outcome."""
-    by_memory = {pod.memory - pod.memory_request for pod in pods}
-    by_disk = {pod.disk - pod.disk_request for pod in pods}
-    return min(len(by_memory), len(by_disk)) < len(pods)
+def _break_ties(pods: list[Pod]) -> list[Pod]:
+    """Raise requests until no two Pods exceed theirs by the same amount, since the kubelet would choose at random."""
+    distinct: list[Pod] = []
+    for pod in pods:
+        by_memory = {other.memory - other.memory_request for other in distinct}
+        by_disk = {other.disk - other.disk_request for other in distinct}
+        memory_request = _untied_request(pod.memory, pod.memory_request, by_memory)
+        disk_request = _untied_request(pod.disk, pod.disk_request, by_disk)
+        distinct.append(replace(pod, memory_request=memory_request, disk_request=disk_request))
+    return distinct
+
+
+def _untied_request(usage: float, request: int, excesses: Container[float]) -> int:
+    while usage - request in excesses:
+        request += 1
+    return request

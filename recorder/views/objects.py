@@ -6,13 +6,14 @@ from typing import Final
 from recorder.differential.draw import Object
 from recorder.views.machines import Machine, Pod, Thresholds
 
+GRACE_SECONDS: Final = 90
 _MI: Final = 2**20
 _NODE: Final = "node-1"
 
 
 def node(machine: Machine, pressures: Container[str]) -> Object:
     """Return the Node, on which some conditions are True."""
-    others = {"cpu": "8", "pods": "110", "ephemeral-storage": f"{machine.disk}Mi"}
+    others = {"cpu": "8", "pods": "250", "ephemeral-storage": f"{machine.disk}Mi"}
     names = "MemoryPressure", "DiskPressure", "PIDPressure"
     status = {
         "capacity": others | {"memory": f"{machine.memory}Mi"},
@@ -36,7 +37,11 @@ def manifest(pod: Pod, *, is_new: bool = False) -> Object:
         spec["initContainers"].append(_container("sidecar", of_sidecar) | {"restartPolicy": "Always"})
     if is_new:
         return {"metadata": {"name": pod.name, "namespace": "default"}, "spec": spec}
-    return {"metadata": _reference(pod), "spec": spec | {"nodeName": _NODE}, "status": {"phase": "Running"}}
+
+    status: Object = {"phase": "Running"}
+    if pod.crash_state:
+        status["containerStatuses"] = [{"name": "app", "state": {pod.crash_state: {}}}]
+    return {"metadata": _reference(pod), "spec": spec | {"nodeName": _NODE}, "status": status}
 
 
 def kubelet_config(thresholds: Thresholds) -> Object:
@@ -51,6 +56,16 @@ def kubelet_config(thresholds: Thresholds) -> Object:
         config["evictionMinimumReclaim"] = dict.fromkeys(config["evictionHard"], f"{thresholds.disk_reclaim}%")
     if thresholds.memory:
         config["evictionHard"]["memory.available"] = f"{thresholds.memory}Mi"
+    if thresholds.memory_reclaim:
+        config.setdefault("evictionMinimumReclaim", {})["memory.available"] = f"{thresholds.memory_reclaim}Mi"
+
+    soft = {}
+    if thresholds.soft_memory:
+        soft["memory.available"] = f"{thresholds.soft_memory}Mi"
+    if thresholds.soft_nodefs:
+        soft["nodefs.available"] = f"{thresholds.soft_nodefs}%"
+    if soft:
+        config |= {"evictionSoft": soft, "evictionSoftGracePeriod": dict.fromkeys(soft, f"{GRACE_SECONDS}s")}
     return config
 
 
@@ -66,18 +81,20 @@ def summary(machine: Machine) -> Object:
 
 def memory_summary(machine: Machine) -> Object:
     """Return only the figures of ``memory.available``."""
-    pods = [{"podRef": _reference(pod), "memory": {"workingSetBytes": pod.memory * _MI}} for pod in machine.pods]
+    pods = [
+        {"podRef": _reference(pod), "memory": {"workingSetBytes": _bytes(pod.memory)}} for pod in machine.running_pods
+    ]
     return {"node": {"memory": _memory(machine.pods_memory + machine.system_memory, machine.memory)}, "pods": pods}
 
 
 def disk_summary(machine: Machine) -> Object:
     """Return only the figures of ``nodefs.available``."""
     pods = []
-    for pod in machine.pods:
-        used = {"usedBytes": pod.disk * _MI}
+    for pod in machine.running_pods:
+        used = {"usedBytes": _bytes(pod.disk)}
         app = {"name": "app", "rootfs": used, "logs": {"usedBytes": 0}}
         pods.append({"podRef": _reference(pod), "containers": [app], "ephemeral-storage": used})
-    files = {"availableBytes": machine.free_disk * _MI, "capacityBytes": machine.disk * _MI}
+    files = {"availableBytes": _bytes(machine.free_disk), "capacityBytes": _bytes(machine.disk)}
     return {"node": {"fs": files}, "pods": pods}
 
 
@@ -85,7 +102,7 @@ def metrics(machine: Machine) -> list[Object]:
     """Return what the metrics API has: the memory of the node, and that of running containers."""
     used = machine.pods_memory + machine.system_memory
     items: list[Object] = [{"kind": "NodeMetrics", "metadata": {"name": _NODE}, "usage": {"memory": f"{used}Mi"}}]
-    for pod in machine.pods:
+    for pod in machine.running_pods:
         usage = {"app": pod.in_app, "sidecar": pod.in_sidecar}
         containers = [{"name": name, "usage": {"memory": f"{size}Mi"}} for name, size in usage.items() if size]
         items.append({"kind": "PodMetrics", "metadata": _reference(pod), "containers": containers})
@@ -102,5 +119,9 @@ def _reference(pod: Pod) -> Object:
     return {"name": pod.name, "namespace": "default", "uid": pod.name}
 
 
-def _memory(used: int, limit: int) -> Object:
-    return {"workingSetBytes": used * _MI, "availableBytes": max(limit - used, 0) * _MI}
+def _memory(used: float, limit: int) -> Object:
+    return {"workingSetBytes": _bytes(used), "availableBytes": _bytes(max(limit - used, 0))}
+
+
+def _bytes(mebibytes: float) -> int:
+    return int(mebibytes * _MI)

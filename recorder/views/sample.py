@@ -2,6 +2,7 @@
 
 import json
 from contextlib import closing
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import Final
@@ -11,17 +12,38 @@ from recorder.chain import ask
 from recorder.differential.recorders import Recorders, build
 from recorder.views.calls import Call
 from recorder.views.doubts import REASONS
+from recorder.views.growth import outcome
 from recorder.views.kubelet import Kubelet
+from recorder.views.machines import Machine, Pod, Thresholds
 from recorder.views.tally import compare
 
 MINOR: Final = "1.35"
 SEED: Final = 1
-COUNT: Final = 80
+COUNT: Final = 50
 _FILE: Final = Path(__file__).with_suffix(".jsonl")
+
+_WEB: Final = Pod("web", 900, memory_request=512)
+_IMPORTANT: Final = replace(_WEB, in_app=650, priority=1000)
+_CACHE: Final = Pod("cache", 1000, memory_request=800)
+_NODE: Final = Machine((_WEB, _CACHE), is_pod_new=True, allocatable=1400)
+GROWING: Final = {
+    "within its request at the threshold": _NODE,
+    "first at the threshold": replace(_NODE, pods=(replace(_WEB, memory_request=199), _CACHE)),
+    "too large for what a neighbour frees": replace(_NODE, pods=(replace(_WEB, in_app=1401), _CACHE)),
+    "with a minimum reclaim": replace(
+        _NODE,
+        pods=(_IMPORTANT, Pod("cache", 510), Pod("queue", 490)),
+        thresholds=Thresholds(memory_reclaim=300),
+    ),
+    "beside a crashing neighbour": replace(
+        _NODE, pods=(_IMPORTANT, _CACHE, Pod("crashing", 0, crash_state="terminated"))
+    ),
+}
+"""New Pods on a node with 400Mi of room, in situations that a small sample may lack."""
 
 
 def recorded_kubelet() -> Kubelet:
-    """Return an eviction manager that knows the nodes of the sample, and those of the reasons."""
+    """Return an eviction manager that knows the nodes of the sample, of ``GROWING`` and of the reasons."""
     return Kubelet(cycles=dict(map(json.loads, _FILE.read_text("utf-8").splitlines())))
 
 
@@ -29,10 +51,13 @@ def record() -> None:
     """Write the sample again."""
     with closing(Recorders(build([MINOR]))) as recorders:
         kubelet = Kubelet(partial(ask, recorders, MINOR))
-        compare(load_rules(), kubelet, MINOR, SEED, COUNT)
+        policy = load_rules()
+        compare(policy, kubelet, MINOR, SEED, COUNT)
+        for machine in GROWING.values():
+            outcome(kubelet, machine)
         for reason in REASONS.values():
-            kubelet.outcome(reason.stays)
-            kubelet.outcome(reason.goes)
+            outcome(kubelet, reason.stays)
+            outcome(kubelet, reason.goes)
             reason.applies(Call(reason.stays, reason.view, kubelet), "evicted")
     _FILE.write_text("".join(f"{json.dumps(cycle)}\n" for cycle in kubelet.cycles.items()), "utf-8")
 

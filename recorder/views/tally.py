@@ -2,28 +2,42 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator
-from typing import Final
+from itertools import product
+from typing import Final, NamedTuple
 
 from podlaw.engine import Policy
 from recorder.views.calls import Call, View
 from recorder.views.grading import FAULTS, Grade, Result, calls, graded
 from recorder.views.kubelet import Kubelet
+from recorder.views.machines import Resource
 
 _MAX_WRONG_ORDER: Final = 0.005
+_RESOURCES: Final[tuple[Resource, ...]] = ("memory", "disk")
+
+
+class Row(NamedTuple):
+    """The answers that one line of the table counts."""
+
+    resource: Resource
+    view: View
+    part: str
 
 
 class Tally:
-    """The grades by view and part, the reasons of fair unknowns, and the first node with each kind of fault."""
+    """The grades of each row, the reasons of fair unknowns, and the first node with each kind of fault."""
 
     def __init__(self) -> None:
         """Start with nothing."""
-        self.grades: dict[tuple[View, str], Counter[Grade]] = defaultdict(Counter)
+        self.grades: dict[Row, Counter[Grade]] = defaultdict(Counter)
+        self.evictions: Counter[Row] = Counter()
         self.reasons: Counter[str] = Counter()
         self.examples: dict[tuple[View, str, Grade], Call] = {}
 
     def add(self, call: Call, result: Result) -> None:
         """Count one answer."""
-        self.grades[call.view, result.part][result.grade] += 1
+        row = Row(call.machine.resource, call.view, result.part)
+        self.grades[row][result.grade] += 1
+        self.evictions[row] += result.has_eviction
         self.examples.setdefault((call.view, result.part, result.grade), call)
         if result.reason:
             self.reasons[result.reason] += 1
@@ -31,17 +45,20 @@ class Tally:
     def faults(self) -> Iterator[str]:
         """Describe each kind of fault. A wrong order is one if it is frequent, which a single case does not show."""
         for (view, part, grade), call in self.examples.items():
-            count, total = self.grades[view, part][grade], self.grades[view, part].total()
+            grades = self.grades[Row("memory", view, part)] + self.grades[Row("disk", view, part)]
+            count, total = grades[grade], grades.total()
             if grade in FAULTS or (grade == Grade.WRONG_ORDER and count >= max(2, _MAX_WRONG_ORDER * total)):
                 yield f"{view}, {part}: {grade} in {count} of {total} answers, as on {call.machine}"
 
     def table(self) -> Iterator[str]:
         """Yield the lines of a Markdown table."""
-        yield f"| view | field | {' | '.join(Grade)} |"
-        yield "|---|---|" + "---:|" * len(Grade)
-        for view, part in sorted(self.grades, key=lambda key: list(View).index(key[0])):
-            counts = (f"{self.grades[view, part][grade]:,}" for grade in Grade)
-            yield f"| {view} | `{part}` | {' | '.join(counts)} |"
+        yield f"| resource | view | field | real evictions | {' | '.join(Grade)} |"
+        yield "|---|---|---|---:|" + "---:|" * len(Grade)
+        for resource, view, part in product(_RESOURCES, View, ("evicted", "victims")):
+            row = Row(resource, view, part)
+            counts = [self.evictions[row], *(self.grades[row][grade] for grade in Grade)]
+            cells = " | ".join(f"{count:,}" for count in counts)
+            yield f"| {resource} | {view} | `{part}` | {cells} |"
 
 
 def compare(policy: Policy, kubelet: Kubelet, minor: str, seed: int, count: int) -> Tally:

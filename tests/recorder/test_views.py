@@ -1,14 +1,18 @@
 """From each view of a node, podlaw says what Kubernetes' eviction manager does, as far as that view can show it."""
 
+import json
+
 import pytest
 
 from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from recorder.views import grading
-from recorder.views.calls import Call
+from recorder.views.calls import Call, View
 from recorder.views.doubts import REASONS
 from recorder.views.grading import Grade
-from recorder.views.sample import COUNT, MINOR, SEED, recorded_kubelet
+from recorder.views.growth import outcome
+from recorder.views.objects import kubelet_config
+from recorder.views.sample import COUNT, GROWING, MINOR, SEED, recorded_kubelet
 from recorder.views.tally import compare
 
 
@@ -17,13 +21,32 @@ def test_no_view_of_the_recorded_nodes_has_a_fault(policy):
     assert list(tally.faults()) == []
 
 
+@pytest.mark.parametrize("view", [View.EVERYTHING, View.ONE_SIGNAL])
+@pytest.mark.parametrize("name", GROWING)
+def test_a_pod_that_grows(policy, name, view):
+    machine, kubelet = GROWING[name], recorded_kubelet()
+    request = Call(machine, view, kubelet).request()
+    request.node.kubelet_config = json.dumps(kubelet_config(machine.thresholds))
+    eviction = evaluate(request, policy).verdict.on_node.eviction
+    real = outcome(kubelet, machine)
+
+    assert eviction.evicted == (pb.DECISION_YES if real["evicted"].possible else pb.DECISION_NO)
+    may_stay = real["evicted"].possible != real["evicted"].certain
+    assert ("its neighbours may go instead" in eviction.message) == may_stay
+
+    victims = {victim.pod.removeprefix("default/"): victim.evicted for victim in eviction.victims}
+    certain = {name for name, decision in victims.items() if decision == pb.DECISION_YES}
+    assert victims.keys() == real["victims"].possible
+    assert certain == real["victims"].certain - {"crashing"}  # it may be running again by then
+
+
 @pytest.mark.parametrize("name", REASONS)
 def test_each_reason_has_two_nodes_that_look_the_same_and_end_differently(policy, name):
     reason, kubelet = REASONS[name], recorded_kubelet()
     stays, goes = (Call(machine, reason.view, kubelet) for machine in (reason.stays, reason.goes))
     assert stays.request() == goes.request()
-    assert kubelet.outcome(reason.goes)["evicted"]
-    assert not kubelet.outcome(reason.stays)["evicted"]
+    assert outcome(kubelet, reason.goes)["evicted"].certain
+    assert not outcome(kubelet, reason.stays)["evicted"].possible
     assert reason.applies(stays, "evicted")
     assert evaluate(stays.request(), policy).verdict.on_node.eviction.evicted == pb.DECISION_UNKNOWN
 
