@@ -114,6 +114,17 @@ def test_a_typed_pod_keeps_its_nomination(policy, nomination, fits):
     assert evaluate(request, policy).verdict.on_node.fit.fits == fits
 
 
+def test_a_typed_pod_that_waits_counts_or_gets_a_warning(policy):
+    request = binding(pod(container(requests={"cpu": "1"})), pods=[])
+    request.operation = pb.OPERATION_CREATE
+    neighbour = request.node.pods.add().pod
+    typed.write(neighbour, waiting_pod("32"))
+    assert "placement/not-scheduled" in [finding.name for finding in evaluate(request, policy).verdict.findings]
+
+    neighbour.status.nominated_node_name = "node-1"
+    assert evaluate(request, policy).verdict.on_node.fit.fits == NO
+
+
 @pytest.mark.parametrize(("cpu", "fits"), [("3", YES), ("32", NO)])
 def test_a_waiting_pod_may_list_itself(policy, cpu, fits):
     response = evaluate(binding(waiting_pod(cpu), pods=[waiting_pod(cpu)]), policy)

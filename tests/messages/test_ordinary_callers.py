@@ -100,7 +100,7 @@ def test_a_typed_pod_is_not_checked_if_it_cannot_carry_what_a_rule_reads(house, 
 
 @pytest.mark.long
 @pytest.mark.parametrize("name", ["nomination", "nominatedNode"])
-def test_a_house_rule_does_not_rely_on_the_nomination_of_a_typed_pod(tmp_path, name):
+def test_a_house_rule_relies_only_on_a_nomination_that_is_set(tmp_path, name):
     field = {"type": "text", "path": "status.nominatedNodeName", "about": "Where it will go."}
     rule = {"name": "nominated", "when": f'pod.{name} = "edge"', "deny": "not at the edge"}
     rules = {"ruleset": "house", "version": "1.0.0", "stage": "houseRules", "rules": [rule]}
@@ -109,7 +109,13 @@ def test_a_house_rule_does_not_rely_on_the_nomination_of_a_typed_pod(tmp_path, n
     (tmp_path / "house.yaml").write_text(json.dumps(rules))
     policy, given = Policy.load(tmp_path), pod() | {"status": {"nominatedNodeName": "edge"}}
     assert ask(policy, pod=given).outcome == REJECTED
-    assert evaluate(pb.EvaluateRequest(pod=typed_object("pod", given)), policy).outcome == NOT_CHECKED
+
+    request = pb.EvaluateRequest(pod=typed_object("pod", given))
+    assert evaluate(request, policy).outcome == REJECTED
+    request.pod.pod.status.nominated_node_name = ""
+    assert evaluate(request, policy).outcome == ADMITTED
+    request.pod.pod.status.ClearField("nominated_node_name")  # as a client with older stubs sends it
+    assert evaluate(request, policy).outcome == NOT_CHECKED
 
 
 @pytest.mark.parametrize(

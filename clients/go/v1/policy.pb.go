@@ -1147,8 +1147,8 @@ type NodeState struct {
 	// The pods on the node, in the kubelet's order. An entry can be a PodList or a List. These are stored pods: they get
 	// no defaults of LimitRanges and no overhead of a RuntimeClass. To get one from a template, evaluate it first as a pod
 	// with a name of its own, and send Verdict.pod. Pods of other nodes, and unbound ones whose condition PodScheduled is
-	// False, do not count. An unbound pod that is nominated for this node does; a typed one shows its nomination only if
-	// it is filled from the bytes of a Kubernetes client.
+	// False, do not count. An unbound pod that is nominated for this node takes room, except from a pod that is bound or
+	// has a higher priority.
 	Pods []*KubernetesObject `protobuf:"bytes,2,rep,name=pods,proto3" json:"pods,omitempty"`
 	// The output of the kubelet's /stats/summary: JSON. A number of bytes can also be a quantity, such as "300Mi".
 	Summary string `protobuf:"bytes,3,opt,name=summary,proto3" json:"summary,omitempty"`

@@ -5,7 +5,7 @@ object.
 """
 
 import datetime
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from typing import Any, Final
 
 from google.protobuf.descriptor import FieldDescriptor
@@ -22,9 +22,6 @@ EMBEDDED: Final = frozenset(
     {"podlaw.core.v1.Volume.volume_source", "podlaw.core.v1.EphemeralContainer.ephemeral_container_common"}
 )
 """Embedded messages: in JSON, their fields are in the outer object."""
-
-_UNDECLARED: Final = {"podlaw.core.v1.PodStatus": {11: "nominatedNodeName"}}
-"""Texts that a message lacks, by Kubernetes' field numbers. They are read from the bytes that its clients marshal."""
 
 _QUANTITY: Final = "podlaw.core.v1.Quantity"
 _TIME: Final = "podlaw.core.v1.Time"
@@ -52,16 +49,7 @@ def to_json(message: Message) -> dict[str, Any]:
             found[field.json_name] = read
     if len(UnknownFieldSet(message)):
         found[UNKNOWN] = _unknown(message)
-        if names := _UNDECLARED.get(message.DESCRIPTOR.full_name):
-            found.update(_undeclared(message, names))
     return found
-
-
-def _undeclared(message: Message, names: dict[int, str]) -> Iterator[tuple[str, str]]:
-    fields = UnknownFieldSet(message)
-    for field in (fields[index] for index in range(len(fields))):
-        if field.field_number in names and isinstance(field.data, bytes) and field.data:
-            yield names[field.field_number], field.data.decode(errors="replace")
 
 
 def without_unknown(operations: list[dict[str, Any]]) -> list[dict[str, Any]]:

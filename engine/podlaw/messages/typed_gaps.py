@@ -26,8 +26,11 @@ MESSAGES: Final[dict[str, Any]] = {
 _SHIPPED_NAMES: Final = ("fieldNames", "metadataNames", "resourcesNames", "specNames")
 """Lists of the names of fields. Shipped rules search them for misspellings, which a message cannot have."""
 
-_NOMINATION: Final = "nominatedNode"
-"""Only Kubernetes' own bytes carry it. The shipped rules warn of a waiting Pod without it, but a house rule cannot."""
+_NOMINATION: Final = "status.nominatedNodeName"
+"""Older clients lack this field, so a Pod that does not set it may still be nominated."""
+
+_SHIPPED_NOMINATION: Final = "nominatedNode"
+"""The shipped rules can do without it, because they warn about each waiting Pod. A house rule cannot."""
 
 
 class _Gap(NamedTuple):
@@ -59,9 +62,14 @@ def check_typed_objects(message: pb.EvaluateRequest, request: Request, policy: P
     for finding in rejections:
         verdict.findings.remove(finding)
     verdict.allowed, verdict.stage, verdict.code, verdict.digest = True, "", 0, ""
-    gap = gaps[0]
-    text = f"{gap.rule} uses {gap.path}, which a typed {MESSAGES[gap.input].__name__} cannot carry: send it as text"
+    text = _describe(gaps[0])
     verdict.findings.add(name=NOT_CHECKED, severity=pb.SEVERITY_WARNING, summary=text, message=text)
+
+
+def _describe(gap: _Gap) -> str:
+    if gap.path == _NOMINATION:
+        return f"{gap.rule} uses {gap.path}, which a typed Pod does not set: set it even if it is empty, or send text"
+    return f"{gap.rule} uses {gap.path}, which a typed {MESSAGES[gap.input].__name__} cannot carry: send it as text"
 
 
 def _applies(gap: _Gap, message: pb.EvaluateRequest, request: Request) -> bool:
@@ -76,7 +84,13 @@ def _applies(gap: _Gap, message: pb.EvaluateRequest, request: Request) -> bool:
         is_run = "nodePods" in request.inputs
     else:
         is_run = f"{request.operation}/{request.subresource}".rstrip("/") in gap.operations
-    return is_run and any(map(is_typed, sent[gap.input]))
+    return is_run and any(_lacks(one, gap.path) for one in sent[gap.input])
+
+
+def _lacks(sent: pb.KubernetesObject, path: str) -> bool:
+    if path == _NOMINATION and sent.pod.status.HasField("nominated_node_name"):
+        return False
+    return is_typed(sent)
 
 
 def _find_gaps(policy: Policy) -> Iterator[_Gap]:
@@ -86,13 +100,13 @@ def _find_gaps(policy: Policy) -> Iterator[_Gap]:
             for rule in rules_using(part, frozenset(paths)) if paths else ():
                 # Most rules of admission read the fields of one Pod, not those of its neighbours.
                 if part is not policy or name != "nodePods" or name in rule.words:
-                    path = paths[min(rule.words & paths.keys())]
                     operations = rule.operations if part is policy else None
-                    yield _Gap(name, path, rule.finding, rule.affects_others, operations)
+                    for fact in sorted(rule.words & paths.keys()):
+                        yield _Gap(name, paths[fact], rule.finding, rule.affects_others, operations)
 
 
 def lost_fields(schema: FactSchema, name: str) -> dict[str, str]:
-    """Return the paths of the facts within an input that its typed message lacks, by the names of the facts."""
+    """Return the paths of the facts within an input that its typed message may lack, by the names of the facts."""
     if name not in schema.inputs:
         return {}
     type_ = schema.inputs[name].type
@@ -103,11 +117,14 @@ def _walk(schema: FactSchema, kind: str, descriptor: Any, start: tuple[str, ...]
     for fact in filter(_is_sent, schema.kinds[kind].fields.values()):
         field, element = field_at(descriptor, fact.path), fact.type.of or fact.type
         inner = field and message_in(field)
+        path = ".".join(start + fact.path)
         if inner and element.kind:
             yield from _walk(schema, element.name, inner, start + fact.path)
-        elif inner or not (field or fact.name == _NOMINATION):
+        elif inner or not field:
             # A message has only some of the fields, so it cannot be read as a whole.
-            yield fact.name, ".".join(start + fact.path)
+            yield fact.name, path
+        elif path == _NOMINATION and fact.name != _SHIPPED_NOMINATION:
+            yield fact.name, path
 
 
 def _is_sent(fact: Field) -> bool:

@@ -2608,6 +2608,9 @@ type PodStatus struct {
 	QosClass string `protobuf:"bytes,9,opt,name=qos_class,json=qosClass,proto3" json:"qos_class,omitempty"`
 	// The statuses of the init containers.
 	InitContainerStatuses []*ContainerStatus `protobuf:"bytes,10,rep,name=init_container_statuses,json=initContainerStatuses,proto3" json:"init_container_statuses,omitempty"`
+	// The node on which the scheduler keeps room for the Pod. If a house rule reads it, set it even when it is empty:
+	// otherwise the Pod is not checked, because clients generated before 0.7.0 lack this field.
+	NominatedNodeName *string `protobuf:"bytes,11,opt,name=nominated_node_name,json=nominatedNodeName,proto3,oneof" json:"nominated_node_name,omitempty"`
 	// The statuses of the ephemeral containers.
 	EphemeralContainerStatuses []*ContainerStatus `protobuf:"bytes,13,rep,name=ephemeral_container_statuses,json=ephemeralContainerStatuses,proto3" json:"ephemeral_container_statuses,omitempty"`
 	// The state of a resize, as reported by old kubelets.
@@ -2697,6 +2700,13 @@ func (x *PodStatus) GetInitContainerStatuses() []*ContainerStatus {
 		return x.InitContainerStatuses
 	}
 	return nil
+}
+
+func (x *PodStatus) GetNominatedNodeName() string {
+	if x != nil && x.NominatedNodeName != nil {
+		return *x.NominatedNodeName
+	}
+	return ""
 }
 
 func (x *PodStatus) GetEphemeralContainerStatuses() []*ContainerStatus {
@@ -4370,7 +4380,7 @@ const file_podlaw_core_v1_core_proto_rawDesc = "" +
 	"\x13resource_claim_name\x18\x03 \x01(\tH\x00R\x11resourceClaimName\x88\x01\x01\x12D\n" +
 	"\x1cresource_claim_template_name\x18\x04 \x01(\tH\x01R\x19resourceClaimTemplateName\x88\x01\x01B\x16\n" +
 	"\x14_resource_claim_nameB\x1f\n" +
-	"\x1d_resource_claim_template_name\"\xdb\x05\n" +
+	"\x1d_resource_claim_template_name\"\xa8\x06\n" +
 	"\tPodStatus\x12\x14\n" +
 	"\x05phase\x18\x01 \x01(\tR\x05phase\x12<\n" +
 	"\n" +
@@ -4381,14 +4391,16 @@ const file_podlaw_core_v1_core_proto_rawDesc = "" +
 	"\x12container_statuses\x18\b \x03(\v2\x1f.podlaw.core.v1.ContainerStatusR\x11containerStatuses\x12\x1b\n" +
 	"\tqos_class\x18\t \x01(\tR\bqosClass\x12W\n" +
 	"\x17init_container_statuses\x18\n" +
-	" \x03(\v2\x1f.podlaw.core.v1.ContainerStatusR\x15initContainerStatuses\x12a\n" +
+	" \x03(\v2\x1f.podlaw.core.v1.ContainerStatusR\x15initContainerStatuses\x123\n" +
+	"\x13nominated_node_name\x18\v \x01(\tH\x00R\x11nominatedNodeName\x88\x01\x01\x12a\n" +
 	"\x1cephemeral_container_statuses\x18\r \x03(\v2\x1f.podlaw.core.v1.ContainerStatusR\x1aephemeralContainerStatuses\x12\x16\n" +
 	"\x06resize\x18\x0e \x01(\tR\x06resize\x12b\n" +
 	"\x13allocated_resources\x18\x13 \x03(\v21.podlaw.core.v1.PodStatus.AllocatedResourcesEntryR\x12allocatedResources\x12B\n" +
 	"\tresources\x18\x14 \x01(\v2$.podlaw.core.v1.ResourceRequirementsR\tresources\x1a_\n" +
 	"\x17AllocatedResourcesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12.\n" +
-	"\x05value\x18\x02 \x01(\v2\x18.podlaw.core.v1.QuantityR\x05value:\x028\x01\"l\n" +
+	"\x05value\x18\x02 \x01(\v2\x18.podlaw.core.v1.QuantityR\x05value:\x028\x01B\x16\n" +
+	"\x14_nominated_node_name\"l\n" +
 	"\fPodCondition\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x16\n" +
 	"\x06status\x18\x02 \x01(\tR\x06status\x12\x16\n" +
@@ -4776,6 +4788,7 @@ func file_podlaw_core_v1_core_proto_init() {
 	file_podlaw_core_v1_core_proto_msgTypes[15].OneofWrappers = []any{}
 	file_podlaw_core_v1_core_proto_msgTypes[37].OneofWrappers = []any{}
 	file_podlaw_core_v1_core_proto_msgTypes[39].OneofWrappers = []any{}
+	file_podlaw_core_v1_core_proto_msgTypes[40].OneofWrappers = []any{}
 	file_podlaw_core_v1_core_proto_msgTypes[48].OneofWrappers = []any{}
 	file_podlaw_core_v1_core_proto_msgTypes[49].OneofWrappers = []any{}
 	file_podlaw_core_v1_core_proto_msgTypes[51].OneofWrappers = []any{}
