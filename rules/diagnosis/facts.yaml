@@ -32,6 +32,7 @@ conclusions:
   patchEffect: {type: text, about: What else it takes until a patch reaches the running Pods.}
   isEligibleNode: {type: boolean, about: Whether the labels and taints of the node allow the Pod.}
   isDaemonNode: {type: boolean, about: The same if the Pod is the template of a DaemonSet.}
+  isSelectedNode: {type: boolean, about: Whether the selector and the required affinity of the Pod match the node.}
   pressureAdvice: {type: text, about: Which pressure keeps the Pod away from a node that it could otherwise use.}
   updateAdvice: {type: text, about: What lets the update go on.}
   causeOfDeath: {type: text, about: "A name for programs, such as memory-pressure. Absent if the report names no cause."}

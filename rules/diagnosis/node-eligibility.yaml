@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: node-eligibility
-version: 0.3.0
+version: 0.4.0
 about: Which nodes a Pod may use, so that room on other nodes is not offered to it.
 
 rules:
@@ -14,6 +14,16 @@ rules:
       waitingPod: {spec: {nodeSelector: {disk: ssd}}}
       candidateNode: {metadata: {name: a, labels: {size: "5", disk: ssd}}}
     concludes: {isEligibleNode: true}
+
+- name: selected
+  source: nodeaffinity.Filter
+  conclude: {isSelectedNode: matchesNode}
+  examples:
+  - about: a cordon plays no part
+    given: {waitingPod: {spec: {nodeSelector: {disk: ssd}}}, candidateNode: {metadata: {labels: {disk: ssd}}, spec: {unschedulable: true}}}
+    concludes: {isSelectedNode: true}
+  - given: {waitingPod: {spec: {nodeSelector: {disk: ssd}}}, candidateNode: {metadata: {labels: {disk: hdd}}}}
+    concludes: {isSelectedNode: false}
 
 - name: node of a DaemonSet
   about: The controller adds tolerations for a cordon, and for some taints that Kubernetes sets.

@@ -149,6 +149,7 @@ kinds:
       phase: {type: text, path: status.phase, about: "The phase - Pending, Running, Succeeded or Failed."}
       generation: {type: int64, path: metadata.generation, about: "The number of its spec: 1 at first, and one more for each change."}
       boundNode: {type: text, path: spec.nodeName, about: The node that it is bound to. Empty until it is scheduled.}
+      nominatedNode: {type: text, path: status.nominatedNodeName, internal: true, about: The node on which the scheduler keeps room for it.}
       statuses: {type: list of ContainerStatus, path: status.containerStatuses, internal: true, about: The statuses of its regular containers.}
       isDaemon: {type: boolean, path: podlaw.isDaemon, internal: true, about: Set by podlaw for the Pod of a DaemonSet in the request.}
       statusReason: {type: text, path: status.reason, about: "Why it is in its phase, such as Evicted."}

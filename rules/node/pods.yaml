@@ -43,11 +43,15 @@ define:
     internal: false
     about: The Pods that run on the node.
     is: list of pod for pod in nodePods where pod.isActive
+  isKnownToKubelet:
+    about: Whether a Pod has reached the node. One that the scheduler has only nominated has not.
+    given: {pod: Pod}
+    is: pod.presence not in ["new", "unbound"] and (pod.nominatedNode is empty or pod.boundNode is not empty)
   isActive:
     about: Whether a Pod runs on the node. One that is not known to be there does if it has statistics.
     given: {pod: Pod}
     is: >-
-      not pod.isFinished and pod.presence not in ["duplicate", "elsewhere"] and (pod.presence not in ["new", "unbound"] or pod.statistics is present)
+      not pod.isFinished and pod.presence not in ["duplicate", "elsewhere"] and (pod.isKnownToKubelet or pod.statistics is present)
   isStarting:
     about: Whether a Pod has no statistics because its containers wait to start, at first or after a crash.
     given: {pod: Pod}

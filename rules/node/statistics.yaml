@@ -46,6 +46,10 @@ rules:
   - given: {first: {metadata: {name: web}}, statistics: {podRef: {name: web, namespace: shop}}}
     warns: [the summary has no statistics of Pod web; the kubelet ranks such a Pod first]
   - {given: {first: {podlaw: {presence: new}}, second: {podlaw: {presence: duplicate}}, summary: {}}, silent: true}
+  - {about: the kubelet does not know a nominated Pod, given: {first: {status: {nominatedNodeName: a}}, summary: {}}, silent: true}
+  - about: until it is bound
+    given: {first: {spec: {nodeName: a}, status: {nominatedNodeName: a}}, summary: {}}
+    warns: [the summary has no statistics of Pod web; the kubelet ranks such a Pod first]
   - about: a Pod of another node needs no statistics, and makes no name ambiguous
     given: {first: {}, second: {metadata: {name: web, namespace: shop}, podlaw: {presence: elsewhere}}, summary: {}}
     warns: [the summary has no statistics of Pod web; the kubelet ranks such a Pod first]

@@ -8,6 +8,85 @@ examples of:
     concludes: {fits: false, fitReasons: [Too many pods]}
 
   insufficient:
+  - about: a nominated Pod holds its room against the same priority
+    given:
+      container: {requests: {cpu: 1}}
+      other: {requests: {cpu: 1}}
+      allocatable: {pods: 9, cpu: 1}
+      nodePods.0.status: {nominatedNodeName: a}
+      nodePods.0.spec.priority: 0
+    concludes: {fits: false}
+  - about: but not against a higher one
+    given:
+      container: {requests: {cpu: 1}}
+      other: {requests: {cpu: 1}}
+      allocatable: {pods: 9, cpu: 1}
+      nodePods.0.status: {nominatedNodeName: a}
+      nodePods.0.spec.priority: -1
+    silent: true
+  - about: which may come from a class
+    given:
+      container: {requests: {cpu: 1}}
+      other: {requests: {cpu: 1}}
+      allocatable: {pods: 9, cpu: 1}
+      nodePods.0.status: {nominatedNodeName: a}
+      nodePods.0.spec.priority: 100
+      pod.spec.priorityClassName: system-node-critical
+    silent: true
+  - about: it holds its room if its own priority is not known
+    given:
+      container: {requests: {cpu: 1}}
+      other: {requests: {cpu: 1}}
+      allocatable: {pods: 9, cpu: 1}
+      nodePods.0.status: {nominatedNodeName: a}
+      nodePods.0.spec.priorityClassName: high
+      pod.spec.priority: 1
+    concludes: {fits: false}
+  - about: or that of the new Pod
+    given:
+      container: {requests: {cpu: 1}}
+      other: {requests: {cpu: 1}}
+      allocatable: {pods: 9, cpu: 1}
+      nodePods.0.status: {nominatedNodeName: a}
+      nodePods.0.spec.priority: -1
+      pod.spec.priorityClassName: low
+    concludes: {fits: false}
+  - about: the kubelet knows no nominations
+    given:
+      container: {requests: {cpu: 1}}
+      other: {requests: {cpu: 1}}
+      allocatable: {pods: 9, cpu: 1}
+      nodePods.0.status: {nominatedNodeName: a}
+      nodePods.0.spec.priority: 100
+      pod.spec.nodeName: a
+    silent: true
+  - about: a bound Pod may still have its nomination
+    given:
+      container: {requests: {cpu: 1}}
+      other: {requests: {cpu: 1}}
+      allocatable: {pods: 9, cpu: 1}
+      nodePods.0.status: {nominatedNodeName: a}
+      nodePods.0.spec.nodeName: a
+      pod.spec.priority: 1
+    concludes: {fits: false}
+  - about: the kubelet ignores a device that its Node does not list
+    given: {container: {requests: {example.com/gpu: 1}}, pod.metadata: {uid: u}, pod.spec.nodeName: a, node.metadata: {name: a}, allocatable: {pods: 9}}
+    silent: true
+  - about: but not one that it lists
+    given: {container: {requests: {example.com/gpu: 1}}, pod.metadata: {uid: u}, pod.spec.nodeName: a, node.metadata: {name: a}, allocatable: {pods: 9, example.com/gpu: 0}}
+    concludes: {fits: false}
+  - about: nor a resource of Kubernetes
+    given: {container: {requests: {cpu: 1}}, pod.metadata: {uid: u}, pod.spec.nodeName: a, node.metadata: {name: a}, allocatable: {pods: 9}}
+    concludes: {fits: false}
+  - about: no scheduler has found a device for a Pod that is not stored
+    given: {container: {requests: {example.com/gpu: 1}}, pod.spec.nodeName: a, node.metadata: {name: a}, allocatable: {pods: 9}}
+    concludes: {fits: false}
+  - about: nor for one that waits
+    given: {container: {requests: {example.com/gpu: 1}}, pod.metadata: {uid: u}, pod.spec.nodeName: "", node.metadata: {name: ""}, allocatable: {pods: 9}}
+    concludes: {fits: false}
+  - about: the device of another node does not help
+    given: {container: {requests: {example.com/gpu: 1}}, pod.metadata: {uid: u}, pod.spec.nodeName: b, node.metadata: {name: a}, allocatable: {pods: 9}}
+    concludes: {fits: false}
   - about: without allocatable, the capacity counts
     given: {container: {requests: {cpu: 2}}, node.status: {capacity: {pods: 9, cpu: 1}}}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: node-fit
-version: 0.6.1
+version: 0.7.0
 about: >-
   Whether a Pod fits on a node. Only resources count, not taints, ports, affinity or device claims. Every missing
   resource is reported.
@@ -181,10 +181,31 @@ define:
     is: >-
       list of name for name in ["cpu", "memory", "ephemeral-storage"] + (list of other for other in keys of pod.totalRequests
       where other not in ["cpu", "memory", "ephemeral-storage", "pods"])
-      where inNumbers(pod.totalRequests, name) > 0
+      where inNumbers(pod.totalRequests, name) > 0 and not isIgnoredByKubelet(name)
+  isIgnoredByKubelet:
+    about: >-
+      Whether a resource does not count for a stored Pod that is bound to the node. The kubelet drops an extended resource
+      that its Node does not list, because a DeviceClass may supply it (lifecycle.removeMissingExtendedResources).
+    given: {name: text}
+    is: >-
+      isExtended(name) and name not in room
+      and pod.uid is not empty and pod.boundNode is not empty and pod.boundNode = node.nodeName
   countedPods:
-    about: The other Pods on the node that have not finished, each once.
-    is: list of other for other in nodePods where not other.isFinished and other.presence is empty
+    about: The other Pods that hold room on the node, each once.
+    is: list of other for other in nodePods where not other.isFinished and other.presence is empty and not other.yieldsNomination
+  yieldsNomination:
+    about: >-
+      Whether a Pod is only nominated for the node, and holds no room against the Pod of the request. The kubelet knows no
+      nominations, and the scheduler ignores those of a lower priority (runtime.addGENominatedPods).
+    given: {other: Pod}
+    is: >-
+      other.boundNode is empty and other.nominatedNode is not empty
+      and (pod.boundNode is not empty
+      or (other.schedulingPriority is present and pod.schedulingPriority is present and other.schedulingPriority < pod.schedulingPriority))
+  schedulingPriority:
+    about: The priority of a Pod. Absent if it names a class whose value is not known.
+    given: {listed: Pod}
+    is: listed.writtenPriority otherwise (if listed.priorityClassName is empty then 0 else listed.priorityOfClass)
   usedOf:
     about: The total request of all Pods on the node for a resource. It can overflow int64.
     given: {resource: text}

@@ -1,27 +1,14 @@
 """A DaemonSet takes room on each Node that it may use. Here, three Nodes have 2 CPUs each."""
 
-import json
-
 import pytest
 
-from podlaw.answers.daemon_nodes import runs_on
-from podlaw.answers.response import evaluate_manifests
+from podlaw.answers.node_eligibility import runs_on
 from podlaw.manifests.json_path import changed
 from podlaw.v1 import policy_pb2 as pb
-from tests.builders import container, deployment, node, pod
+from tests.answers.workers import NO_ROOM, TAINT, agent, place, warnings_of, worker
+from tests.builders import container, deployment, pod
 
-TAINT = {"key": "pool", "effect": "NoSchedule"}
 NOT_LAST = {"nodeSelectorTerms": [{"matchExpressions": [{"key": "name", "operator": "NotIn", "values": ["c"]}]}]}
-
-
-def worker(name, cpu="2", **spec):
-    metadata = {"name": name, "labels": {"os": "linux", "name": name}}
-    return node(name, {"cpu": cpu, "memory": "8Gi", "pods": "110"}) | {"metadata": metadata, "spec": spec}
-
-
-def agent(cpu="900m", name="agent", **spec):
-    workload = deployment(container(requests={"cpu": cpu}), name=name, **spec)
-    return changed(workload, ("spec", "replicas"), None) | {"kind": "DaemonSet"}
 
 
 def running(name):
@@ -64,17 +51,13 @@ LAST = worker("c")
     ],
 )
 def test_who_is_left_without_room(policy, objects, without_room):
-    text = "\n---\n".join(map(json.dumps, [worker("a"), worker("b"), *objects]))
-    response = evaluate_manifests(pb.EvaluateManifestsRequest(files=[{"text": text}]), policy)
-    pods = [answer.verdict.on_node for answer in response.objects]
-    warnings = {"node-room/together", "node-fit/does-not-fit"}
+    pods = place(policy, worker("a"), worker("b"), *objects)
     assert pods
-    assert [one.object.name for one in pods if warnings & {each.name for each in one.findings}] == without_room
+    assert [one.object.name for one in pods if NO_ROOM & warnings_of(one)] == without_room
 
 
 def only_pod(policy, *objects):
-    request = pb.EvaluateManifestsRequest(files=[{"text": "\n---\n".join(map(json.dumps, objects))}])
-    return evaluate_manifests(request, policy).objects[0].verdict.on_node
+    return place(policy, *objects)[0]
 
 
 @pytest.mark.parametrize(

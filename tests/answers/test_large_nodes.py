@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from podlaw.answers import placement
+from podlaw.answers import known_nodes
 from podlaw.answers.local_client import LocalClient
 from podlaw.answers.pipeline import answers
 from podlaw.manifests.subjects import Source
@@ -37,7 +37,7 @@ def crowd(count, cpu="900", sizes=1000):
 
 @pytest.mark.parametrize("fits", ["YES", "NO", "UNKNOWN"])
 def test_each_pod_is_sent_only_a_few_times(policy, monkeypatch, fits):
-    monkeypatch.setattr(placement, "MAX_SINGLY", 5)
+    monkeypatch.setattr(known_nodes, "MAX_SINGLY", 5)
     objects = crowd(30, cpu="1" if fits == "NO" else "900")
     if fits == "UNKNOWN":
         del objects[-2]["status"]["allocatable"]["pods"]
@@ -50,7 +50,7 @@ def test_each_pod_is_sent_only_a_few_times(policy, monkeypatch, fits):
 def test_the_answers_are_those_of_single_requests(policy, monkeypatch, cpu):
     objects = crowd(12, cpu, sizes=4)
     singly, _ = evaluated(policy, *objects)
-    monkeypatch.setattr(placement, "MAX_SINGLY", 5)
+    monkeypatch.setattr(known_nodes, "MAX_SINGLY", 5)
     together, sent = evaluated(policy, *objects)
     assert sent < 12 * 12
     for one, other in zip(singly, together, strict=True):

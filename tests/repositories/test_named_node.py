@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from tests.answers.workers import agent, as_text, replica, worker
 from tests.builders import container, node, pod
 
 pytestmark = pytest.mark.renderers
@@ -30,3 +31,13 @@ def test_the_patched_pod_needs_room_beside_those_on_the_node(podlaw, tmp_path, m
     placed = podlaw("node", "--node", on, "--pods", others, "--pod", app)
     for ran in (evaluated, placed):
         assert (ran.status, "does not fit" in ran.out) == (status, bool(status))
+
+
+@pytest.mark.parametrize(("name", "status"), [("agent", 0), ("other", 1)])
+def test_a_workload_takes_the_place_of_its_running_pods(repository, name, status):
+    files = {
+        "cluster.yaml": as_text(worker("a"), worker("b"), replica("agent-a", "a", "1500m", ("DaemonSet", "agent"))),
+        "app/agent.json": as_text(agent("1500m", name)),
+        "app/kustomization.yaml": "resources: [agent.json]",
+    }
+    assert repository(files, "--strict", "-f", "cluster.yaml", "app").status == status

@@ -1,6 +1,7 @@
 """Adds up what new Pods take on nodes. The rules say what each requests, and what is free without the others."""
 
 from collections import defaultdict
+from collections.abc import Mapping
 from fractions import Fraction
 from typing import Final
 
@@ -44,6 +45,18 @@ class SharedRoom:
         for row in pod.fit.resources:
             self._taken[pod.node_name, row.resource] += placed * parse(row.requested).exact
         return placed
+
+    def take_over(self, pod: pb.PodOnNode, old_requests: Mapping[str, str]) -> bool:
+        """Put a Pod in the place of an old one that it was tried without, and return whether it has room.
+
+        Later Pods are still tried beside the old one, so this one takes only what it requests beyond that.
+        """
+        if not has_room(pod) or not all(self._replicas(pod, row) for row in pod.fit.resources):
+            return False
+        for resource, amount in pod.requests.items():
+            growth = parse(amount).exact - parse(old_requests.get(resource, "0")).exact
+            self._taken[pod.node_name, resource] += max(growth, 0)
+        return True
 
     def shortage(self, pod: pb.PodOnNode, placed: int, count: int, nodes: int, *, is_pinned: bool) -> pb.Finding:
         """Return the warning about a Pod that fits on its own; ``is_pinned`` if its workload names the node."""

@@ -41,7 +41,7 @@ examples of:
     given:
       first: {podlaw: {presence: new, isDaemon: true}, spec: {priority: 2000000000}}
       node.spec: {unschedulable: true, taints: [{key: node.kubernetes.io/unschedulable, effect: NoSchedule}, {key: soft, effect: PreferNoSchedule}, {key: gpu, effect: NoSchedule}]}
-    concludes: {fitDoubts: [{part: fit, input: node.spec.taints, reason: "has gpu:NoSchedule; tolerate it, or use another node"}]}
+    concludes: {fitDoubts: [{part: fit, input: node.spec.taints, reason: "has gpu:NoSchedule, which the Pod does not tolerate; use another node"}]}
   - about: nor does it tolerate every taint of Kubernetes
     question: newPod
     given:
@@ -49,14 +49,14 @@ examples of:
       node.spec: {taints: [{key: node.kubernetes.io/not-ready, effect: NoExecute}, {key: node.kubernetes.io/not-ready, effect: NoSchedule}, {key: node.kubernetes.io/out-of-service, effect: NoExecute}]}
     concludes:
       fitDoubts:
-      - {part: fit, input: node.spec.taints, reason: "has node.kubernetes.io/not-ready:NoSchedule; tolerate it, or use another node"}
-      - {part: fit, input: node.spec.taints, reason: "has node.kubernetes.io/out-of-service:NoExecute; tolerate it, or use another node"}
+      - {part: fit, input: node.spec.taints, reason: "has node.kubernetes.io/not-ready:NoSchedule, which the Pod does not tolerate; use another node"}
+      - {part: fit, input: node.spec.taints, reason: "has node.kubernetes.io/out-of-service:NoExecute, which the Pod does not tolerate; use another node"}
   - about: the kubelet checks NoExecute; key, value and effect must all match
     question: newPod
     given:
       first: {podlaw: {presence: new}, spec: {priority: 2000000000, nodeName: a, tolerations: [{key: gpu, value: b}, {key: cpu, operator: Exists}, {operator: Exists, effect: NoSchedule}, {key: gpu, operator: Gt, value: a}]}}
       node.spec: {taints: [{key: gpu, value: a, effect: NoExecute}]}
-    concludes: {fitDoubts: [{part: fit, input: node.spec.taints, reason: "has gpu:NoExecute; tolerate it, or use another node"}]}
+    concludes: {fitDoubts: [{part: fit, input: node.spec.taints, reason: "has gpu:NoExecute, which the Pod does not tolerate; use another node"}]}
   - about: all taints are tolerated
     question: newPod
     given:

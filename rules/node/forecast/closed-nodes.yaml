@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: closed-nodes
-version: 0.3.0
+version: 0.3.1
 about: >-
   A node with room may still not take a new Pod. Admission plugins and webhooks add tolerations that podlaw does not see,
   so the fit is then unknown.
@@ -41,7 +41,7 @@ define:
       + (if notReady is present then [Unknown(part: "fit", input: "node.status.conditions[Ready]", reason: "is not True; repair the node, or use another one")] else [])
       + (if pod.boundNode is empty and (node.isCordoned otherwise false) and not tolerates(pod, "node.kubernetes.io/unschedulable")
       then [Unknown(part: "fit", input: "node.spec.unschedulable", reason: "is true; use another node, or uncordon this one once its maintenance is over")] else [])
-      + (list of Unknown(part: "fit", input: "node.spec.taints", reason: message "has {taint.key}:{taint.effect}; tolerate it, or use another node")
+      + (list of Unknown(part: "fit", input: "node.spec.taints", reason: message "has {taint.key}:{taint.effect}, which the Pod does not tolerate; use another node")
       for taint in node.taints otherwise []
       where (taint.effect = "NoExecute" or (taint.effect = "NoSchedule" and pod.boundNode is empty)) and not toleratesTaint(pod, taint))
   toleratesTaint:

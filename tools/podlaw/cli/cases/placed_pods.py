@@ -16,18 +16,18 @@ from podlaw.v1 import policy_pb2 as pb
 def node_inputs(documents: Documents, policy: Policy, kubernetes: str) -> dict[int, dict[str, Any]]:
     """Return the Pod and the state of its node as the input of a case, by the ``id`` of each subject that has one."""
     client = LocalClient(policy)
-    calls: dict[str, pb.EvaluateRequest] = {}
+    calls: dict[tuple[str, bytes], pb.EvaluateRequest] = {}
 
     def ask(message: pb.EvaluateRequest) -> pb.EvaluateResponse:
         response = client.ask(message)
         if response.verdict.HasField("on_node"):
-            calls.setdefault(response.verdict.on_node.node_name, message)
+            calls.setdefault(_identify(response.verdict.on_node), message)
         return response
 
     found = {}
 
     def keep_call(answer: Answer) -> None:
-        if answer.verdict is not None and (message := calls.get(answer.verdict.on_node.node_name)):
+        if answer.verdict is not None and (message := calls.get(_identify(answer.verdict.on_node))):
             inputs = engine_request(message, policy).inputs
             found[id(answer.subject)] = {"pod": inputs["pod"], **node_input(inputs, message.node)}
         calls.clear()
@@ -35,3 +35,8 @@ def node_inputs(documents: Documents, policy: Policy, kubernetes: str) -> dict[i
     wanted = pb.EvaluateRequest(kubernetes=kubernetes)
     list(with_nodes(single_answers(documents, wanted, ask), documents, ask, wanted=wanted, on_placed=keep_call))
     return found
+
+
+def _identify(result: pb.PodOnNode) -> tuple[str, bytes]:
+    """Tell the calls about a workload apart: on one node, it may be tried both beside a Pod and in its place."""
+    return result.node_name, result.fit.SerializeToString()

@@ -1,0 +1,200 @@
+"""Collects the nodes on which new Pods can be placed, each with the Pods that it has already."""
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import Any, Final
+
+from podlaw.answers.answer import Answer, Ask, RefusedQuestion
+from podlaw.answers.large_nodes import MAX_SINGLY, Residents
+from podlaw.answers.node_files import NodeFiles, first_node
+from podlaw.answers.pod_identity import PodKey, PodNames, bound_node, pod_key
+from podlaw.manifests.decoder import decode, encode
+from podlaw.manifests.documents import Documents
+from podlaw.manifests.json_path import at, changed, steps_of, text_at
+from podlaw.manifests.subjects import POD, Subject
+from podlaw.messages.facets import NODE_REPORT
+from podlaw.messages.objects import read
+from podlaw.messages.request_builder import request_with
+from podlaw.v1 import policy_pb2 as pb
+
+_STATISTICS: Final = "node.summary.pods"
+"""The input that ``unknown`` names for a Pod without statistics."""
+
+_UNBOUND: Final = ""
+"""Takes the place of a node's name for workloads, and for Pods that name no node."""
+
+
+@dataclass(slots=True)
+class Node:
+    """A node before any new Pod arrives."""
+
+    name: str
+    manifest: Any
+    """None if only its usage or its Pods are known."""
+    state: pb.NodeState
+    pods: list[Any] = field(default_factory=list)
+    """The manifests of ``state.pods``, without those at its end that only their statistics put here."""
+    residents: Residents | None = None
+    """A report, if there are too many Pods to ask about each."""
+    pod_requests: list[Mapping[str, str]] | None = None
+    """What each of ``pods`` requests; None until that is needed."""
+
+
+@dataclass(slots=True)
+class KnownNodes:
+    """The Nodes in the files or, if there is none, the one node that the caller gives."""
+
+    are_in_files: bool
+    has_files: bool
+    """Whether the files have a Node or a summary."""
+    by_name: dict[str, Node] = field(default_factory=dict)
+    running_pods: set[PodKey] = field(default_factory=set)
+    seen_findings: set[bytes] = field(default_factory=set)
+    """The findings about those files that some Pod has reported."""
+
+
+class NodeCollector:
+    """Builds the nodes of one unit. ``settings`` has the version, time and user for all requests."""
+
+    def __init__(self, unit: Documents, pods: Sequence[Answer], ask: Ask, settings: pb.EvaluateRequest) -> None:
+        self._unit = unit
+        self._ask = ask
+        self._settings = settings
+        self._names = PodNames(answer.subject for answer in pods)
+
+        self._pods_by_node: dict[str, list[Answer]] = defaultdict(list)
+        for answer in pods:
+            kubernetes_admits = all(finding.rule.house for finding in answer.refusals)
+            if kubernetes_admits or _is_stored(answer.subject):
+                self._pods_by_node[_find_node_of(answer.subject)].append(answer)
+
+    def collect(self, files: NodeFiles, given: pb.NodeState, report: pb.NodeReport) -> KnownNodes:
+        """Return the Nodes in the files, or else the ``given`` node. Fill in ``report`` for the first measured one."""
+        nodes = KnownNodes(are_in_files=bool(files.nodes), has_files=bool(files.nodes or files.summaries))
+
+        manifests = {node.name: node.value for node in files.nodes}
+        for name, manifest in manifests.items():
+            state = _start_state(given, is_first=not nodes.by_name)
+            state.node.manifest = encode(manifest)
+            files.add_to(state, name)
+            self._add_node(nodes, Node(name, manifest, state), report)
+
+        if not manifests:
+            manifest = first_node(self._unit, given)
+            state = _start_state(given, is_first=True)
+            files.add_to(state, "")
+            self._add_node(nodes, Node(text_at(manifest, "metadata", "name"), manifest, state), report)
+        return nodes
+
+    def _add_node(self, nodes: KnownNodes, node: Node, report: pb.NodeReport) -> None:
+        """Add a node, and give it the Pods of the files that are there."""
+        state = node.state
+        nodes.by_name[node.name] = node
+        node.pods += (read(pod, "", POD, []) for pod in state.pods)
+        nodes.running_pods.update(map(pod_key, node.pods))
+
+        if node.name:
+            in_files = map(self._as_stored, self._pods_by_node[node.name])
+            added = [pod for pod in in_files if pod_key(pod) not in nodes.running_pods]
+            node.pods += added
+            state.pods.extend(map(_to_message, added))
+            nodes.running_pods.update(map(pod_key, added))
+            candidates = self._pods_by_node[_UNBOUND]
+        else:
+            # Any Pod could be on a node whose name is not known.
+            candidates = [pod for pods in self._pods_by_node.values() for pod in pods]
+
+        if state.summary or state.metrics:
+            self._add_measured_pods(state, candidates, report)
+        if len(state.pods) > MAX_SINGLY and (residents := ask_for_report(self._ask, self._settings, state)):
+            node.residents = Residents(residents)
+
+    def _add_measured_pods(
+        self, state: pb.NodeState, candidates: Sequence[Answer], first_report: pb.NodeReport
+    ) -> None:
+        """Add the candidates that have statistics in the state, which shows that they run on this node."""
+        pods = [_to_message(self._as_stored(answer)) for answer in candidates]
+        report = ask_for_report(self._ask, self._settings, state, pods)
+        if report is None:
+            return
+        if not first_report.pods:
+            first_report.CopyFrom(report)
+
+        measured = {pod.about for pod in report.pods if _has_statistics(pod)}
+        for index, pod in enumerate(pods, start=len(state.pods)):
+            if f"nodePods[{index}]" in measured:
+                state.pods.append(pod)
+                state.unbound_pods += 1
+
+    def _as_stored(self, answer: Answer) -> Any:
+        """Return a Pod as a cluster would store it: with its defaults, its priority and a name."""
+        subject = answer.subject
+        inputs = self._unit.state.inputs_for(subject)
+        pod = subject.value
+
+        if not _is_stored(subject) and answer.verdict is not None:
+            verdict = answer.verdict
+            if not verdict.pod.manifest:  # the caller's facets left the Pod out
+                verdict = self._ask(request_with(inputs, self._settings)).verdict
+            pod = changed(decode(verdict.pod.manifest), ("status",), None)  # the API server drops that of a new Pod
+            if bound_node(subject.value):
+                pod = _undo_house_rules(pod, subject, verdict)
+
+        # The state of a node has no PriorityClasses, so each Pod must carry its own priority.
+        if "priorityClass" in inputs and at(pod, ("spec", "priority")) is None:
+            pod = changed(pod, ("spec", "priority"), at(inputs, ("priorityClass", "value"), 0))
+        return self._names.add_to(pod, subject)
+
+
+def ask_for_report(
+    ask: Ask, settings: pb.EvaluateRequest, state: pb.NodeState, unbound: Sequence[pb.KubernetesObject] = ()
+) -> pb.NodeReport | None:
+    """Return the report on a node and its Pods; None if its state has an error."""
+    request = pb.EvaluateRequest(kubernetes=settings.kubernetes, node=state, facets=[NODE_REPORT])
+    request.node.ClearField("assumed_usage")
+    request.node.pods.extend(unbound)
+    request.node.unbound_pods += len(unbound)
+    try:
+        return ask(request).node_report
+    except RefusedQuestion:
+        return None  # the answer about each Pod will report the same error
+
+
+def _start_state(given: pb.NodeState, *, is_first: bool) -> pb.NodeState:
+    """Start the state of a node. All get the caller's configuration, but only the first its Pods and summary."""
+    state = pb.NodeState(kubelet_config=given.kubelet_config, assumed_usage=given.assumed_usage)
+    if is_first:
+        state.CopyFrom(given)
+    for setting in ("only_pod", "stored", "unbound_pods"):  # a caller's own settings do not apply here
+        state.ClearField(setting)
+    return state
+
+
+def _find_node_of(subject: Subject) -> str:
+    """Return the node that a Pod is bound to or nominated for. The rules decide what a nomination counts for."""
+    if subject.owner is not None:
+        return _UNBOUND
+    nominated = text_at(subject.value, "status", "nominatedNodeName") if _is_stored(subject) else ""
+    return bound_node(subject.value) or nominated
+
+
+def _undo_house_rules(pod: Any, written: Subject, verdict: pb.Verdict) -> Any:
+    """Restore the amounts that house rules set or removed: they do not change a Pod that is on its node."""
+    for amount in (*verdict.values, *verdict.removed):
+        if amount.origin.rule.house:
+            steps = steps_of(amount.path)
+            pod = changed(pod, steps, at(written.value, steps))
+    return pod
+
+
+def _has_statistics(pod: pb.PodOnNode) -> bool:
+    return all(gap.input != _STATISTICS for gap in pod.unknown)
+
+
+def _is_stored(subject: Subject) -> bool:
+    return subject.owner is None and bool(text_at(subject.value, "metadata", "uid"))
+
+
+def _to_message(pod: Any) -> pb.KubernetesObject:
+    return pb.KubernetesObject(manifest=encode(pod))

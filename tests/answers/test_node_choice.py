@@ -1,0 +1,50 @@
+"""Which of several Nodes a Pod can get. Nodes have 2 CPUs."""
+
+import pytest
+
+from podlaw.manifests.json_path import changed
+from podlaw.v1 import policy_pb2 as pb
+from tests.answers.workers import TAINT, agent, place, replica, warnings_of, worker, workload
+
+YES, NO, UNKNOWN = pb.DECISION_YES, pb.DECISION_NO, pb.DECISION_UNKNOWN
+TOGETHER, TOO_LARGE, NOT_CHECKED = "node-room/together", "node-fit/does-not-fit", "node-state/not-checked"
+
+A, B, RESERVED = worker("a"), worker("b"), worker("reserved", "8", taints=[TAINT])
+UNLABELLED = [changed(node, ("metadata", "labels"), None) for node in (A, B)]
+ON_A, ON_B, NOWHERE = ({"nodeSelector": {"name": name}} for name in "abc")
+NOMINATED = replica("urgent", "", "1500m", ("Job", "urgent"), priority=0) | {"status": {"nominatedNodeName": "a"}}
+
+# The objects, and the fit and warnings of the last one.
+CASES = {
+    "its pool has room": ([A, B, workload("1", 2, **ON_B)], YES, set()),
+    "its pool is full": ([A, B, workload("1", 3, **ON_B)], YES, {TOGETHER}),
+    "each in its own pool": ([A, B, workload("2", name="other", **ON_B), workload("2", **ON_A)], YES, set()),
+    "no Node is selected": ([A, B, workload("1", **NOWHERE)], UNKNOWN, {NOT_CHECKED}),
+    "nor is any large enough": ([A, B, workload("3", **NOWHERE)], NO, {TOO_LARGE}),
+    "one Node leaves no choice": ([A, workload("1", **NOWHERE)], YES, set()),
+    "Nodes written by hand": ([*UNLABELLED, workload("1", 4, **NOWHERE)], YES, set()),
+    "a DaemonSet without Pods": ([A, agent("3", **NOWHERE)], UNKNOWN, set()),
+    "which takes no room": ([A, agent(**NOWHERE), workload("2")], YES, set()),
+    "only a tainted Node has room": ([RESERVED, A, workload("3")], UNKNOWN, {TOO_LARGE, NOT_CHECKED}),
+    "a nominated Pod holds room": ([A, NOMINATED, workload("1")], NO, {TOO_LARGE}),
+    "but only once": ([A, NOMINATED, workload("500m")], YES, set()),
+    "and not against priority": ([A, NOMINATED, workload("1", priorityClassName="system-node-critical")], YES, set()),
+}
+
+
+@pytest.mark.parametrize("name", CASES)
+def test_the_fit_and_its_warnings(policy, name):
+    objects, fits, warnings = CASES[name]
+    result = place(policy, *objects)[-1]
+    assert (result.fit.fits, warnings_of(result)) == (fits, warnings)
+
+
+def test_a_shortage_is_shown_on_a_usable_node(policy):
+    (result,) = place(policy, RESERVED, A, workload("9"))
+    assert (result.fit.fits, result.node_name) == (NO, "a")
+
+
+def test_no_shortage_is_shown_while_a_usable_node_may_have_room(policy):
+    (result,) = place(policy, worker("small", "1"), A, workload("2", runtimeClassName="not-sent"))
+    assert result.fit.fits == UNKNOWN
+    assert TOO_LARGE not in warnings_of(result)

@@ -1,0 +1,67 @@
+"""A workload is tried in the place of its running Pods. Nodes have 2 CPUs."""
+
+import pytest
+
+from podlaw.api import node_state
+from podlaw.manifests.json_path import changed
+from podlaw.v1 import policy_pb2 as pb
+from tests.answers.workers import NO_ROOM, TAINT, agent, place, replica, warnings_of, worker, workload
+
+A, B, CORDONED = worker("a"), worker("b"), worker("a", unschedulable=True)
+LARGE = replica("web-1", "a", "1500m")
+PAIR = [replica(f"web-{number}", "a", "800m") for number in (1, 2)]
+TOLERANT = replica("web-1", "a", "1500m", tolerations=[TAINT])
+FIRST_OF_SET = replica("web-0", "a", "1500m", ("StatefulSet", "web"))
+AGENT = replica("agent-a", "a", "400m", ("DaemonSet", "agent"))
+
+
+def stored(manifest, existing):
+    return changed(manifest, ("metadata", "uid"), "u") | {"status": {"replicas": existing}}
+
+
+# The question is about the last object.
+FITTING = {
+    "unchanged": [A, LARGE, workload("1.5")],
+    "stored": [A, LARGE, stored(workload("1500m"), 1)],
+    "its ReplicaSet": [A, LARGE, workload("1500m", name="web-abc", kind="ReplicaSet")],
+    "one more, with a second Node": [A, B, LARGE, workload("1500m", 2)],
+    "both grow to fill the Node": [A, *PAIR, workload("1", 2)],
+    "beside one that grows": [A, LARGE, workload("1800m"), workload("200m", name="other")],
+    "unchanged behind a cordon": [CORDONED, LARGE, workload("1500m")],
+    "keeps its toleration": [worker("a", taints=[TAINT]), TOLERANT, workload("1500m", tolerations=[TAINT])],
+    "a StatefulSet": [A, FIRST_OF_SET, workload("1500m", kind="StatefulSet")],
+    "a DaemonSet on a full Node": [A, LARGE, AGENT, agent("400m")],
+    "a DaemonSet grows": [A, B, LARGE, AGENT, agent("500m")],
+}
+WAITING = {
+    "one more": [A, LARGE, workload("1500m", 2)],
+    "stored, and one is missing": [A, LARGE, stored(workload("1500m", 2), 1)],
+    "its Pod is listed twice": [A, LARGE, LARGE, workload("1500m", 2)],
+    "only one can grow": [A, *PAIR, workload("1001m", 2)],
+    "beside one that grows": [A, LARGE, workload("1800m"), workload("201m", name="other")],
+    "changed behind a cordon": [CORDONED, LARGE, workload("1400m")],
+    "drained": [CORDONED, changed(LARGE, ("metadata", "deletionTimestamp"), "2026-01-01T00:00:00Z"), workload("1500m")],
+    "loses its toleration": [worker("a", taints=[TAINT]), TOLERANT, workload("1500m")],
+    "moves to a small Node": [A, worker("b", "1"), LARGE, workload("1500m", nodeSelector={"name": "b"})],
+    "its Pod has failed": [A, LARGE | {"status": {"phase": "Failed"}}, workload("1500m", 2)],
+    "a Pod of another namespace": [A, changed(LARGE, ("metadata", "namespace"), "other"), workload("1500m")],
+    "one more of a StatefulSet": [A, FIRST_OF_SET, workload("1500m", 2, kind="StatefulSet")],
+    "a DaemonSet grows": [A, B, LARGE, AGENT, agent("501m")],
+}
+
+
+@pytest.mark.parametrize("name", FITTING)
+def test_all_replicas_have_room(policy, name):
+    result = place(policy, *FITTING[name])[-1]
+    assert (result.fit.fits, warnings_of(result)) == (pb.DECISION_YES, set())
+
+
+@pytest.mark.parametrize("name", WAITING)
+def test_a_replica_would_wait(policy, name):
+    assert warnings_of(place(policy, *WAITING[name])[-1]) & NO_ROOM
+
+
+@pytest.mark.parametrize(("replicas", "fits"), [(1, pb.DECISION_YES), (2, pb.DECISION_NO)])
+def test_the_pods_of_the_callers_node(policy, replicas, fits):
+    (result,) = place(policy, workload("1500m", replicas), node=node_state(A, pods=[LARGE]))
+    assert (result.object.name, result.fit.fits) == ("web", fits)
