@@ -75,10 +75,8 @@ def control_plane(
     defaults = ("--disable-admission-plugins=TaintNodesByCondition", "--service-cluster-ip-range=10.96.0.0/16")
     with ExitStack() as stack:
         server = stack.enter_context(api_server(folder, *defaults, *flags, seconds=seconds))
-        connections = stack.enter_context(_connections(server))
-        cluster = ControlPlane(server.programs, server.kubeconfig, server.port, server.authority, connections)
-        common = [f"--kubeconfig={server.kubeconfig}", "--secure-port=0", "--leader-elect=false"]
-        common += ["--kube-api-qps=1000", "--kube-api-burst=1000"]
+        cluster = stack.enter_context(connect(server))
+        common = client_options(server)
         programs = {"kube-controller-manager": [*common, f"--controllers={_CONTROLLERS}"]}
         if controller_accounts:
             programs["kube-controller-manager"] += [
@@ -93,6 +91,19 @@ def control_plane(
             stack.callback(threads.submit(_kubelet, cluster, stopped, needs_node=scheduler).result)
             stack.callback(stopped.set)
         yield cluster
+
+
+@contextmanager
+def connect(server: ApiServer) -> Iterator[ControlPlane]:
+    """Open connections to an API server."""
+    with _connections(server) as connections:
+        yield ControlPlane(server.programs, server.kubeconfig, server.port, server.authority, connections)
+
+
+def client_options(server: ApiServer) -> list[str]:
+    """Return the options that the scheduler and the controller manager share."""
+    options = [f"--kubeconfig={server.kubeconfig}", "--secure-port=0", "--leader-elect=false"]
+    return [*options, "--kube-api-qps=1000", "--kube-api-burst=1000"]
 
 
 def _connections(server: ApiServer) -> urllib3.HTTPSConnectionPool:
