@@ -48,8 +48,9 @@ function admission({pod, persistentVolumeClaim: claim, limitRanges}) {
   const invalid = all.flatMap(c => Object.keys(c.limits).filter(r => c.requests[r].n > c.limits[r].n).map(r => ({type: "FieldValueInvalid",
     field: `${c.path}.resources.requests`, detail: `must be less than or equal to ${r} limit of ${print(c.limits[r])}`})));
   const totals = side => Object.fromEntries(all.flatMap(c => Object.keys(c[side])).map(r => [r, total(all, side, r)]));
+  const ofPod = side => ({...totals(side), ...whole?.[side]});
   const checked = claim ? {PersistentVolumeClaim: [lists(claim.spec.resources)]}
-    : {Container: all, Pod: [whole ?? {requests: totals("requests"), limits: totals("limits")}]};
+    : {Container: all, Pod: [{requests: ofPod("requests"), limits: ofPod("limits")}]};
   const byRange = ranges.map(items => items.flatMap(item => (checked[item.type] ?? []).flatMap(one => violations(item, one))));
   const errors = invalid.length ? invalid : byRange.find(some => some.length) ?? [];
   const named = init => Object.fromEntries(all.filter(c => c.init === init).map(c => [c.name, lists(c, print)]));

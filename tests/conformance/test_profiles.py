@@ -211,6 +211,13 @@ BUGS = {
     "all LimitRanges report": ("limit-range", "byRange.find(some => some.length)", "byRange.flat()"),
     "later sidecars run beside an init container": ("limit-range", "all.slice(0, i)", "all"),
     "a sum is always decimal": ("limit-range", "a.n ? a.units : b.units", "DECIMAL"),
+    "pod-level requests hide all totals": ("limit-range", 'ofPod("requests")', 'whole?.requests ?? totals("requests")'),
+    "pod-level limits hide all totals": ("limit-range", 'ofPod("limits")', 'whole?.limits ?? totals("limits")'),
+    "a pod-level request hides the total limit": (
+        "limit-range",
+        "Object.keys(c[side]))",
+        "Object.keys(c[side])).filter(r => !whole?.requests[r])",
+    ),
     "pod-level resources in 1.33": ("qos", '< "1.34"', '< "1.33"'),
     "the rule of 1.36 in 1.37": ("qos", "(isNew ? hasAmount : spec.resources)", "spec.resources"),
     "the rule of 1.37 in 1.36": ("qos", '>= "1.37"', '>= "1.36"'),
@@ -230,3 +237,21 @@ def test_a_planted_bug_fails(cases, tmp_path, bug):
     failed = first_failure(tmp_path / "program.js", cases[name])
     assert failed is not None
     assert failed.differing, "the program must answer wrongly, not crash"
+
+
+@pytest.mark.long
+@needs_node
+@pytest.mark.parametrize("comparison", ["q.n < min", "l?.n < min", "q?.n > max", "l?.n > max"])
+def test_a_sum_in_floating_point_fails_at_each_bound(cases, tmp_path, comparison):
+    text = EXAMPLE.read_text()
+    for right, wrong in (
+        ("units[unit]), units}", "units[unit]), units, float: digits * units[unit] / 1000}"),
+        ("n: a.n + b.n,", "n: a.n + b.n, float: a.float + b.float,"),
+        (comparison, comparison.replace(".n ", ".float ") + " / 1000"),
+    ):
+        assert text.count(right) == 1
+        text = text.replace(right, wrong)
+    (tmp_path / "program.js").write_text(text)
+    failed = first_failure(tmp_path / "program.js", cases["limit-range"])
+    assert failed is not None
+    assert "exactly-at" in failed.case.id

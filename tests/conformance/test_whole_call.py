@@ -15,7 +15,7 @@ from podlaw.server.decision_log import Entry
 from tests.builders import container
 from tests.conftest import EVERY
 from tests.messages.bindings import METRICS, binding, stored
-from tests.places import CASES, RULES
+from tests.places import CASES, ROOT, RULES
 from tests.recorded import recorded
 
 STATEMENTS = {case["id"]: case for case in map(json.loads, (CASES / "statements.jsonl").read_bytes().splitlines())}
@@ -57,6 +57,16 @@ def without(given, *names):
 def test_a_server_answers_the_whole_call(podlaw, server, file):
     ran = podlaw("cases", "replay", file(DEFAULTED, INVALID, RANKED), "--server", server.address)
     assert ran.out.endswith("3 passed, 0 failed\n")
+
+
+@pytest.mark.long
+@pytest.mark.slowest
+def test_the_page_of_the_profiles_shows_how_to_ask_a_server(podlaw, server):
+    page = (ROOT / "docs" / "profiles.md").read_text("utf-8")
+    (command,) = re.findall(r"podlaw (cases replay .* --server) ", page)
+    ran = podlaw(*command.split(), server.address)
+    assert ran.status == 0
+    assert ran.out.endswith(" passed, 0 failed\n")
 
 
 @pytest.mark.parametrize(

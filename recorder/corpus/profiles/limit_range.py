@@ -14,7 +14,7 @@ _DEFAULTS: Final = {"default": "cpu=500m memory=512Mi", "defaultRequest": "cpu=1
 
 def written() -> Iterator[Named]:
     """Yield the written inputs."""
-    for group in (_defaults, _bounds, _ratios, _totals, _several, _quantities, _claims, _surprises):
+    for group in (_defaults, _bounds, _ratios, _totals, _sums, _mixed, _several, _quantities, _claims, _surprises):
         yield from ((f"{group.__name__[1:]}/{name}", given) for name, given in group())
 
 
@@ -156,6 +156,51 @@ def _totals() -> Iterator[Named]:
     yield "overhead-does-not-count", under(pod_of(small, overhead={"cpu": "250m", "memory": "120Mi"}), tight)
     pod_level = resources("cpu=500m memory=600Mi / cpu=3 memory=4Gi")
     yield "pod-level-resources-replace-them", under(pod_of(small, resources=pod_level), tight)
+
+
+def _sums() -> Iterator[Named]:
+    """Totals exactly at a bound. In floating point, 0.1 + 0.2 is above 0.3, and 0.3 + 0.6 is below 0.9."""
+    at_most = _item("Pod", max="cpu=300m")
+    yield "limits-exactly-at-max", under(pod_of("cpu=50m / cpu=100m", "cpu=50m / cpu=200m"), at_most)
+    yield "requests-exactly-at-max", under(pod_of("cpu=100m / cpu=250m", "cpu=200m"), at_most)
+
+    at_least = _item("Pod", min="cpu=900m")
+    yield "requests-exactly-at-min", under(pod_of("cpu=300m", "cpu=600m"), at_least)
+    yield "limits-exactly-at-min", under(pod_of("/ cpu=300m", "/ cpu=600m", "cpu=1"), at_least)
+
+
+def _mixed() -> Iterator[Named]:
+    """Pods with some amounts in ``spec.resources``, and others only in their containers.
+
+    The profile does not specify pod-level defaults, so none may apply: each Pod has both pod-level requests, and a
+    container without limits.
+    """
+    pod_level = resources("cpu=1 memory=1Gi / cpu=2")
+
+    # The totals are a request of 3Gi and a limit of 2Gi, so each can miss a bound that the other meets.
+    storage = pod_of("/ ephemeral-storage=2Gi", "ephemeral-storage=1Gi", resources=pod_level)
+    for name, bounds in (
+        ("at-min", {"min": "ephemeral-storage=2Gi"}),
+        ("limit-below-min", {"min": "ephemeral-storage=3Gi"}),
+        ("request-below-min", {"min": "ephemeral-storage=4Gi"}),
+        ("at-max", {"max": "ephemeral-storage=3Gi"}),
+        ("request-above-max", {"max": "ephemeral-storage=2Gi"}),
+        ("limit-above-max", {"max": "ephemeral-storage=1Gi"}),
+    ):
+        yield f"storage-beside-pod-level-{name}", under(storage, _item("Pod", **bounds))
+
+    # For one resource, the request of 1Gi is the Pod's, and the limit of 512Mi that of its containers.
+    memory = pod_of("memory=128Mi / memory=512Mi", "", resources=pod_level)
+    for name, bounds in (
+        ("at-min", {"min": "memory=512Mi"}),
+        ("limit-below-min", {"min": "memory=1Gi"}),
+        ("request-below-min", {"min": "memory=2Gi"}),
+        ("at-max", {"max": "memory=1Gi"}),
+        ("request-above-max", {"max": "memory=512Mi"}),
+        ("limit-above-max", {"max": "memory=256Mi"}),
+        ("within-ratio", {"ratio": "memory=2"}),
+    ):
+        yield f"memory-without-pod-level-limit-{name}", under(memory, _item("Pod", **bounds))
 
 
 def _several() -> Iterator[Named]:
