@@ -17,7 +17,7 @@ RENAMED := CPPFLAGS="$${CPPFLAGS:-} -DPyEval_CallObject=PyObject_CallObject"
 .PHONY: install example test lint types check generate from-rules proto kustomizations picture pictures dist image lock clean
 .PHONY: test-all test-long test-mutants test-generated test-install test-cluster test-kubelet test-repositories
 .PHONY: test-page test-clients test-image test-ray wheel whole-history
-.PHONY: recorders namespaces bench mutate second-opinion fuzz record differential triples views
+.PHONY: recorders namespaces scheduler bench mutate second-opinion fuzz record differential triples views
 
 # The lock files are complete, so pip need not resolve them again.
 PIP_INSTALL := install --quiet --disable-pip-version-check --no-compile --no-deps
@@ -103,6 +103,11 @@ test-repositories: install
 namespaces: install
 	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && \
 		PODLAW_API_SERVER="$$programs" $(BIN)/python -m tests.cluster.namespaces.comparing $(if $(COUNT),--count $(COUNT)) --seed $(SEED)
+
+# Generated clusters with a real scheduler: see tests/README.md.
+scheduler: install
+	programs="$${PODLAW_API_SERVER:-$$(scripts/kubernetes_programs.sh)}" && \
+		PODLAW_API_SERVER="$$programs" $(BIN)/python -m tests.scheduler $(if $(COUNT),--count $(COUNT)) --seed $(SEED)
 
 # Tests of the page in a browser. They install Chromium if they can.
 test-page: install

@@ -1,0 +1,1 @@
+"""Compares podlaw's answers about nodes with a real scheduler: see tests/README.md."""

@@ -1,0 +1,42 @@
+"""Records what a real scheduler does with generated situations, and grades podlaw's answers."""
+
+# ruff: noqa: T201 - it is a command
+
+import argparse
+import sys
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from podlaw.engine.policy import shipped_policy
+from tests.scheduler.comparing import compare, find_faults
+from tests.scheduler.generator import generate
+from tests.scheduler.recording import record
+from tests.scheduler.storage import load, save
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--count", type=int, default=300, help="how many calls, and how many clusters")
+    parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--file", type=Path, default=Path("build/scheduler.jsonl.xz"), help="the recording")
+    parser.add_argument("--replay", action="store_true", help="grade the file without recording it again")
+    options = parser.parse_args()
+
+    if not options.replay:
+        situations = generate(options.seed, calls=options.count, clusters=options.count)
+        with TemporaryDirectory() as folder:
+            save(record(situations, Path(folder)), options.file)
+
+    grades = compare(load(options.file), shipped_policy())
+    for view, by_grade in grades.items():
+        print(view)
+        for grade, names in sorted(by_grade.items()):
+            print(f"{len(names):6}  {grade}, such as {names[0]}")
+
+    faults = find_faults(grades, packing_share=0.02)
+    print("\n".join(faults) or "no fault")
+    return 1 if faults else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
