@@ -100,3 +100,21 @@
   - "example of 0.2.0: evaluate --strict -f limit-range.yaml nothing-declared.yaml node-state --assumed-usage memory=450Mi"
   - "example of 0.3.0: evaluate --strict -f limit-range.yaml nothing-declared.yaml node-state --assumed-usage memory=450Mi"
   because: The Pod crosses no threshold for memory, and 0.3.0 ended with 0. The status 1 of 0.4.0 stood for "not checked".
+- change: "status: 1 -> 0"
+  questions: [a manifest beside its running Pod, each workload in its own pool, a DaemonSet that selects no Node]
+  because: A real scheduler binds all Pods of such clusters (tests/scheduler).
+- change: "status: 0 -> 1"
+  questions: [the selected pool is full, a Deployment that selects no Node]
+  because: The scheduler's filter NodeAffinity leaves a Pod pending, even if other Nodes have room.
+- change: "status: 0 -> 1"
+  questions: [a DaemonSet outgrows a Node on which it runs]
+  because: The controller replaces the old Pod, and the new one requests more than that Node has free.
+- change: "fits: NO -> YES"
+  questions: [beside a nominated Pod of lower priority, a bound Pod beside a nominated one]
+  because: Only the scheduler keeps room for a nominated Pod, and not against a higher priority (runtime.addGENominatedPods).
+- change: "rank by memory.available: 2 -> 1"
+  questions: [ranked beside a nominated Pod]
+  because: The kubelet ranks only the Pods that are bound to its node.
+- change: "fits: NO -> YES"
+  questions: [a running Pod with a device that its Node does not list]
+  because: The kubelet ignores such a request (lifecycle.removeMissingExtendedResources).
