@@ -4,7 +4,7 @@ import os
 
 import pytest
 
-from tests.scheduler.comparing import compare, find_faults
+from tests.scheduler.comparing import PACKING_SHARE_OF_FEW, compare, find_faults
 from tests.scheduler.generator import generate
 from tests.scheduler.recording import record
 
@@ -14,5 +14,4 @@ pytestmark = pytest.mark.cluster
 def test_the_answers_agree(policy, tmp_path):
     situations = generate(int(os.environ.get("SEED", "1")), calls=75, clusters=75)
     grades = compare(record(situations, tmp_path), policy)
-    # Among so few clusters, chance alone would often exceed the 2 % of `make scheduler`.
-    assert find_faults(grades, packing_share=0.08) == []
+    assert find_faults(grades, PACKING_SHARE_OF_FEW) == []

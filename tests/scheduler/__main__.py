@@ -8,7 +8,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from podlaw.engine.policy import shipped_policy
-from tests.scheduler.comparing import compare, find_faults
+from tests.scheduler.comparing import PACKING_SHARE, compare, find_faults
 from tests.scheduler.generator import generate
 from tests.scheduler.recording import record
 from tests.scheduler.storage import load, save
@@ -33,7 +33,7 @@ def main():
         for grade, names in sorted(by_grade.items()):
             print(f"{len(names):6}  {grade}, such as {names[0]}")
 
-    faults = find_faults(grades, packing_share=0.02)
+    faults = find_faults(grades, PACKING_SHARE)
     print("\n".join(faults) or "no fault")
     return 1 if faults else 0
 

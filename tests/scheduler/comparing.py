@@ -23,6 +23,11 @@ FALSE_YES, FALSE_NO = "false yes", "false no"
 Grades = dict[str, dict[str, list[str]]]
 """The names of situations, by view and grade."""
 
+PACKING_SHARE = 0.02
+"""The share of 300 clusters that may get a wrong answer because the scheduler packs them differently."""
+PACKING_SHARE_OF_FEW = 0.08
+"""The same for up to 100 clusters, where chance plays a larger part."""
+
 _NO_ROOM = {"node-room/together", "node-fit/does-not-fit"}
 
 

@@ -3,7 +3,7 @@
 import pytest
 
 from podlaw.manifests.json_path import changed
-from tests.scheduler.comparing import CALL, NEW, RIGHT_NO, RIGHT_YES, compare, find_faults
+from tests.scheduler.comparing import CALL, NEW, PACKING_SHARE_OF_FEW, RIGHT_NO, RIGHT_YES, compare, find_faults
 from tests.scheduler.storage import SAMPLE, load
 
 
@@ -12,16 +12,22 @@ def sample():
     return load(SAMPLE)
 
 
-@pytest.mark.parametrize("cluster_count", [10, pytest.param(100, marks=[pytest.mark.long, pytest.mark.slowest])])
-def test_the_answers_agree(policy, sample, cluster_count):
+def test_the_answers_agree(policy, sample):
     calls = [one for one in sample if one.name.startswith("call")]
     clusters = [one for one in sample if one.name.startswith("cluster")]
-    grades = compare(calls + clusters[:cluster_count], policy)
+    grades = compare(calls + clusters[:6], policy)  # each costs as much as 50 calls
 
-    assert find_faults(grades, packing_share=0.02) == []
+    assert find_faults(grades, packing_share=0) == []
     assert all(names[RIGHT_YES] and names[RIGHT_NO] for names in grades.values())
 
 
+@pytest.mark.long
+@pytest.mark.slowest
+def test_the_whole_sample_agrees(policy, sample):
+    assert find_faults(compare(sample, policy), packing_share=PACKING_SHARE_OF_FEW) == []
+
+
+@pytest.mark.long
 @pytest.mark.parametrize(("kind", "view"), [("call", CALL), ("cluster", NEW)])
 def test_the_comparison_notices_a_different_truth(policy, sample, kind, view):
     of_kind = (one for one in sample if one.name.startswith(kind))
@@ -29,4 +35,4 @@ def test_the_comparison_notices_a_different_truth(policy, sample, kind, view):
     unbound = [changed(pod, ("spec", "nodeName"), None) for pod in healthy.pods_after]
 
     grades = compare([healthy._replace(pods_after=unbound)], policy)
-    assert f"{view}: wrong about {healthy.name}" in find_faults(grades, packing_share=0.02)
+    assert f"{view}: wrong about {healthy.name}" in find_faults(grades, packing_share=0)
