@@ -27,6 +27,15 @@ def as_assumed(call: Call) -> Machine:
     return replace(machine, thresholds=thresholds)
 
 
+def as_metrics_show(call: Call) -> Machine:
+    """Return the assumed node as if the system used what running Pods have in their volumes in memory."""
+    machine, measured = call.machine, call.machine.measured.pods
+    pods = tuple(replace(pod, in_volume=0) if pod in measured else pod for pod in machine.pods)
+    hidden = sum(pod.in_volume for pod in measured)
+    shown = replace(machine, pods=pods, system_memory=machine.system_memory + hidden)
+    return as_assumed(replace(call, machine=shown))
+
+
 def _denies(call: Call, threshold: int) -> bool:
     """Whether the Node reports no pressure below a threshold for its disk, as it would on one of the platforms."""
     free = 100 * call.machine.measured.free_disk / call.machine.disk

@@ -10,7 +10,7 @@ from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from recorder.differential.draw import Draw
 from recorder.views.calls import Call, View
-from recorder.views.doubts import HIDDEN_VOLUME, REASONS, as_assumed
+from recorder.views.doubts import HIDDEN_VOLUME, REASONS, as_assumed, as_metrics_show
 from recorder.views.growth import Evictions, outcome
 from recorder.views.kubelet import Kubelet
 from recorder.views.machines import DEFAULTS, machine
@@ -80,13 +80,14 @@ def _grade(call: Call, part: str, forecast: Evictions, eviction: pb.Eviction) ->
     real = outcome(call.kubelet, call.machine)[part]
     assumed = outcome(call.kubelet, as_assumed(call))[part]
     reasons = [name for name, reason in REASONS.items() if reason.applies(call, part)]
+    shown = outcome(call.kubelet, as_metrics_show(call))[part] if HIDDEN_VOLUME in reasons else real
     has_caveat = part == "evicted" and "instead" in eviction.message
 
     if error := _find_error(forecast, real, has_caveat=has_caveat):
         if eviction.has_assumed_thresholds and not _find_error(forecast, assumed, has_caveat=has_caveat):
             return _ASSUMED[error], ""
         names_a_pod = error == Grade.FALSE_ALARM or eviction.evicted == pb.DECISION_YES
-        if HIDDEN_VOLUME in reasons and names_a_pod:
+        if names_a_pod and not _find_error(forecast, shown, has_caveat=has_caveat):
             return Grade.WRONG_ORDER, ""
         return error, ""
 

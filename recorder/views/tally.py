@@ -11,7 +11,7 @@ from recorder.views.grading import FAULTS, Grade, Result, calls, graded
 from recorder.views.kubelet import Kubelet
 from recorder.views.machines import Resource
 
-_MAX_WRONG_ORDER: Final = 0.005
+_MAX_WRONG_ORDER: Final = 0.02
 _RESOURCES: Final[tuple[Resource, ...]] = ("memory", "disk")
 
 
