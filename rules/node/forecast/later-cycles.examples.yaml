@@ -77,6 +77,16 @@ examples of:
       summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
       assumedUsage: {memory: "30"}
     concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: false}, {pod: default/b, signal: memory.available, isCertain: false}]}
+  - about: at 5, the threshold is reached but not crossed, so no reclaim begins
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "10"}, evictionMinimumReclaim: {memory.available: "1"}}
+      measured: {memory: {availableBytes: 15, workingSetBytes: 50}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}}]
+      summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}]
+      assumedUsage: {memory: "30"}
+    silent: true
   - about: a minimum reclaim does not make the kubelet start earlier
     question: outlook
     given:
