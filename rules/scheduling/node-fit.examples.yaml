@@ -33,6 +33,15 @@ examples of:
       nodePods.0.spec.priority: 100
       pod.spec.priorityClassName: system-node-critical
     silent: true
+  - about: or from the default class
+    given:
+      container: {requests: {cpu: 1}}
+      other: {requests: {cpu: 1}}
+      allocatable: {pods: 9, cpu: 1}
+      nodePods.0.status: {nominatedNodeName: a}
+      nodePods.0.spec.priority: 0
+      priorityClass: {metadata: {name: usual}, value: 1, globalDefault: true}
+    silent: true
   - about: it holds its room if its own priority is not known
     given:
       container: {requests: {cpu: 1}}

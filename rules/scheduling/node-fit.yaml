@@ -205,7 +205,7 @@ define:
   schedulingPriority:
     about: The priority of a Pod. Absent if it names a class whose value is not known.
     given: {listed: Pod}
-    is: listed.writtenPriority otherwise (if listed.priorityClassName is empty then 0 else listed.priorityOfClass)
+    is: listed.priority otherwise (if listed.priorityClassName is empty then 0 else listed.priorityOfClass)
   usedOf:
     about: The total request of all Pods on the node for a resource. It can overflow int64.
     given: {resource: text}
