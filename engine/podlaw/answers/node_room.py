@@ -55,7 +55,7 @@ class SharedRoom:
             return False
         for resource, amount in pod.requests.items():
             growth = parse(amount).exact - parse(old_requests.get(resource, "0")).exact
-            self._taken[pod.node_name, resource] += max(growth, 0)
+            self._taken[pod.node_name, resource] += max(growth, Fraction(0))
         return True
 
     def shortage(self, pod: pb.PodOnNode, placed: int, count: int, nodes: int, *, is_pinned: bool) -> pb.Finding:
