@@ -1,4 +1,7 @@
-"""The version ranges of rules and definitions."""
+"""The ranges of Kubernetes versions in which rules, cases and definitions apply.
+
+A *minor* is a version such as "1.35". A range includes ``since`` and excludes ``until``; "" leaves that end open.
+"""
 
 from collections.abc import Iterable, Iterator
 
@@ -15,14 +18,17 @@ ADDED_BELOW = {"1.33": "1.34"}
 
 def applies(rule_set: RuleSet, minor: str) -> bool:
     """Whether a rule set has a rule or definition for a minor version."""
-    held: tuple[Rule | Definition, ...] = (*rule_set.rules, *rule_set.definitions)
-    return any(covers(one.since, one.until, minor) for one in held)
+    parts: tuple[Rule | Definition, ...] = (*rule_set.rules, *rule_set.definitions)
+    return any(covers(part.since, part.until, minor) for part in parts)
 
 
 def overlap(first: Definition | Rule, second: Definition | Rule) -> bool:
     """Whether the version ranges of two definitions or rules overlap."""
-    pairs = ((first, second), (second, first))
-    return not any(is_minor(a.until) and is_minor(b.since) and number(a.until) <= number(b.since) for a, b in pairs)
+    return not _ends_before(first, second) and not _ends_before(second, first)
+
+
+def _ends_before(first: Definition | Rule, second: Definition | Rule) -> bool:
+    return is_minor(first.until) and is_minor(second.since) and number(first.until) <= number(second.since)
 
 
 def unlike(minors: Iterable[str], rule_sets: Iterable[RuleSet]) -> list[str]:
@@ -38,7 +44,8 @@ def distinct(minors: Iterable[str], parts: Iterable[Rule | Definition | Case[Tre
     ranges = {(part.since, part.until) for part in parts}
     first: dict[tuple[bool, ...], str] = {}
     for minor in minors:
-        first.setdefault(tuple(covers(*one, minor) for one in ranges), minor)
+        active = tuple(covers(since, until, minor) for since, until in ranges)
+        first.setdefault(active, minor)
     return list(first.values())
 
 
@@ -49,13 +56,9 @@ def range_problems(rule_sets: dict[str, RuleSet], minors: tuple[str, ...]) -> It
     """
     for rule_set in rule_sets.values():
         for rule in rule_set.rules:
-            yield from _of_rule(rule, minors)
-        for what, versions in (("rule", rule_set.rules), ("definition", rule_set.definitions)):
-            by_name: dict[str, list[Rule | Definition]] = {}
-            for one in versions:
-                by_name.setdefault(one.name, []).append(one)
-            for name, same in by_name.items():
-                yield from _unanswered(f"{what} `{name}`", same, minors)
+            yield from _check_cases(rule, minors)
+        yield from _check_ever_active("rule", rule_set.rules, minors)
+        yield from _check_ever_active("definition", rule_set.definitions, minors)
 
 
 def is_empty(since: str, until: str) -> bool:
@@ -63,34 +66,45 @@ def is_empty(since: str, until: str) -> bool:
     return bool(since and until and number(until) <= number(since))
 
 
-def _of_rule(rule: Rule, minors: tuple[str, ...]) -> Iterator[Problem]:
+def _check_cases(rule: Rule, minors: tuple[str, ...]) -> Iterator[Problem]:
     for case in rule.cases:
-        if not (case.since or case.until) or case.place == rule.place or is_empty(case.since, case.until):
+        has_own_range = (case.since or case.until) and case.place != rule.place
+        if not has_own_range or is_empty(case.since, case.until):  # the parser reports an empty range
             continue
-        both = max((case.since, rule.since), key=number), _earlier(case.until, rule.until)
-        if not is_empty(rule.since, rule.until) and is_empty(*both):
-            message = f"the case holds {_words(case)}, but its rule {_words(rule)} only"
+
+        common_since = max(case.since, rule.since, key=number)
+        common_until = _earlier_end(case.until, rule.until)
+        if is_empty(common_since, common_until) and not is_empty(rule.since, rule.until):
+            message = f"the case holds {_describe_range(case)}, but its rule {_describe_range(rule)} only"
             yield case.place.problem(message, "give it a range within that of its rule")
         elif not any(covers(case.since, case.until, minor) for minor in minors):
-            yield _outside("the case", case.place, minors)
+            yield _never_active_problem("the case", case.place, minors)
 
 
-def _unanswered(what: str, versions: list[Rule | Definition], minors: tuple[str, ...]) -> Iterator[Problem]:
-    sound = [one for one in versions if not is_empty(one.since, one.until)]
-    if sound and not any(covers(one.since, one.until, minor) for one in sound for minor in minors):
-        yield _outside(what, sound[0].place, minors)
+def _check_ever_active(noun: str, parts: Iterable[Rule | Definition], minors: tuple[str, ...]) -> Iterator[Problem]:
+    by_name: dict[str, list[Rule | Definition]] = {}
+    for part in parts:
+        by_name.setdefault(part.name, []).append(part)
+
+    for name, versions in by_name.items():
+        valid = [version for version in versions if not is_empty(version.since, version.until)]
+        is_active = any(covers(version.since, version.until, minor) for version in valid for minor in minors)
+        if valid and not is_active:
+            yield _never_active_problem(f"{noun} `{name}`", valid[0].place, minors)
 
 
-def _earlier(one: str, other: str) -> str:
-    return min((one, other), key=number) if one and other else one or other
+def _earlier_end(first: str, second: str) -> str:
+    if first and second:
+        return min(first, second, key=number)
+    return first or second
 
 
-def _words(held: Rule | Case[Tree]) -> str:
-    since = f"since {held.since}" if held.since else ""
-    until = f"until {held.until}" if held.until else ""
+def _describe_range(part: Rule | Case[Tree]) -> str:
+    since = f"since {part.since}" if part.since else ""
+    until = f"until {part.until}" if part.until else ""
     return f"{since} {until}".strip() or "in every minor"
 
 
-def _outside(what: str, place: Place, minors: tuple[str, ...]) -> Problem:
+def _never_active_problem(subject: str, place: Place, minors: tuple[str, ...]) -> Problem:
     known = ", ".join(minors)
-    return place.problem(f"{what} holds for no minor of the policy, which answers for {known}", EMPTY_HINT)
+    return place.problem(f"{subject} holds for no minor of the policy, which answers for {known}", EMPTY_HINT)
