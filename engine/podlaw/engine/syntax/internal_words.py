@@ -28,18 +28,18 @@ class Declaration(Protocol):
         """The folder that may use it; empty for all."""
 
 
-def owner_of(declaration: Mapping, around: str = "") -> str:
-    """Return the ``internal_to`` of a declaration; ``around`` is that of its file, which holds unless it says more."""
+def owner_of(declaration: Mapping, default: str = "") -> str:
+    """Return the ``internal_to`` of a declaration; without ``internal``, it has the default of its file."""
     node = declaration.get("internal")
     if node is None:
-        return around
+        return default
     return folder_of(node.place.file) if Reader().text(node) == "true" else ""
 
 
-def is_offered(declaration: Mapping, around: bool = False) -> bool:
+def is_offered(declaration: Mapping, default: bool = False) -> bool:
     """Return whether a declaration, or else its file, says ``internal: false``: then it needs no use in its folder."""
     node = declaration.get("internal")
-    return around if node is None else Reader().text(node) == "false"
+    return default if node is None else Reader().text(node) == "false"
 
 
 def folder_of(file: str) -> str:
@@ -59,13 +59,16 @@ def shown(declarations: ByName[str, Declaration], file: str) -> list[str]:
 
 def misuse(word: str, internal_to: str, place: Place) -> Problem | None:
     """Return the problem with using a word at a place, if any. A field is `Kind.name`, a stage `stage NAME`."""
-    if is_shown(internal_to, place.file) or word in _released().get(internal_to, ()):
+    if is_shown(internal_to, place.file):
         return None
+    if word in _load_released_words().get(internal_to, ()):
+        return None  # it was public in a release, whose folders must keep working
+
     name = unqualified(word.rpartition(".")[2].removeprefix("stage "))
     hint = "it can change in any version: use a word of `podlaw rules vocabulary`, or declare your own"
     return place.problem(f"`{name}` is internal to {internal_to}", hint, written=name)
 
 
 @cache
-def _released() -> dict[str, frozenset[str]]:
+def _load_released_words() -> dict[str, frozenset[str]]:
     return {policy: frozenset(words) for policy, words in json.loads(RELEASED.read_bytes()).items()}

@@ -1,4 +1,14 @@
-"""Tables in rule files: typed values, looked up by one or more texts."""
+"""Tables in rule files: typed values, looked up by one or more texts.
+
+    tables:
+      maxCpu:
+        by: [team]
+        gives: quantity
+        rows: {shop: 4, search: 8}
+        otherwise: 2
+
+A rule reads this as ``maxCpu["shop"]``. If ``gives`` maps several names to types, the table has a column for each.
+"""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
@@ -9,7 +19,7 @@ from podlaw.engine.syntax import types
 from podlaw.engine.syntax.internal_words import is_offered, owner_of
 from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.types import BOOL, INT64, NOTHING, QUANTITIES, QUANTITY, TEXT, Type, list_of
-from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
+from podlaw.engine.syntax.yaml_nodes import Mapping as YamlMapping
 from podlaw.engine.syntax.yaml_nodes import Node, Sequence, Text, plain_value
 from podlaw.engine.values.quantity import QuantityError
 from podlaw.engine.values.quantity import parse as parse_quantity
@@ -22,6 +32,7 @@ WRITTEN = {
     QUANTITIES: "amounts by resource",
     list_of(TEXT): "a list of texts",
 }
+"""The types that a table can give, and what messages call them."""
 _CONTENT = "rows", "otherwise"
 
 
@@ -42,7 +53,7 @@ class Table:
     place: Place
     internal_to: str = ""
     columns: tuple["Table", ...] = ()
-    written: Keys | None = None
+    written: YamlMapping | None = None
     is_offered: bool = False
 
     @property
@@ -54,13 +65,13 @@ class Table:
     def may_be_absent(self) -> bool:
         """Whether a lookup can be absent. For a column, its type decides, so that no change of values breaks a rule."""
         if self.column_name:
-            return _empty(self.gives) is None
+            return _empty_value(self.gives) is None
         return self.otherwise is None
 
     @property
     def is_typed(self) -> bool:
         """Whether its ``gives`` could be read. If not, it has no values, and that is among the reader's problems."""
-        return all(each.gives != NOTHING for each in self.columns or (self,))
+        return all(column.gives != NOTHING for column in self.columns or (self,))
 
     def named_columns(self) -> list["Table"]:
         """Return the columns with their whole names, such as ``parameters.maxLimits``."""
@@ -70,9 +81,11 @@ class Table:
         """Yield the YAML of each value with its keys; the default has none."""
         reader = Reader()
         written = reader.mapping(self.written)
-        default = written.get("otherwise")
-        found = [*_cells(reader, written.get("rows"), self.keys), *([((), default)] if default is not None else [])]
-        for keys, node in found:
+        rows = list(_walk_rows(reader, written.get("rows"), self.keys))
+        if default := written.get("otherwise"):
+            rows.append(((), default))
+
+        for keys, node in rows:
             cell = reader.mapping(node).get(self.column_name) if self.column_name else node
             if cell is not None:
                 yield keys, cell
@@ -80,75 +93,75 @@ class Table:
 
 def read_tables(reader: Reader, node: Node | None, internal_to: str = "", offered: bool = False) -> tuple[Table, ...]:
     """Read the tables of a rule file; problems go to the reader."""
-    return tuple(_table(reader, name, value, internal_to, offered) for name, value in reader.mapping(node).entries)
+    return tuple(_read_table(reader, name, value, internal_to, offered) for name, value in reader.mapping(node).entries)
 
 
-def with_content(reader: Reader, table: Table, content: Keys) -> Table:
+def with_content(reader: Reader, table: Table, content: YamlMapping) -> Table:
     """Return a table with other ``rows`` and another ``otherwise``; problems go to the reader."""
     if not table.is_typed:
         return table
-    written = replace(content, entries=tuple(entry for entry in content.entries if entry[0].value in _CONTENT))
-    table = replace(table, written=written)
-    rows = list(_cells(reader, written.get("rows"), table.keys))
+    entries = tuple((key, value) for key, value in content.entries if key.value in _CONTENT)
+    written = replace(content, entries=entries)
+    rows = list(_walk_rows(reader, written.get("rows"), table.keys))
     default = written.get("otherwise")
+
     if not table.columns:
-        values = {_texts(keys): _value(reader, node, table) for keys, node in rows}
-        return replace(table, rows=values, otherwise=_value(reader, default, table) if default is not None else None)
-    for node in (*(node for _, node in rows), default):
-        _check_columns(reader, table, node)
-    columns = tuple(_filled(reader, replace(column, written=written)) for column in table.columns)
-    return replace(table, rows=dict.fromkeys(_texts(keys) for keys, _ in rows), columns=columns)
+        values = {_texts(keys): _read_cell(reader, node, table) for keys, node in rows}
+        otherwise = None if default is None else _read_cell(reader, default, table)
+        return replace(table, written=written, rows=values, otherwise=otherwise)
+
+    for _, row in rows:
+        _check_columns(reader, table, row)
+    _check_columns(reader, table, default)
+    columns = tuple(_fill_column(reader, replace(column, written=written)) for column in table.columns)
+    keys_only = dict.fromkeys(_texts(keys) for keys, _ in rows)  # the values are in the columns
+    return replace(table, written=written, rows=keys_only, columns=columns)
 
 
-def with_changes(reader: Reader, table: Table, changes: Keys) -> Table:
+def with_changes(reader: Reader, table: Table, changes: YamlMapping) -> Table:
     """Return a table in which the values that ``changes`` names are replaced or added."""
-    return with_content(reader, table, _merged(reader.mapping(table.written), changes))
+    return with_content(reader, table, _merge_yaml(reader.mapping(table.written), changes))
 
 
-def _merged(old: Keys, new: Keys) -> Keys:
+def _merge_yaml(old: YamlMapping, new: YamlMapping) -> YamlMapping:
     entries = {key.value: (key, value) for key, value in old.entries}
     for key, value in new.entries:
-        before = old.get(key.value)
-        are_mappings = isinstance(before, Keys) and isinstance(value, Keys)
-        entries[key.value] = key, _merged(Reader().mapping(before), Reader().mapping(value)) if are_mappings else value
+        old_value = old.get(key.value)
+        if isinstance(old_value, YamlMapping) and isinstance(value, YamlMapping):
+            entries[key.value] = key, _merge_yaml(old_value, value)
+        else:
+            entries[key.value] = key, value
     return replace(new, entries=tuple(entries.values()))
 
 
-def _table(reader: Reader, name: Text, node: Node, around: str, offered: bool) -> Table:
-    top = reader.mapping(node)
-    keys, given, owner = reader.texts(top.get("by")), top.get("gives"), owner_of(top, around)
+def _read_table(reader: Reader, name: Text, node: Node, internal_to: str, offered: bool) -> Table:
+    declaration = reader.mapping(node)
     table = Table(
         name=name.value,
-        about=reader.text(top.get("about")),
-        keys=keys,
+        about=reader.text(declaration.get("about")),
+        keys=reader.texts(declaration.get("by")),
         gives=NOTHING,
         rows={},
         otherwise=None,
         place=name.place,
-        internal_to=owner,
+        internal_to=owner_of(declaration, internal_to),
+        is_offered=is_offered(declaration, offered),
     )
-    table = replace(table, is_offered=is_offered(top, offered))
-    if isinstance(given, Keys) and given.entries:
-        columns = (
-            Table(
-                name=f".{key.value}",
-                about="",
-                keys=keys,
-                gives=_type(reader, value),
-                rows={},
-                otherwise=None,
-                place=key.place,
-                internal_to=owner,
-            )
-            for key, value in given.entries
-        )
-        table = replace(table, columns=tuple(columns))
+
+    gives = declaration.get("gives")
+    if isinstance(gives, YamlMapping) and gives.entries:
+        columns = tuple(_make_column(table, key, _read_type(reader, value)) for key, value in gives.entries)
+        table = replace(table, columns=columns)
     else:
-        table = replace(table, gives=_type(reader, given))
-    return with_content(reader, table, top)
+        table = replace(table, gives=_read_type(reader, gives))
+    return with_content(reader, table, declaration)
 
 
-def _type(reader: Reader, node: Node | None) -> Type:
+def _make_column(table: Table, name: Text, gives: Type) -> Table:
+    return replace(table, name=f".{name.value}", about="", gives=gives, place=name.place, is_offered=False)
+
+
+def _read_type(reader: Reader, node: Node | None) -> Type:
     """Return the type of values; ``NOTHING`` if a table cannot give it."""
     words = reader.text(node)
     gives = types.named(words, ())
@@ -163,7 +176,7 @@ def _type(reader: Reader, node: Node | None) -> Type:
 
 def _check_columns(reader: Reader, table: Table, row: Node | None) -> None:
     known = [column.column_name for column in table.columns]
-    if row is not None and not isinstance(row, Keys) and plain_value(row) is not None:
+    if row is not None and not isinstance(row, YamlMapping) and plain_value(row) is not None:
         reader.problem(row.place, "values by column were expected here", f"write `{known[0]}: ...` lines")
     for key, _ in reader.mapping(row).entries:
         if key.value not in known:
@@ -171,16 +184,16 @@ def _check_columns(reader: Reader, table: Table, row: Node | None) -> None:
             reader.problem(key.place, f"`{table.name}` has no column `{key.value}`", hint, written=key.value)
 
 
-def _filled(reader: Reader, column: Table) -> Table:
+def _fill_column(reader: Reader, column: Table) -> Table:
     """Return a column with its values. A row keeps the default amounts of the resources that it does not name."""
-    rows = {_texts(keys): _value(reader, node, column) for keys, node in column.cells()}
-    default = rows.pop((), _empty(column.gives))
+    rows = {_texts(keys): _read_cell(reader, node, column) for keys, node in column.cells()}
+    default = rows.pop((), _empty_value(column.gives))
     if column.gives == QUANTITIES:
         rows = {keys: {**(default or {}), **(amounts or {})} for keys, amounts in rows.items()}
     return replace(column, rows=rows, otherwise=default)
 
 
-def _empty(gives: Type) -> Any:
+def _empty_value(gives: Type) -> Any:
     if gives == QUANTITIES:
         return {}
     return () if gives.of else None
@@ -190,44 +203,48 @@ def _texts(keys: tuple[Text, ...]) -> tuple[str, ...]:
     return tuple(key.value for key in keys)
 
 
-def _cells(reader: Reader, node: Node | None, keys: tuple[str, ...]) -> Iterator[tuple[tuple[Text, ...], Node]]:
+def _walk_rows(reader: Reader, node: Node | None, keys: tuple[str, ...]) -> Iterator[tuple[tuple[Text, ...], Node]]:
+    """Yield each row with its keys. The YAML has one level of nesting for each key of the table."""
     if node is None or not keys:
         return
-    if not isinstance(node, Keys):
+    if not isinstance(node, YamlMapping):
         reader.problem(node.place, f"rows by {' and '.join(keys)} were expected here", f"write `{keys[0]}: ...` lines")
         return
     for key, value in node.entries:
         if len(keys) == 1:
             yield (key,), value
         else:
-            yield from (((key, *rest), found) for rest, found in _cells(reader, value, keys[1:]))
+            for inner_keys, row in _walk_rows(reader, value, keys[1:]):
+                yield (key, *inner_keys), row
 
 
-def _value(reader: Reader, node: Node, table: Table) -> Any:
+def _read_cell(reader: Reader, node: Node, table: Table) -> Any:
+    """Return the value of a cell; report one that does not have the type of the table, and return None."""
     gives = table.gives
     if gives == QUANTITIES:
-        if isinstance(node, Keys):
-            return {key.value: _amount(reader, value) for key, value in node.entries}
+        if isinstance(node, YamlMapping):
+            return {key.value: _read_amount(reader, value) for key, value in node.entries}
     elif gives.of is not None:
         if isinstance(node, Sequence) and all(isinstance(item, Text) for item in node.items):
             return reader.texts(node)
     elif isinstance(node, Text):
-        found = _scalar(node, gives)
-        if found is not None:
-            return found
-    what = f"`{table.column_name}` is" if table.column_name else "the table gives"
-    reader.problem(node.place, f"{what} {WRITTEN[gives]} in every row", "write it so, or change `gives`")
+        scalar = _convert_scalar(node, gives)
+        if scalar is not None:
+            return scalar
+
+    subject = f"`{table.column_name}` is" if table.column_name else "the table gives"
+    reader.problem(node.place, f"{subject} {WRITTEN[gives]} in every row", "write it so, or change `gives`")
     return None
 
 
-def _amount(reader: Reader, node: Node) -> Any:
-    found = _scalar(node, QUANTITY) if isinstance(node, Text) else None
-    if found is None:
+def _read_amount(reader: Reader, node: Node) -> Any:
+    quantity = _convert_scalar(node, QUANTITY) if isinstance(node, Text) else None
+    if quantity is None:
         reader.problem(node.place, "this is not a quantity", "write an amount, such as `500m` or `2Gi`")
-    return found
+    return quantity
 
 
-def _scalar(node: Text, gives: Type) -> Any:
+def _convert_scalar(node: Text, gives: Type) -> Any:
     if gives == TEXT:
         return node.value
     if gives == QUANTITY:
@@ -238,5 +255,5 @@ def _scalar(node: Text, gives: Type) -> Any:
     value = plain_value(node)
     if gives == BOOL:
         return value if isinstance(value, bool) else None
-    whole = isinstance(value, int) and not isinstance(value, bool) and -(2**63) <= value < 2**63
-    return value if whole else None
+    is_int64 = isinstance(value, int) and not isinstance(value, bool) and -(2**63) <= value < 2**63
+    return value if is_int64 else None

@@ -72,9 +72,14 @@ def named(words: str, kinds: Collection[str]) -> Type | None:
         return list_of(element) if element else None
     if words.startswith("map of "):
         entry = named(words.removeprefix("map of "), kinds)
-        fits_in = entry is not None and (entry.kind or entry in (TEXT, BOOL, INT64, FLOAT64, list_of(TEXT)))
-        return map_of(entry) if entry is not None and fits_in else None
-    return BASIC.get(words) or _ALIASES.get(words) or (kind(words) if words in kinds else None)
+        return map_of(entry) if entry and _can_be_in_map(entry) else None
+    if basic := BASIC.get(words) or _ALIASES.get(words):
+        return basic
+    return kind(words) if words in kinds else None
+
+
+def _can_be_in_map(entry: Type) -> bool:
+    return entry.kind or entry in (TEXT, BOOL, INT64, FLOAT64, list_of(TEXT))
 
 
 def kind(name: str) -> Type:
