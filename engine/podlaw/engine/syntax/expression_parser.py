@@ -32,7 +32,7 @@ from typing import Any, TypeVar
 
 from podlaw.engine.errors import Problem
 from podlaw.engine.syntax.expression_tree import ExpressionError, Loop, Tree
-from podlaw.engine.syntax.tokens import COMPARISONS, Cursor, unquote
+from podlaw.engine.syntax.tokens import COMPARISONS, Cursor, Token, unquote
 from podlaw.engine.syntax.yaml_nodes import Text
 from podlaw.engine.values.frozen import constructor
 
@@ -50,7 +50,10 @@ MAX_IN_CHAIN = 100
 MAX_DIGITS = 100
 NAME_PARTS = "name parts of it in `let` or `define`"
 TOO_DEEP = (f"more than {MAX_DEPTH} levels in one expression", NAME_PARTS)
+_AGGREGATES = ("sum", "max", "min", "list", "count", "map")
+_QUANTIFIERS = ("any", "every", "no", "first", "last")
 NULL = ("null", "nil", "None")
+"""What other languages call ``absent``."""
 MACROS = {
     "exists": "any {item} in {list} where {condition}",
     "all": "every {item} in {list} where {condition}",
@@ -69,14 +72,16 @@ def parse(source: Text) -> Tree:
     """
     if len(source.value) > MAX_LENGTH:
         raise ExpressionError(source.place.problem(f"the expression is longer than {MAX_LENGTH} characters"))
+
     parser = _Parser(source)
     try:
-        tree = parser.expression()
+        tree = parser.parse_expression()
         if parser.token.kind != "end":
             raise parser.fail(f"`{parser.token.text}` does not fit here", parser.meant())
     except ExpressionError as error:
         raise ExpressionError(*parser.problems, *error.problems) from None
-    if parser.problems:
+
+    if parser.problems:  # only the notation was wrong, so the checker can go on with the tree
         raise ExpressionError(*parser.problems, meant=tree)
     return tree
 
@@ -90,310 +95,346 @@ def message_parts(source: Text, text: str, offset: int) -> tuple[Tree, ...]:
     if pieces and pieces[-1]["end"] == "":
         place = source.at(offset + pieces[-1].start())
         raise ExpressionError(place.problem("a `{` is not closed", "write `{{` for a brace of the message"))
+
     parts = []
     problems: list[Problem] = []
     for piece in pieces:
-        at = offset + piece.start()
         if piece["literal"]:
             literal = piece["literal"].replace("{{", "{").replace("}}", "}")
             parts.append(Tree("text", literal, (), source.at(offset), written=literal))
             continue
-        expression, _, form = piece["value"].partition(" as ")
+
+        brace_at = offset + piece.start()
+        expression, _, format_ = piece["value"].partition(" as ")
         if not expression.strip():
-            raise ExpressionError(
-                source.at(at).problem("`{}` holds no value", "write `{{}}` for braces of the message", written="{}")
-            )
+            hint = "write `{{}}` for braces of the message"
+            raise ExpressionError(source.at(brace_at).problem("`{}` holds no value", hint, written="{}"))
         try:
-            tree = parse(source.part(expression, at + 1))
+            tree = parse(source.part(expression, brace_at + 1))
         except ExpressionError as error:
             problems += error.problems
             continue
-        form = form.strip()
-        parts.append(Tree("format", form, (tree,), tree.place, written=tree.written) if form else tree)
+        if format_.strip():
+            tree = Tree("format", format_.strip(), (tree,), tree.place, written=tree.written)
+        parts.append(tree)
+
     if problems:
         raise ExpressionError(*problems)
     return tuple(parts)
 
 
 class _Parser(Cursor):
-    def tree(self, form: str, word: str, parts: tuple[Tree, ...], start: int, **rest: Any) -> Tree:
-        place, written = self.source.at(start), self.source.value[start : self.tokens[self.at - 1].end]
-        loops, where = rest.get("loops", ()), rest.get("where")
-        below = Tree(form, word, parts, place, loops, where).below() if loops or where else parts
-        depth = 1 + max(map(_DEPTH, below)) if below else 1
+    """A recursive descent parser. ``parse_X`` reads an X at the cursor, and leaves the cursor after it.
+
+    ``start`` is always the offset in the source at which the node that is being read begins.
+    """
+
+    def make_node(self, form: str, word: str, parts: tuple[Tree, ...], start: int, **rest: Any) -> Tree:
+        """Return a node that ends with the last token read. ``rest`` can set ``loops``, ``where`` and ``named``."""
+        place = self.source.at(start)
+        written = self.source.value[start : self.tokens[self.at - 1].end]
+        loops = rest.get("loops", ())
+        where = rest.get("where")
+
+        children = parts
+        if loops or where:
+            children = tuple(Tree(form, word, parts, place, loops, where).below())
+        depth = 1 + max(map(_DEPTH, children)) if children else 1
         if depth > MAX_DEPTH:
             raise ExpressionError(place.problem(*TOO_DEEP))
+
         return _new_tree(
             form, word, parts, place, loops=loops, where=where, written=written, named=rest.get("named"), depth=depth
         )
 
-    def expression(self) -> Tree:
+    def peek(self, distance: int = 1) -> Token:
+        """Return a token beyond the next one. The caller must know that the end does not come before it."""
+        return self.tokens[self.at + distance]
+
+    def descend(self) -> None:
+        """Count a level of recursion, so that deep nesting is reported before Python's stack overflows."""
         self.depth += 1
         if self.depth > MAX_DEPTH:
             raise self.fail(*TOO_DEEP)
+
+    def parse_expression(self) -> Tree:
+        self.descend()
         start = self.token.start
         if self.take("if"):
-            condition = self.expression()
+            condition = self.parse_expression()
             self.expect("then")
-            yes = self.expression()
+            if_true = self.parse_expression()
             self.expect("else")
-            no = self.expression()
-            result = self.tree("if", "if", (condition, yes, no), start)
+            if_false = self.parse_expression()
+            result = self.make_node("if", "if", (condition, if_true, if_false), start)
         else:
-            result = self.condition()
+            result = self.parse_condition()
         self.depth -= 1
         return result
 
-    def condition(self) -> Tree:
-        return self.chain("or", lambda: self.chain("and", self.negation))
+    def parse_condition(self) -> Tree:
+        return self.parse_chain("or", lambda: self.parse_chain("and", self.parse_negation))
 
-    def chain(self, word: str, part: Callable[[], Tree]) -> Tree:
+    def parse_chain(self, word: str, parse_part: Callable[[], Tree]) -> Tree:
         start = self.token.start
-        parts = [part()]
+        parts = [parse_part()]
         while self.take(word):
-            parts.append(part())
+            parts.append(parse_part())
         if len(parts) > MAX_IN_CHAIN:
             message = f"more than {MAX_IN_CHAIN} parts joined by `{word}`"
             raise ExpressionError(self.place(start).problem(message, NAME_PARTS))
-        return parts[0] if len(parts) == 1 else self.tree(word, word, tuple(parts), start)
+        return parts[0] if len(parts) == 1 else self.make_node(word, word, tuple(parts), start)
 
-    def negation(self) -> Tree:
-        start, negations = self.token.start, 0
+    def parse_negation(self) -> Tree:
+        start = self.token.start
+        negations = 0
         while self.take("not"):
             negations += 1
-        result = self.comparison()
-        return self.tree("not", "not", (result,), start) if negations % 2 else result
+        result = self.parse_comparison()
+        return self.make_node("not", "not", (result,), start) if negations % 2 else result
 
-    def comparison(self) -> Tree:
+    def parse_comparison(self) -> Tree:
         start = self.token.start
-        left = self.fallback()
+        left = self.parse_fallback()
         if self.token.kind == "sign" and self.token.text in COMPARISONS:
-            operator, named = self.token.text, self.place(self.token.start)
-            self.at += 1
-            if self.is_next("="):
-                raise self.fail("`=` follows another operator", "equality is written `=`, its opposite `!=`")
-            right = self.fallback()
-            if operator in ("=", "!=") and right.form in ("name", "absent") and right.word in ("absent", *NULL):
-                return self.compared_with_nothing(left, operator, right, start)
-            return self.tree("compare", operator, (left, right), start, named=named)
+            return self.parse_relation(left, start)
         if self.take("not", "in"):
-            inner = self.tree("compare", "in", (left, self.fallback()), start)
-            return self.tree("not", "not", (inner,), start)
+            membership = self.make_node("compare", "in", (left, self.parse_fallback()), start)
+            return self.make_node("not", "not", (membership,), start)
         if self.take("in"):
-            return self.tree("compare", "in", (left, self.fallback()), start)
+            return self.make_node("compare", "in", (left, self.parse_fallback()), start)
         if self.take("is"):
-            negated = self.take("not")
-            if self.token.text in NULL:
-                self.foreign(self.token.start, f"`{self.token.text}` is not known here", "write `absent`")
-                self.tokens[self.at] = replace(self.token, text="absent")
-            for word in ("absent", "present", "empty"):
-                if self.take(word):
-                    test = self.tree("test", word, (left,), start)
-                    return self.tree("not", "not", (test,), start) if negated else test
-            raise self.fail(f"`absent`, `present` or `empty` was expected, not {self.shown()}")
+            return self.parse_test(left, start)
         return left
 
-    def compared_with_nothing(self, left: Tree, operator: str, right: Tree, start: int) -> Tree:
-        """Return the test that a comparison with `null` or `absent` means."""
-        word = "absent" if operator == "=" else "present"
-        at = self.tokens[self.at - 1].start
-        self.foreign(at, f"nothing can be compared with `{right.word}`", f"write `{left} is {word}`")
-        return self.tree("test", word, (left,), start)
+    def parse_relation(self, left: Tree, start: int) -> Tree:
+        """Read an operator such as ``<=``, and its right side."""
+        operator = self.token
+        self.at += 1
+        if self.is_next("="):
+            raise self.fail("`=` follows another operator", "equality is written `=`, its opposite `!=`")
+        right = self.parse_fallback()
 
-    def fallback(self, above: int = 0) -> Tree:
-        """Read operands, and the operators between them that bind more strongly than ``above``."""
+        # `x = null` is a mistake, but it clearly means `x is absent`.
+        is_null = right.form in ("name", "absent") and right.word in ("absent", *NULL)
+        if is_null and operator.text in ("=", "!="):
+            test = "absent" if operator.text == "=" else "present"
+            null_at = self.tokens[self.at - 1].start
+            self.foreign(null_at, f"nothing can be compared with `{right.word}`", f"write `{left} is {test}`")
+            return self.make_node("test", test, (left,), start)
+        return self.make_node("compare", operator.text, (left, right), start, named=self.place(operator.start))
+
+    def parse_test(self, subject: Tree, start: int) -> Tree:
+        """Read what follows ``is``."""
+        negated = self.take("not")
+        if self.token.text in NULL:
+            self.foreign(self.token.start, f"`{self.token.text}` is not known here", "write `absent`")
+            self.tokens[self.at] = replace(self.token, text="absent")
+
+        for word in ("absent", "present", "empty"):
+            if self.take(word):
+                test = self.make_node("test", word, (subject,), start)
+                return self.make_node("not", "not", (test,), start) if negated else test
+        raise self.fail(f"`absent`, `present` or `empty` was expected, not {self.shown()}")
+
+    def parse_fallback(self, above: int = 0) -> Tree:
+        """Read a fallback, sum or product: operands with the operators that bind more strongly than ``above``."""
         start = self.token.start
-        result = self.unary()
-        while (strength := _STRENGTHS.get(word := self.token.text, 0)) > above:
-            named = self.place(self.token.start)
+        left = self.parse_unary()
+        while _STRENGTHS.get(self.token.text, 0) > above:
+            operator = self.token
             self.at += 1
-            result = self.tree("binary", word, (result, self.fallback(strength)), start, named=named)
-        return result
+            right = self.parse_fallback(above=_STRENGTHS[operator.text])
+            left = self.make_node("binary", operator.text, (left, right), start, named=self.place(operator.start))
+        return left
 
-    def unary(self) -> Tree:
+    def parse_unary(self) -> Tree:
         start = self.token.start
         if not self.take("-"):
-            return self.postfix()
+            return self.parse_postfix()
         if self.is_next("-"):
             raise self.fail("`-` follows another `-`", "write one, or none")
-        return self.tree("unary", "-", (self.postfix(),), start)
+        return self.make_node("unary", "-", (self.parse_postfix(),), start)
 
-    def postfix(self) -> Tree:
+    def parse_postfix(self) -> Tree:
         start = self.token.start
-        result = self.primary()
+        result = self.parse_primary()
         while True:
             if self.take("."):
-                at = self.token.start
-                name = self.word_after_dot()
+                name_at = self.token.start
+                name = self.parse_field_name()
                 if self.take("("):
-                    result = self.method(result, name, at, start)
+                    result = self.parse_method_call(result, name, name_at, start)
                 else:
-                    result = self.tree("field", name, (result,), start, named=self.place(at))
+                    result = self.make_node("field", name, (result,), start, named=self.place(name_at))
             elif self.take("["):
-                keys = self.separated(self.expression)
+                keys = self.parse_separated(self.parse_expression)
                 self.expect("]")
-                result = self.tree("index", "[]", (result, *keys), start)
+                result = self.make_node("index", "[]", (result, *keys), start)
             else:
                 return result
 
-    def method(self, owner: Tree, name: str, at: int, start: int) -> Tree:
-        """Read `owner.name(...)`, which other languages have: here, the owner is the first value of a function."""
-        arguments = self.arguments(")")
+    def parse_method_call(self, owner: Tree, name: str, name_at: int, start: int) -> Tree:
+        """Report ``owner.name(...)``, the notation of other languages, and read it as ``name(owner, ...)``."""
+        arguments = self.parse_arguments(")")
         if name in MACROS:
-            item, condition = (*map(str, arguments), "x", "...")[:2]
+            item, condition = (*map(str, arguments), "x", "...")[:2]  # placeholders, in case arguments are missing
             hint = MACROS[name].format(item=item, list=owner, condition=condition)
-            raise ExpressionError(self.place(at).problem(f"lists have no `{name}`", f"write `{hint}`"))
+            raise ExpressionError(self.place(name_at).problem(f"lists have no `{name}`", f"write `{hint}`"))
         values = ", ".join(map(str, (owner, *arguments)))
-        self.foreign(at, f"functions such as `{name}` do not follow a point", f"write `{name}({values})`")
-        return self.tree("call", name, (owner, *arguments), start)
+        self.foreign(name_at, f"functions such as `{name}` do not follow a point", f"write `{name}({values})`")
+        return self.make_node("call", name, (owner, *arguments), start)
 
-    def separated(self, part: Callable[[], P]) -> tuple[P, ...]:
+    def parse_separated(self, parse_part: Callable[[], P]) -> tuple[P, ...]:
         """Return one or more parts with commas between them."""
-        parts = [part()]
+        parts = [parse_part()]
         while self.take(","):
-            parts.append(part())
+            parts.append(parse_part())
         return tuple(parts)
 
-    def word_after_dot(self) -> str:
+    def parse_field_name(self) -> str:
         if self.token.kind != "name":
             raise self.fail(f"a field was expected after the point, not {self.shown()}")
         self.at += 1
         return self.tokens[self.at - 1].text
 
-    def primary(self) -> Tree:
-        token, start = self.token, self.token.start
+    def parse_primary(self) -> Tree:
+        token = self.token
+        start = token.start
         if token.kind in ("number", "quantity"):
             if len(token.text) > MAX_DIGITS:
                 raise self.fail(f"the number has more than {MAX_DIGITS} digits")
             self.at += 1
-            return self.tree(token.kind, token.text, (), start)
+            return self.make_node(token.kind, token.text, (), start)
         if token.kind == "text":
             self.at += 1
-            return self.tree("text", unquote(token.text), (), start)
+            return self.make_node("text", unquote(token.text), (), start)
+
         if self.take("("):
-            inner = self.expression()
+            inner = self.parse_expression()
             self.expect(")")
             return replace(inner, written=f"({inner})")
         if self.take("["):
-            return self.tree("list", "[]", self.arguments("]"), start)
+            return self.make_node("list", "[]", self.parse_arguments("]"), start)
         if self.take("{", "}"):
-            return self.tree("nothing", "{}", (), start)
+            return self.make_node("nothing", "{}", (), start)
         if self.is_next("{"):
             raise self.fail("`{` cannot begin a value", "a list is written `[...]`")
+
         if token.kind == "name":
-            self.depth += 1
-            if self.depth > MAX_DEPTH:
-                raise self.fail(*TOO_DEEP)
-            found = self.worded(token.text, start)
+            self.descend()
+            result = self.parse_phrase(token.text, start) or self.parse_name_or_call(start)
             self.depth -= 1
-            return found
+            return result
         raise self.fail(f"a value was expected, not {self.shown()}")
 
-    def worded(self, word: str, start: int) -> Tree:
-        phrase = self.phrase(word, start)
-        if phrase is not None:
-            return phrase
+    def parse_name_or_call(self, start: int) -> Tree:
         name = self.name()
-        if self.take("("):
-            if self.token.kind != "end" and self.tokens[self.at + 1].text == ":":
-                return self.fact(name, start)
-            arguments = self.arguments(")")
-            if name == "has" and len(arguments) == 1:
-                self.foreign(start, "there is no function `has`", f"write `{arguments[0]} is present`")
-                return self.tree("test", "present", arguments, start)
-            return self.tree("call", name, arguments, start)
-        return self.tree("name", name, (), start)
+        if not self.take("("):
+            return self.make_node("name", name, (), start)
+        if self.token.kind != "end" and self.peek().text == ":":
+            return self.parse_fact(name, start)
 
-    def phrase(self, word: str, start: int) -> Tree | None:
+        arguments = self.parse_arguments(")")
+        if name == "has" and len(arguments) == 1:  # as in CEL
+            self.foreign(start, "there is no function `has`", f"write `{arguments[0]} is present`")
+            return self.make_node("test", "present", arguments, start)
+        return self.make_node("call", name, arguments, start)
+
+    def parse_phrase(self, word: str, start: int) -> Tree | None:
+        """Read a construct that begins with a keyword; return None if the word is an ordinary name."""
         if word in ("true", "false", "absent"):
             self.at += 1
-            return self.tree("absent" if word == "absent" else "boolean", word, (), start)
+            form = "absent" if word == "absent" else "boolean"
+            return self.make_node(form, word, (), start)
+
+        # The other keywords, such as `max` or `first`, are valid names too, so the tokens after them decide.
         if self.take("keys", "of"):
-            return self.tree("keys", "keys", self.separated(self.postfix), start)
-        if word == "message" and self.tokens[self.at + 1].kind == "text":
-            return self.message(start)
-        if word in ("sum", "max", "min", "list", "count", "map") and self.tokens[self.at + 1].text == "of":
-            return self.aggregate(word, start)
-        follows = self.tokens[self.at + 1 : self.at + 3]
-        if word == "some" and [token.kind for token in follows] == ["name", "name"]:
-            raise self.fail("there is no `some`", f"write `any {follows[0].text} in LIST where CONDITION`")
-        if (
-            word in ("any", "every", "no", "first", "last")
-            and [t.kind for t in follows][:1] == ["name"]
-            and follows[1].text == "in"
-        ):
-            return self.quantifier(word, start)
+            return self.make_node("keys", "keys", self.parse_separated(self.parse_postfix), start)
+        if word == "message" and self.peek().kind == "text":
+            return self.parse_message(start)
+        if word in _AGGREGATES and self.peek().text == "of":
+            return self.parse_aggregate(word, start)
+        if word in _QUANTIFIERS and self.peek().kind == "name" and self.peek(2).text == "in":
+            return self.parse_quantifier(word, start)
+        if word == "some" and self.peek().kind == "name" and self.peek(2).kind == "name":
+            raise self.fail("there is no `some`", f"write `any {self.peek().text} in LIST where CONDITION`")
         return None
 
-    def fact(self, kind: str, start: int) -> Tree:
-        fields, values = zip(*self.closed(")", self.field), strict=True)
-        return self.tree("fact", " ".join((kind, *fields)), values, start)
+    def parse_fact(self, kind: str, start: int) -> Tree:
+        """Read the fields of ``Team(name: a, owner: b)``. The word of the node is "Team name owner"."""
+        fields, values = zip(*self.parse_bracketed(")", self.parse_field), strict=True)
+        return self.make_node("fact", " ".join((kind, *fields)), values, start)
 
-    def field(self) -> tuple[str, Tree]:
+    def parse_field(self) -> tuple[str, Tree]:
         name = self.name()
         self.expect(":")
-        return name, self.expression()
+        return name, self.parse_expression()
 
-    def message(self, start: int) -> Tree:
-        self.at += 2
-        token = self.tokens[self.at - 1]
-        # The columns are exact unless the text has escapes before a hole.
+    def parse_message(self, start: int) -> Tree:
+        token = self.peek()
+        self.at += 2  # `message` and the text
+        # The columns are exact unless the text has escapes before a value in braces.
         parts = message_parts(self.source, unquote(token.text), token.start + 1)
         if len(parts) > 2 * MAX_IN_CHAIN:
             raise ExpressionError(self.place(start).problem(f"more than {MAX_IN_CHAIN} values in one message"))
-        return self.tree("message", "message", parts, start)
+        return self.make_node("message", "message", parts, start)
 
-    def arguments(self, end: str) -> tuple[Tree, ...]:
-        return () if self.take(end) else self.closed(end, self.expression)
+    def parse_arguments(self, end: str) -> tuple[Tree, ...]:
+        return () if self.take(end) else self.parse_bracketed(end, self.parse_expression)
 
-    def closed(self, end: str, part: Callable[[], P]) -> tuple[P, ...]:
+    def parse_bracketed(self, end: str, parse_part: Callable[[], P]) -> tuple[P, ...]:
         """Return one or more parts with commas between them, and go past the closing bracket."""
-        parts = self.separated(part)
+        parts = self.parse_separated(parse_part)
         if not self.take(end):
             raise self.fail(f"`{end}` or `,` was expected before {self.shown()}")
         return parts
 
-    def quantifier(self, word: str, start: int) -> Tree:
+    def parse_quantifier(self, word: str, start: int) -> Tree:
         self.at += 1
         name = self.name()
         self.expect("in")
-        source = self.fallback()
-        where = self.condition() if self.take("where") else None
-        return self.tree("quantifier", word, (), start, loops=(Loop(name, source),), where=where)
+        source = self.parse_fallback()
+        where = self.parse_where()
+        return self.make_node("quantifier", word, (), start, loops=(Loop(name, source),), where=where)
 
-    def aggregate(self, word: str, start: int) -> Tree:
-        self.at += 2
-        key = ""
+    def parse_aggregate(self, word: str, start: int) -> Tree:
+        self.at += 2  # the word and `of`
         if word == "map":
-            key = self.name()
+            key_name = self.name()
             self.expect(":")
-        if word == "count" and self.token.kind == "name" and self.tokens[self.at + 1].text == "in":
-            parts: tuple[Tree, ...] = ()
-            loops: tuple[Loop[Tree], ...] = (self.loop(),)
-        else:
-            parts = (self.expression(),)
-            self.expect("for")
-            loops = self.loops()
-        where = self.condition() if self.take("where") else None
-        return self.tree("aggregate", word + (f" {key}" if key else ""), parts, start, loops=loops, where=where)
+            word = f"map {key_name}"
 
-    def loops(self) -> tuple[Loop[Tree], ...]:
-        loops = [self.loop()]
+        # `count of x in LIST` needs no value and no `for`.
+        if word == "count" and self.token.kind == "name" and self.peek().text == "in":
+            loop = self.parse_loop()
+            return self.make_node("aggregate", word, (), start, loops=(loop,), where=self.parse_where())
+
+        value = self.parse_expression()
+        self.expect("for")
+        loops = self.parse_loops()
+        return self.make_node("aggregate", word, (value,), start, loops=loops, where=self.parse_where())
+
+    def parse_loops(self) -> tuple[Loop[Tree], ...]:
+        loops = [self.parse_loop()]
         while self.take("for"):
             if len(loops) == MAX_LOOPS:
                 raise self.fail(f"more than {MAX_LOOPS} loops in one expression", NAME_PARTS)
-            loops.append(self.loop())
+            loops.append(self.parse_loop())
         return tuple(loops)
 
-    def loop(self) -> Loop[Tree]:
+    def parse_loop(self) -> Loop[Tree]:
         name = self.name()
         self.expect("in")
-        source = self.fallback()
+        source = self.parse_fallback()
         if not self.take("with"):
             return Loop(name, source)
         running = self.name()
         for word in ("as", "running", "sum", "of"):
             self.expect(word)
-        value = self.fallback()
-        where = self.condition() if self.take("where") else None
+        value = self.parse_fallback()
+        where = self.parse_where()
         return Loop(name, source, running, value, where)
+
+    def parse_where(self) -> Tree | None:
+        return self.parse_condition() if self.take("where") else None
