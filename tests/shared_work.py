@@ -82,7 +82,7 @@ def sharing(folder: Path) -> Iterator[None]:
 
     A test that names another cache, and every other process, loads rules as podlaw does for its users.
     """
-    of_user, tree, files_of = Cache.of_user, rules._tree, reading._files_of  # noqa: SLF001
+    of_user, tree, files_of = Cache.of_user, rules._tree, reading._read_consistently  # noqa: SLF001
     shipped = {file.data for file in rule_files(RULES).files}
 
     @cache
@@ -118,7 +118,7 @@ def sharing(folder: Path) -> Iterator[None]:
         changed.setattr(rules, "_tree", shared_tree)
         changed.setattr(tree_of, "__defaults__", (shared_parse,))
         changed.setattr(open_folder, "parse_file", shared_parse)
-        changed.setattr(reading, "_files_of", shared_files)
+        changed.setattr(reading, "_read_consistently", shared_files)
         yield
     compiled.remove_oldest(folder / "tests", ".compiled", 5000)  # those of about three versions of podlaw
 

@@ -35,7 +35,8 @@ def extends_in(manifest: object, name: str) -> Extends | None:
     match = EXTENDS.search(manifest) if isinstance(manifest, bytes) else None
     if match is None:
         return None
-    line, column = match.string.count(b"\n", 0, match.start()) + 1, match.start(1) - match.start() + 1
+    line = match.string.count(b"\n", 0, match.start()) + 1
+    column = match.start(1) - match.start() + 1
     return Extends(match[1].decode(errors="replace").rstrip(), Place(name, line, column))
 
 
@@ -44,4 +45,7 @@ def free_name(folder: Path, taken: Container[str]) -> str:
     if folder.name not in taken:
         return folder.name
     longer = f"{folder.parent.name}-{folder.name}"
-    return next(name for number in count(1) if (name := f"{longer}-{number}" if number > 1 else longer) not in taken)
+    if longer not in taken:
+        return longer
+    numbered = (f"{longer}-{number}" for number in count(2))
+    return next(name for name in numbered if name not in taken)
