@@ -12,6 +12,7 @@ _UNITS = {
     '"': re.compile(r"\\(?:x..|u.{4}|U.{8}|.)|.", re.DOTALL),
     "'": re.compile(r"''|.", re.DOTALL),
 }
+"""For each style of quotes, the pattern of a *unit*: the source of one character, which may be an escape."""
 _WHITE = frozenset(" \t\r\n\x85\u2028\u2029\xa0")
 _WORD = re.compile(f"[^{''.join(_WHITE)}]+")
 _WHITE_ESCAPES = frozenset("t\tn_NLPr \r\n")
@@ -31,18 +32,22 @@ class Layout:
     def at(self, offset: int) -> tuple[int, int]:
         """Return line and column (from 1) of a character of the text."""
         if self._offsets is None:
-            self._offsets = self._aligned()
-        place = self._offsets[max(0, min(offset, len(self.value)))]
-        before = self.source.rfind("\n", 0, place)
-        line = self.line + self.source.count("\n", 0, place)
-        return line, place - before if before >= 0 else self.column + place
+            self._offsets = self._align()
+        clamped = max(0, min(offset, len(self.value)))
+        position = self._offsets[clamped]
 
-    def _aligned(self) -> list[int]:
+        line_break = self.source.rfind("\n", 0, position)
+        if line_break < 0:
+            return self.line, self.column + position
+        return self.line + self.source.count("\n", 0, position), position - line_break
+
+    def _align(self) -> list[int]:
         """Return the offset in the source of every character of the text, and of its end."""
         if self.style not in _UNITS:
-            return self._aligned_by_words()
+            return self._align_by_words()
         units = self._units()
-        offsets, end = [], self._start()
+        offsets = []
+        end = self._start()
         for character in self.value:
             if character in _WHITE:
                 offsets.append(end)
@@ -51,7 +56,7 @@ class Layout:
                 offsets.append(start)
         return [*offsets, end]
 
-    def _aligned_by_words(self) -> list[int]:
+    def _align_by_words(self) -> list[int]:
         """Return the same for a scalar without escapes: its words are those of the source."""
         offsets: list[int] = []
         end = self._start()
@@ -75,5 +80,8 @@ class Layout:
     def _is_white(self, unit: str) -> bool:
         if len(unit) == 1 or self.style != '"':
             return unit in _WHITE
-        kind, code = unit[1], unit[2:]
-        return kind in _WHITE_ESCAPES or (kind in "xuU" and chr(int(code, base=16)) in _WHITE)
+        escape = unit[1]
+        if escape in "xuU":
+            code_point = unit[2:]
+            return chr(int(code_point, base=16)) in _WHITE
+        return escape in _WHITE_ESCAPES

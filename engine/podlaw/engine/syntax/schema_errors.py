@@ -1,18 +1,23 @@
-"""Checks rule files against the published JSON Schemas, and explains violations in the terms of rule files."""
+"""Checks rule files against the published JSON Schemas, and explains violations in the terms of rule files.
+
+``jsonschema`` knows no lines, and words its errors for programmers. So each keyword of a schema has a function here
+that explains it; ``_EXPLAINERS`` lists them. It gets the error, the YAML node of the wrong value, and a *title* by
+which to call that value, such as "a rule". Of the error, ``instance`` is the value, and ``validator_value`` is what the
+keyword demands.
+"""
 
 import json
 import re
 from collections.abc import Callable, Iterable, Iterator
 from copy import deepcopy
-from functools import cache, reduce
+from functools import cache
 from importlib.resources import files
-from operator import getitem
 from typing import Any
 
 from jsonschema import Draft7Validator, ValidationError, validators
 
 from podlaw.engine.errors import Place, Problem
-from podlaw.engine.syntax.reader import nearest
+from podlaw.engine.syntax.reader import closest_word, nearest
 from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Sequence, plain_value
 
 WORDS = {
@@ -26,7 +31,7 @@ WORDS = {
 _SHAPES = {list: "a list", dict: "keys with values"}
 
 
-def _whole(_: Any, pattern: str, instance: Any, __: Any) -> Iterator[ValidationError]:
+def _match_pattern(_: Any, pattern: str, instance: Any, __: Any) -> Iterator[ValidationError]:
     """Match a pattern as ECMAScript does: unlike in Python, ``$`` does not match before a final line break."""
     if isinstance(instance, str) and (instance.endswith("\n") or not re.search(pattern, instance)):
         yield ValidationError(f"does not match {pattern}")
@@ -39,50 +44,61 @@ def schema_named(name: str) -> Any:
 
 
 @cache
-def _validator(schema: str) -> Any:
-    root = deepcopy(schema_named(schema))
+def _build_validator(name: str) -> Any:
+    schema = deepcopy(schema_named(name))
+    validator_class = validators.extend(Draft7Validator, {"pattern": _match_pattern})  # type: ignore[no-untyped-call]
+    return validator_class(_inline_references(schema, root=schema))
 
-    def followed(part: Any) -> Any:
-        """Replace each reference with its target; resolving it for every value takes far longer."""
-        if isinstance(part, dict) and "$ref" in part:
-            other = part["$ref"].partition("#")[0].removesuffix(".schema.json")
-            return reduce(getitem, part["$ref"].split("/")[1:], _validator(other).schema if other else root)
-        if isinstance(part, dict):
-            part.update({key: followed(inner) for key, inner in part.items()})
-        elif isinstance(part, list):
-            part[:] = map(followed, part)
-        return part
 
-    return validators.extend(Draft7Validator, {"pattern": _whole})(followed(root))  # type: ignore[no-untyped-call]
+def _inline_references(part: Any, root: Any) -> Any:
+    """Replace each ``$ref`` with its target, in place; resolving it for every value takes far longer."""
+    if isinstance(part, dict):
+        if "$ref" in part:
+            return _resolve_reference(part["$ref"], root)
+        part.update({key: _inline_references(value, root) for key, value in part.items()})
+    elif isinstance(part, list):
+        part[:] = [_inline_references(item, root) for item in part]
+    return part
+
+
+def _resolve_reference(reference: str, root: Any) -> Any:
+    """Return the target of ``#/definitions/NAME``, which may be preceded by the file of another schema."""
+    file, _, pointer = reference.partition("#")
+    target = root
+    if file:
+        target = _build_validator(file.removesuffix(".schema.json")).schema
+    for step in pointer.split("/")[1:]:
+        target = target[step]
+    return target
 
 
 def problems(node: Node, schema: str) -> list[Problem]:
-    """Return all violations of the schema ``ruleset``, ``facts`` or ``policy``, each with its place."""
-    found: list[Problem] = []
+    """Return all violations of a schema such as ``ruleset``, each once and with its place."""
     if schema == "ruleset" and isinstance(node, Mapping) and not nearest_of(node, "ruleset"):
         return [node.place.problem("the file is not a rule set", "begin it with `ruleset: name`")]
-    for error in _validator(schema).iter_errors(plain_value(node)):
-        found += _problems_of(error, node)
-    return list(dict.fromkeys(found))
+
+    violations: list[Problem] = []
+    for error in _build_validator(schema).iter_errors(plain_value(node)):
+        violations += _explain(error, node)
+    return list(dict.fromkeys(violations))
 
 
 def nearest_of(node: Mapping, key: str) -> bool:
     """Whether a mapping has a key, or one that is probably a misspelling of it."""
-    return any(given.value == key or nearest(given.value, [key]) for given, _ in node.entries)
+    return any(name.value == key or nearest(name.value, [key]) for name, _ in node.entries)
 
 
-def _problems_of(error: Any, root: Node) -> Iterator[Problem]:
-    node = _at(root, error.absolute_path)
-    describe: Callable[[Any, Node, str], Iterable[Problem]] = _DESCRIBE.get(str(error.validator), _other)
+def _explain(error: Any, root: Node) -> Iterable[Problem]:
+    node = _find_node(root, error.absolute_path)
     if error.validator == "oneOf":
-        yield from _alternatives(error, root, node)
-    elif "propertyNames" in error.absolute_schema_path:
-        yield from _name(error, node)
-    else:
-        yield from describe(error, node, _title(error))
+        return _explain_one_of(error, root, node)
+    if "propertyNames" in error.absolute_schema_path:
+        return _explain_key_name(error, node)
+    explain = _EXPLAINERS.get(str(error.validator), _explain_other)
+    return explain(error, node, _title_of(error))
 
 
-def _at(node: Node, path: Iterable[Any]) -> Node:
+def _find_node(node: Node, path: Iterable[Any]) -> Node:
     for step in path:
         if isinstance(node, Mapping):
             node = node.get(str(step)) or node
@@ -91,18 +107,21 @@ def _at(node: Node, path: Iterable[Any]) -> Node:
     return node
 
 
-def _title(error: Any) -> str:
-    schema = error.schema if isinstance(error.schema, dict) else {}
-    key = next((str(step) for step in reversed(error.absolute_path) if isinstance(step, str)), "the file")
-    title = str(schema.get("title") or key)
-    return title if title.startswith(("a ", "an ", "the ", "named ")) else f"`{title}`"
+def _title_of(error: Any) -> str:
+    """Return what to call the wrong value: its title in the schema, or else its key."""
+    title = error.schema.get("title") if isinstance(error.schema, dict) else None
+    if not title:
+        keys = [step for step in error.absolute_path if isinstance(step, str)]
+        title = keys[-1] if keys else "the file"
+    is_phrase = title.startswith(("a ", "an ", "the ", "named "))
+    return title if is_phrase else f"`{title}`"
 
 
 def _key_place(node: Node, name: str) -> Place:
     return node.key_place(name) if isinstance(node, Mapping) else node.place
 
 
-def _unknown(error: Any, node: Node, title: str) -> Iterator[Problem]:
+def _explain_unknown_keys(error: Any, node: Node, title: str) -> Iterator[Problem]:
     known = list(error.schema.get("properties", ()))
     for name in error.instance:
         if name not in known:
@@ -110,43 +129,54 @@ def _unknown(error: Any, node: Node, title: str) -> Iterator[Problem]:
             yield _key_place(node, name).problem(f"`{name}` is not known in {title}", hint, written=name)
 
 
-def _missing(error: Any, node: Node, title: str) -> Iterator[Problem]:
+def _explain_missing_keys(error: Any, node: Node, title: str) -> Iterator[Problem]:
+    """Report the required keys that are absent, unless they are only misspelt, which is reported as an unknown key."""
     known = error.schema.get("properties", {})
-    misspelt = {nearest(given, known) for given in error.instance if given not in known}
+    misspelt = {closest_word(key, known) for key in error.instance if key not in known}
     for name in error.validator_value:
-        if name not in error.instance and nearest(name, [name]) not in misspelt:
+        if name not in error.instance and name not in misspelt:
             yield node.place.problem(f"{title} lacks `{name}`", f"add a line `{name}: ...`")
 
 
-def _type(error: Any, node: Node, title: str) -> Iterator[Problem]:
-    wanted = error.validator_value
-    words = [WORDS[word] for word in ([wanted] if isinstance(wanted, str) else wanted[:1])]
-    hint = str(error.schema.get("description", ""))
-    if error.schema.get("title") in ("a source", "an expression") and isinstance(error.instance, list | dict):
-        yield node.place.problem(
-            f"YAML reads this as {_SHAPES[type(error.instance)]}, but {title} belongs here", _quoting(error.instance)
-        )
-    else:
-        yield node.place.problem(f"{title} must be {words[0]}", hint)
+def _explain_type(error: Any, node: Node, title: str) -> Iterator[Problem]:
+    wants_expression = error.schema.get("title") in ("a source", "an expression")
+    if wants_expression and isinstance(error.instance, list | dict):
+        message = f"YAML reads this as {_SHAPES[type(error.instance)]}, but {title} belongs here"
+        yield node.place.problem(message, _suggest_quotes(error.instance))
+        return
+
+    allowed = error.validator_value
+    main_type = allowed if isinstance(allowed, str) else allowed[0]
+    yield node.place.problem(f"{title} must be {WORDS[main_type]}", str(error.schema.get("description", "")))
 
 
-def _quoting(value: Any) -> str:
+def _suggest_quotes(value: Any) -> str:
     """Return how to write an expression that YAML has taken for a list or a mapping."""
-    if isinstance(value, list) and all(isinstance(item, str) and re.fullmatch(r"[\w./-]+", item) for item in value):
-        items = (f'"{item}"' if re.fullmatch(r"[A-Za-z][\w-]*|.*/.*", item) else item for item in value)
-        return f"put it in quotes: `'[{', '.join(items)}]'`"
+    if isinstance(value, list) and all(map(_is_single_word, value)):
+        items = ", ".join(map(_quote_if_text, value))
+        return f"put it in quotes: `'[{items}]'`"
     return "put the whole expression in single quotes, or after `>-` on the next line"
 
 
-def _enum(error: Any, node: Node, title: str) -> Iterator[Problem]:
+def _is_single_word(item: Any) -> bool:
+    return isinstance(item, str) and re.fullmatch(r"[\w./-]+", item) is not None
+
+
+def _quote_if_text(word: str) -> str:
+    """Quote ``cpu`` and ``example.com/gpu``, but not ``pod.name`` or ``1Gi``."""
+    return f'"{word}"' if re.fullmatch(r"[A-Za-z][\w-]*|.*/.*", word) else word
+
+
+def _explain_enum(error: Any, node: Node, title: str) -> Iterator[Problem]:
     known = [str(word).lower() if isinstance(word, bool) else str(word) for word in error.validator_value]
-    given = str(error.instance)
+    value = str(error.instance)
     words = ", ".join(known)
-    hint = nearest(given, known) or (f"write one of {words}" if len(known) > 1 else f"write {words}")
-    yield node.place.problem(f"`{given}` cannot be {title}", hint, written=given)
+    general_hint = f"write one of {words}" if len(known) > 1 else f"write {words}"
+    hint = nearest(value, known) or general_hint
+    yield node.place.problem(f"`{value}` cannot be {title}", hint, written=value)
 
 
-def _pattern(error: Any, node: Node, title: str) -> Iterator[Problem]:
+def _explain_pattern(error: Any, node: Node, title: str) -> Iterator[Problem]:
     hints = {
         "a minor": 'write a Kubernetes minor such as "1.36", in quotes',
         "a version": "write three numbers, such as 1.0.0",
@@ -157,63 +187,58 @@ def _pattern(error: Any, node: Node, title: str) -> Iterator[Problem]:
     yield node.place.problem(f"`{error.instance}` cannot be {title}", hints.get(title, ""), written=error.instance)
 
 
-def _name(error: Any, node: Node) -> Iterator[Problem]:
+def _explain_key_name(error: Any, node: Node) -> Iterator[Problem]:
+    name = str(error.instance)
     hint = "a name is made of letters and digits, and begins with a letter"
-    yield _key_place(node, str(error.instance)).problem(
-        f"`{error.instance}` cannot be a name", hint, written=error.instance
-    )
+    yield _key_place(node, name).problem(f"`{name}` cannot be a name", hint, written=name)
 
 
-def _alternatives(error: Any, root: Node, node: Node) -> Iterator[Problem]:
-    """Report the problems of the alternative that was probably meant: the one whose type fits."""
-    branches: dict[Any, list[Any]] = {}
-    for inner in error.context or ():
-        branches.setdefault(inner.schema_path[0], []).append(inner)
-    meant = [
-        inner
-        for inner in branches.values()
-        if all(e.validator != "type" or e.absolute_path != error.absolute_path for e in inner)
-    ]
-    if not meant:
-        yield node.place.problem(
-            f"{_title(error)} must be a text, or keys with values", "put a text in quotes if it starts with `[`"
-        )
-        return
-    for inner in meant[0]:
-        yield from _problems_of(inner, root)
+def _explain_one_of(error: Any, root: Node, node: Node) -> Iterator[Problem]:
+    """Report the problems of the alternative that was probably meant: the first one whose type fits."""
+    by_alternative: dict[int, list[Any]] = {}
+    for cause in error.context or ():
+        by_alternative.setdefault(cause.schema_path[0], []).append(cause)
+
+    for causes in by_alternative.values():
+        paths_with_wrong_type = [cause.absolute_path for cause in causes if cause.validator == "type"]
+        if error.absolute_path not in paths_with_wrong_type:
+            for cause in causes:
+                yield from _explain(cause, root)
+            return
+
+    hint = "put a text in quotes if it starts with `[`"
+    yield node.place.problem(f"{_title_of(error)} must be a text, or keys with values", hint)
 
 
-def _few_or_many(error: Any, node: Node, title: str) -> Iterator[Problem]:
-    count = len(error.instance)
-    wanted = error.validator_value
-    if not count:
+def _explain_count(error: Any, node: Node, title: str) -> Iterator[Problem]:
+    if not error.instance:
         yield node.place.problem(f"{title} is empty", "add at least one")
         return
-    yield node.place.problem(f"{title} has {count} where {wanted} {'belongs' if wanted == 1 else 'belong'}")
+    wanted = error.validator_value
+    verb = "belongs" if wanted == 1 else "belong"
+    yield node.place.problem(f"{title} has {len(error.instance)} where {wanted} {verb}")
 
 
-def _beyond(error: Any, node: Node, title: str) -> Iterator[Problem]:
-    bounds = f"{error.schema.get('minimum')} to {error.schema.get('maximum')}"
-    yield node.place.problem(
-        f"`{error.instance}` cannot be {title}", f"write a number from {bounds}", written=error.instance
-    )
+def _explain_range(error: Any, node: Node, title: str) -> Iterator[Problem]:
+    hint = f"write a number from {error.schema.get('minimum')} to {error.schema.get('maximum')}"
+    yield node.place.problem(f"`{error.instance}` cannot be {title}", hint, written=error.instance)
 
 
-def _other(error: Any, node: Node, title: str) -> Iterator[Problem]:
+def _explain_other(error: Any, node: Node, title: str) -> Iterator[Problem]:
     yield node.place.problem(f"{title}: {error.message}")
 
 
-_DESCRIBE: dict[str, Callable[[Any, Node, str], Iterable[Problem]]] = {
-    "additionalProperties": _unknown,
-    "required": _missing,
-    "type": _type,
-    "enum": _enum,
-    "pattern": _pattern,
-    "minItems": _few_or_many,
-    "minProperties": _few_or_many,
-    "maxProperties": _few_or_many,
-    "exclusiveMinimum": _pattern,
-    "exclusiveMaximum": _pattern,
-    "minimum": _beyond,
-    "maximum": _beyond,
+_EXPLAINERS: dict[str, Callable[[Any, Node, str], Iterable[Problem]]] = {
+    "additionalProperties": _explain_unknown_keys,
+    "required": _explain_missing_keys,
+    "type": _explain_type,
+    "enum": _explain_enum,
+    "pattern": _explain_pattern,
+    "minItems": _explain_count,
+    "minProperties": _explain_count,
+    "maxProperties": _explain_count,
+    "exclusiveMinimum": _explain_pattern,
+    "exclusiveMaximum": _explain_pattern,
+    "minimum": _explain_range,
+    "maximum": _explain_range,
 }
