@@ -12,17 +12,19 @@ def is_first_edition(facts: Node, rule_sets: Collection[str]) -> bool:
     """Whether a folder lacks the input ``time``, and uses a name that only the first edition has."""
     reader = Reader()
     has_time = reader.mapping(reader.mapping(facts).get("inputs")).get("time") is not None
-    return not has_time and ("limit-ranger" in rule_sets or _has_truth(facts))
+    return not has_time and ("limit-ranger" in rule_sets or _uses_type_truth(facts))
 
 
-def on_all(rule_set: RuleSet, operations: tuple[str, ...]) -> RuleSet:
-    """Return a rule set in which the rules that name no operation name all."""
+def with_default_operations(rule_set: RuleSet, operations: tuple[str, ...]) -> RuleSet:
+    """Return a rule set in which each rule without ``on`` applies to these operations."""
     return replace(rule_set, rules=tuple(replace(rule, on=rule.on or operations) for rule in rule_set.rules))
 
 
-def _has_truth(node: Node) -> bool:
+def _uses_type_truth(node: Node) -> bool:
+    """Whether any declaration has the type ``truth``, the former name of ``boolean``."""
     if not isinstance(node, Mapping):
         return False
-    if isinstance(type_ := node.get("type"), Text):
+    type_ = node.get("type")
+    if isinstance(type_, Text):
         return "truth" in type_.value.split()
-    return any(_has_truth(value) for _, value in node.entries)
+    return any(_uses_type_truth(value) for _, value in node.entries)

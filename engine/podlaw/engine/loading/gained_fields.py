@@ -1,6 +1,10 @@
-"""Completes the facts that a folder or the policy that it extends constructs, with the fields that the other adds."""
+"""Keeps a rule valid if it constructs a fact whose kind has gained fields since the rule was written.
 
-from collections.abc import Callable, Collection, Mapping
+A rule must give a value to every field. If a later release or another folder adds ``owner`` to the kind ``Team``, then
+``Team(name: "a")`` is read as ``Team(name: "a", owner: "")``. The same goes for a fact under ``note`` or ``remember``.
+"""
+
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from typing import Any, Final
 
@@ -11,6 +15,7 @@ from podlaw.engine.syntax.effects import Assignment, NewFact, fact_left
 from podlaw.engine.syntax.expression_parser import parse
 from podlaw.engine.syntax.expression_tree import Tree, expressions
 from podlaw.engine.syntax.facts import FactSchema, Field
+from podlaw.engine.syntax.internal_words import folder_of
 from podlaw.engine.syntax.rule_tree import RuleSet
 from podlaw.engine.syntax.yaml_nodes import Text
 from podlaw.engine.values.own_names import resolved
@@ -18,63 +23,82 @@ from podlaw.engine.values.own_names import resolved
 _EMPTY: Final = {types.TEXT: '""', types.BOOL: "false"} | dict.fromkeys(types.NUMERIC, "0")
 
 
-def completed(
-    schema: FactSchema, gained: Mapping[str, Collection[str]], node: object, *, is_own: bool = True
+def fill_gained_fields(
+    schema: FactSchema, gained: Mapping[str, Collection[str]], node: object, *, qualify_names: bool = True
 ) -> dict[str, Any]:
-    """Return the changes of a part of a rule set; ``gained`` has the fields that may be left out, by kind."""
+    """If a node constructs a fact, return the changes with which :func:`rewritten` completes it.
 
-    def meant(name: str, kind: str) -> str:
-        return resolved(name, schema.kinds[kind].fields) if is_own else name
+    :param gained: the fields that may be left out, by kind.
+    :param qualify_names: where two folders declare a field, whether the node means that of the later folder.
+    """
 
-    def missing(kind: str, given: Collection[str], place: Place) -> dict[str, Tree]:
+    def resolve(name: str, kind: str) -> str:
+        return resolved(name, schema.kinds[kind].fields) if qualify_names else name
+
+    def make_defaults(kind: str, present: Collection[str], place: Place) -> dict[str, Tree]:
         fields = schema.kinds[kind].fields
-        return {name: parse(Text(_empty(schema, fields[name]), place)) for name in gained[kind] if name not in given}
+        missing = [name for name in gained[kind] if name not in present]
+        return {name: parse(Text(_write_empty_value(schema, fields[name]), place)) for name in missing}
 
     if isinstance(node, Tree) and node.form == "fact":
-        kind, *written = node.word.split()
+        kind, *written_names = node.word.split()  # such as "Team name owner"; the values are its parts
         if kind in gained:
-            names = [meant(name, kind) for name in written]
-            added = missing(kind, names, node.place)
-            return {"word": " ".join((kind, *names, *added)), "parts": (*node.parts, *added.values())}
-    if isinstance(node, NewFact) and (target := (schema.notes | schema.memories).get(node.into)):
+            names = [resolve(name, kind) for name in written_names]
+            defaults = make_defaults(kind, names, node.place)
+            return {"word": " ".join((kind, *names, *defaults)), "parts": (*node.parts, *defaults.values())}
+
+    if isinstance(node, NewFact):
+        target = schema.memories.get(node.into) or schema.notes.get(node.into)
+        if target is None:
+            return {}  # the checker reports it
         kind = types.innermost(target.type).name
         if kind in gained:
-            given = [replace(field, name=meant(field.name, kind)) for field in node.fields]
-            added = missing(kind, [field.name for field in given], node.place)
-            return {"fields": (*given, *(Assignment(name, None, tree, node.place) for name, tree in added.items()))}
+            assignments = [replace(field, name=resolve(field.name, kind)) for field in node.fields]
+            defaults = make_defaults(kind, [field.name for field in assignments], node.place)
+            assignments += [Assignment(name, None, value, node.place) for name, value in defaults.items()]
+            return {"fields": tuple(assignments)}
     return {}
 
 
-def added_fields(shipped: FactSchema, schema: FactSchema) -> dict[str, list[str]]:
-    """Return the fields that a folder adds to shipped kinds, by kind."""
-    return {
-        name: added
-        for name, kind in schema.kinds.items()
-        if name in shipped.kinds
-        and (added := [field for field in kind.fields if field not in shipped.kinds[name].fields])
-    }
+def added_fields(old: FactSchema, new: FactSchema) -> dict[str, list[str]]:
+    """Return the fields that the new schema adds to the kinds of the old one, by kind."""
+    added = {}
+    for name, kind in new.kinds.items():
+        if name in old.kinds:
+            fields = [field for field in kind.fields if field not in old.kinds[name].fields]
+            if fields:
+                added[name] = fields
+    return added
 
 
 def with_added_fields(
-    rule_set: RuleSet, schema: FactSchema, added: Mapping[str, Collection[str]], is_own: Callable[[str], bool]
+    rule_set: RuleSet, schema: FactSchema, added: Mapping[str, Collection[str]], folder: str
 ) -> RuleSet:
-    """Return a rule set whose shipped parts leave the added fields empty; ``is_own`` tells a file of the folder."""
+    """Return a rule set in which the facts that one folder constructs have empty values for the added fields."""
 
-    def changes(node: object) -> dict[str, Any]:
-        is_shipped = isinstance(node, Tree | NewFact) and not is_own(node.place.file)
-        return completed(schema, added, node, is_own=False) if is_shipped else {}
+    def fill(node: object) -> dict[str, Any]:
+        if isinstance(node, Tree | NewFact) and folder_of(node.place.file) == folder:
+            return fill_gained_fields(schema, added, node, qualify_names=False)
+        return {}
 
-    trees = (part for tree in expressions(rule_set, Tree, ("examples",)) for part in tree.walk() if part.form == "fact")
-    notes = (fact_left(case.effect) for rule in rule_set.rules for case in rule.cases)
-    return rewritten(rule_set, changes) if any(map(changes, (*trees, *notes))) else rule_set
+    new_facts: list[object] = []
+    for tree in expressions(rule_set, Tree, without=("examples",)):
+        new_facts += [part for part in tree.walk() if part.form == "fact"]
+    new_facts += [fact_left(case.effect) for rule in rule_set.rules for case in rule.cases]
+
+    is_affected = any(map(fill, new_facts))  # if not, rewriting would copy every node for nothing
+    return rewritten(rule_set, fill) if is_affected else rule_set
 
 
-def _empty(schema: FactSchema, field: Field, around: tuple[str, ...] = ()) -> str:
-    """Return the expression for a field without a value; ``around`` are the kinds that contain it."""
+def _write_empty_value(schema: FactSchema, field: Field, enclosing_kinds: tuple[str, ...] = ()) -> str:
+    """Return the source of an expression that gives a field its empty value."""
     kind = field.type.name
-    if field.optional or kind in around:
+    if field.optional or kind in enclosing_kinds:  # a kind that contains itself would never end
         return "absent"
     if field.type.kind:
-        fields = schema.kinds[kind].fields.values()
-        return f"{kind}({', '.join(f'{inner.name}: {_empty(schema, inner, (*around, kind))}' for inner in fields)})"
+        arguments = []
+        for inner in schema.kinds[kind].fields.values():
+            value = _write_empty_value(schema, inner, (*enclosing_kinds, kind))
+            arguments.append(f"{inner.name}: {value}")
+        return f"{kind}({', '.join(arguments)})"
     return "[]" if field.type.of else _EMPTY.get(field.type, "{}")

@@ -33,37 +33,45 @@ class ParsedFile:
 
 
 Parse = Callable[[RuleFile], ParsedFile]
+Files = dict[str, ParsedFile]
+"""The files of a folder, by their paths within it."""
 
 
 def parse_file(file: RuleFile) -> ParsedFile:
-    """Read one file.
+    """Parse one file of any type.
 
     :raises PolicyError: if it is not YAML, or repeats a key; other errors within it are problems of the result.
     """
-    if file.examples_of:
+    if file.examples_of:  # parsed only when the examples run
         return ParsedFile()
-    node, problems = read(file.data, file.name) if isinstance(file.data, bytes) else (None, [file.data])
-    found = _parsed(node, file.path) if node is not None else ParsedFile()
-    if problems:
-        raise PolicyError([*problems, *found.problems])
-    return found
+    if not isinstance(file.data, bytes):
+        raise PolicyError([file.data])
+
+    node, yaml_problems = read(file.data, file.name)
+    parsed = ParsedFile() if node is None else _parse_node(node, file.path)
+    if yaml_problems:
+        raise PolicyError([*yaml_problems, *parsed.problems])
+    return parsed
 
 
-def _parsed(node: Node, path: str) -> ParsedFile:
+def _parse_node(node: Node, path: str) -> ParsedFile:
+    """Recognize the type of a file by its name and its top-level keys, and check it against the schema of that type."""
+    keys = Reader().mapping(node).keys()
     if is_test_file(node):
         return ParsedFile(problems=tuple(schema_errors.problems(node, "tests")))
-    if isinstance(node, Mapping) and node.get("examples of") is not None and node.get("ruleset") is None:
+    if "examples of" in keys and "ruleset" not in keys:
         hint = "call it NAME.examples.yaml, and put it beside the rules in NAME.yaml"
-        return ParsedFile(
-            problems=(node.place.problem("the name of this file does not say whose examples it has", hint),)
-        )
+        problem = node.place.problem("the name of this file does not say whose examples it has", hint)
+        return ParsedFile(problems=(problem,))
+
     digest = hashlib.sha256(json.dumps(plain_value(node), sort_keys=True).encode()).hexdigest()
-    schema = SCHEMAS.get(path.rpartition("/")[2])
-    if schema == "policy" and isinstance(node, Mapping) and node.get("extends") is not None:
-        schema = "extension"
-    if schema is not None:
-        return ParsedFile(None, node, digest, tuple(schema_errors.problems(node, schema)))
-    if isinstance(node, Mapping) and node.get("kinds") is not None and node.get("ruleset") is None:
+    file_name = path.rpartition("/")[2]
+    if schema := SCHEMAS.get(file_name):
+        if schema == "policy" and "extends" in keys:
+            schema = "extension"
+        return ParsedFile(node=node, digest=digest, problems=tuple(schema_errors.problems(node, schema)))
+
+    if "kinds" in keys and "ruleset" not in keys:
         problems = tuple(schema_errors.problems(node, "kinds"))
         return ParsedFile(digest=digest, problems=problems, kinds=json.dumps(plain_value(node)))
     return parse_rule_set(node, digest)
@@ -73,10 +81,13 @@ def parse_rule_set(node: Node, digest: str) -> ParsedFile:
     """Return the rule set in the YAML of a file."""
     reader = Reader()
     reader.problems += schema_errors.problems(node, "ruleset")
-    is_rule_set = isinstance(node, Mapping) and schema_errors.nearest_of(node, "ruleset")
-    rule_set = read_rule_set(reader, node) if is_rule_set else None
-    stage = node.get("stage") if isinstance(node, Mapping) else None
-    return ParsedFile(rule_set, None, digest, tuple(reader.problems), stage if isinstance(stage, Text) else None)
+
+    top = reader.mapping(node)
+    rule_set = read_rule_set(reader, top) if schema_errors.nearest_of(top, "ruleset") else None
+    stage = top.get("stage")
+    if not isinstance(stage, Text):
+        stage = None
+    return ParsedFile(rule_set, digest=digest, problems=tuple(reader.problems), stage=stage)
 
 
 def is_test_file(node: Node) -> bool:
