@@ -1,6 +1,6 @@
-"""Qualifies the names in a folder that the extended policy has too, so that the rules of each keep their meaning.
+"""Renames the clashing names that ``shadowing.py`` has found: ``team`` becomes ``own__team`` throughout a folder.
 
-Words in expressions are qualified by their spelling. The checker, which knows scopes and types, falls back to the
+Words in expressions are qualified by their spelling alone. The checker, which knows scopes and types, falls back to the
 written name for a variable, and for a field of another kind.
 """
 
@@ -21,51 +21,62 @@ from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Sequence, Text
 from podlaw.engine.values.own_names import qualified, unqualified
 
 _Path = tuple[str, ...]
+"""The keys that lead to a YAML node. Positions in lists are left out."""
 
 
 def qualify(path: str, file: ParsedFile, shadows: Shadows) -> ParsedFile:
     """Return a file of the folder with qualified names."""
-    names = shadows.stages, shadows.rule_sets, shadows.kinds, *shadows.words.values()
-    if not any(names):
+    has_clashes = any((shadows.stages, shadows.rule_sets, shadows.kinds, *shadows.words.values()))
+    if not has_clashes:
         return file
     if file.node is not None and path in (MANIFEST, FACTS):
-        return replace(file, node=renamed_yaml(file.node, (), partial(_in_yaml, shadows)))
-    stage = file.stage and replace(file.stage, value=_name(file.stage.value, shadows.stages))
-    return replace(file, rule_set=rewritten(file.rule_set, partial(_changes, shadows=shadows)), stage=stage)
+        return replace(file, node=rename_in_yaml(file.node, (), partial(_qualify_in_yaml, shadows)))
+
+    rule_set = rewritten(file.rule_set, partial(_qualify_in_rules, shadows=shadows))
+    stage = file.stage
+    if stage is not None:
+        stage = replace(stage, value=_qualify_name(stage.value, shadows.stages))
+    return replace(file, rule_set=rule_set, stage=stage)
 
 
-def _name(name: str, names: Container[str]) -> str:
-    return qualified(name) if name in names else name
+def _qualify_name(name: str, clashing: Container[str]) -> str:
+    return qualified(name) if name in clashing else name
 
 
-def _type(words: str, shadows: Shadows) -> str:
-    return " ".join(_name(word, shadows.kinds) for word in words.split())
+def _qualify_type(words: str, shadows: Shadows) -> str:
+    return " ".join(_qualify_name(word, shadows.kinds) for word in words.split())
 
 
-def renamed_yaml(node: Node, path: _Path, rename: Callable[[_Path, str], str]) -> Node:
+def rename_in_yaml(node: Node, path: _Path, rename: Callable[[_Path, str], str]) -> Node:
     """Return a node with its keys and texts renamed; the path of a key is that of its mapping."""
-    if isinstance(node, Mapping):
-        entries = (
-            (replace(key, value=rename(path, key.value)), renamed_yaml(value, (*path, key.value), rename))
-            for key, value in node.entries
-        )
-        renamed = replace(node, entries=tuple(entries))
-        return _beside_namesake(renamed) if path == ("stages",) else renamed
+    if isinstance(node, Text):
+        return replace(node, value=rename(path, node.value))
     if isinstance(node, Sequence):
-        return replace(node, items=tuple(renamed_yaml(item, path, rename) for item in node.items))
-    return replace(node, value=rename(path, node.value)) if isinstance(node, Text) else node
+        return replace(node, items=tuple(rename_in_yaml(item, path, rename) for item in node.items))
+
+    entries = []
+    for key, value in node.entries:
+        new_key = replace(key, value=rename(path, key.value))
+        entries.append((new_key, rename_in_yaml(value, (*path, key.value), rename)))
+    renamed = replace(node, entries=tuple(entries))
+    return _restore_anchor(renamed) if path == ("stages",) else renamed
 
 
-def _beside_namesake(stage: Mapping) -> Mapping:
-    """Return a stage in which ``after`` or ``before`` with its own name means the stage of the extended policy."""
-    name, entries = stage.get("stage"), list(stage.entries)
+def _restore_anchor(stage: Mapping) -> Mapping:
+    """Undo the renaming of the anchor in ``{stage: costs, after: costs}``, which can only mean the base's stage."""
+    name = stage.get("stage")
+    if not isinstance(name, Text):
+        return stage
+
+    entries = list(stage.entries)
     for index, (key, value) in enumerate(entries):
-        if key.value != "stage" and isinstance(value, Text) and isinstance(name, Text) and value.value == name.value:
+        if key.value != "stage" and isinstance(value, Text) and value.value == name.value:
             entries[index] = key, replace(value, value=unqualified(value.value))
     return replace(stage, entries=tuple(entries))
 
 
-def _in_yaml(shadows: Shadows, path: _Path, text: str) -> str:
+def _qualify_in_yaml(shadows: Shadows, path: _Path, text: str) -> str:
+    """Qualify a text in ``policy.yaml`` or ``facts.yaml``. Its path shows what sort of name it is."""
     names: Container[str] = ()
     match path:
         case ("stages", "stage" | "after" | "before") | ("inputs", _, "refused quantities"):
@@ -81,45 +92,51 @@ def _in_yaml(shadows: Shadows, path: _Path, text: str) -> str:
         case (section,):
             names = shadows.facts.get(section, ())
         case ("kinds", _, "fields", _, "type") | (_, _, "type"):
-            return _type(text, shadows)
-    return _name(text, names)
+            return _qualify_type(text, shadows)
+    return _qualify_name(text, names)
 
 
 def rewritten(node: Any, changes: Callable[[object], dict[str, Any]]) -> Any:
-    """Return a part of a rule set in which each part has the fields that ``changes`` returns for it."""
+    """Copy a rule set, or any part of one, from the leaves upwards. Examples and raw YAML stay as they are.
+
+    :param changes: is called with each dataclass in the tree, and returns new values for some of its fields.
+    """
     if isinstance(node, Place | Example | Mapping):
         return node
     if type(node) is tuple:
         return tuple(rewritten(part, changes) for part in node)
     if not is_dataclass(node) or isinstance(node, type):
         return node
-    inner = replace(node, **{field.name: rewritten(getattr(node, field.name), changes) for field in fields(node)})
-    return replace(inner, **changes(inner))
+
+    children = {field.name: rewritten(getattr(node, field.name), changes) for field in fields(node)}
+    copy = replace(node, **children)
+    return replace(copy, **changes(copy))
 
 
-def _changes(node: object, shadows: Shadows) -> dict[str, Any]:
-    """Return the fields of a part of a rule set that hold names, qualified."""
+def _qualify_in_rules(node: object, shadows: Shadows) -> dict[str, Any]:
+    """Return the changes with which :func:`rewritten` qualifies the names in one node of a rule set."""
     conclusions = shadows.facts["conclusions"]
     changes: dict[str, Any] = {}
     match node:
         case Tree(form="fact"):
-            changes["word"] = _type(node.word, shadows)
+            changes["word"] = _qualify_type(node.word, shadows)
         case Tree():
-            changes["word"] = _name(node.word, shadows.words.get(node.form, ()))
+            changes["word"] = _qualify_name(node.word, shadows.words.get(node.form, ()))
         case RuleSet():
-            changes["name"] = _name(node.name, shadows.rule_sets)
+            changes["name"] = _qualify_name(node.name, shadows.rule_sets)
         case Table():
-            changes["name"] = _name(node.name, shadows.definitions)
+            changes["name"] = _qualify_name(node.name, shadows.definitions)
         case Definition():
-            given = tuple((name, _type(words, shadows)) for name, words in node.given)
-            changes = {"name": _name(node.name, shadows.definitions), "given": given}
+            changes["name"] = _qualify_name(node.name, shadows.definitions)
+            changes["given"] = tuple((name, _qualify_type(words, shadows)) for name, words in node.given)
         case NewFact():
-            changes["into"] = _name(node.into, shadows.facts["notes"] | shadows.facts["memories"])
+            changes["into"] = _qualify_name(node.into, shadows.facts["notes"] | shadows.facts["memories"])
         case Conclude():
-            lines = (replace(line, name=_name(line.name, conclusions)) for line in node.conclusions)
+            lines = (replace(line, name=_qualify_name(line.name, conclusions)) for line in node.conclusions)
             changes["conclusions"] = tuple(lines)
         case Rank():
-            changes = {"into": _name(node.into, conclusions), "ties": _name(node.ties, conclusions)}
+            changes["into"] = _qualify_name(node.into, conclusions)
+            changes["ties"] = _qualify_name(node.ties, conclusions)
         case Choose():
-            changes["into"] = _name(node.into, conclusions)
+            changes["into"] = _qualify_name(node.into, conclusions)
     return changes
