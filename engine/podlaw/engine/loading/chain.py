@@ -28,23 +28,31 @@ class Merged:
     shadows: list[Shadows] = field(default_factory=list)
     simulates: bool = True
 
-    def add(self, own: Mapping[str, ParsedFile], of_subpolicies: Iterable[ParsedFile] = ()) -> None:
+    def add(self, added: Mapping[str, ParsedFile], of_subpolicies: Iterable[ParsedFile] = ()) -> None:
         """Add the files of a folder, whose keys begin with ``OWN``."""
         manifest = Reader().mapping(self.files[MANIFEST].node)
         self.earlier_facts[folder_of(manifest.place.file)] = self.files[FACTS].node
-        merged, off = extended(
-            {**self.files, **own}, self.shadows, simulates=self.simulates, of_subpolicies=of_subpolicies
+
+        merged, switched_off = extended(
+            {**self.files, **added}, self.shadows, simulates=self.simulates, of_subpolicies=of_subpolicies
         )
-        self.switched_off += off
-        # To the next folder, these files are part of the extended policy.
-        self.files = {f"{len(self.shadows)}:{key}" if key.startswith(OWN) else key: one for key, one in merged.items()}
+        self.switched_off += switched_off
+
+        # To the next folder, these files are part of the extended policy, so no key may begin with `OWN` any more.
+        depth = len(self.shadows)
+        self.files = {}
+        for key, file in merged.items():
+            new_key = f"{depth}:{key}" if key.startswith(OWN) else key
+            self.files[new_key] = file
 
 
-def add_folder(main: Merged, parts: Mapping[str, Merged], folder: Mapping[str, ParsedFile]) -> None:
-    """Add the files of a folder, by their paths, to the policy and to the subpolicies that they refer to."""
+def add_folder(main: Merged, subpolicies: Mapping[str, Merged], folder: Mapping[str, ParsedFile]) -> None:
+    """Add the files of a folder. Each subpolicy takes what refers to it, and the main policy gets the rest."""
     files = main.files | {OWN + path: file for path, file in folder.items()}
-    for name, part in parts.items():
-        if additions := take_additions(files, name, part.files):
-            part.add(additions)
-    of_parts = [file for part in parts.values() for file in part.files.values()]
-    main.add({key: file for key, file in files.items() if key.startswith(OWN)}, of_parts)
+    for name, subpolicy in subpolicies.items():
+        if additions := take_additions(files, name, subpolicy.files):
+            subpolicy.add(additions)
+
+    remaining = {key: file for key, file in files.items() if key.startswith(OWN)}
+    of_subpolicies = [file for subpolicy in subpolicies.values() for file in subpolicy.files.values()]
+    main.add(remaining, of_subpolicies)
