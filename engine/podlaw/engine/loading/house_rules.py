@@ -28,12 +28,18 @@ def fingerprint(rule: Rule) -> str:
 def shipped_originals(files: RuleFiles, rule_sets: Collection[RuleSet], parse: Parse) -> Iterator[RuleSet]:
     """Yield the shipped rule sets that have the names of those in a folder."""
     folder = shipped_folder()
-    shipped = {file.data: file for file in rule_files(folder).files} if folder else {}
-    unchanged = {file.name for file in files.files if file.data in shipped}
+    if folder is None:
+        return
+    shipped_by_content = {file.data: file for file in rule_files(folder).files}
+
+    # An exact copy serves as its own original, so only the originals of edited files have to be parsed.
+    unchanged = {file.name for file in files.files if file.data in shipped_by_content}
     yield from (rule_set for rule_set in rule_sets if rule_set.place.file in unchanged)
-    names = {rule_set.name.encode() for rule_set in rule_sets if rule_set.place.file not in unchanged}
-    for data, file in shipped.items():
-        if isinstance(data, bytes) and (name := _RULE_SET.search(data)) and name[1] in names:
+
+    edited_names = {rule_set.name.encode() for rule_set in rule_sets if rule_set.place.file not in unchanged}
+    for data, file in shipped_by_content.items():
+        match = _RULE_SET.search(data) if isinstance(data, bytes) else None
+        if match and match[1] in edited_names:
             with suppress(PolicyError):  # someone is editing the shipped rules
                 if original := parse(file).rule_set:
                     yield original

@@ -1,4 +1,8 @@
-"""Converts trees of frozen dataclasses to plain data that :mod:`marshal` can write, and back."""
+"""Converts trees of frozen dataclasses to plain data that :mod:`marshal` can write, and back, for caches and digests.
+
+A dataclass becomes a tuple of its tag and its fields, such as ``("engine.errors:Place", "a.yaml", 3, 1)``. Real tuples
+therefore become lists. Most values are plain already, so the loops test for that themselves, which saves a call.
+"""
 
 import hashlib
 import marshal
@@ -19,31 +23,34 @@ _LAYOUT: Final = frozenset(("Place", "Layout"))
 
 def to_data(value: Any, left_out: frozenset[str] = frozenset()) -> Any:
     """Return a value as plain data, without the classes (these become None) and fields that ``left_out`` names."""
-    kind: Any = type(value)
-    if kind in _PLAIN:
+    class_: Any = type(value)
+    if class_ in _PLAIN:
         return value
-    if kind is tuple or kind is list:
-        return [part if type(part) in _PLAIN else to_data(part, left_out) for part in value] if value else []
-    if kind is dict:
+    if class_ is tuple or class_ is list:
+        if not value:
+            return []
+        return [part if type(part) in _PLAIN else to_data(part, left_out) for part in value]
+    if class_ is dict:
         return {key: to_data(item, left_out) for key, item in value.items()}
-    if kind is Quantity:
-        *spelled, notation, kept = value.__reduce__()[1][0]
-        return _QUANTITY, *spelled, notation.value, kept
-    return _converter(kind, left_out)(value, left_out)
+    if class_ is Quantity:
+        _, (parsed,) = value.__reduce__()
+        mantissa, exponent, scale, is_big, notation, kept = parsed
+        return _QUANTITY, mantissa, exponent, scale, is_big, notation.value, kept
+    return _generate_converter(class_, left_out)(value, left_out)
 
 
 def from_data(data: Any) -> Any:
     """Return the value that was converted to plain data; lists become tuples."""
-    kind = type(data)
-    if kind is tuple:
+    class_ = type(data)
+    if class_ is tuple:
         name, *parts = data
         if name == _QUANTITY:
             mantissa, exponent, scale, is_big, notation, kept = parts
             return Quantity(ParsedQuantity(mantissa, exponent, scale, is_big, Notation(notation), kept))
-        return _class(name)(*[part if type(part) in _PLAIN else from_data(part) for part in parts])
-    if kind is list:
+        return _find_constructor(name)(*[part if type(part) in _PLAIN else from_data(part) for part in parts])
+    if class_ is list:
         return tuple([item if type(item) in _PLAIN else from_data(item) for item in data])
-    if kind is dict:
+    if class_ is dict:
         return {key: from_data(item) for key, item in data.items()}
     return data
 
@@ -54,26 +61,32 @@ def meaning(*values: Any, without: frozenset[str] = frozenset()) -> bytes:
 
 
 @cache
-def _converter(kind: Any, left_out: frozenset[str]) -> Callable[[Any, frozenset[str]], Any]:
-    """Return a generated :func:`to_data` for one dataclass; it gives the name and the values of the fields."""
-    if kind.__name__ in left_out:
+def _generate_converter(class_: Any, left_out: frozenset[str]) -> Callable[[Any, frozenset[str]], Any]:
+    """Generate :func:`to_data` for one dataclass, as a single expression without a loop over its fields."""
+    if class_.__name__ in left_out:
         return lambda *_: None
-    names = [one.name for one in fields(kind) if left_out.isdisjoint((one.name, f"{kind.__name__}.{one.name}"))]
+
+    all_names = [field.name for field in fields(class_)]
+    names = [name for name in all_names if name not in left_out and f"{class_.__name__}.{name}" not in left_out]
     values = "".join(f"v if type(v := value.{name}) in _PLAIN else to_data(v, left_out), " for name in names)
-    title = f"{kind.__module__.removeprefix('podlaw.')}:{kind.__name__}"
-    converter: Callable[[Any, frozenset[str]], Any] = eval(f"lambda value, left_out: ({title!r}, {values})")  # noqa: S307
+    tag = f"{class_.__module__.removeprefix('podlaw.')}:{class_.__name__}"
+    converter: Callable[[Any, frozenset[str]], Any] = eval(f"lambda value, left_out: ({tag!r}, {values})")  # noqa: S307
     return converter
 
 
 @cache
-def _class(name: str) -> Any:
+def _find_constructor(name: str) -> Any:
     """Return the constructor of a dataclass of this package.
 
     :raises ValueError: if it names none.
     """
-    module, _, word = name.partition(":")
-    found = getattr(sys.modules.get(f"podlaw.{module}"), word, None)
-    if not module.startswith("engine.") or not is_dataclass(found):
+    module, _, class_name = name.partition(":")
+    class_ = getattr(sys.modules.get(f"podlaw.{module}"), class_name, None)
+    if not module.startswith("engine.") or not is_dataclass(class_):
         raise ValueError(f"{name} is not a dataclass of the engine")
-    is_plain = vars(found).get("__slots__") == tuple(field.name for field in fields(found))
-    return constructor(found) if callable(found) and is_plain and not hasattr(found, "__post_init__") else found
+
+    # The faster constructor only fills slots.
+    fields_are_slots = vars(class_).get("__slots__") == tuple(field.name for field in fields(class_))
+    if callable(class_) and fields_are_slots and not hasattr(class_, "__post_init__"):
+        return constructor(class_)
+    return class_

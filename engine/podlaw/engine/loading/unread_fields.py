@@ -1,6 +1,6 @@
 """Finds the fields with ``only if read`` that no rule reads. Evaluations do not know them, so they cost nothing."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 
 from podlaw.engine.syntax.expression_tree import Tree, expressions
@@ -11,52 +11,73 @@ from podlaw.engine.syntax.types import innermost
 from podlaw.engine.values.own_names import unqualified
 
 Fields = frozenset[tuple[str, str]]
-"""Fields, each with its kind."""
+"""Pairs of the name of a kind and the name of one of its fields."""
 
 
 def unread_fields(schema: FactSchema, rule_sets: Collection[RuleSet], files: RuleFiles) -> Fields:
     """Return the fields that an evaluation can do without. In doubt, a field counts as read."""
-    noted = {innermost(note.type).name for note in schema.notes.values()}
-    return frozenset(
-        (kind.name, field.name)
-        for kind in schema.kinds.values()
-        for field in kind.fields.values()
-        if field.only_if_read
-        and kind.name not in noted
-        and not _is_read(schema, kind.name, field.name, rule_sets, files)
-    )
+    kinds_of_notes = {innermost(note.type).name for note in schema.notes.values()}
+    unread = set()
+    for kind in schema.kinds.values():
+        if kind.name in kinds_of_notes:  # a rule that leaves a note sets all its fields
+            continue
+        for field in kind.fields.values():
+            if field.only_if_read and not _is_read(schema, kind.name, field.name, rule_sets, files):
+                unread.add((kind.name, field.name))
+    return frozenset(unread)
 
 
 def _is_read(schema: FactSchema, kind: str, name: str, rule_sets: Collection[RuleSet], files: RuleFiles) -> bool:
+    """Whether an expression may read a field, or constructs its kind.
+
+    Types are not known yet, so any ``x.name`` counts, unless ``x`` is an input of another kind.
+    """
     # Walking through all rules would take longer than the check of a keystroke, so the bytes choose the files.
-    texts = ((file.name, file.data) for file in (*files.base, *files.files) if isinstance(file.data, bytes))
-    mentioning = {file for file, data in texts if name.encode() in data or f"{kind}(".encode() in data}
-    rules = [rule for one in rule_sets for rule in one.rules if rule.place.file in mentioning]
-    definitions = [each for one in rule_sets for each in one.definitions if each.place.file in mentioning]
-    others = {word for word, declared in schema.inputs.items() if declared.type.name != kind}
-    scopes: list[tuple[object, set[str]]] = [(one.explain, _variables(*one.rules)) for one in rule_sets if one.explain]
-    scopes += [(rule, _variables(rule)) for rule in rules]
-    scopes += [(definition, set(dict(definition.given))) for definition in definitions]
-    for scope, variables in scopes:
-        parts = [part for tree in expressions(scope, Tree, ("examples",)) for part in tree.walk()]
-        # A variable hides the input of its name.
-        inputs = others.difference(variables, (loop.name for part in parts for loop in part.loops))
-        if any(
-            (part.form == "field" and unqualified(part.word) == name and part.parts[0].written not in inputs)
-            or (part.form == "fact" and part.word.partition(" ")[0] == kind)
-            for part in parts
-        ):
-            return True
+    candidate_files = _find_files_with(files, name) | _find_files_with(files, f"{kind}(")
+    inputs_of_other_kinds = {word for word, declared in schema.inputs.items() if declared.type.name != kind}
+
+    for scope, variables in _list_scopes(rule_sets, candidate_files):
+        nodes = [node for tree in expressions(scope, Tree, without=("examples",)) for node in tree.walk()]
+        loop_variables = {loop.name for node in nodes for loop in node.loops}
+        unrelated = inputs_of_other_kinds - variables - loop_variables  # a variable hides the input of its name
+        for node in nodes:
+            if node.form == "field" and unqualified(node.word) == name and node.parts[0].written not in unrelated:
+                return True
+            if node.form == "fact" and node.word.partition(" ")[0] == kind:
+                return True
     return False
 
 
-def _variables(*rules: Rule) -> set[str]:
-    return {name for rule in rules for name in (*dict(rule.lets), *(binding.loop.name for binding in rule.bindings))}
+def _find_files_with(files: RuleFiles, text: str) -> set[str]:
+    wanted = text.encode()
+    return {file.name for file in (*files.base, *files.files) if isinstance(file.data, bytes) and wanted in file.data}
+
+
+def _list_scopes(rule_sets: Collection[RuleSet], files: set[str]) -> Iterator[tuple[object, set[str]]]:
+    """Yield all shared explanations, and the rules and definitions in some files; each with its variables."""
+    for rule_set in rule_sets:
+        if rule_set.explain:
+            yield rule_set.explain, _variables_of(*rule_set.rules)
+        for rule in rule_set.rules:
+            if rule.place.file in files:
+                yield rule, _variables_of(rule)
+        for definition in rule_set.definitions:
+            if definition.place.file in files:
+                yield definition, {name for name, _ in definition.given}
+
+
+def _variables_of(*rules: Rule) -> set[str]:
+    names: set[str] = set()
+    for rule in rules:
+        names.update(name for name, _ in rule.lets)
+        names.update(binding.loop.name for binding in rule.bindings)
+    return names
 
 
 def without_fields(schema: FactSchema, fields: Fields) -> FactSchema:
     """Return a schema without some fields."""
     kinds = dict(schema.kinds)
     for kind, name in fields:
-        kinds[kind] = replace(kinds[kind], fields={key: one for key, one in kinds[kind].fields.items() if key != name})
+        kept = {key: field for key, field in kinds[kind].fields.items() if key != name}
+        kinds[kind] = replace(kinds[kind], fields=kept)
     return replace(schema, kinds=kinds)
