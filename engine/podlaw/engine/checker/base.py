@@ -1,4 +1,9 @@
-"""The base class of the expression checker, with shared helpers."""
+"""The state of the expression checker, and the conversions between types that all its parts use.
+
+A number literal has no type of its own at first: in `limit > 2`, the 2 becomes a quantity, and in `size(xs) > 2` an
+int64. ``coerce`` gives it the type that its place wants, and ``settle`` a default if nothing does. Other numbers are
+never converted silently; the author gets a hint instead.
+"""
 
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -55,7 +60,7 @@ class CheckerBase(ABC):
         replacing_files: Collection[str] = (),
         extended_folders: Sequence[str] = (),
     ) -> None:
-        """Take the fact schema, and the definitions and tables by name; definitions are checked when first used.
+        """Prepare to check expressions. Each definition is checked when it is first used.
 
         ``replacing_files`` contain copies of rules of the extended policy, and may use its internal words as these do.
         ``extended_folders`` are the folders that the policy builds on; each extends the one before it.
@@ -63,20 +68,40 @@ class CheckerBase(ABC):
         self.extended_folders = extended_folders
         self.replacing_files = replacing_files
         self.fact_schema = fact_schema
-        self.tables = {**tables, **{one.name: one for table in tables.values() for one in table.named_columns()}}
+
+        self.tables = dict(tables)
+        """The tables by name. Each column of a table is also a table of its own, `table.column`."""
+        for table in tables.values():
+            self.tables |= {column.name: column for column in table.named_columns()}
         self.fixed_keys: set[tuple[str, str]] = set()
         """The keys that expressions name themselves, each with its table."""
+
         self.sources = definitions
+        """The definitions as they are written."""
         self.definitions: dict[str, CheckedDefinition | None] = {}
+        """Those that are checked; None while the check is in progress."""
         self.mistaken: dict[str, tuple[Problem, ...]] = {}
-        self.work: dict[str, int] = {}
-        self.levels: dict[str, int] = {}
-        self.depth = 0
-        self.presence: dict[tuple[str, frozenset[str]], bool] = {}
+        """The errors of those that failed their check."""
+
+        # The last numbers that were given to a variable and to a definition, for their names in generated code.
         self.slots = 0
-        self.again = 0
         self.numbers = 0
+
+        # Sizes that have a limit.
+        self.work: dict[str, int] = {}
+        """The number of operations that each `apply NAME` and `variable SLOT` expands to."""
+        self.levels: dict[str, int] = {}
+        """How deeply each definition uses others."""
+        self.depth = 0
+        """How deeply the current tree is nested."""
+
+        # The tracking of absent values.
+        self.presence: dict[tuple[str, frozenset[str]], bool] = {}
+        """Whether a named value may be absent, by its slot and the values that are known to be present."""
+        self.again = 0
+        """Above 0 while a named value is checked again to find that out. A needless `otherwise` is then allowed."""
         self.unsure = 0
+        """Above 0 after a condition with an error. It may test for presence, so absent values are then allowed."""
 
     def slot(self) -> str:
         """Return a new name for generated code."""
@@ -85,7 +110,9 @@ class CheckerBase(ABC):
 
     def check_offered(self, word: str, declared: Declaration, place: Place) -> None:
         """Reject a word that is internal to another folder."""
-        problem = misuse(word, declared.internal_to, place) if declared.internal_to else None
+        if not declared.internal_to:
+            return
+        problem = misuse(word, declared.internal_to, place)
         if problem is not None and place.file not in self.replacing_files:
             raise ExpressionError(problem)
 
@@ -111,20 +138,18 @@ class CheckerBase(ABC):
         """Return the term of a condition; reject any other expression."""
         term = self.term(tree, scope)
         if term.type != BOOL:
-            raise fail(
-                tree, f"`{tree}` is {article(term.type)}, not a condition", "compare it with something", written=tree
-            )
+            message = f"`{tree}` is {article(term.type)}, not a condition"
+            raise fail(tree, message, "compare it with something", written=tree)
         return self.certain(term)
 
     def certain(self, term: Term) -> Term:
-        """Return the term; reject one whose value may be absent.
-
-        After an error in a condition, it is not known what that condition tests: ``unsure`` is then above 0.
-        """
-        if term.tree.form == "absent" and not self.unsure:
+        """Return the term; reject one whose value may be absent."""
+        if self.unsure:
+            return term
+        if term.tree.form == "absent":
             hint = "write a value; to test for absence, write `x is absent`"
             raise fail(term.tree, "`absent` cannot stand here", hint)
-        if term.optional and not self.unsure:
+        if term.optional:
             default = "[]" if term.type.of else _DEFAULTS.get(term.type, "...")
             hint = f"test `{term.tree} is present` first, or write `{term.tree} otherwise {default}`"
             raise fail(term.tree, f"`{term.tree}` may be absent here", hint, written=term.tree)
@@ -132,32 +157,34 @@ class CheckerBase(ABC):
 
     def want(self, term: Term, wanted: Type) -> Term:
         """Return the term converted to the wanted type; reject one that does not fit."""
-        term = _as_map(term, wanted)
+        term = _adapt_empty_map(term, wanted)
+        if term.type == wanted:
+            return term
         if not fits(term.type, wanted):
-            hint = conversion_hint(term, wanted)
-            raise fail(
-                term.tree,
-                f"`{term.tree}` is {article(term.type)}, but {article(wanted)} belongs here",
-                hint,
-                written=term.tree,
-            )
-        return coerce(term, wanted) if term.type != wanted else term
+            message = f"`{term.tree}` is {article(term.type)}, but {article(wanted)} belongs here"
+            raise fail(term.tree, message, conversion_hint(term, wanted), written=term.tree)
+        return coerce(term, wanted)
 
     def alike(self, tree: Tree, left: Term, right: Term) -> tuple[Term, Term]:
-        """Return two terms converted to a common type; reject them if there is none."""
+        """Return the two operands of a tree converted to a common type; reject them if there is none."""
         if left.type == NUMBER and right.type.numeric:
             left = coerce(left, right.type)
         elif right.type == NUMBER and left.type.numeric:
             right = coerce(right, left.type)
-        left, right = _as_map(left, right.type), _as_map(right, left.type)
-        if left.type != right.type and fits(left.type, right.type):
-            left = replace(left, type=right.type)
-        if left.type != right.type and fits(right.type, left.type):
-            right = replace(right, type=left.type)
-        if left.type != right.type:
-            message = f"`{left.tree}` is {article(left.type)}, but `{right.tree}` is {article(right.type)}"
-            raise fail(tree, message, _alike_hint(tree.word, left.type, right.type), at_name=True, written=left.tree)
-        return left, right
+        left = _adapt_empty_map(left, right.type)
+        right = _adapt_empty_map(right, left.type)
+        if left.type == right.type:
+            return left, right
+
+        # A value such as `absent` or `[]` takes the type of the other operand.
+        if fits(left.type, right.type):
+            return replace(left, type=right.type), right
+        if fits(right.type, left.type):
+            return left, replace(right, type=left.type)
+
+        message = f"`{left.tree}` is {article(left.type)}, but `{right.tree}` is {article(right.type)}"
+        hint = _suggest_common_type(tree.word, left.type, right.type)
+        raise fail(tree, message, hint, at_name=True, written=left.tree)
 
 
 def conversion_hint(term: Term, wanted: Type) -> str:
@@ -169,28 +196,31 @@ def conversion_hint(term: Term, wanted: Type) -> str:
     if term.type.of is not None and wanted.of is None:
         return f"name its elements with `for each`, or write `item({term.tree}, 0)`"
     if entry_of(term.type) == wanted:
-        return f'name one entry, such as `{term.tree}["{"memory" if wanted == QUANTITY else "name"}"]`'
+        key = "memory" if wanted == QUANTITY else "name"
+        return f'name one entry, such as `{term.tree}["{key}"]`'
     if term.type.kind and not wanted.kind:
         return f"write one of its fields, such as `{term.tree}.name`"
     general = _FROM_ANY.get(wanted, f"write {article(wanted)}")
     return _CASTS.get((term.type, wanted), general).format(term.tree)
 
 
-def _as_map(term: Term, wanted: Type) -> Term:
-    """Return `{}` as a map of the wanted type."""
-    return replace(term, type=wanted) if term.operation == "nothing" and wanted.entry else term
+def _adapt_empty_map(term: Term, wanted: Type) -> Term:
+    """Give `{}` the wanted type, if that is a map. Any other term stays as it is."""
+    if term.operation == "nothing" and wanted.entry:
+        return replace(term, type=wanted)
+    return term
 
 
-def _alike_hint(word: str, left: Type, right: Type) -> str:
+def _suggest_common_type(operator: str, left: Type, right: Type) -> str:
     """Return a hint on how to convert values of two types to a common one."""
     both = frozenset((left, right))
     if both in _CONVERSIONS:
         return _CONVERSIONS[both]
-    if right.of == left and word in ("=", "!="):
+    if right.of == left and operator in ("=", "!="):
         return "write `in` or `not in`"
     if TEXT in both and QUANTITY in both:
         return "write an amount without quotes: `8Gi`; `quantity(...)` reads one from a text"
-    if TEXT in both and word == "+":
+    if TEXT in both and operator == "+":
         return "write `text(...)` of what is not a text"
     if TEXT in both and any(type_.kind for type_ in both):
         return "compare a field of it, such as its name"
@@ -209,6 +239,7 @@ _FROM_ANY = {
     QUANTITY: "write an amount, such as `1Gi`",
     QUANTITIES: "write amounts by resource, such as `container.limits`",
 }
+"""By the type that is wanted, the hint for a value of any other type."""
 _CASTS = {
     (EXACT, QUANTITY): "compute with the quantity itself, as in `limit / 2` or `limit * 0.9`, or write `1Mi * ({0})`",
     (FLOAT64, QUANTITY): "compute with the quantity itself, as in `limit / 2` or `limit * 0.9`",
@@ -230,30 +261,37 @@ _CONVERSIONS = {
     frozenset((INT64, FLOAT64)): "write `float64(...)` of the int64",
     frozenset((INT64, EXACT)): "write `exact(...)` of the int64",
 }
+"""The hints for two operands whose types differ."""
 
 
 def settle(term: Term) -> Term:
     """Give untyped numbers their default type: int64 if all of them are whole, else exact."""
     if NUMBER not in (term.type, term.type.of):
         return term
-    whole = all("." not in str(t.data) for t in term.all() if t.operation == "constant" and t.type == NUMBER)
-    type_ = INT64 if whole else EXACT
+    literals = [str(part.data) for part in term.all() if part.operation == "constant" and part.type == NUMBER]
+    has_fraction = any("." in literal for literal in literals)
+    type_ = EXACT if has_fraction else INT64
     return coerce(term, list_of(type_) if term.type.of else type_)
 
 
 def coerce(term: Term, wanted: Type) -> Term:
     """Convert a literal, or an expression made of literals, to another numeric type."""
-    if term.type in (wanted, NOTHING) or term.type.of == NOTHING or (term.optional and term.operation == "constant"):
+    is_absent = term.type == NOTHING or (term.operation == "constant" and term.optional)
+    is_empty_list = term.type.of == NOTHING
+    if term.type == wanted or is_absent or is_empty_list:  # there is no value to convert
         return replace(term, type=wanted)
     if term.operation == "constant" and term.type == NUMBER:
-        return Term("constant", wanted, False, term.tree, data=_number(term, wanted))
+        return Term("constant", wanted, False, term.tree, data=_parse_literal(term, wanted))
+
     if wanted.of is not None:
-        return replace(term, type=wanted, parts=tuple(coerce(part, wanted.of) for part in term.parts))
-    parts = tuple(coerce(part, wanted) if part.type == NUMBER else part for part in term.parts)
-    return replace(term, type=wanted, parts=parts)
+        parts = [coerce(element, wanted.of) for element in term.parts]
+    else:
+        # Not every part is a number: `if` also has a condition.
+        parts = [coerce(part, wanted) if part.type == NUMBER else part for part in term.parts]
+    return replace(term, type=wanted, parts=tuple(parts))
 
 
-def _number(term: Term, wanted: Type) -> object:
+def _parse_literal(term: Term, wanted: Type) -> object:
     text = str(term.data)
     if wanted == QUANTITY:
         return parse_quantity(text)

@@ -1,4 +1,4 @@
-"""Operators: arithmetic, comparisons and conditions."""
+"""Checks the types of operators: arithmetic, comparisons and conditions."""
 
 from dataclasses import replace
 
@@ -24,84 +24,63 @@ from podlaw.engine.syntax.types import (
 
 ORDERED = frozenset(("<", "<=", ">", ">="))
 
+_OPERAND_TYPES = {
+    "+": (INT64, FLOAT64, EXACT, QUANTITY, QUANTITIES, TEXT, NUMBER),
+    "-": (INT64, FLOAT64, EXACT, QUANTITY, NUMBER),
+    "*": (INT64, FLOAT64, EXACT, NUMBER),
+    "/": (FLOAT64, EXACT),
+    "div": (INT64,),
+    "mod": (INT64,),
+}
+"""The types on which each operator works, if both operands have the same one."""
+
 
 class Operators(CheckerBase):
-    """Checks operators."""
+    """The part of the checker for operators. ``Checker.term`` calls ``_check_FORM`` for the form of a tree."""
 
-    def _unary(self, tree: Tree, scope: Scope) -> Term:
-        part = self.term(tree.parts[0], scope)
-        if part.operation == "constant" and part.type == NUMBER:
-            return Term("constant", NUMBER, False, tree, data=f"-{part.data}")
-        if part.type not in (INT64, FLOAT64, EXACT):
-            raise fail(tree, f"`-` does not work on {article(part.type)}", self._arithmetic_hint("-", part.type))
-        return Term("negative", part.type, part.optional, tree, (part,))
+    def _check_unary(self, tree: Tree, scope: Scope) -> Term:
+        operand = self.term(tree.parts[0], scope)
+        if operand.operation == "constant" and operand.type == NUMBER:
+            return Term("constant", NUMBER, False, tree, data=f"-{operand.data}")
+        if operand.type not in (INT64, FLOAT64, EXACT):
+            raise fail(tree, f"`-` does not work on {article(operand.type)}", _suggest_arithmetic("-", operand.type))
+        return Term("negative", operand.type, operand.optional, tree, (operand,))
 
-    def _binary(self, tree: Tree, scope: Scope) -> Term:
+    def _check_binary(self, tree: Tree, scope: Scope) -> Term:
+        operator = tree.word
         left, right = self.terms(tree.parts, scope)
-        if tree.word == "otherwise":
-            return self._otherwise(tree, left, right)
-        if tree.word in ("*", "/") and QUANTITY in (left.type, right.type):
-            return self._scaled(tree, left, right)
+        if operator == "otherwise":
+            return self._check_otherwise(tree, left, right)
+        if operator in ("*", "/") and QUANTITY in (left.type, right.type):
+            return _check_scaling(tree, left, right)
+
         left, right = self.alike(tree, left, right)
-        allowed = {
-            "+": (INT64, FLOAT64, EXACT, QUANTITY, QUANTITIES, TEXT, NUMBER),
-            "-": (INT64, FLOAT64, EXACT, QUANTITY, NUMBER),
-            "*": (INT64, FLOAT64, EXACT, NUMBER),
-            "/": (FLOAT64, EXACT),
-            "div": (INT64,),
-            "mod": (INT64,),
-        }[tree.word]
-        if tree.word in ("div", "mod") and left.type == NUMBER:
-            left, right = coerce(left, INT64), coerce(right, INT64)
-        if left.type not in allowed and not (tree.word == "+" and left.type.of):
-            message = f"`{tree.word}` does not work on {article(left.type)}"
-            raise fail(tree, message, self._arithmetic_hint(tree.word, left.type), at_name=True)
-        no_zero = tree.word in ("div", "mod") or (tree.word == "/" and left.type == EXACT)
-        divides = no_zero and not (right.operation == "constant" and right.data not in ("0", 0))
-        return Term("binary", left.type, left.optional or right.optional or divides, tree, (left, right), tree.word)
+        if operator in ("div", "mod") and left.type == NUMBER:
+            left = coerce(left, INT64)
+            right = coerce(right, INT64)
+        joins_lists = operator == "+" and left.type.of is not None
+        if left.type not in _OPERAND_TYPES[operator] and not joins_lists:
+            message = f"`{operator}` does not work on {article(left.type)}"
+            raise fail(tree, message, _suggest_arithmetic(operator, left.type), at_name=True)
 
-    def _scaled(self, tree: Tree, left: Term, right: Term) -> Term:
-        """Return a quantity times or divided by a number; the quantity is the first part."""
-        amount, number = (right, left) if tree.word == "*" and left.type != QUANTITY else (left, right)
-        number = coerce(number, EXACT) if number.type == NUMBER else number
-        if amount.type != QUANTITY or number.type not in (INT64, EXACT):
-            if tree.word == "/" and right.type == QUANTITY:
-                dividend = f"amount({left.tree})" if left.type == QUANTITY else left.tree
-                hint = f"for the ratio, write `{dividend} / amount({right.tree})`, which is absent where that is 0"
-            elif number.type == QUANTITY:
-                hint = f"write a number without a unit, such as `0.5`, or `amount({number.tree})`"
-            else:
-                hint = "write a number such as `0.5`, an int64 or an exact"
-            verb = "multiplied" if tree.word == "*" else "divided"
-            kind = "a number" if amount.type == NUMBER else article(amount.type)
-            raise fail(tree, f"{kind} cannot be {verb} by {article(number.type)}", hint, at_name=True)
-        may_be_zero = tree.word == "/" and not (number.operation == "constant" and number.data)
-        optional = amount.optional or number.optional or may_be_zero
-        return Term("binary", QUANTITY, optional, tree, (amount, number), tree.word)
+        may_be_absent = left.optional or right.optional or _may_divide_by_zero(operator, right)
+        return Term("binary", left.type, may_be_absent, tree, (left, right), operator)
 
-    @staticmethod
-    def _arithmetic_hint(word: str, left: Type) -> str:
-        if word == "div" and left == QUANTITY:
-            return "write `/`, as in `limit / 2`"
-        if word == "/" and left == NUMBER:
-            return "write the result, such as `0.5`, or multiply first: `limit * 2 / 3`"
-        if word == "/":
-            return "say how Kubernetes divides: `float64(a) / float64(b)`, `a div b`, or `exact(a) / exact(b)`"
-        return "say what is computed with: `value(...)`, `milliValue(...)`, `float64(...)` or `amount(...)`"
-
-    def _otherwise(self, tree: Tree, left: Term, right: Term) -> Term:
+    def _check_otherwise(self, tree: Tree, left: Term, right: Term) -> Term:
         left, right = self.alike(tree, left, right)
         if not left.optional and not self.again:
             raise fail(tree.parts[0], f"`{left.tree}` is never absent here", "leave `otherwise` out", written=left.tree)
         return Term("otherwise", left.type, right.optional, tree, (left, right))
 
-    def _compare(self, tree: Tree, scope: Scope) -> Term:
+    def _check_compare(self, tree: Tree, scope: Scope) -> Term:
         left, right = self.terms(tree.parts, scope)
         if tree.word == "in":
-            return self._membership(tree, left, right)
+            return self._check_membership(tree, left, right)
+
         left, right = self.alike(tree, left, right)
-        if left.type == NUMBER:
-            left, right = settle(left), settle(right)
+        if left.type == NUMBER:  # both are literals, so neither gives the other a type
+            left = settle(left)
+            right = settle(right)
         if tree.word in ORDERED and not left.type.numeric:
             raise fail(tree, f"{article(left.type)} has no order", "compare amounts, or use `=` and `!=`", at_name=True)
         if left.type.of or entry_of(left.type):
@@ -109,66 +88,127 @@ class Operators(CheckerBase):
             raise fail(tree, f"{article(left.type)} cannot be compared as a whole", hint, at_name=True)
         return Term("compare", BOOL, False, tree, (self.certain(left), self.certain(right)), tree.word)
 
-    def _membership(self, tree: Tree, left: Term, right: Term) -> Term:
-        if entry_of(right.type):
-            self.want(left, TEXT)
-        elif right.type.of and left.type == right.type:
-            hint = f"write `any one in {left.tree} where one in {right.tree}`"
-            raise fail(left.tree, f"`{left.tree}` is a list, but `in` looks for one element", hint, written=left.tree)
-        elif right.type.of:
-            element = right.type.of
-            if element == NUMBER and settle(left).type.numeric:
-                left = settle(left)
-                element, right = left.type, coerce(right, list_of(left.type))
-            left = self.want(left, element)
+    def _check_membership(self, tree: Tree, element: Term, collection: Term) -> Term:
+        """Check `element in collection`, for a list or the keys of a map."""
+        wanted = collection.type.of
+        if entry_of(collection.type):
+            self.want(element, TEXT)
+        elif wanted is None:
+            message = f"`{collection.tree}` is {article(collection.type)}, not a list"
+            hint = "write `=`" if element.type == collection.type else ""
+            raise fail(collection.tree, message, hint, written=collection.tree)
+        elif element.type == collection.type:
+            message = f"`{element.tree}` is a list, but `in` looks for one element"
+            hint = f"write `any one in {element.tree} where one in {collection.tree}`"
+            raise fail(element.tree, message, hint, written=element.tree)
+        elif wanted == NUMBER and settle(element).type.numeric:
+            # The literals of `limit in [1, 2]` take the type of `limit`.
+            element = settle(element)
+            collection = coerce(collection, list_of(element.type))
         else:
-            hint = "write `=`" if left.type == right.type else ""
-            raise fail(right.tree, f"`{right.tree}` is {article(right.type)}, not a list", hint, written=right.tree)
-        return Term("compare", BOOL, False, tree, (self.certain(left), self.certain(right)), "in")
+            element = self.want(element, wanted)
+        return Term("compare", BOOL, False, tree, (self.certain(element), self.certain(collection)), "in")
 
-    def _test(self, tree: Tree, scope: Scope) -> Term:
+    def _check_test(self, tree: Tree, scope: Scope) -> Term:
+        """Check `x is empty`, `x is present` or `x is absent`."""
         if tree.word == "empty":
-            part = self.present(tree.parts[0], scope)
-            if not (part.type.of or entry_of(part.type) or part.type == TEXT):
-                hint = f"write `{part.tree} = 0`" if part.type.numeric else ""
-                raise fail(
-                    tree, f"`{part.tree}` is {article(part.type)}, which is never empty", hint, written=part.tree
-                )
-            return Term("test", BOOL, False, tree, (part,), "empty")
-        part = self.term(tree.parts[0], replace(scope, present=frozenset()))
-        if not part.optional:
-            can_be_empty = part.type.of or entry_of(part.type) or part.type == TEXT
-            hint = f"write `{part.tree} is empty`, or leave the test out" if can_be_empty else "leave the test out"
-            raise fail(tree, f"`{part.tree}` is never absent", hint, written=part.tree)
-        return Term("test", BOOL, False, tree, (part,), tree.word)
+            value = self.present(tree.parts[0], scope)
+            if not _can_be_empty(value.type):
+                message = f"`{value.tree}` is {article(value.type)}, which is never empty"
+                hint = f"write `{value.tree} = 0`" if value.type.numeric else ""
+                raise fail(tree, message, hint, written=value.tree)
+            return Term("test", BOOL, False, tree, (value,), "empty")
 
-    def _and(self, tree: Tree, scope: Scope) -> Term:
-        """Return a chain of ``and`` or ``or``; each part is evaluated only if those before it held (or did not)."""
-        parts = []
+        # Earlier tests are ignored here, so testing a value again is not an error.
+        value = self.term(tree.parts[0], replace(scope, present=frozenset()))
+        if not value.optional:
+            hint = "leave the test out"
+            if _can_be_empty(value.type):
+                hint = f"write `{value.tree} is empty`, or {hint}"
+            raise fail(tree, f"`{value.tree}` is never absent", hint, written=value.tree)
+        return Term("test", BOOL, False, tree, (value,), tree.word)
+
+    def _check_and(self, tree: Tree, scope: Scope) -> Term:
+        """Check a chain of `and` or `or`. Each part can rely on the result of those before it."""
+        is_and = tree.form == "and"
+        conditions = []
         problems: list[Problem] = []
-        before = self.unsure
+        outer_unsure = self.unsure
         for part in tree.parts:
             try:
-                term = self.condition(part, scope)
+                condition = self.condition(part, scope)
             except ExpressionError as error:
                 problems += error.problems
-                self.unsure += any(one.form == "test" for one in part.walk())
-                continue
-            parts.append(term)
-            scope = scope.knowing(known_present(term, tree.form == "and"))
-        self.unsure = before
+                # The wrong part may be the test that later ones rely on, so do not report them as well.
+                if any(node.form == "test" for node in part.walk()):
+                    self.unsure += 1
+            else:
+                conditions.append(condition)
+                scope = scope.knowing(known_present(condition, holds=is_and))
+        self.unsure = outer_unsure
+
         if problems:
             raise ExpressionError(*problems)
-        return Term("and" if tree.form == "and" else "or", BOOL, False, tree, tuple(parts))
+        return Term("and" if is_and else "or", BOOL, False, tree, tuple(conditions))
 
-    _or = _and
+    _check_or = _check_and
 
-    def _not(self, tree: Tree, scope: Scope) -> Term:
+    def _check_not(self, tree: Tree, scope: Scope) -> Term:
         return Term("not", BOOL, False, tree, (self.condition(tree.parts[0], scope),))
 
-    def _if(self, tree: Tree, scope: Scope) -> Term:
+    def _check_if(self, tree: Tree, scope: Scope) -> Term:
         condition = self.condition(tree.parts[0], scope)
         yes = self.term(tree.parts[1], scope.knowing(known_present(condition, True)))
         no = self.term(tree.parts[2], scope.knowing(known_present(condition, False)))
         yes, no = self.alike(tree, yes, no)
         return Term("if", yes.type, yes.optional or no.optional, tree, (condition, yes, no))
+
+
+def _can_be_empty(type_: Type) -> bool:
+    return type_ == TEXT or type_.of is not None or entry_of(type_) is not None
+
+
+def _may_divide_by_zero(operator: str, divisor: Term) -> bool:
+    """Whether a result may be absent because its divisor is 0. A float64 becomes infinite or NaN instead."""
+    if operator not in ("/", "div", "mod") or divisor.type == FLOAT64:
+        return False
+    return divisor.operation != "constant" or divisor.data in ("0", 0)
+
+
+def _check_scaling(tree: Tree, left: Term, right: Term) -> Term:
+    """Check a quantity that is multiplied or divided by a number. In the term, the quantity comes first."""
+    operator = tree.word
+    amount, factor = left, right
+    if operator == "*" and left.type != QUANTITY:
+        amount, factor = right, left
+    if factor.type == NUMBER:
+        factor = coerce(factor, EXACT)
+
+    if amount.type != QUANTITY or factor.type not in (INT64, EXACT):
+        verb = "multiplied" if operator == "*" else "divided"
+        message = f"{article(amount.type)} cannot be {verb} by {article(factor.type)}"
+        raise fail(tree, message, _suggest_scaling(operator, amount, factor), at_name=True)
+
+    is_never_zero = factor.operation == "constant" and bool(factor.data)
+    may_divide_by_zero = operator == "/" and not is_never_zero
+    may_be_absent = amount.optional or factor.optional or may_divide_by_zero
+    return Term("binary", QUANTITY, may_be_absent, tree, (amount, factor), operator)
+
+
+def _suggest_scaling(operator: str, amount: Term, factor: Term) -> str:
+    if factor.type != QUANTITY:
+        return "write a number such as `0.5`, an int64 or an exact"
+    if operator == "*":
+        return f"write a number without a unit, such as `0.5`, or `amount({factor.tree})`"
+    dividend = f"amount({amount.tree})" if amount.type == QUANTITY else amount.tree
+    return f"for the ratio, write `{dividend} / amount({factor.tree})`, which is absent where that is 0"
+
+
+def _suggest_arithmetic(operator: str, operand: Type) -> str:
+    if operator == "div" and operand == QUANTITY:
+        return "write `/`, as in `limit / 2`"
+    if operator == "/" and operand == NUMBER:
+        return "write the result, such as `0.5`, or multiply first: `limit * 2 / 3`"
+    if operator == "/":
+        return "say how Kubernetes divides: `float64(a) / float64(b)`, `a div b`, or `exact(a) / exact(b)`"
+    return "say what is computed with: `value(...)`, `milliValue(...)`, `float64(...)` or `amount(...)`"
