@@ -13,8 +13,8 @@ from podlaw.engine.checker.base import CheckedDefinition
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.codegen.expressions import Code
-from podlaw.engine.codegen.writer import Writer
-from podlaw.engine.syntax.effects import Conclude, Fill, Take, fact_left
+from podlaw.engine.codegen.writer import Writer, format_call
+from podlaw.engine.syntax.effects import Conclude, Effect, Fill, Take, fact_left
 from podlaw.engine.syntax.types import TEXT, entry_of
 
 MAX_INLINED = 40
@@ -42,46 +42,69 @@ class Definitions:
         rules: Sequence[CheckedRule],
         lasting_kinds: Container[str],
     ) -> None:
-        """``rules`` are those that use them; ``lasting_kinds`` the kinds of facts that several evaluations may read."""
-        self.by_name = {one.name: one for one in sorted(checked, key=lambda one: one.number)}
+        """Prepare the definitions that ``rules`` use. Facts of the ``lasting_kinds`` may outlive an evaluation."""
+        in_order = sorted(checked, key=lambda definition: definition.number)
+        self.by_name = {definition.name: definition for definition in in_order}
         self._code = code
         self._lasting_kinds = lasting_kinds
-        self._written = _written_by(rules)
-        self._made_kinds = _made_kinds(rules, (one.body for one in self.by_name.values()))
-        self._reads: dict[str, set[_Access]] = {}  # of those that are cached
+        self._written = _find_writes(rules)
+        self._created_kinds = _find_created_kinds(rules, in_order)
+        self._reads_of_cached: dict[str, set[_Access]] = {}
+        """What each definition reads whose results may be cached in the environment."""
 
     def write(self, writer: Writer) -> None:
         """Write all definitions, and tell the code how to use each."""
         for name, definition in self.by_name.items():
-            body, kinds = definition.body, set(definition.kinds)
-            is_small = _is_small(body, self._code.inlined if definition.slots else {})
-            if kinds <= {TEXT} and (kinds or not is_small) and self._needs_no_environment(body):
-                parameters = ", ".join((*definition.slots, "e=None"))
-                writer.line(0, f"m{definition.number} = Memo(lambda {parameters}: {self._code.of(body)})")
-                self._code.memoized.add(name)
+            has_parameters = bool(definition.slots)
+            is_small = _is_small(definition.body, self._code.inlined if has_parameters else {})
+            is_worth_a_memo = has_parameters or not is_small
+            if is_worth_a_memo and self._depends_on_texts_only(definition):
+                self._write_memo(definition, writer)
             elif is_small:
                 self._code.inlined[name] = definition
             else:
                 self._write_function(definition, writer)
 
+    def _write_memo(self, definition: CheckedDefinition, writer: Writer) -> None:
+        """Write a dictionary that computes its missing entries, and keeps them across requests."""
+        parameters = ", ".join((*definition.slots, "e=None"))  # helper functions take `e` even if they do not use it
+        body = self._code.of(definition.body)
+        writer.line(0, f"m{definition.number} = Memo(lambda {parameters}: {body})")
+        self._code.memoized.add(definition.name)
+
     def _write_function(self, definition: CheckedDefinition, writer: Writer) -> None:
-        name, body = f"d{definition.number}", definition.body
-        facts = {slot: kind.name for slot, kind in zip(definition.slots, definition.kinds, strict=True) if kind.kind}
-        texts = [slot for slot, kind in zip(definition.slots, definition.kinds, strict=True) if kind == TEXT]
-        has_key = len(facts) <= 1 and len(facts) + len(texts) == len(definition.slots)
-        if is_cached := has_key and (not texts or self._has_loops(body) or (not facts and self._never_changes(body))):
-            self._reads[definition.name] = self._read_by(body)
-        writer.line(0, f"def {name}({', '.join(('e', *definition.slots))}):")
-        if is_cached and any(kind in self._lasting_kinds for kind in facts.values()) and self._stays_with_object(body):
-            self._write_with_object(definition, *facts, texts=texts, writer=writer)
+        body = definition.body
+        parameters = dict(zip(definition.slots, definition.kinds, strict=True))
+        facts = [slot for slot, type_ in parameters.items() if type_.kind]
+        texts = [slot for slot, type_ in parameters.items() if type_ == TEXT]
+
+        signature = format_call(f"d{definition.number}", definition.slots)
+        writer.line(0, f"def {signature}:")
+        if not self._should_cache(definition, facts, texts):
+            writer.lines.append(self._code.returning(body))
             return
-        writer.lines.append(self._code.returning(body))
-        if is_cached:
-            self._code.cached.add(definition.name)
+
+        self._reads_of_cached[definition.name] = self._find_reads(body)
+        takes_lasting_fact = any(parameters[slot].name in self._lasting_kinds for slot in facts)
+        if takes_lasting_fact and self._stays_with_object(body):
+            self._write_with_object(definition, facts[0], texts=texts, writer=writer)
+        else:
+            writer.lines.append(self._code.returning(body))
+            self._code.cached.add(definition.name)  # its callers look into the cache
+
+    def _should_cache(self, definition: CheckedDefinition, facts: list[str], texts: list[str]) -> bool:
+        """Whether to keep the results of a definition, given its parameters that are facts and texts."""
+        has_other_parameters = len(facts) + len(texts) < len(definition.slots)
+        if len(facts) > 1 or has_other_parameters:
+            return False
+        if not texts or self._has_loops(definition.body):
+            return True
+        return not facts and self._never_changes(definition.body)
 
     def _write_with_object(self, definition: CheckedDefinition, fact: str, *, texts: list[str], writer: Writer) -> None:
         """Write a body that caches its result with the object of a fact or, if there is none, in the environment."""
-        key = ", ".join((f"{self._code.constant(f'{definition.name} ')} + {fact}.path", *texts))
+        prefix = self._code.constant(f"{definition.name} ")
+        key = ", ".join((f"{prefix} + {fact}.path", *texts))
         writer.line(1, f"if {fact} and (top := {fact}.top): cache = top.results; key = {key}")
         writer.line(1, f"else: cache = e.cache[{definition.number}]; key = {', '.join(definition.slots)}")
         writer.line(1, "if key in cache: return cache[key]")
@@ -89,33 +112,46 @@ class Definitions:
         writer.line(1, "return result")
 
     def outdated_by(self, rules: Iterable[CheckedRule]) -> list[int]:
-        """Return the numbers of the definitions whose results in the environment some rules can make wrong."""
-        written = _written_by(rules)
-        return [self.by_name[name].number for name, read in self._reads.items() if not written.isdisjoint(read)]
+        """Return the numbers of the definitions whose cached results must be dropped after these rules take effect."""
+        writes = _find_writes(rules)
+        return [self.by_name[name].number for name, reads in self._reads_of_cached.items() if reads & writes]
 
-    def _read_by(self, body: Term) -> set[_Access]:
+    def _find_reads(self, body: Term) -> set[_Access]:
         """Return what a term reads that an effect can change."""
-        places: set[_Access] = set()
-        for term in self._terms(body):
-            if term.operation in ("field", "notes", "conclusions"):
-                places.add(term.data if term.operation == "field" else (term.operation, term.data))
+        reads: set[_Access] = set()
+        for term in self._walk(body):
+            if term.operation == "field":
+                reads.add(term.data)
+            elif term.operation in ("notes", "conclusions"):
+                reads.add((term.operation, term.data))
+
             if term.operation == "fact" or entry_of(term.type) or _takes_facts(term):
-                places.add(_ANY_VALUE)
-            is_stored = term.operation == "field" and term.data[0] in self._made_kinds
-            if term.type.of and (is_stored or term.operation == "conclusions"):
-                places.add(_ANY_LIST)
-        return places
+                reads.add(_ANY_VALUE)
+            if term.type.of and self._is_stored_by_rules(term):
+                reads.add(_ANY_LIST)
+        return reads
+
+    def _is_stored_by_rules(self, term: Term) -> bool:
+        if term.operation == "field":
+            kind, _ = term.data
+            return kind in self._created_kinds
+        return term.operation == "conclusions"
 
     def _never_changes(self, body: Term) -> bool:
-        return self._written.isdisjoint(self._read_by(body))
+        return self._written.isdisjoint(self._find_reads(body))
 
-    def _needs_no_environment(self, body: Term) -> bool:
-        applied = (term.data for term in self._terms(body) if term.operation == "apply")
-        return self.is_pure(body) and self._reads.keys().isdisjoint(applied)
+    def _depends_on_texts_only(self, definition: CheckedDefinition) -> bool:
+        """Whether a definition takes nothing but texts, and can run without the environment of a request."""
+        if any(type_ != TEXT for type_ in definition.kinds) or not self.is_pure(definition.body):
+            return False
+        # Even a pure definition needs the environment if it uses one that is cached there.
+        used = {term.data for term in self._walk(definition.body) if term.operation == "apply"}
+        return used.isdisjoint(self._reads_of_cached)
 
-    def _terms(self, body: Term) -> Iterator[Term]:
+    def _walk(self, body: Term) -> Iterator[Term]:
         """Yield the terms of a body, and those of each definition that it leads to."""
-        pending, seen = [body], set()
+        pending = [body]
+        seen = set()
         while pending:
             for term in pending.pop().all():
                 yield term
@@ -124,37 +160,52 @@ class Definitions:
                     pending.append(self.by_name[term.data].body)
 
     def _has_loops(self, body: Term) -> bool:
-        return any(term.loops for term in self._terms(body))
+        return any(term.loops for term in self._walk(body))
 
     def _stays_with_object(self, body: Term) -> bool:
-        """Whether a result holds wherever the object is in a request; one with facts would form a cycle with it."""
-        if (body.type.of or body.type).kind:
-            return False
-        places = _OF_REQUEST | {"position"}
-        return not any(term.operation in places or _takes_facts(term) for term in self._terms(body))
+        """Whether a result can be kept with its object: it must hold in any request, and at any position."""
+        element = body.type.of or body.type
+        if element.kind:
+            return False  # facts refer to their object, so that would make a reference cycle
+        outside_object = _OF_REQUEST | {"position"}
+        return not any(term.operation in outside_object or _takes_facts(term) for term in self._walk(body))
 
     def is_pure(self, body: Term) -> bool:
         """Whether a term depends only on its variables."""
-        return not any(term.operation in _OF_REQUEST or term.operation == "fact" for term in self._terms(body))
+        return not any(term.operation in _OF_REQUEST or term.operation == "fact" for term in self._walk(body))
 
 
-def _written_by(rules: Iterable[CheckedRule]) -> set[_Access]:
-    written: set[_Access] = set()
+def _find_writes(rules: Iterable[CheckedRule]) -> set[_Access]:
+    writes: set[_Access] = set()
     for rule in rules:
-        written |= rule.writes
-        for effect in (case.effect for case in rule.cases):
-            if isinstance(effect, Fill | Take) or (
-                isinstance(effect, Conclude) and any(one.key for one in effect.conclusions)
-            ):
-                written.add(_ANY_VALUE)
-    return written | {_ANY_LIST} if written else written
+        writes |= rule.writes
+        if any(_changes_in_place(case.effect) for case in rule.cases):
+            writes.add(_ANY_VALUE)
+    if writes:
+        writes.add(_ANY_LIST)
+    return writes
 
 
-def _made_kinds(rules: Sequence[CheckedRule], bodies: Iterable[Term]) -> set[str]:
-    """Return the kinds of the facts that rules create."""
-    terms = (term for whole in (*bodies, *(term for rule in rules for term in rule.terms())) for term in whole.all())
-    notes = (fact_left(case.effect) for rule in rules for case in rule.cases)
-    return {term.data[0] for term in terms if term.operation == "fact"} | {note.kind for note in notes if note}
+def _changes_in_place(effect: Effect[Term]) -> bool:
+    """Whether an effect changes a fact or a map that exists already."""
+    if isinstance(effect, Conclude):
+        return any(conclusion.key for conclusion in effect.conclusions)
+    return isinstance(effect, Fill | Take)
+
+
+def _find_created_kinds(rules: Sequence[CheckedRule], definitions: Iterable[CheckedDefinition]) -> set[str]:
+    """Return the kinds of the facts that effects and expressions create."""
+    kinds = set()
+    roots = [definition.body for definition in definitions]
+    for rule in rules:
+        roots += rule.terms()
+        for case in rule.cases:
+            if note := fact_left(case.effect):
+                kinds.add(note.kind)
+
+    for root in roots:
+        kinds.update(term.type.name for term in root.all() if term.operation == "fact")
+    return kinds
 
 
 def _takes_facts(term: Term) -> bool:
@@ -162,19 +213,27 @@ def _takes_facts(term: Term) -> bool:
     return term.operation == "call" and any(operand.type.kind for operand in term.parts)
 
 
-def _expanded(body: Term, inlined: Mapping[str, CheckedDefinition]) -> Iterator[Term]:
+def _expand(body: Term, inlined: Mapping[str, CheckedDefinition]) -> Iterator[Term]:
     """Yield the terms of a body, with those of the inlined definitions in place of their uses."""
     for term in body.all():
-        is_inlined = term.operation == "apply" and term.data in inlined
-        yield from _expanded(inlined[term.data].body, inlined) if is_inlined else (term,)
+        if term.operation == "apply" and term.data in inlined:
+            yield from _expand(inlined[term.data].body, inlined)
+        else:
+            yield term
 
 
 def _is_small(body: Term, inlined: Mapping[str, CheckedDefinition]) -> bool:
-    """Whether a definition is computed faster than it is looked up; an index needs the same list of facts each time."""
-    terms = list(_expanded(body, inlined))
-    is_plain = not any(term.loops or term.operation in ("apply", "fact") for term in terms)
-    is_cheap = all(part.type.numeric for term in terms if term.operation == "call" for part in term.parts)
-    makes_list = any(
-        term.type.of and term.type.of.kind and term.operation not in _SELECTING and term.parts for term in terms
-    )
-    return len(terms) <= MAX_INLINED and is_plain and is_cheap and not makes_list
+    """Whether a definition is computed faster than it is looked up."""
+    terms = list(_expand(body, inlined))
+    return len(terms) <= MAX_INLINED and all(map(_is_cheap_to_repeat, terms))
+
+
+def _is_cheap_to_repeat(term: Term) -> bool:
+    if term.loops or term.operation in ("apply", "fact"):
+        return False
+    if term.operation == "call" and not all(argument.type.numeric for argument in term.parts):
+        return False
+    if term.type.of and term.type.of.kind:
+        # The index of a join belongs to one list object, so a list of facts must not be built again and again.
+        return term.operation in _SELECTING or not term.parts
+    return True
