@@ -20,16 +20,21 @@ def with_parts_marked(rules: list[CheckedRule], question: Question | None, facts
     """
     if question is not None and not question.answers:
         return rules
-    stored = [name for name, conclusion in facts.conclusions.items() if conclusion.stands_at]
-    optional = _ONLY_REPORTING if question else _ONLY_REPORTING | {"warn"}
-    marked, left = dict[int, str](), dict(enumerate(rules))
+    optional_effects = _ONLY_REPORTING if question else _ONLY_REPORTING | {"warn"}
+    core_conclusions = question.answers if question else ()
+    stored_conclusions = [name for name, conclusion in facts.conclusions.items() if conclusion.stands_at]
+
+    parts = [DETAILS] * len(rules)
+    unmarked = dict(enumerate(rules))
     wanted: set[tuple[str, str]] = set()
-    for part, conclusions in (("", question.answers if question else ()), (OBJECTS, stored)):
+    for part, conclusions in (("", core_conclusions), (OBJECTS, stored_conclusions)):
         wanted.update(("conclusions", name) for name in conclusions)
-        while needed := [number for number, rule in left.items() if _is_needed(rule, optional, wanted)]:
-            wanted.update(*(left.pop(number).reads for number in needed))
-            marked |= dict.fromkeys(needed, part)
-    return [replace(rule, shape=replace(rule.shape, part=marked.get(at, DETAILS))) for at, rule in enumerate(rules)]
+        # What a needed rule reads is wanted too, which can make further rules needed.
+        while needed := [index for index, rule in unmarked.items() if _is_needed(rule, optional_effects, wanted)]:
+            for index in needed:
+                parts[index] = part
+                wanted |= unmarked.pop(index).reads
+    return [replace(rule, shape=replace(rule.shape, part=part)) for rule, part in zip(rules, parts, strict=True)]
 
 
 def unused_conclusions(rules: list[CheckedRule], question: Question | None) -> set[str]:
