@@ -1,6 +1,21 @@
-"""Generates a function for each kind that reads valid objects; ``fact_reader`` says what is wrong with the others."""
+"""Generates a fast function for each kind of fact, which reads it from a valid object.
 
-from collections.abc import Callable, Collection, Iterator, Mapping
+For a text field ``name`` at ``metadata.name``, the function contains:
+
+    if (v1 := v0.get('metadata')) is None:
+        f_name = ''
+    else:
+        if type(v1) is not dict: raise Unusual
+        if (v2 := v1.get('name')) is None:
+            f_name = ''
+        else:
+            f_name = v2 if type(v2) is str and v2.isascii() else read_name(v2, '', nowhere, strict)
+
+``v0`` is the object, and ``read_name`` the general reader from ``field_readers.py``. A generated function reports no
+errors. It raises :class:`Unusual`, and ``fact_reader.py`` then reads the object again to say what is wrong.
+"""
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from functools import lru_cache
 from types import CodeType
 from typing import Any, NoReturn
@@ -26,6 +41,8 @@ class Unusual(Exception):
 
 
 class _Strict(Reading):
+    """Makes a general reader give up at the first error, instead of recording it."""
+
     def wrong(self, *_: Any, **__: Any) -> NoReturn:
         raise Unusual
 
@@ -39,38 +56,46 @@ def _are_ascii(texts: Collection[Any]) -> bool:
         return False
 
 
-def _names(value: Any) -> list[str]:
+def _read_names(value: Any) -> list[str]:
+    """Return the keys of an object, provided that they are ASCII texts without spaces."""
+    if type(value) is not dict:
+        raise Unusual
     try:
-        if type(value) is dict and (joined := "".join(value)).isascii() and " " not in joined:
-            return [*value]
+        all_names = "".join(value)
     except TypeError:
-        pass
-    raise Unusual
+        raise Unusual from None
+    if not all_names.isascii() or " " in all_names:
+        raise Unusual
+    return [*value]
 
 
-def _amounts(value: Any, top: Top) -> dict[str, Quantity] | None:
-    """Return a resource list of texts that rounding does not change, else None."""
+def _read_amounts(value: Any, top: Top) -> dict[str, Quantity] | None:
+    """Read a resource list whose amounts are valid texts and need no rounding. Return None for any other."""
     if type(value) is not dict or len(value) > MAX_ENTRIES:
         return None
+
     amounts = {}
     try:
-        for name in (names := sorted(value)):
-            if type(text := value[name]) is not str or not str.isascii(name):
+        names = sorted(value)
+        for name in names:
+            text = value[name]
+            if type(text) is not str or not str.isascii(name):
                 return None
             amount = amounts[name] = parse(text)
             if not amount.is_ordinary and (amount.is_big or amount.exponent < MILLI):
-                return None
+                return None  # rounding may change it
             if (amount.known_text or amount.text) != text:
                 top.is_respelled = True
-    except (TypeError, QuantityError):
+    except (TypeError, QuantityError):  # a name that is not a text raises the first
         return None
+
     if names != [*value]:
         top.is_reordered = True
     return amounts
 
 
 @lru_cache(256)
-def _compiled(source: str) -> CodeType:
+def _compile(source: str) -> CodeType:
     return compile(source, "<reader>", "exec")
 
 
@@ -78,94 +103,148 @@ class GeneratedReaders:
     """The functions by kind; each is generated when it is first needed."""
 
     def __init__(self, schema: FactSchema, classes: Mapping[str, type[Record]], minor: str, as_given: bool) -> None:
-        self._functions: Mapping[str, Read] = Memo(self._generated)
-        self._kinds, self._classes, self._minor, self._as_given = schema.kinds, classes, minor, as_given
+        self._functions: Mapping[str, Read] = Memo(self._generate)
+        self._kinds = schema.kinds
+        self._classes = classes
+        self._minor = minor
+        self._as_given = as_given
 
     def of(self, kind: str) -> Read:
         """Return the function for a kind."""
         return self._functions[kind]
 
-    def _generated(self, kind: str) -> Read:
+    def _generate(self, kind: str) -> Read:
         fields = self._kinds[kind].fields.values()
-        later = [one for one in fields if not covers(one.since, "", self._minor)]
-        known = [one for one in fields if one.path and (one.is_gated or one not in later) and not is_own_names(one)]
-        lines = [
-            "def read(v0, root, path, position, outer):",
+        looked_up = [field for field in fields if self._is_looked_up(field)]
+        defaulted = [field for field in fields if field not in looked_up or not self._exists_in_version(field)]
+        variables = ", ".join(f"f_{field.name}" for field in fields)
+        body = [
             "if type(v0) is not dict: raise Unusual",
             "top = outer or Top(Kind.kind, v0, False)",
-            *self._within(known, 0),
-            *(self._absent(field) for field in fields if field in later or field not in known),
-            f"fact = Kind(root, path, position, v0, top, {', '.join(f'f_{field.name}' for field in fields)})",
+            *_write_lookups(looked_up, depth=0),
+            *map(_write_absent_field, defaulted),
+            f"fact = Kind(root, path, position, v0, top, {variables})",
             "if outer is None: top.title = fact.title",
             "return fact",
         ]
-        names: dict[str, Any] = {used.__name__: used for used in (Unusual, Top, _are_ascii, _names, _amounts)}
-        names |= {"Kind": self._classes[kind], "readers": self._functions, "nowhere": Record(), "strict": _Strict()}
-        plain = (field for field in known if not (field.type.of or field.type).kind)
-        names |= {f"read_{field.name}": field_reader(field, self._as_given) for field in plain}
-        exec(_compiled("\n ".join(lines)), names)  # noqa: S102 - names are checked, and texts are quoted
-        read: Read = names["read"]
+        source = "\n".join(["def read(v0, root, path, position, outer):", *_indent(body)])
+
+        namespace = self._make_namespace(kind, looked_up)
+        exec(_compile(source), namespace)  # noqa: S102 - names are checked, and texts are quoted
+        read: Read = namespace["read"]
         return read
 
-    def _within(self, fields: list[Field], depth: int) -> Iterator[str]:
-        """Yield the lines for fields whose paths begin alike: each step is looked up once."""
-        value = f"v{depth + 1}"
-        for step in dict.fromkeys(field.path[depth] for field in fields):
-            own = [field for field in fields if field.path[depth] == step]
-            here = [field for field in own if len(field.path) == depth + 1]
-            below = [field for field in own if len(field.path) > depth + 1]
-            yield f"if ({value} := v{depth}.get({step!r})) is None:"
-            yield f" {'; '.join(map(self._absent, own))}"
-            yield "else:"
-            if any(field.type == QUANTITIES for field in here):
-                yield f" if (amounts := _amounts({value}, top)) is None: top.is_respelled = True"
-            yield from (f" {line}" for line in self._all_present(here, value))
-            if below and depth == _MAX_DEPTH:
-                yield " raise Unusual"
-            elif below:
-                yield f" if type({value}) is not dict: raise Unusual"
-                yield from (f" {line}" for line in self._within(below, depth + 1))
+    def _exists_in_version(self, field: Field) -> bool:
+        return covers(field.since, "", self._minor)
 
-    def _all_present(self, fields: list[Field], value: str) -> Iterator[str]:
-        """Yield the lines for fields at one place; a number or text that several have is checked once."""
-        firsts: dict[tuple[object, ...], Field] = {}
+    def _is_looked_up(self, field: Field) -> bool:
+        if not field.path or is_own_names(field):
+            return False
+        # An earlier version decodes a gated field before it drops it, so a malformed value is still an error.
+        return field.is_gated or self._exists_in_version(field)
+
+    def _make_namespace(self, kind: str, fields: list[Field]) -> dict[str, Any]:
+        """Return the global names of the function for a kind."""
+        namespace: dict[str, Any] = {
+            "Kind": self._classes[kind],
+            "Top": Top,
+            "Unusual": Unusual,
+            "_are_ascii": _are_ascii,
+            "_read_amounts": _read_amounts,
+            "_read_names": _read_names,
+            "nowhere": Record(),
+            "readers": self._functions,
+            "strict": _Strict(),
+        }
         for field in fields:
-            first = firsts.setdefault((field.type, field.reading), field)
-            if first is not field and field.type in (INT64, TEXT):
-                yield f"f_{field.name} = f_{first.name}"
-            else:
-                yield from self._present(field, value, "amounts" if field is fields[-1] else "amounts.copy()")
+            element = field.type.of or field.type
+            if not element.kind:
+                namespace[f"read_{field.name}"] = field_reader(field, self._as_given)
+        return namespace
 
-    def _absent(self, field: Field) -> str:
-        if field.path and is_always_read(field):
-            return "; ".join(self._present(field, "v0" if is_own_names(field) else "{}"))
-        return f"f_{field.name} = {absent_value(field)!r}"
 
-    def _present(self, field: Field, value: str, amounts: str = "") -> Iterator[str]:
-        """Yield the lines for a field that has a value; ``amounts`` is the code of its plain resource list."""
-        type_, words, target = field.type, ".".join(field.path), f"f_{field.name}"
-        path = f"(path + {'.' + words!r} if path else {words!r})"
-        careful = f"read_{field.name}({value}, '', nowhere, strict)"
-        if type_.kind:
-            yield f"{target} = readers[{type_.name!r}]({value}, root, {path}, 0, top)"
-        elif type_.of and type_.of.kind:
-            yield f"if type({value}) is not list or len({value}) > {MAX_ENTRIES}: raise Unusual"
-            yield f"{target} = facts = []; inner = readers[{type_.of.name!r}]; at = {path}; n = 0"
-            yield f"for item in {value}: facts.append(inner(item, root, f'{{at}}[{{n}}]', n, top)); n += 1"
-        elif "names" in field.reading:
-            yield f"{target} = _names({value})"
-        elif type_ == TEXT and "with quotes" not in field.reading:
-            yield f"{target} = {value} if type({value}) is str and {value}.isascii() else {careful}"
-        elif type_ == INT64:
-            yield f"{target} = {value} if type({value}) is int and not {value} >> 63 else {careful}"
-        elif type_ == map_of(TEXT):
-            is_map = f"type({value}) is dict and len({value}) <= {MAX_ENTRIES}"
-            is_valid = f"{is_map} and _are_ascii([*{value}, *{value}.values()])"
-            yield f"{target} = dict(sorted({value}.items())) if {is_valid} else {careful}"
-        elif type_ == QUANTITIES and set(field.reading) <= {"rounded to milli"}:
-            yield f"{target} = {careful} if amounts is None else {amounts}"
+def _indent(lines: Iterable[str]) -> list[str]:
+    return [f" {line}" for line in lines]
+
+
+def _write_lookups(fields: list[Field], depth: int) -> Iterator[str]:
+    """Yield the lines for fields whose paths share their first ``depth`` steps. Each step is looked up once."""
+    fields_by_step: dict[str, list[Field]] = {}
+    for field in fields:
+        fields_by_step.setdefault(field.path[depth], []).append(field)
+
+    value = f"v{depth + 1}"
+    for step, group in fields_by_step.items():
+        ending_here = [field for field in group if len(field.path) == depth + 1]
+        deeper = [field for field in group if len(field.path) > depth + 1]
+
+        yield f"if ({value} := v{depth}.get({step!r})) is None:"
+        yield " " + "; ".join(map(_write_absent_field, group))
+        yield "else:"
+        yield from _indent(_write_fields_of_value(ending_here, value))
+        if deeper and depth == _MAX_DEPTH:
+            yield " raise Unusual"
+        elif deeper:
+            yield f" if type({value}) is not dict: raise Unusual"
+            yield from _indent(_write_lookups(deeper, depth + 1))
+
+
+def _write_fields_of_value(fields: list[Field], value: str) -> Iterator[str]:
+    """Yield the lines for the fields that are read from one value, which is parsed or checked only once."""
+    if any(field.type == QUANTITIES for field in fields):
+        yield f"if (amounts := _read_amounts({value}, top)) is None: top.is_respelled = True"
+
+    first_by_reading: dict[tuple[object, ...], Field] = {}
+    for field in fields:
+        first = first_by_reading.setdefault((field.type, field.reading), field)
+        if first is not field and field.type in (INT64, TEXT):
+            yield f"f_{field.name} = f_{first.name}"
         else:
-            yield f"{target} = {careful}{'; top.is_respelled = True' if type_ in (QUANTITY, QUANTITIES) else ''}"
+            # Rules change a resource list in place, so two fields must not share one.
+            amounts = "amounts" if field is fields[-1] else "amounts.copy()"
+            yield from _write_field(field, value, amounts)
+
+
+def _write_absent_field(field: Field) -> str:
+    """Return the line for a field that has no value at its path."""
+    if field.path and is_always_read(field):
+        value = "v0" if is_own_names(field) else "{}"
+        return "; ".join(_write_field(field, value))
+    return f"f_{field.name} = {absent_value(field)!r}"
+
+
+def _write_field(field: Field, value: str, amounts: str = "") -> Iterator[str]:
+    """Yield the lines for a field that has a value. ``amounts`` is the code for the result of ``_read_amounts``."""
+    type_ = field.type
+    target = f"f_{field.name}"
+    dotted_path = ".".join(field.path)
+    path = f"(path + {'.' + dotted_path!r} if path else {dotted_path!r})"
+    general_read = f"read_{field.name}({value}, '', nowhere, strict)"
+
+    if type_.kind:
+        yield f"{target} = readers[{type_.name!r}]({value}, root, {path}, 0, top)"
+    elif type_.of and type_.of.kind:
+        yield f"if type({value}) is not list or len({value}) > {MAX_ENTRIES}: raise Unusual"
+        yield f"{target} = facts = []; inner = readers[{type_.of.name!r}]; at = {path}; n = 0"
+        yield f"for item in {value}: facts.append(inner(item, root, f'{{at}}[{{n}}]', n, top)); n += 1"
+    elif "names" in field.reading:
+        yield f"{target} = _read_names({value})"
+    # The common types have a shortcut for their usual values.
+    elif type_ == TEXT and "with quotes" not in field.reading:
+        yield f"{target} = {value} if type({value}) is str and {value}.isascii() else {general_read}"
+    elif type_ == INT64:
+        is_in_range = f"not {value} >> 63"  # from 0 to 2^63 - 1
+        yield f"{target} = {value} if type({value}) is int and {is_in_range} else {general_read}"
+    elif type_ == map_of(TEXT):
+        is_map = f"type({value}) is dict and len({value}) <= {MAX_ENTRIES}"
+        is_valid = f"{is_map} and _are_ascii([*{value}, *{value}.values()])"
+        yield f"{target} = dict(sorted({value}.items())) if {is_valid} else {general_read}"
+    elif type_ == QUANTITIES and set(field.reading) <= {"rounded to milli"}:
+        yield f"{target} = {general_read} if amounts is None else {amounts}"
+    elif type_ in (QUANTITY, QUANTITIES):
+        yield f"{target} = {general_read}; top.is_respelled = True"
+    else:
+        yield f"{target} = {general_read}"
 
 
 def overlap(field: Field, other: Field) -> bool:
