@@ -54,20 +54,20 @@ class Definition:
 def lower(rules: Sequence[MatchRule]) -> tuple[Definition, ...]:
     """Return the engine rulesets for rules with at most MAX_CONDITIONS conditions on at most MAX_COLUMNS columns."""
     order = sorted(range(len(rules)), key=lambda index: rules[index].shape)
-    return tuple(_definition(rules, order[start : start + MAX_RULES]) for start in range(0, len(order), MAX_RULES))
+    return tuple(_lower_group(rules, order[start : start + MAX_RULES]) for start in range(0, len(order), MAX_RULES))
 
 
-def _definition(rules: Sequence[MatchRule], group: Sequence[int]) -> Definition:
+def _lower_group(rules: Sequence[MatchRule], group: Sequence[int]) -> Definition:
     names = {f"r{number}": index for number, index in enumerate(group)}
-    body: dict[str, object] = {name: _rule(rules[index]) for name, index in names.items()}
+    body: dict[str, object] = {name: _lower_rule(rules[index]) for name, index in names.items()}
     # The marker has the lowest priority: if it fires, the engine has read the whole batch.
     body[END_RULE] = {"all": [{ALIAS: {SHAPE_KEY: END_SHAPE}}], "pri": 2}
     text = json.dumps(body, separators=(",", ":"))
     return Definition(text, names, frozenset(rules[index].shape for index in group))
 
 
-def _rule(rule: MatchRule) -> dict[str, object]:
-    tests = [{f"${one.operator}": {column_name(one.column): one.operand}} for one in rule.conditions]
+def _lower_rule(rule: MatchRule) -> dict[str, object]:
+    tests = [{f"${test.operator}": {column_name(test.column): test.operand}} for test in rule.conditions]
     # cap: report all matching rows in one firing; the engine stores 16 bits of it, so this is the maximum.
     return {"all": [{ALIAS: {"$and": [{SHAPE_KEY: rule.shape}, *tests]}}], "cap": 65535, "pri": 1}
 

@@ -29,8 +29,8 @@ class Matcher:
 
         Raises EngineFault if the engine misbehaves.
         """
-        found = self._ask(list(dict.fromkeys(rows)))
-        return [(position, rule) for position, row in enumerate(rows) for rule in found[row]]
+        rules_by_row = self._ask(list(dict.fromkeys(rows)))
+        return [(position, rule) for position, row in enumerate(rows) for rule in rules_by_row[row]]
 
     def close(self) -> None:
         """Free the engine's memory; a current or later run still works and cleans up after itself."""
@@ -39,17 +39,17 @@ class Matcher:
 
     def _ask(self, rows: Sequence[Row]) -> dict[Row, list[int]]:
         """Return the rules that match each of some different rows."""
-        found: dict[Row, list[int]] = {row: [] for row in rows}
+        rules_by_row: dict[Row, list[int]] = {row: [] for row in rows}
         for shapes, ruleset in self._rulesets:
             asked = [row for row in rows if row[0] in shapes]
             for start in range(0, len(asked), CHUNK):
                 chunk = asked[start : start + CHUNK]
-                for number, rule in ruleset.run([_text(row) for row in chunk]):
-                    found[chunk[number]].append(rule)
-        return found
+                for number, rule in ruleset.run([_format_row(row) for row in chunk]):
+                    rules_by_row[chunk[number]].append(rule)
+        return rules_by_row
 
 
-def _text(row: Row) -> str:
+def _format_row(row: Row) -> str:
     """Return a row as the engine reads it, without braces."""
     columns = (f'"{column_name(index)}":{value:d}' for index, value in enumerate(row[1:]) if value is not None)
     return ",".join((f'"{SHAPE_KEY}":{row[0]}', *columns))
