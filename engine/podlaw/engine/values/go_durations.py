@@ -5,19 +5,24 @@ from datetime import datetime
 from fractions import Fraction
 from typing import Final
 
-_NANOSECOND, _MICROSECOND, _MILLISECOND, _SECOND = 1, 1_000, 1_000_000, 1_000_000_000
-_MINUTE, _HOUR = 60 * _SECOND, 3600 * _SECOND
+_NANOSECOND: Final = 1
+_MICROSECOND: Final = 1000 * _NANOSECOND
+_MILLISECOND: Final = 1000 * _MICROSECOND
+_SECOND: Final = 1000 * _MILLISECOND
+_MINUTE: Final = 60 * _SECOND
+_HOUR: Final = 60 * _MINUTE
 _UNITS: Final = {
     "ns": _NANOSECOND,
     "us": _MICROSECOND,
-    "\u00b5s": _MICROSECOND,
-    "\u03bcs": _MICROSECOND,
+    "\N{MICRO SIGN}s": _MICROSECOND,
+    "\N{GREEK SMALL LETTER MU}s": _MICROSECOND,
     "ms": _MILLISECOND,
     "s": _SECOND,
     "m": _MINUTE,
     "h": _HOUR,
 }
-_TERM: Final = re.compile(r"([0-9]*+)(?:(\.)([0-9]*+))?([^.0-9]*+)")
+_TERM: Final = re.compile(r"(?!\Z)(?P<whole>[0-9]*+)(?:\.(?P<fraction>[0-9]*+))?(?P<unit>[^.0-9]*+)")
+"""One term, such as ``1.5h``. It matches anywhere but at the end, so no part of a text is skipped."""
 _MAX: Final = 2**63
 _WRAPS_AT: Final = 2**64
 _MAX_DIGITS: Final = 20
@@ -33,30 +38,41 @@ def parse_duration(text: str) -> int:
 
     :raises DurationError: if the text is not a duration, or one that int64 cannot represent.
     """
-    negative, rest = text.startswith("-"), text[1:] if text[:1] in ("-", "+") else text
-    if rest == "0":
+    unsigned = text[1:] if text.startswith(("-", "+")) else text
+    if unsigned == "0":  # the only duration without a unit
         return 0
-    total, at = 0, 0
-    while at < len(rest):
-        match = _TERM.match(rest, at)
-        whole, point, fraction, unit = match.groups(default="") if match else ("", "", "", "")
-        amount = _leading(whole)
-        if (not whole and not fraction) or amount is None:
-            raise _invalid(text)
-        if not unit:
-            raise DurationError(f"time: missing unit in duration {_escaped(text)}")
-        if unit not in _UNITS:
-            raise DurationError(f"time: unknown unit {_escaped(unit)} in duration {_escaped(text)}")
-        if amount > _MAX // _UNITS[unit]:
-            raise _invalid(text)
-        part = amount * _UNITS[unit] + (_part(fraction, _UNITS[unit]) if point else 0)
-        total = (total + part) % _WRAPS_AT  # as Go's uint64 does
-        if part > _MAX or total > _MAX:
-            raise _invalid(text)
-        at = match.end() if match else at
-    if not rest or total > _MAX - (not negative):
+    if not unsigned:
         raise _invalid(text)
-    return -total if negative else total
+
+    total = 0
+    for term in _TERM.finditer(unsigned):
+        total = (total + _parse_term(term, text)) % _WRAPS_AT  # as Go's uint64 does
+        if total > _MAX:
+            raise _invalid(text)
+
+    if text.startswith("-"):
+        return -total
+    if total == _MAX:  # int64 has -2^63, but not 2^63
+        raise _invalid(text)
+    return total
+
+
+def _parse_term(term: re.Match[str], text: str) -> int:
+    """Return the nanoseconds of one term of the duration ``text``. The errors come in Go's order."""
+    whole, fraction, unit_name = term.groups(default="")
+    count = _parse_whole(whole)
+    if count is None or not (whole or fraction):
+        raise _invalid(text)
+    if not unit_name:
+        raise DurationError(f"time: missing unit in duration {_quote(text)}")
+    if unit_name not in _UNITS:
+        raise DurationError(f"time: unknown unit {_quote(unit_name)} in duration {_quote(text)}")
+
+    unit = _UNITS[unit_name]
+    nanoseconds = count * unit + _parse_fraction(fraction, unit)
+    if nanoseconds > _MAX:
+        raise _invalid(text)
+    return nanoseconds
 
 
 def duration_of(text: str) -> int | None:
@@ -78,21 +94,28 @@ def duration_error(text: str) -> str:
 
 def duration_text(nanoseconds: int) -> str:
     """Return a duration as Go prints it: ``1h0m0s``, ``1m30s``, ``1.5ms``, ``0s``."""
-    sign, rest = ("-" if nanoseconds < 0 else ""), abs(nanoseconds)
-    if rest == 0:
+    if nanoseconds < 0:
+        return "-" + duration_text(-nanoseconds)
+    if nanoseconds == 0:
         return "0s"
-    if rest < _SECOND:
-        name, unit = next(pair for pair in (("ms", 10**6), ("\u00b5s", 10**3), ("ns", 1)) if rest >= pair[1])
-        return f"{sign}{_decimal(rest, unit)}{name}"
-    minutes, seconds = divmod(rest, _MINUTE)
-    hours, minutes = divmod(minutes, 60)
-    words = f"{_decimal(seconds, _SECOND)}s"
-    if hours or minutes:
-        words = f"{minutes}m{words}"
-    return f"{sign}{hours}h{words}" if hours else f"{sign}{words}"
+    if nanoseconds < _MICROSECOND:
+        return f"{nanoseconds}ns"
+    if nanoseconds < _MILLISECOND:
+        return _format_in_unit(nanoseconds, _MICROSECOND) + "\N{MICRO SIGN}s"
+    if nanoseconds < _SECOND:
+        return _format_in_unit(nanoseconds, _MILLISECOND) + "ms"
+
+    hours, rest = divmod(nanoseconds, _HOUR)
+    minutes, rest = divmod(rest, _MINUTE)
+    seconds = _format_in_unit(rest, _SECOND)
+    if hours:
+        return f"{hours}h{minutes}m{seconds}s"
+    if minutes:
+        return f"{minutes}m{seconds}s"
+    return f"{seconds}s"
 
 
-def _leading(digits: str) -> int | None:
+def _parse_whole(digits: str) -> int | None:
     """Return a whole number, None if it is above 2^63."""
     digits = digits.lstrip("0") or "0"
     if len(digits) >= _MAX_DIGITS or int(digits) > _MAX:
@@ -100,61 +123,90 @@ def _leading(digits: str) -> int | None:
     return int(digits)
 
 
-def _part(digits: str, unit: int) -> int:
-    """Return the nanoseconds of a fraction of a unit, by float64; digits that do not fit int64 are ignored."""
-    number, scale = 0, 1.0
+def _parse_fraction(digits: str, unit: int) -> int:
+    """Return the nanoseconds for the digits after the point. Like Go, this computes with float64."""
+    number = 0
+    scale = 1.0
     for digit in digits:
-        if number > (_MAX - 1) // 10 or number * 10 + int(digit) > _MAX:
-            break
-        number, scale = number * 10 + int(digit), scale * 10
-    return int(float(number) * (float(unit) / scale)) if number else 0
+        longer = number * 10 + int(digit)
+        if longer > _MAX:
+            break  # Go ignores the digits that would overflow
+        number = longer
+        scale *= 10
+    return int(float(number) * (float(unit) / scale))
 
 
-def _decimal(amount: int, unit: int) -> str:
-    whole, part = divmod(amount, unit)
-    fraction = f"{part:0{len(str(unit)) - 1}d}".rstrip("0") if part else ""
-    return f"{whole}.{fraction}" if fraction else str(whole)
+def _format_in_unit(nanoseconds: int, unit: int) -> str:
+    """Return a decimal number without trailing zeros. The unit is a power of ten."""
+    whole, rest = divmod(nanoseconds, unit)
+    if not rest:
+        return str(whole)
+    places = len(str(unit)) - 1
+    return f"{whole}.{rest:0{places}d}".rstrip("0")
 
 
 def _invalid(text: str) -> DurationError:
-    return DurationError(f"time: invalid duration {_escaped(text)}")
+    return DurationError(f"time: invalid duration {_quote(text)}")
 
 
-def _escaped(text: str) -> str:
+def _quote(text: str) -> str:
     """Return a text in quotes; control and non-ASCII characters become the escaped bytes of their UTF-8."""
-    shown = []
+    pieces = []
     for character in text:
         if character < " " or character > "\x7f":
-            shown += [f"\\x{byte:02x}" for byte in character.encode("utf-8", "surrogatepass")]
+            pieces += [f"\\x{byte:02x}" for byte in character.encode("utf-8", "surrogatepass")]
+        elif character in '"\\':
+            pieces.append(f"\\{character}")
         else:
-            shown.append(f"\\{character}" if character in '"\\' else character)
-    return '"' + "".join(shown) + '"'
+            pieces.append(character)
+    return '"' + "".join(pieces) + '"'
 
 
 _TIME: Final = re.compile(
-    r"([0-9]{4})-([0-9]{2})-([0-9]{2})T([0-9]{2}):([0-9]{2}):([0-9]{2})(?:[.,]([0-9]+))?(?:Z|([+-])([0-9]{2}):([0-9]{2}))"
+    r"([0-9]{4})-([0-9]{2})-([0-9]{2})T([0-9]{2}):([0-9]{2}):([0-9]{2})"
+    r"(?:[.,](?P<fraction>[0-9]+))?"
+    r"(?:Z|(?P<zone_sign>[+-])(?P<zone_hours>[0-9]{2}):(?P<zone_minutes>[0-9]{2}))"
 )
-_CYCLE, _CYCLE_DAYS = 400, 146_097
-"""The calendar repeats after so many years; `datetime` does not have the year 0."""
-_FRACTION: Final = 9
+_CYCLE_YEARS: Final = 400
+_CYCLE_DAYS: Final = 146_097
+"""The calendar repeats after this many years, or days."""
+_FRACTION_DIGITS: Final = 9
 """The digits of a second that count: nanoseconds."""
 
 
 def time_of(text: str) -> Fraction | None:
-    """Return the seconds since the year 1 began (UTC) at a time of RFC 3339; absent if the text names none."""
-    found = _TIME.fullmatch(text)
-    if found is None:
+    """Return a time of RFC 3339 in seconds since the year 1 began in UTC; absent if the text is not a time."""
+    match = _TIME.fullmatch(text)
+    if match is None:
         return None
-    year, *rest = map(int, found.groups()[:6])
-    east_hours, east_minutes = int(found[9] or 0), int(found[10] or 0)
-    if east_hours > 24 or east_minutes > 60:  # noqa: PLR2004 - as Go does
+    local_seconds = _count_local_seconds(match)
+    zone_offset = _read_zone_offset(match)
+    if local_seconds is None or zone_offset is None:
         return None
-    cycles, year = divmod(year, _CYCLE)
+
+    digits = match["fraction"] or ""
+    nanoseconds = int(digits[:_FRACTION_DIGITS].ljust(_FRACTION_DIGITS, "0"))
+    return local_seconds - zone_offset + Fraction(nanoseconds, _SECOND)
+
+
+def _count_local_seconds(match: re.Match[str]) -> int | None:
+    """Return the whole seconds since the year 1 began, ignoring the zone; None if the date or time does not exist."""
+    year, month, day, hour, minute, second = map(int, match.groups()[:6])
+    # `datetime` has no year 0, so compute within the second cycle of the calendar, and shift the result.
+    cycles, year_in_cycle = divmod(year, _CYCLE_YEARS)
     try:
-        local = datetime(_CYCLE + year, *rest) - datetime(1, 1, 1)  # type: ignore[arg-type]
+        elapsed = datetime(_CYCLE_YEARS + year_in_cycle, month, day, hour, minute, second) - datetime(1, 1, 1)
     except ValueError:
         return None
-    days = local.days + (cycles - 1) * _CYCLE_DAYS
-    east = (east_hours * 60 + east_minutes) * (-1 if found[8] == "-" else 1)
-    fraction = Fraction(int((found[7] or "0")[:_FRACTION].ljust(_FRACTION, "0")), 10**_FRACTION)
-    return days * 86400 + local.seconds - east * 60 + fraction
+    days = elapsed.days + (cycles - 1) * _CYCLE_DAYS
+    return days * 86400 + elapsed.seconds
+
+
+def _read_zone_offset(match: re.Match[str]) -> int | None:
+    """Return the seconds by which the zone is ahead of UTC; None if that is out of range."""
+    hours = int(match["zone_hours"] or 0)
+    minutes = int(match["zone_minutes"] or 0)
+    if hours > 24 or minutes > 60:  # noqa: PLR2004 - Go accepts 24 and 60 too
+        return None
+    offset = hours * 3600 + minutes * 60
+    return -offset if match["zone_sign"] == "-" else offset

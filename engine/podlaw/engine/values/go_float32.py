@@ -21,22 +21,22 @@ def float32_of(text: str) -> float | None:
     """Return the 32-bit float nearest to a Go literal; absent if the text is none, infinite if it is too large."""
     literal = text.lower() if text.isascii() else ""
     if re.fullmatch(_HEXADECIMAL, literal):
-        return _hexadecimal(literal.replace("_", ""))
+        return _parse_hexadecimal(literal.replace("_", ""))
     if re.fullmatch(_SPECIAL, literal):
         return float(literal)
     if not re.fullmatch(_DECIMAL, literal):
         return None
     number = float(literal)
     # Exact numbers are made only within the range of float64: far beyond it, they would be too long.
-    return _rounded(number, Fraction(Decimal(literal))) if number and math.isfinite(number) else number
+    return _round_exactly(number, Fraction(Decimal(literal))) if number and math.isfinite(number) else number
 
 
 def float32_error(text: str) -> str:
     """Return Go's reason for rejecting a text as a 32-bit float, "" if it is valid."""
-    found = float32_of(text)
-    if found is None:
+    number = float32_of(text)
+    if number is None:
         return SYNTAX
-    return RANGE if math.isinf(found) and not re.fullmatch(_SPECIAL, text.lower()) else ""
+    return RANGE if math.isinf(number) and not re.fullmatch(_SPECIAL, text.lower()) else ""
 
 
 def as_float32(number: float) -> float:
@@ -47,21 +47,24 @@ def as_float32(number: float) -> float:
         return math.copysign(math.inf, number)
 
 
-def _hexadecimal(literal: str) -> float:
+def _parse_hexadecimal(literal: str) -> float:
     try:
         number = float.fromhex(literal)
     except OverflowError:
         return -math.inf if literal[0] == "-" else math.inf
+    if not number:
+        return number
+
     mantissa, _, exponent = literal.partition("p")
     whole, _, fraction = mantissa.partition(".")
-    power = int(Decimal(exponent)) - 4 * len(fraction) if number else 0
-    return _rounded(number, int(whole + fraction, 16) * Fraction(2) ** power) if number else number
+    power = int(Decimal(exponent)) - 4 * len(fraction)
+    return _round_exactly(number, int(whole + fraction, 16) * Fraction(2) ** power)
 
 
-def _rounded(number: float, exact: Fraction) -> float:
+def _round_exactly(number: float, exact: Fraction) -> float:
     """Return the 32-bit float nearest to an exact number, of which ``number`` is the nearest float64.
 
-    To round twice gives the right result if the first one is odd whenever it is not exact.
+    Rounding twice can go wrong at a tie. So an inexact float64 is first "rounded to odd", which is never a tie.
     """
     is_odd = struct.pack("<d", number)[0] & 1
     if exact != number and not is_odd:

@@ -27,24 +27,36 @@ class Ranking(list[Any]):
         return self._index.get(element)
 
 
-def _keys(environment: Any, entry: RankEntry) -> Keys:
-    keys: Keys = entry[2](environment, *entry[3:])
+def _describe_keys(environment: Any, entry: RankEntry) -> Keys:
+    _, _, describe, *arguments = entry
+    keys: Keys = describe(environment, *arguments)
     return keys
 
 
 def key_between(environment: Any, ranking: Sequence[Any], one: Any, other: Any) -> str | None:
     """Return the name of the first key in which two elements differ; absent if they are equal or not ranked."""
-    if isinstance(ranking, Ranking) and (first := ranking.entry(one)) and (second := ranking.entry(other)):
-        if first[2] not in ranking.names:
-            ranking.names[first[2]] = [name for name, _, _ in _keys(environment, first)]
-        for number, (mine, theirs) in enumerate(zip(first[0], second[0], strict=False)):
-            if mine != theirs:
-                return ranking.names[first[2]][number]
+    if not isinstance(ranking, Ranking):
+        return None
+    entry = ranking.entry(one)
+    other_entry = ranking.entry(other)
+    if entry is None or other_entry is None:
+        return None
+
+    # All entries of a rule have the same function, and the same names for their keys.
+    sort_keys, _, describe = entry[:3]
+    if describe not in ranking.names:
+        ranking.names[describe] = [name for name, _, _ in _describe_keys(environment, entry)]
+    for name, key, other_key in zip(ranking.names[describe], sort_keys, other_entry[0], strict=False):
+        if key != other_key:
+            return name
     return None
 
 
 def ranking_key(environment: Any, ranking: Sequence[Any], element: Any, name: str) -> tuple[Any, str | None]:
     """Return the value and the wording of an element's key; both are absent if it has no such key."""
     entry = ranking.entry(element) if isinstance(ranking, Ranking) else None
-    keys = _keys(environment, entry) if entry is not None else ()
-    return next(((value, wording) for own, value, wording in keys if own == name), (None, None))
+    if entry is not None:
+        for key_name, value, wording in _describe_keys(environment, entry):
+            if key_name == name:
+                return value, wording
+    return None, None

@@ -16,7 +16,10 @@ THREE_DIGITS: Final = 100
 def units_of(amount: Quantity) -> tuple[Quantity, ...]:
     """Return the largest unit of its notation in which an amount is whole, and all smaller units."""
     units = _BINARY if amount.notation is Notation.BINARY else _DECIMAL
-    return units[next((at for at, unit in enumerate(units) if amount.exact % unit.exact == 0), -1) :]
+    for index, unit in enumerate(units):
+        if amount.exact % unit.exact == 0:
+            return units[index:]
+    return units[-1:]
 
 
 def scaled(amount: Quantity, factor: int | Fraction | Quantity) -> Quantity:
@@ -24,10 +27,13 @@ def scaled(amount: Quantity, factor: int | Fraction | Quantity) -> Quantity:
     number = factor.exact if isinstance(factor, Quantity) else factor
     if number.denominator == 1:
         return product(amount, int(number))
-    exact, units = amount.exact * number, units_of(amount)
+
+    exact = amount.exact * number
+    units = units_of(amount)
     fitting = (unit for unit in units if exact % unit.exact == 0 or abs(exact) >= THREE_DIGITS * unit.exact)
     unit = next(fitting, units[-1])
-    return product(unit, ceil(abs(exact) / unit.exact) * (-1 if exact < 0 else 1))
+    count = ceil(abs(exact) / unit.exact)
+    return product(unit, -count if exact < 0 else count)
 
 
 def divided(amount: Quantity, divisor: int | Fraction) -> Quantity | None:

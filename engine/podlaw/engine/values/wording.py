@@ -21,16 +21,20 @@ def plural(count: int, noun: str) -> str:
 
 def in_bytes(size: int | Fraction, form: str = "bytes") -> str:
     """Return a size in the largest binary unit that it reaches, with at most one decimal: `1.5Gi`."""
-    divided, (amount, divisor) = BYTE_FORMATS[form], size.as_integer_ratio()
+    divide = BYTE_FORMATS[form]
+    amount, divisor = size.as_integer_ratio()
     if abs(amount) < _STEP * divisor:
-        return plural(divided(amount, divisor), "byte")
+        return plural(divide(amount, divisor), "byte")
     for unit in _UNITS:
         divisor *= _STEP
-        tenths = divided(amount * 10, divisor)
+        tenths = divide(amount * 10, divisor)
         if abs(tenths) < 10 * _STEP or unit == _UNITS[-1]:
             break
+
+    sign = "-" if tenths < 0 else ""
     whole, tenth = divmod(abs(tenths), 10)
-    return f"{'-' if tenths < 0 else ''}{whole}{f'.{tenth}' if tenth else ''}{unit}"
+    decimal = f".{tenth}" if tenth else ""
+    return f"{sign}{whole}{decimal}{unit}"
 
 
 def closest(word: str, known: Iterable[str], similarity: float) -> str:
@@ -38,6 +42,8 @@ def closest(word: str, known: Iterable[str], similarity: float) -> str:
     from difflib import get_close_matches
     from unicodedata import normalize
 
-    word, words = normalize("NFKC", word[:200]).strip().lower(), {other.lower(): other for other in known}
-    close = [other for other in words if sorted(other) == sorted(word)] or get_close_matches(word, words, 1, similarity)
-    return words[close[0]] if close else ""
+    word = normalize("NFKC", word[:200]).strip().lower()
+    by_lower_case = {other.lower(): other for other in known}
+    anagrams = [other for other in by_lower_case if sorted(other) == sorted(word)]
+    candidates = anagrams or get_close_matches(word, by_lower_case, 1, similarity)
+    return by_lower_case[candidates[0]] if candidates else ""

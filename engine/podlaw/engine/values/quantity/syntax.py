@@ -81,27 +81,36 @@ def read(text: str, *, bounded: bool = True) -> ParsedQuantity:
     sign, whole, fraction, suffix = match.groups(default="")
     negative = sign == "-"
     binary_power = _BINARY_POWERS.get(suffix)
-    notation, power = (Notation.BINARY, 0) if binary_power is not None else _decimal_suffix(suffix, bounded=bounded)
+    if binary_power is None:
+        notation, power = _read_decimal_suffix(suffix, bounded=bounded)
+    else:
+        notation = Notation.BINARY
+        power = 0
     if bounded and len(text) > MAX_TEXT_LENGTH:
         raise QuantityTooLarge(f"quantity of {len(text)} characters: more than {MAX_TEXT_LENGTH} are not read")
+
+    # Kubernetes uses 64 bits if the number of digits shows that the amount fits. It then keeps the text, if a quick
+    # test takes that for the canonical one.
     digits = (whole.lstrip("0") or "0") + fraction
     exponent = power - len(fraction)
     if binary_power is None:
         if len(digits) <= _MAX_DECIMAL_DIGITS and exponent >= FINEST:
-            kept = text if exponent % 3 == 0 and digits[0] != "0" and not digits.endswith("000") else ""
+            looks_canonical = exponent % 3 == 0 and digits[0] != "0" and not digits.endswith("000")
+            kept = text if looks_canonical else ""
             number = -int(digits) if negative else int(digits)
             return ParsedQuantity(number, exponent, exponent, False, notation, kept)
-    elif not fraction and len(digits) <= 14 - 3 * binary_power // 10:
+    elif not fraction and len(digits) <= 14 - 3 * binary_power // 10:  # each factor of 1024 takes three digits
         number = int(digits)
         kept = text if number % 8 else ""
         amount = -(number << binary_power) if negative else number << binary_power
         return ParsedQuantity(amount, 0, 0, False, notation, kept)
+
     if not whole and not fraction:
         raise QuantityError(WRONG_NUMBER)
-    return _big(from_digits(digits) << (binary_power or 0), exponent, notation, negative=negative)
+    return _make_big(from_digits(digits) << (binary_power or 0), exponent, notation, negative=negative)
 
 
-def _decimal_suffix(suffix: str, *, bounded: bool) -> tuple[Notation, int]:
+def _read_decimal_suffix(suffix: str, *, bounded: bool) -> tuple[Notation, int]:
     """Return notation and power of ten of a suffix that is not binary."""
     power = _DECIMAL_POWERS.get(suffix)
     if power is not None:
@@ -115,7 +124,7 @@ def _decimal_suffix(suffix: str, *, bounded: bool) -> tuple[Notation, int]:
     return Notation.EXPONENT, int(sign + (digits or "0"))
 
 
-def _big(magnitude: int, exponent: int, notation: Notation, *, negative: bool) -> ParsedQuantity:
+def _make_big(magnitude: int, exponent: int, notation: Notation, *, negative: bool) -> ParsedQuantity:
     """Return the amount `magnitude` * 10^`exponent` in the BIG representation."""
     if magnitude == 0:
         return ParsedQuantity(0, 0, exponent, True, notation, "")
