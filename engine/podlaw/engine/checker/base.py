@@ -33,6 +33,7 @@ from podlaw.engine.syntax.types import (
     Type,
     entry_of,
     fits,
+    innermost,
     list_of,
 )
 from podlaw.engine.values.quantity import parse as parse_quantity
@@ -167,20 +168,16 @@ class CheckerBase(ABC):
 
     def alike(self, tree: Tree, left: Term, right: Term) -> tuple[Term, Term]:
         """Return the two operands of a tree converted to a common type; reject them if there is none."""
-        if left.type == NUMBER and right.type.numeric:
-            left = coerce(left, right.type)
-        elif right.type == NUMBER and left.type.numeric:
-            right = coerce(right, left.type)
         left = _adapt_empty_map(left, right.type)
         right = _adapt_empty_map(right, left.type)
         if left.type == right.type:
             return left, right
 
-        # A value such as `absent` or `[]` takes the type of the other operand.
+        # A value such as `2`, `[1, 2]`, `[]` or `absent` takes the type of the other operand.
         if fits(left.type, right.type):
-            return replace(left, type=right.type), right
+            return coerce(left, right.type), right
         if fits(right.type, left.type):
-            return left, replace(right, type=left.type)
+            return left, coerce(right, left.type)
 
         message = f"`{left.tree}` is {article(left.type)}, but `{right.tree}` is {article(right.type)}"
         hint = _suggest_common_type(tree.word, left.type, right.type)
@@ -266,12 +263,18 @@ _CONVERSIONS = {
 
 def settle(term: Term) -> Term:
     """Give untyped numbers their default type: int64 if all of them are whole, else exact."""
-    if NUMBER not in (term.type, term.type.of):
+    if innermost(term.type) != NUMBER:
         return term
     literals = [str(part.data) for part in term.all() if part.operation == "constant" and part.type == NUMBER]
     has_fraction = any("." in literal for literal in literals)
     type_ = EXACT if has_fraction else INT64
-    return coerce(term, list_of(type_) if term.type.of else type_)
+    return coerce(term, _replace_innermost(term.type, type_))
+
+
+def _replace_innermost(type_: Type, element: Type) -> Type:
+    if type_.of is None:
+        return element
+    return list_of(_replace_innermost(type_.of, element))
 
 
 def coerce(term: Term, wanted: Type) -> Term:
@@ -283,11 +286,11 @@ def coerce(term: Term, wanted: Type) -> Term:
     if term.operation == "constant" and term.type == NUMBER:
         return Term("constant", wanted, False, term.tree, data=_parse_literal(term, wanted))
 
-    if wanted.of is not None:
+    if term.operation == "list" and wanted.of is not None:
         parts = [coerce(element, wanted.of) for element in term.parts]
     else:
-        # Not every part is a number: `if` also has a condition.
-        parts = [coerce(part, wanted) if part.type == NUMBER else part for part in term.parts]
+        # The operands of `+` and the branches of `if` have the type of the whole. A condition stays as it is.
+        parts = [coerce(part, wanted) if part.type == term.type else part for part in term.parts]
     return replace(term, type=wanted, parts=tuple(parts))
 
 
