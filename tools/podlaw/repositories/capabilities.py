@@ -21,12 +21,15 @@ class Capabilities(NamedTuple):
 
 def capabilities(settings: Settings) -> Capabilities:
     """Return those of the version in the settings, else of the default version of the rules."""
-    kinds, version = settings.kinds or shipped_kinds(), _VERSION.match(settings.kubernetes.strip())
-    if version:
-        minor, patch = version[1], version[2] or ".0"
-    elif policy := Policy.load(settings.rules) if settings.rules else shipped_policy():
-        minor, patch = policy.outline.policy.minors[0], ".0"
+    kinds = settings.kinds or shipped_kinds()
+    if version := _VERSION.match(settings.kubernetes.strip()):
+        minor, patch = version.groups(default=".0")
     else:
-        return Capabilities("", [], set())
+        policy = Policy.load(settings.rules) if settings.rules else shipped_policy()
+        if policy is None:
+            return Capabilities("", [], set())
+        minor = policy.outline.policy.minors[0]
+        patch = ".0"
+
     removed = {name for kind in kinds.built_in.values() for name in kind.entry.get("removed", ())}
     return Capabilities(minor + patch, kinds.served_apis(minor), removed)

@@ -1,7 +1,7 @@
 """The files that describe a rendering, each decoded once."""
 
 import os
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence, Set
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -19,6 +19,11 @@ def real(path: Path | str) -> Path:
         return Path(ascii(str(path))).absolute()
 
 
+def is_within(path: Path, places: Set[Path]) -> bool:
+    """Whether a path is one of these files and folders, or lies below one."""
+    return not places.isdisjoint((path, *path.parents))
+
+
 def documents_in(data: bytes) -> list[Document]:
     """Return the documents of a text; none if it is broken."""
     try:
@@ -31,7 +36,7 @@ def documents_in(data: bytes) -> list[Document]:
 class Files:
     """Reads files by their real paths; ``is_relative`` says whether the user named relative paths.
 
-    ``charts`` returns the folders of the charts in the repository that have a name.
+    ``charts`` returns the folders of all charts in the repository with a certain name.
     """
 
     is_relative: bool = True
@@ -57,3 +62,9 @@ class Files:
         """Return the first document of a file, if it is a mapping."""
         documents = self.documents(file)
         return documents[0].value if documents and isinstance(documents[0].value, dict) else {}
+
+
+def mentions(file: Path, words: Iterable[str]) -> bool:
+    """Whether a file contains any of these words, which is quicker to tell than decoding it."""
+    data = Files.data(file).replace(b"\0", b"")  # it may be UTF-16
+    return any(word.encode() in data for word in words)

@@ -25,6 +25,7 @@ _MAX_CPU_SECONDS: Final = 5 * MAX_SECONDS
 _MAX_MESSAGE: Final = 300
 _MAX_START: Final = 100
 _STEPS: Final = re.compile(r"^(.*(accumulation of path|target for path|resources from) '[^']*'|Error): ")
+"""The start of a message, which only lists the steps that led to the cause."""
 _POINTER: Final = re.compile(r"0xc[0-9a-f]{9}\b")
 """An address in Go's memory, which differs in each run."""
 _NO_CONNECTION: Final = "http://127.0.0.1:0"
@@ -37,9 +38,9 @@ class RenderError(Exception):
     """Why a unit cannot be rendered, with the remedy; ``detail`` is what a program said."""
 
     def __init__(self, reason: str, detail: str = "") -> None:
-        """Take the reason, and the message of the program."""
         super().__init__(f"{reason} ({detail})" if detail else reason)
-        self.reason, self.detail = reason, detail
+        self.reason = reason
+        self.detail = detail
 
 
 def _search_path() -> str:
@@ -80,23 +81,23 @@ class Runner:
                 )
             except (OSError, ValueError) as error:
                 raise RenderError(f"{name} does not start: repair it, or use --no-render", str(error)) from None
+
             try:
+                _limit_resources(process.pid)
                 self._wait(process, name, (output, messages))
             finally:
                 if process.returncode is None:
-                    os.killpg(process.pid, SIGKILL)
+                    os.killpg(process.pid, SIGKILL)  # its own session also holds the programs that it has started
                     process.wait()
+
             output.seek(0)
             messages.seek(0)
             if process.returncode:
-                raise RenderError(on_failure, _cause(messages.read()) or f"status {process.returncode}")
+                raise RenderError(on_failure, _extract_cause(messages.read()) or f"status {process.returncode}")
             return output.read()
 
     def _wait(self, process: "subprocess.Popen[bytes]", name: str, streams: Sequence[IO[bytes]]) -> None:
-        if hasattr(resource, "prlimit"):  # only Linux has it
-            with suppress(OSError, ValueError):  # it has ended, or has a lower limit
-                resource.prlimit(process.pid, resource.RLIMIT_DATA, (MAX_MEMORY, MAX_MEMORY))
-                resource.prlimit(process.pid, resource.RLIMIT_CPU, (_MAX_CPU_SECONDS, _MAX_CPU_SECONDS))
+        """Wait until a program ends; raise :class:`RenderError` if it writes too much or takes too long."""
         deadline = time.monotonic() + MAX_SECONDS
         while True:
             has_ended = process.poll() is not None
@@ -117,22 +118,35 @@ class Runner:
         }
         if self.allow_remote:
             return os.environ | always
+
+        inherited = {name: value for name, value in os.environ.items() if name.startswith(_INHERITED)}
         offline = {
             "HTTP_PROXY": _NO_CONNECTION,
             "HTTPS_PROXY": _NO_CONNECTION,
             "GIT_ALLOW_PROTOCOL": "none",
             **{f"HELM_{kind}_HOME": str(self.folder / "helm") for kind in ("CACHE", "CONFIG", "DATA")},
         }
-        return {name: value for name, value in os.environ.items() if name.startswith(_INHERITED)} | always | offline
+        return inherited | always | offline
 
 
-def _cause(messages: bytes) -> str:
-    """Return the cause of a failure in one line. It comes after the steps that led there, but data may follow it."""
+def _limit_resources(pid: int) -> None:
+    if hasattr(resource, "prlimit"):  # only Linux has it
+        with suppress(OSError, ValueError):  # it has ended, or has a lower limit
+            resource.prlimit(pid, resource.RLIMIT_DATA, (MAX_MEMORY, MAX_MEMORY))
+            resource.prlimit(pid, resource.RLIMIT_CPU, (_MAX_CPU_SECONDS, _MAX_CPU_SECONDS))
+
+
+def _extract_cause(messages: bytes) -> str:
+    """Return the cause of a failure in one line."""
     lines = messages[-100 * _MAX_MESSAGE :].decode(errors="replace").splitlines()
-    text = " ".join(" ".join(line for line in lines if not line.startswith(("# Warning", "Use --debug"))).split())
-    text = (
-        _STEPS.sub("", _POINTER.sub("...", text))
-        .partition("': must build at directory")[0]
-        .replace(f"{Path.cwd()}/", "")
-    )
-    return text if len(text) <= _MAX_MESSAGE else f"{text[:_MAX_START]}...{text[_MAX_START - _MAX_MESSAGE :]}"
+    relevant = (line for line in lines if not line.startswith(("# Warning", "Use --debug")))
+    text = " ".join(word for line in relevant for word in line.split())
+
+    text = _POINTER.sub("...", text)
+    text = _STEPS.sub("", text)
+    text = text.partition("': must build at directory")[0]
+    text = text.replace(f"{Path.cwd()}/", "")
+    if len(text) <= _MAX_MESSAGE:
+        return text
+    # The cause usually comes last, but data may follow it, so both ends are kept.
+    return f"{text[:_MAX_START]}...{text[_MAX_START - _MAX_MESSAGE :]}"
