@@ -31,12 +31,11 @@ class Setting(NamedTuple):
 
 
 class ChartValues:
-    """The values of a chart or subchart."""
+    """The values of a chart or subchart. Of its values files, the ``layers``, the first one wins."""
 
     def __init__(self, files: Files, layers: Sequence[ValuesFile]) -> None:
-        """Take its values files; the first one wins."""
         self._files = files
-        self._layers = [(file, prefix, at(files.mapping(file), prefix)) for file, prefix in layers]
+        self._layers = {layer: at(files.mapping(layer.file), layer.prefix) for layer in layers}
 
     def setting(self, template: str | None, rendered: Any, path: Steps, depth: int) -> Setting | None:
         """Return the only value that a field can come from.
@@ -45,45 +44,68 @@ class ChartValues:
         """
         if template == "":
             return None
-        references = [tuple(text.split(".")[1:]) for text in _REFERENCE.findall(template or "")]
+        # A missing field is traced through the nearest one above it.
         while len(path) > depth and at(rendered, path) is None:
             path = path[:-1]
         wanted = at(rendered, path)
-        named = {(*reference, *path[start:]) for reference in references for start in range(depth, len(path) + 1)}
-        settings = self._equal(named, wanted)
+
+        settings = self._find_equal(_referenced_paths(template or "", path[depth:]), wanted)
         if not settings and len(path) >= _SAME_KEYS:
-            paths = (steps for _, _, values in self._layers for steps in all_paths(values))
-            settings = self._equal({steps for steps in paths if steps[-_SAME_KEYS:] == path[-_SAME_KEYS:]}, wanted)
+            paths = (steps for values in self._layers.values() for steps in all_paths(values))
+            similar = {steps for steps in paths if steps[-_SAME_KEYS:] == path[-_SAME_KEYS:]}
+            settings = self._find_equal(similar, wanted)
         return settings[0] if len(settings) == 1 else None
 
-    def guesses(self, amount: str, path: Steps) -> Iterator[Written]:
-        """Yield the values that are written like an amount, or like its number; those named like its field first."""
+    def guesses(self, amount: str, path: Steps) -> list[Written]:
+        """Return the values that are written like an amount, or like its number; those named like its field first."""
         number = amount.rstrip(ascii_letters)
-        words = [str(step).lower().removesuffix("s") for step in path[-2:]]
-        found = [
-            Written(file, (0, *steps), inner, suffix=amount.removeprefix(text))
-            for file in dict.fromkeys(file for file, _, _ in self._layers)
-            for steps, inner, text in _texts(self._files.mapping(file))
-            if text in (amount, number)
-        ]
-        yield from sorted(found, key=lambda one: -sum(word in str((one.path, one.inner)).lower() for word in words))
+        places = []
+        for file in dict.fromkeys(layer.file for layer in self._layers):
+            for steps, inner, text in _scalars(self._files.mapping(file)):
+                if text in (amount, number):
+                    places.append(Written(file, (0, *steps), inner, suffix=amount.removeprefix(text)))
 
-    def _equal(self, paths: set[Steps], wanted: Any) -> list[Setting]:
-        settings = filter(None, map(self._effective, paths))
+        # Without its plural, `limits.cpu` also resembles `cpuLimit`.
+        words = [str(step).lower().removesuffix("s") for step in path[-2:]]
+
+        def resemblance(place: Written) -> int:
+            keys = str((place.path, place.inner)).lower()
+            return sum(word in keys for word in words)
+
+        return sorted(places, key=resemblance, reverse=True)
+
+    def _find_equal(self, paths: set[Steps], wanted: Any) -> list[Setting]:
+        """Return the values at these paths that equal a rendered one, which the template may have quoted."""
+        settings = filter(None, map(self._look_up, paths))
         return [setting for setting in settings if wanted in (setting.value, str(setting.value))]
 
-    def _effective(self, path: Steps) -> Setting | None:
-        settings = (Setting(file, (*prefix, *path), at(values, path)) for file, prefix, values in self._layers)
-        return next((setting for setting in settings if setting.value is not None), None)
+    def _look_up(self, path: Steps) -> Setting | None:
+        for layer, values in self._layers.items():
+            value = at(values, path)
+            if value is not None:
+                return Setting(layer.file, (*layer.prefix, *path), value)
+        return None
 
 
-def _texts(values: Any) -> Iterator[tuple[Steps, Steps, str]]:
+def _referenced_paths(template: str, rest: Steps) -> set[Steps]:
+    """Return the values that a template may put at the ``rest`` of a path.
+
+    For ``.Values.size`` and the rest ``limits.cpu``, these are ``size.limits.cpu``, ``size.cpu`` and ``size``.
+    """
+    references = [text.split(".")[1:] for text in _REFERENCE.findall(template)]
+    endings = [rest[start:] for start in range(len(rest) + 1)]
+    return {(*reference, *ending) for reference in references for ending in endings}
+
+
+def _scalars(values: Any) -> Iterator[tuple[Steps, Steps, str]]:
     """Yield each scalar with its path and, if it is in a text that holds YAML, the path in there."""
     for steps in all_paths(values):
         value = at(values, steps)
         if isinstance(value, str) and ":" in value and "\n" in value:
-            inside = [document.value for document in documents_in(value.encode(errors="replace"))]
-            yield from ((steps, inner, text) for inner, deeper, text in _texts(inside) if inner[1:] and not deeper)
+            documents = [document.value for document in documents_in(value.encode(errors="replace"))]
+            for inner, deeper, text in _scalars(documents):
+                if len(inner) > 1 and not deeper:  # neither a whole document, nor in yet another text
+                    yield steps, inner, text
         elif not isinstance(value, dict | list):
             yield steps, (), str(value)
 
@@ -91,5 +113,6 @@ def _texts(values: Any) -> Iterator[tuple[Steps, Steps, str]]:
 def all_paths(value: Any, path: Steps = ()) -> Iterator[Steps]:
     """Yield the path of a value, and those of all that it contains."""
     yield path
-    for step, inner in value.items() if isinstance(value, dict) else enumerate(items_at(value)):
-        yield from all_paths(inner, (*path, step))
+    children = value.items() if isinstance(value, dict) else enumerate(items_at(value))
+    for step, child in children:
+        yield from all_paths(child, (*path, step))

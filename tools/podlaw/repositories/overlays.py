@@ -20,19 +20,22 @@ class Overlays:
     def bypassed(self, file: Path, name: str, namespace: str) -> set[Path]:
         """Return the files of the parts that do not include an object, or only a copy under another name."""
         below = {part.file: self._below(folder) for folder, part in self._parts.items() if not part.is_component}
-        marks = {own: self._marks(own, name, namespace) for own, files in below.items() if file in files}
+        scores = {part: self._score(part, name, namespace) for part, files in below.items() if file in files}
+        if not scores:
+            return set()
 
-        def is_outdone(own: Path) -> bool:
-            siblings = (other for other in marks if own not in below[other] and other not in below[own])
-            return any(marks[other] > marks[own] for other in siblings)
+        # Of two parts that include the file side by side, the one that explains more of the name has the object.
+        def is_outdone(part: Path) -> bool:
+            siblings = (other for other in scores if part not in below[other] and other not in below[part])
+            return any(scores[other] > scores[part] for other in siblings)
 
-        return {own for own in below if own not in marks or is_outdone(own)} if marks else set()
+        return {part for part in below if part not in scores or is_outdone(part)}
 
     def _files_below(self, folder: Path) -> set[Path]:
         part = self._parts.get(folder)
         return set(part.resources).union([part.file], *map(self._below, part.includes)) if part else set()
 
-    def _marks(self, file: Path, name: str, namespace: str) -> int:
+    def _score(self, file: Path, name: str, namespace: str) -> int:
         """Return how much of a name and a namespace a part can have set."""
         fields = self._parts[file.parent].fields
         texts = {text_at(fields, "nameprefix"), text_at(fields, "namesuffix"), *self._new_names.get(file, ())}

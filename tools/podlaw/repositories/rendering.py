@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 from podlaw.manifests.subjects import Source
 from podlaw.progress import logged
 from podlaw.repositories.capabilities import capabilities
-from podlaw.repositories.charts import CHART, require_inside, template, with_local_dependencies
+from podlaw.repositories.charts import CHART, is_subchart, render_chart, require_inside, with_local_dependencies
 from podlaw.repositories.checkout import working_tree
 from podlaw.repositories.discovery import Discovery
 from podlaw.repositories.files import real
@@ -44,16 +44,19 @@ class Renderer:
     """Renders jobs. They may read the current folder, the named ones, and the Git repositories around them."""
 
     def __init__(self, discovery: Discovery, names: Sequence[str], roots: Sequence[Path] = ()) -> None:
-        """Take the discovery, for its settings and files, the paths that the user named, and other roots."""
+        """``names`` are the paths that the user named. ``roots`` replace the folders that jobs may read."""
         self._settings = discovery.settings
         self._files = discovery.files
         self._cancelled = Event()
-        named = [*roots] or [real(name) for name in (".", *names, str(self._settings.file.parent))]
-        self._roots = [working_tree(path) or path for path in named]
         self._capabilities = cache(partial(capabilities, self._settings))
+
+        named = [real(name) for name in names]
+        readable = roots or [real("."), *named, real(self._settings.file.parent)]
+        self._roots = [working_tree(path) or path for path in readable]
+        self._around_named = {above for path in named for above in (path, *path.parents)}
+
         if not self._settings.allow_remote:  # else Helm fetches the published chart
             self._files.charts = lambda name: self._charts.get(name, ())
-        self._around_named = {above for path in named[1:-1] for above in (path, *path.parents)}
 
     @cached_property
     def _charts(self) -> dict[str, list[Path]]:
@@ -61,8 +64,9 @@ class Renderer:
         listings = (walk(root, {CHART}, self._settings.excludes) for root in set(self._roots))
         charts: dict[str, list[Path]] = {}
         for folder in sorted({file.parent for listing in listings for file in listing.files}):
-            if folder.parent.name != "charts" or not (folder.parent.parent / CHART).is_file():
-                charts.setdefault(str(self._files.mapping(folder / CHART).get("name")), []).append(folder)
+            if not is_subchart(folder):
+                name = str(self._files.mapping(folder / CHART).get("name"))
+                charts.setdefault(name, []).append(folder)
         return charts
 
     def inputs(self, job: Job) -> list[Path]:
@@ -80,31 +84,42 @@ class Renderer:
             self._capabilities()  # the rules are loaded once, and not by each thread
         pool = ThreadPoolExecutor(min(os.cpu_count() or 1, _MAX_PROGRAMS))
         try:
-            yield from logged(pool.map(self._result, jobs), len(jobs), "rendered")
+            yield from logged(pool.map(self._run_job, jobs), len(jobs), "rendered")
         finally:
             self._cancelled.set()
             pool.shutdown(cancel_futures=True)
 
-    def _result(self, job: Job) -> list[Source] | RenderError:
+    def _run_job(self, job: Job) -> list[Source] | RenderError:
         import tempfile
 
-        from podlaw.repositories.source_maps import ChartMap, KustomizationMap
+        roots = list(self._roots)
+        if job.folder in self._around_named:  # a named file of a chart stands for the whole chart
+            roots.append(job.folder)
 
         with tempfile.TemporaryDirectory(prefix="podlaw-") as folder:
             runner = Runner(real(folder), self._settings.allow_remote, self._cancelled)
-            roots = [*self._roots, *self._around_named.intersection([job.folder])]
             try:
                 if job.parts:
-                    require_inside([chart for part in job.parts for chart in part.charts], roots)
-                    if not runner.allow_remote and self._has_repository(job.folder):
-                        require_inside([real(part.file) for part in job.parts], roots)
-                    output = build(job.parts, runner, roots, self._capabilities)
-                    return list(KustomizationMap(self._files, job.parts).sources(output, runner.folder))
-                require_inside(self.inputs(job), roots)
-                output = template(job.folder, job.unit, self._capabilities(), self._files, runner)
-                return list(ChartMap(self._files, job.unit.values).sources(output, job.folder))
+                    return self._run_kustomize(job, runner, roots)
+                return self._run_helm(job, runner, roots)
             except RenderError as error:
                 return error
+
+    def _run_kustomize(self, job: Job, runner: Runner, roots: Sequence[Path]) -> list[Source]:
+        from podlaw.repositories.kustomization_maps import KustomizationMap
+
+        require_inside([chart for part in job.parts for chart in part.charts], roots)
+        if not runner.allow_remote and self._has_repository(job.folder):
+            require_inside([real(part.file) for part in job.parts], roots)
+        output = build(job.parts, runner, roots, self._capabilities)
+        return list(KustomizationMap(self._files, job.parts).sources(output, runner.folder))
+
+    def _run_helm(self, job: Job, runner: Runner, roots: Sequence[Path]) -> list[Source]:
+        from podlaw.repositories.chart_maps import ChartMap
+
+        require_inside(self.inputs(job), roots)
+        output = render_chart(job.folder, job.unit, self._capabilities(), self._files, runner)
+        return list(ChartMap(self._files, job.unit.values).sources(output, job.folder))
 
     def _has_repository(self, folder: Path) -> bool:
         """Whether its repository is known. Without Git, an overlay that is named from elsewhere has none."""
