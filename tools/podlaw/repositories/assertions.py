@@ -28,38 +28,75 @@ def is_test_data(file: Path, folder: Path) -> bool:
 
 def assertions_among(sources: Sequence[Source]) -> set[str]:
     """Return the labels of the assertions among the files that were found in folders."""
+    asserted = _asserted_by_tests(sources) | _asserted_by_name(sources)
+    labels = set()
+    for source in sources:
+        if not source.is_discovered:
+            continue
+        if _has_only_status(source) or (asserted and real(source.label) in asserted):
+            labels.add(source.label)
+    return labels
+
+
+def _asserted_by_tests(sources: Sequence[Source]) -> set[Path]:
+    """Return the files that the steps of tests wait for, and that none applies."""
     asserted: set[Path] = set()
     applied: set[Path] = set()
-    for source in (source for source in sources if _TEST.search(source.data)):
-        folder = Path(source.label).parent
-        for key, name in _named_files([document.value for document in documents_in(source.data)], ""):
-            files = glob(name, root_dir=folder) if "\0" not in name else ()  # noqa: PTH207 - it accepts any pattern
-            (asserted if key in _ASSERTING else applied).update(real(folder / file) for file in files)
-    asserted -= applied
-    steps = {path: match[1] for path in (Path(one.label) for one in sources) if (match := _NAME.match(path.name))}
-    tests = {path.parent for path, word in steps.items() if word == "assert"}
-    asserted.update(real(path) for path in steps if path.parent in tests)
-    found = (source for source in sources if source.is_discovered)
-    return {source.label for source in found if _is_status(source) or (asserted and real(source.label) in asserted)}
+    tests = (source for source in sources if _TEST.search(source.data))
+    for test in tests:
+        documents = [document.value for document in documents_in(test.data)]
+        for operation, pattern in _named_files(documents, ""):
+            files = _match_files(Path(test.label).parent, pattern)
+            if operation in _ASSERTING:
+                asserted |= files
+            else:
+                applied |= files
+    return asserted - applied
 
 
-def _named_files(value: Any, key: str) -> Iterator[tuple[str, str]]:
-    """Yield the files that the steps of a test name, each with its operation."""
+def _match_files(folder: Path, pattern: str) -> set[Path]:
+    if "\0" in pattern:
+        return set()
+    return {real(folder / file) for file in glob(pattern, root_dir=folder)}  # noqa: PTH207 - it accepts any pattern
+
+
+def _asserted_by_name(sources: Sequence[Source]) -> set[Path]:
+    """Return the files such as ``01-assert.yaml``, and those such as ``02-errors.yaml`` beside them."""
+    operations = {}
+    for source in sources:
+        path = Path(source.label)
+        if match := _NAME.match(path.name):
+            operations[path] = match[1]
+
+    test_folders = {path.parent for path, operation in operations.items() if operation == "assert"}
+    return {real(path) for path in operations if path.parent in test_folders}
+
+
+def _named_files(value: Any, operation: str) -> Iterator[tuple[str, str]]:
+    """Yield the files that the steps of a test name, each after its operation, which is the key above it."""
     if isinstance(value, list):
         for item in value:
-            yield from [(key, item)] if isinstance(item, str) else _named_files(item, key)
+            if isinstance(item, str):
+                yield operation, item
+            else:
+                yield from _named_files(item, operation)
     elif isinstance(value, dict):
         if name := text_at(value, "file"):
-            yield key, name
-        for inner_key, inner in value.items():
-            yield from _named_files(inner, inner_key)
+            yield operation, name
+        for key, child in value.items():
+            yield from _named_files(child, key)
 
 
-def _is_status(source: Source) -> bool:
+def _has_only_status(source: Source) -> bool:
     """Whether a file has a workload or claim with a status but no spec, which cannot be applied."""
+    # Counting the keys spares most files the decoding.
     if not _STATUS.search(source.data) or source.data.count(b"\nstatus:") <= source.data.count(b"\nspec:"):
         return False
-    values = (document.value for document in documents_in(source.data) if isinstance(document.value, dict))
-    partial = (value for value in values if value.get("status") and "spec" not in value)
-    kinds = filter(None, (shipped_kinds().find(text_at(value, "kind"), value) for value in partial))
-    return any(kind.is_workload or kind.name in (POD, CLAIM) for kind in kinds)
+
+    for document in documents_in(source.data):
+        value = document.value
+        if isinstance(value, dict) and value.get("status") and "spec" not in value:
+            kind = shipped_kinds().find(text_at(value, "kind"), value)
+            if kind and (kind.is_workload or kind.name in (POD, CLAIM)):
+                return True
+    return False

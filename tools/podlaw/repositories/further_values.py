@@ -22,33 +22,38 @@ _CHART_PATH: Final = re.compile(rb"""\bchart(?:Path)?["']?:[ \t]*["']?([\w./-]+)
 
 def further_values(chart: Path, elsewhere: Iterable[Path], discovery: Discovery) -> Iterator[Path]:
     """Yield the files in a chart's folder, and those ``elsewhere`` outside of charts, that may be its values."""
-    files = discovery.files
-    defaults = _defaults(chart, discovery)
-    own = [
-        file
-        for file in inside(chart, {".yaml", ".yml", ".json"}, discovery.settings.excludes)
-        if file.relative_to(chart).parts[0] not in _NO_VALUES
-    ]
-    outside = [file for file in elsewhere if discovery.chart_around(file.parent) is None and _may_be_values(file)]
-    for file in dict.fromkeys(map(real, (*own, *outside))):
-        values = files.mapping(file)
-        is_named_so = file.is_relative_to(chart) and "values" in str(file.relative_to(chart))
-        if not is_object(values) and (is_named_so or _overrides(values, defaults)):
+    in_chart = inside(chart, {".yaml", ".yml", ".json"}, discovery.settings.excludes)
+    candidates = [file for file in in_chart if file.relative_to(chart).parts[0] not in _NO_VALUES]
+    candidates += [file for file in elsewhere if discovery.chart_around(file.parent) is None and _may_be_values(file)]
+
+    defaults = _read_defaults(chart, discovery)
+    for file in dict.fromkeys(map(real, candidates)):
+        content = discovery.files.mapping(file)
+        if is_object(content):
+            continue
+        is_called_values = file.is_relative_to(chart) and "values" in str(file.relative_to(chart))
+        if is_called_values or _overrides(content, defaults):
             yield file
 
 
 def _may_be_values(file: Path) -> bool:
-    """Whether a file is worth decoding: it is no manifest, no setting of a tool, and no other data."""
-    data, has_name = Files.data(file), "values" in file.name
-    is_data = file.suffix == ".json" or len(data) > _MAX_GUESSED
-    return not file.name.startswith(".") and (has_name or not is_data) and not _MANIFEST.search(data)
+    """Whether a file is worth decoding: it is not the hidden settings of a tool, bulk data or a manifest."""
+    if file.name.startswith("."):
+        return False
+    data = Files.data(file)
+    looks_like_data = file.suffix == ".json" or len(data) > _MAX_GUESSED
+    if looks_like_data and "values" not in file.name:
+        return False
+    return not _MANIFEST.search(data)
 
 
-def _defaults(chart: Path, discovery: Discovery) -> dict[str, Any]:
+def _read_defaults(chart: Path, discovery: Discovery) -> dict[str, Any]:
     """Return all values that a chart reads, at their top level; None for one without a default."""
     files = discovery.files
     templates = inside(chart, {".yaml", ".yml", ".tpl"}, discovery.settings.excludes)
     names = {name.decode() for file in templates for name in _REFERENCE.findall(files.data(file))}
+
+    # Subcharts get the values under their names, and those under `global`.
     names.update(str(entry.get("alias") or entry.get("name")) for entry in dependencies(chart, files))
     names.update(str(files.mapping(file).get("name")) for file in chart.glob(f"charts/*/{CHART}"))
     return dict.fromkeys((*names, "global")) | files.mapping(chart / "values.yaml")
@@ -61,7 +66,7 @@ def _overrides(values: dict[str, Any], defaults: dict[str, Any]) -> bool:
 
 
 def installers(chart: Path, sources: Iterable[Source]) -> Iterator[str]:
-    """Yield the files that name a chart by its path, as those of Helmfile and Skaffold do. They have own values."""
+    """Yield the files that name a chart by its path, as those of Helmfile and Skaffold do."""
     for source in sources:
         paths = (Path(source.label).parent / name.decode() for name in _CHART_PATH.findall(source.data))
         if real(chart) in map(real, paths):

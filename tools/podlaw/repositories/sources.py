@@ -27,20 +27,20 @@ def sources(names: Iterable[str], kinds: tuple[str, ...] = ANY) -> Iterator[Sour
     names = list(names)
     for name in names:
         if name == "-":
-            yield Source(STANDARD_INPUT, _content(sys.stdin.buffer), named_for=kinds)
+            yield Source(STANDARD_INPUT, _read_stream(sys.stdin.buffer), named_for=kinds)
         elif os.path.isdir(name):  # noqa: PTH112 - unlike Path.is_dir, it accepts any text
-            yield from _folder(Path(name), names)
+            yield from _read_folder(Path(name), names)
         else:
             yield file_source(Path(name))._replace(named_for=kinds)
 
 
 @lru_cache(maxsize=1)
-def _content(stream: BinaryIO) -> bytes:
+def _read_stream(stream: BinaryIO) -> bytes:
     """Return what a stream has; the input may be read again, for another Kubernetes version."""
     return stream.read(FILE.size + 1)
 
 
-def _folder(folder: Path, names: Iterable[str]) -> Iterator[Source]:
+def _read_folder(folder: Path, names: Iterable[str]) -> Iterator[Source]:
     listing = walk(folder, SUFFIXES)
     files = listing.files
     if not files:
@@ -61,37 +61,57 @@ class Listing(NamedTuple):
     templates: list[Path]
 
     def unread(self, names: Iterable[str]) -> Iterator[Source]:
-        """Yield what was left out. A link into a named folder hides nothing, nor does a template beside its result."""
-        named = (
-            {Path(name).resolve() for name in filter(os.path.exists, names)} if self.links or self.templates else set()
-        )
-        outside = (link for link in self.links if named.isdisjoint((link.resolve(), *link.resolve().parents)))
-        reasons = dict.fromkeys(outside, "links to folders are not followed: name it with -f, or exclude it")
-        reasons |= {path: f"it cannot be read ({error}): correct or exclude it" for path, error in self.errors.items()}
-        yield from (Source(str(path), b"", is_discovered=True, unread=reasons[path]) for path in sorted(reasons))
+        """Yield a placeholder for each entry that was left out, and that none of the ``names`` covers."""
+        named: set[Path] = set()
+        if self.links or self.templates:
+            named = {Path(name).resolve() for name in filter(os.path.exists, names)}
+        yield from self._unread_paths(named)
+        yield from self._unread_templates(named)
+
+    def _unread_paths(self, named: set[Path]) -> Iterator[Source]:
+        reasons = {}
+        for link in self.links:
+            target = link.resolve()
+            if named.isdisjoint((target, *target.parents)):  # a link into a named folder hides nothing
+                reasons[link] = "links to folders are not followed: name it with -f, or exclude it"
+        for path, error in self.errors.items():
+            reasons[path] = f"it cannot be read ({error}): correct or exclude it"
+
+        for path in sorted(reasons):
+            yield Source(str(path), b"", is_discovered=True, unread=reasons[path])
+
+    def _unread_templates(self, named: set[Path]) -> Iterator[Source]:
         files = set(self.files)
         for path in sorted(self.templates):
+            # `web.yaml.j2` hides nothing if `web.yaml` lies beside it.
             result = path.with_suffix("")
-            is_read = (result in files and not lacks_objects(file_source(result).data)) or path.resolve() in named
-            data = b"" if is_read else file_source(path).data
+            has_result = result in files and not lacks_objects(file_source(result).data)
+            if has_result or path.resolve() in named:
+                continue
+
+            data = file_source(path).data
             if not lacks_objects(data) and UnreadableFile(data, shipped_kinds()).has_known_kind:
                 yield Source(str(path), b"", is_discovered=True, template=data)
 
 
 def walk(folder: Path, suffixes: Container[str], excludes: Callable[[Path], bool] = lambda _: False) -> Listing:
-    """List the files below a folder that end or are called like this, sorted by path.
+    """List the files below a folder whose suffix or whole name is among ``suffixes``, sorted by path.
 
     Links to folders are not followed. Left out are the folders of Git, npm, Go, CUE and virtual environments.
     """
     listing = Listing([], [], {}, [])
 
-    def note(error: OSError) -> None:
+    def note_error(error: OSError) -> None:
         listing.errors[Path(error.filename)] = str(error.strerror)
 
-    for at, folders, names in os.walk(folder, onerror=note):
-        folders[:] = [name for name in folders if not (_is_of_tool(Path(at, name)) or excludes(Path(at, name)))]
-        listing.links.extend(filter(os.path.islink, (Path(at, name) for name in folders)))
-        for file in (Path(at, name) for name in names if not name.startswith(".#")):  # the locks of Emacs are links
+    for parent, folder_names, names in os.walk(folder, onerror=note_error):
+        subfolders = (Path(parent, name) for name in folder_names)
+        wanted = [path for path in subfolders if not _belongs_to_tool(path) and not excludes(path)]
+        folder_names[:] = [path.name for path in wanted]  # os.walk enters only these
+        listing.links.extend(filter(os.path.islink, wanted))
+
+        files = (Path(parent, name) for name in names if not name.startswith(".#"))  # the locks of Emacs are links
+        for file in files:
             try:
                 is_wanted = (file.suffix in suffixes or file.name in suffixes) and not excludes(file)
                 if is_wanted and S_ISREG(file.stat().st_mode):
@@ -99,7 +119,7 @@ def walk(folder: Path, suffixes: Container[str], excludes: Callable[[Path], bool
                 elif file.suffix in TEMPLATE_SUFFIXES and not excludes(file) and file.is_file():
                     listing.templates.append(file)
             except OSError as error:
-                note(error)
+                note_error(error)
         if len(listing.files) > MAX_FILES:
             break
     listing.files.sort()
@@ -111,9 +131,9 @@ def inside(folder: Path, suffixes: Container[str], excludes: Callable[[Path], bo
     return walk(folder, suffixes, excludes).files
 
 
-def _is_of_tool(folder: Path) -> bool:
-    is_of_go = folder.name == "vendor" and os.path.lexists(folder / "modules.txt")
-    return is_of_go or folder.name in (".git", "node_modules", "cue.mod") or os.path.lexists(folder / "pyvenv.cfg")
+def _belongs_to_tool(folder: Path) -> bool:
+    is_go_vendor = folder.name == "vendor" and os.path.lexists(folder / "modules.txt")
+    return is_go_vendor or folder.name in (".git", "node_modules", "cue.mod") or os.path.lexists(folder / "pyvenv.cfg")
 
 
 def file_source(file: Path) -> Source:
