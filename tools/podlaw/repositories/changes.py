@@ -10,7 +10,7 @@ from podlaw.manifests.documents import Documents, SharedNamespace
 from podlaw.manifests.read_error import ReadError
 from podlaw.manifests.state import is_surrounding
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Subject
-from podlaw.repositories.files import real
+from podlaw.repositories.files import is_within, real
 from podlaw.repositories.neighbours import Neighbours
 from podlaw.repositories.settings import Settings
 
@@ -19,26 +19,18 @@ class Changes:
     """The changed files. Without any, or after a change of what applies to all units, everything is affected."""
 
     def __init__(self, settings: Settings, names: Sequence[str]) -> None:
-        """Take the settings, and the names of the input."""
         self._real = cache(real)
         self._files = set(map(real, settings.changed))
-        self._paths = {above for path in self._files for above in (path, *path.parents)}
-        common = (str(settings.file), *settings.around, *(name for name in names if name != "."))
-        self._is_all = not self._paths or any(map(self._has, common))
+        self._files_and_folders = {above for path in self._files for above in (path, *path.parents)}
 
-    def _has(self, name: str) -> bool:
-        return self._real(name) in self._paths
-
-    def _is_changed(self, subject: Subject) -> bool:
-        return subject.source is not None and self._has(subject.source.label)
+        # What is named beside the current folder, as in `-f . limits.yaml`, may apply to all units.
+        named = [name for name in names if name != "."]
+        common = [str(settings.file), *settings.around, *named]
+        self._affects_all = not self._files or any(map(self._has_changed, common))
 
     def touch(self, paths: Iterable[Path]) -> bool:
         """Whether one of these files or folders is affected."""
-        return self._is_all or not self._paths.isdisjoint(paths)
-
-    def touches_any(self, unit: Documents) -> bool:
-        """Whether one of the objects of plain files is affected."""
-        return self._is_all or any(map(self._is_changed, unit.state.objects))
+        return self._affects_all or not self._files_and_folders.isdisjoint(paths)
 
     def select(
         self,
@@ -53,58 +45,87 @@ class Changes:
         ``inputs`` are what each unit reads. An unchanged unit stays if it shares a quota with a changed one, or may be
         under changed limits.
         """
-        if self._is_all:
+        if self._affects_all:
             return [*plain, *rendered], list(shared)
-        changed = {unit.unit for unit in rendered if self.touch(inputs[unit.unit])}
-        affected = changed | {unit.unit for unit in plain if self.touches_any(unit)}
-        shared = [namespace for namespace in shared if any(unit.unit in affected for unit in namespace.units)]
-        reached: dict[str, set[str]] = defaultdict(set)
-        for namespace, units in shared:
-            for unit in units:
-                reached[unit.unit].add(namespace)
-        reshaped = {unit.unit for unit in rendered if self._is_reshaped(unit, inputs[unit.unit])}
-        for owner, limit, unit in neighbours.reach():
-            if self._is_changed(limit) or owner.unit in reshaped:
-                reached[unit.unit].add(limit.namespace)
+        changed_rendered = {unit.unit for unit in rendered if self.touch(inputs[unit.unit])}
+        changed_plain = {unit.unit for unit in plain if self._changed_objects(unit)}
+        changed = changed_rendered | changed_plain
+
+        # By unit, the namespaces that a change reaches through limits or a shared quota.
+        reached = self._follow_changed_limits(rendered, inputs, neighbours)
+        affected_shared = []
+        for namespace in shared:
+            if any(unit.unit in changed for unit in namespace.units):
+                affected_shared.append(namespace)
+                for unit in namespace.units:
+                    reached[unit.unit].add(namespace.name)
+
         for unit in plain:
-            self.narrow(unit, reached[unit.unit])
-        return [*plain, *(unit for unit in rendered if unit.unit in changed or reached[unit.unit])], shared
+            self._narrow(unit, reached[unit.unit])
+        selected = [unit for unit in rendered if unit.unit in changed_rendered or reached[unit.unit]]
+        return [*plain, *selected], affected_shared
+
+    def _follow_changed_limits(
+        self, rendered: Sequence[Documents], inputs: Mapping[str, set[Path]], neighbours: Neighbours
+    ) -> defaultdict[str, set[str]]:
+        """Return, by unit, the namespaces in which it may be under a changed limit of another unit."""
+        reshaped = {unit.unit for unit in rendered if self._is_reshaped(unit, inputs[unit.unit])}
+        reached = defaultdict(set)
+        for owner, limit, unit in neighbours.reach():
+            if self._is_in_changed_file(limit) or owner.unit in reshaped:
+                reached[unit.unit].add(limit.namespace)
+        return reached
 
     def _is_reshaped(self, unit: Documents, inputs: set[Path]) -> bool:
         """Whether a unit reads a changed file that can change any of its objects, as patches and values can."""
-        others = self._files - {self._real(subject.file) for subject in unit.state.objects}
-        return any(not inputs.isdisjoint((file, *file.parents)) for file in others)
+        object_files = {self._real(subject.file) for subject in unit.state.objects}
+        return any(is_within(file, inputs) for file in self._files - object_files)
 
-    def narrow(self, unit: Documents, shared: Container[str] = ()) -> None:
-        """Keep the changed objects of plain files, those under changed limits, and those that share their quota.
+    def _narrow(self, unit: Documents, reached: Container[str]) -> None:
+        """Cut a unit of plain files down to its changed objects, and the namespaces that are affected as a whole."""
+        namespaces = self._find_affected_namespaces(unit, reached)
 
-        Other units deploy into the ``shared`` namespaces, too.
-        """
-        if self._is_all:
-            return
-        state = unit.state
-        changed = list(filter(self._is_changed, state.objects))
-        touched = {subject.namespace for subject in changed if subject.kind}
-        has_surroundings = any(map(is_surrounding, changed))
-        namespaces = {
-            namespace
-            for namespace in {subject.namespace for subject in state.objects}
-            if namespace in shared
-            or any(self._is_changed(limit) for kind in LIMITING for limit in state.limits_in(namespace, kind))
-            or ((has_surroundings or namespace in touched) and state.limits_in(namespace, QUOTA))
-        }
-        unit.shared.update(limit.place for limit in unit.subjects if not self._is_changed(limit))
-        for subjects in (unit.subjects, state.objects):
+        # An unchanged limit must not be reported as unused just because its workloads are left out.
+        unit.shared.update(subject.place for subject in unit.subjects if not self._is_in_changed_file(subject))
+        for subjects in (unit.subjects, unit.state.objects):
             subjects[:] = [
-                subject for subject in subjects if subject.namespace in namespaces or self._is_changed(subject)
+                subject for subject in subjects if subject.namespace in namespaces or self._is_in_changed_file(subject)
             ]
         for notices in (unit.unchecked, unit.warnings):
-            notices[:] = [notice for notice in notices if self._has(notice.file)]
-        if unit.errors:
-            state.add_gap(LIMIT_RANGE, AFTER_ERROR)
-        unit.errors = [error for error in unit.errors if self._is_new(ReadError.of(error).file)]
+            notices[:] = [notice for notice in notices if self._has_changed(notice.file)]
         unit.skipped.clear()
 
-    def _is_new(self, name: str) -> bool:
+        if unit.errors:  # a broken file may hold limits, even if its error is not reported
+            unit.state.add_gap(LIMIT_RANGE, AFTER_ERROR)
+        unit.errors = [error for error in unit.errors if self._is_new_error(error)]
+
+    def _find_affected_namespaces(self, unit: Documents, reached: Container[str]) -> set[str]:
+        """Return those that other units have reached, that have changed limits, or a quota over changed objects."""
+        state = unit.state
+        changed = self._changed_objects(unit)
+        with_changed_objects = {subject.namespace for subject in changed if subject.kind}
+        has_changed_surroundings = any(map(is_surrounding, changed))
+
+        def is_affected(namespace: str) -> bool:
+            limits = (limit for kind in LIMITING for limit in state.limits_in(namespace, kind))
+            if namespace in reached or any(map(self._is_in_changed_file, limits)):
+                return True
+            usage_may_differ = has_changed_surroundings or namespace in with_changed_objects
+            return usage_may_differ and bool(state.limits_in(namespace, QUOTA))
+
+        namespaces = {subject.namespace for subject in state.objects}
+        return set(filter(is_affected, namespaces))
+
+    def _is_new_error(self, error: str) -> bool:
         """Whether an error is about a changed file, or about one that was named and does not exist."""
-        return self._has(name) or not self._real(name).is_file()
+        file = ReadError.of(error).file
+        return self._has_changed(file) or not self._real(file).is_file()
+
+    def _changed_objects(self, unit: Documents) -> list[Subject]:
+        return [subject for subject in unit.state.objects if self._is_in_changed_file(subject)]
+
+    def _is_in_changed_file(self, subject: Subject) -> bool:
+        return subject.source is not None and self._has_changed(subject.source.label)
+
+    def _has_changed(self, name: str) -> bool:
+        return self._real(name) in self._files_and_folders

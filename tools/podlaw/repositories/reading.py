@@ -34,17 +34,19 @@ def read(
 def read_sources(given: Iterable[Source], namespace: str = "", settings: Settings | None = None) -> Documents:
     """Read the content of files, or of a cluster, as one unit and without rendering."""
     reader = Reader(namespace, kinds=settings.kinds if settings else None)
-    found = list(given)
-    patches = set(patch_files(found))
-    for source in found:
+    sources = list(given)
+    patches = set(patch_files(sources))
+    for source in sources:
         if patches and full_path(Path(source.label)) in patches:
             reader.documents.skipped["Kustomize patch"] += 1
         else:
             reader.source(source)
+
     if settings is not None:
-        around = read_sources(configured_sources(settings), EVERYWHERE)
-        reader.documents.errors += around.errors
-        Shared(around, around.state.objects, (), around.gaps).give(reader.documents)
-        reader.documents.ignored, reader.documents.kubernetes = settings.ignored, settings.kubernetes
+        configured = read_sources(configured_sources(settings), EVERYWHERE)
+        reader.documents.errors += configured.errors
+        Shared(configured, configured.state.objects, (), configured.gaps).give(reader.documents)
+        reader.documents.ignored = settings.ignored
+        reader.documents.kubernetes = settings.kubernetes
         reader.documents.state.user = settings.user
     return reader.documents
