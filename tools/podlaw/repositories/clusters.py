@@ -1,6 +1,7 @@
 """Tells the destination clusters of Argo CD and Flux apart."""
 
 from collections.abc import Mapping
+from itertools import product
 from pathlib import Path
 from typing import Final
 
@@ -21,33 +22,53 @@ def cluster_name(name_or_server: str) -> str:
     return "" if "{{" in text or "$" in text else text
 
 
-def are_apart(one: Documents, other: Documents) -> bool:
-    """Whether two units are certainly in different clusters. A name and a URL may stand for the same one."""
-    pairs = [(first, second) for first in one.clusters for second in other.clusters]
-    return bool(pairs) and all(a != b and (LOCAL in (a, b) or ("://" in a) == ("://" in b)) for a, b in pairs)
+def are_apart(unit: Documents, other: Documents) -> bool:
+    """Whether two units are certainly in different clusters."""
+    if not unit.clusters or not other.clusters:
+        return False
+    return all(_are_different(first, second) for first, second in product(unit.clusters, other.clusters))
+
+
+def _are_different(first: str, second: str) -> bool:
+    # A name and a URL may stand for the same cluster. Only the local one is known in both forms.
+    are_comparable = LOCAL in (first, second) or ("://" in first) == ("://" in second)
+    return are_comparable and first != second
 
 
 def split_by_cluster(
-    grouped: dict[str, list[Source]],
-    above: dict[str, dict[str, None]],
+    groups: dict[str, list[Source]],
+    outer_units: dict[str, dict[str, None]],
     destinations: Mapping[Path, set[str]],
-    rest: str,
+    plain_unit: str,
 ) -> dict[str, frozenset[str]]:
-    """Move plain files into a unit for each cluster, below their former one; return the clusters by unit.
+    """Move plain files into a unit for each cluster, inside their former one; return the clusters by unit.
 
-    A separate folder stays whole if all its files go to the same clusters. The unit ``rest`` keeps what goes to none.
+    This changes ``groups``, the files of each unit, and ``outer_units``, the ordered set of the units around it.
     """
-    clusters: dict[str, frozenset[str]] = {}
-    for name, sources in list(grouped.items()) if destinations else ():
-        wanted = [destinations.get(real(source.label), set()) if source.is_discovered else set() for source in sources]
-        kinds = set(map(frozenset, filter(None, wanted)))
-        if name != rest and len(kinds) == 1:
-            clusters[name] = kinds.pop()
+    if not destinations:
+        return {}
+
+    clusters_by_unit: dict[str, frozenset[str]] = {}
+    for name, sources in list(groups.items()):
+        routes = [(source, _clusters_of(source, destinations)) for source in sources]
+
+        # A separate folder stays whole if all its files go to the same clusters.
+        distinct = {clusters for _, clusters in routes if clusters}
+        if name != plain_unit and len(distinct) == 1:
+            clusters_by_unit[name] = distinct.pop()
             continue
-        grouped[name] = [source for source, own in zip(sources, wanted, strict=True) if not own]
-        for source, own in zip(sources, wanted, strict=True):
-            for cluster in sorted(own):
-                unit = f"cluster {cluster}" if name == rest else f"{name} in cluster {cluster}"
-                grouped.setdefault(unit, []).append(source)
-                above[unit], clusters[unit] = {name: None, **above.get(name, {})}, frozenset([cluster])
-    return clusters
+
+        groups[name] = [source for source, clusters in routes if not clusters]
+        for source, clusters in routes:
+            for cluster in sorted(clusters):
+                unit = f"cluster {cluster}" if name == plain_unit else f"{name} in cluster {cluster}"
+                groups.setdefault(unit, []).append(source)
+                outer_units[unit] = dict.fromkeys([name, *outer_units.get(name, ())])
+                clusters_by_unit[unit] = frozenset([cluster])
+    return clusters_by_unit
+
+
+def _clusters_of(source: Source, destinations: Mapping[Path, set[str]]) -> frozenset[str]:
+    if not source.is_discovered:  # a named file is meant for all
+        return frozenset()
+    return frozenset(destinations.get(real(source.label), ()))

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from itertools import chain
 from pathlib import Path, PurePosixPath
 from typing import Any, Final, NamedTuple
 
@@ -43,6 +44,8 @@ _REFERENCE: Final = frozenset({"repoURL", "targetRevision", "ref", "name"})
 """A source with only these fields deploys nothing: it lends its files to the others."""
 _PARAMETER: Final = re.compile(r"\{\{ *\.?([\w.]+) *\}\}")
 
+Repositories = Mapping[tuple[str, str], Sequence[Any]]
+"""The manifests of Flux's GitRepositories, by namespace and name."""
 Folders = Callable[[str, str, str], list[str]]
 """Returns the folders that match a pattern, from the URL of a repository, a revision and the pattern."""
 
@@ -80,87 +83,137 @@ def is_deployer(subject: Subject) -> bool:
     return subject.kind in _KINDS and _KINDS[subject.kind] == group_of(text_at(subject.value, "apiVersion"))
 
 
-def targets(deployer: Subject, repositories: Mapping[tuple[str, str], Sequence[Any]], folders: Folders) -> list[Target]:
-    """Return what an object deploys; nothing if that is unknown. GitRepositories are given by namespace and name."""
+def targets(deployer: Subject, repositories: Repositories, folders: Folders) -> list[Target]:
+    """Return what an object deploys; nothing if that is unknown."""
     spec = deployer.value.get("spec")
     if deployer.kind == "Application":
-        return list(_of_application(deployer.value, {}, ()))
+        return _Application(deployer.value, parameters={}).read_targets()
     if deployer.kind == "ApplicationSet":
-        groups = [_parameters(generator, folders) for generator in items_at(spec, "generators")]
-        template, unapplied = at(spec, ("template",)), _unapplied(spec, deployer.kind)
-        parameters = [values for group in groups for values in group] if all(groups) else []
-        return [target for values in parameters for target in _of_application(template, values, unapplied)]
-    key = text_at(spec, "sourceRef", "namespace") or deployer.namespace, text_at(spec, "sourceRef", "name")
-    sources = repositories.get(key) if text_at(spec, "sourceRef", "kind") == "GitRepository" else None
-    return [_of_flux(spec, at(source, ("spec",))) for source in sources or [None]]
+        return list(_read_application_set(spec, folders))
+
+    # Without its GitRepository, a Flux Kustomization still has a target, but no URL.
+    sources = _find_git_repositories(deployer, repositories) or [None]
+    return [_read_flux_target(spec, at(source, ("spec",))) for source in sources]
 
 
-def _keys(value: Any) -> set[str]:
-    return {key for key, inner in value.items() if inner} if isinstance(value, dict) else set()
+def _find_git_repositories(kustomization: Subject, repositories: Repositories) -> Sequence[Any]:
+    reference = at(kustomization.value, ("spec", "sourceRef"))
+    if text_at(reference, "kind") != "GitRepository":
+        return []
+    namespace = text_at(reference, "namespace") or kustomization.namespace
+    return repositories.get((namespace, text_at(reference, "name")), [])
 
 
-def _unapplied(value: Any, what: str) -> tuple[str, ...]:
-    return tuple(other_settings(value, _UNDERSTOOD[what].split()))
+def _read_flux_target(spec: Any, repository_spec: Any) -> Target:
+    # In both lists, the first field that is set counts.
+    revisions = (at(repository_spec, ("ref", key)) for key in ("commit", "name", "semver", "tag", "branch"))
+    kubeconfigs = (text_at(spec, "kubeConfig", key, "name") for key in ("secretRef", "configMapRef"))
 
-
-def _of_flux(spec: Any, source: Any) -> Target:
-    revisions = (at(source, ("ref", key)) for key in ("commit", "name", "semver", "tag", "branch"))
-    remotes = (text_at(spec, "kubeConfig", key, "name") for key in ("secretRef", "configMapRef"))
+    unapplied = _unapplied_settings(spec, "Kustomization")
+    unapplied += [f"{name} of its GitRepository" for name in _unapplied_settings(repository_spec, "GitRepository")]
     return Target(
-        text_at(source, "url"),
-        str(next(filter(None, revisions), "")),
-        text_at(spec, "path") or ".",
-        text_at(spec, "targetNamespace"),
-        (
-            *_unapplied(spec, "Kustomization"),
-            *(f"{name} of its GitRepository" for name in _unapplied(source, "GitRepository")),
-        ),
+        url=text_at(repository_spec, "url"),
+        revision=str(next(filter(None, revisions), "")),
+        path=text_at(spec, "path") or ".",
+        namespace=text_at(spec, "targetNamespace"),
+        unapplied=tuple(unapplied),
         is_flux=True,
-        cluster=cluster_name(next(filter(None, remotes), LOCAL)),
+        cluster=cluster_name(next(filter(None, kubeconfigs), LOCAL)),
     )
 
 
-def _of_application(application: Any, parameters: Any, of_set: tuple[str, ...]) -> Iterator[Target]:
-    def filled(value: Any, *steps: str) -> str:
-        return _PARAMETER.sub(lambda match: text_at(parameters, match[1]) or match[0], str(at(value, steps) or ""))
+class _Application:
+    """An Application of Argo CD, or the template of an ApplicationSet with one set of parameters."""
 
-    def origin(source: Any) -> tuple[str, str]:
-        return filled(source, "repoURL"), filled(source, "targetRevision")
+    def __init__(self, manifest: Any, parameters: Any) -> None:
+        self._manifest = manifest
+        self._parameters = parameters
+        self._spec = at(manifest, ("spec",))
+        self._sources = items_at(self._spec, "sources") or [at(self._spec, ("source",))]
 
-    spec = at(application, ("spec",))
-    sources = items_at(spec, "sources") or [at(spec, ("source",))]
-    deploying = [source for source in sources if text_at(source, "path") or _keys(source) - _REFERENCE] or sources
-    for source in deploying:
-        unapplied = of_set + _unapplied(spec, "Application") + _unapplied(source, "source")
-        unapplied += ("plugin",) if at(source, ("plugin",)) == {} else ()
-        own = [f"${text_at(other, 'ref')}/" for other in sources if origin(other) == origin(source)]
-        names = map(filled, items_at(source, "helm", "valueFiles"))
-        values = tuple("/" + name.partition("/")[2] if name.startswith(tuple(own)) else name for name in names)
-        yield Target(
-            *origin(source),
-            filled(source, "path"),
-            filled(spec, "destination", "namespace"),
-            unapplied,
+    def read_targets(self) -> list[Target]:
+        """Return a target for each source that does more than lend its files."""
+        deploying = [source for source in self._sources if _keys_with_values(source) - _REFERENCE]
+        return [self._read_target(source) for source in deploying or self._sources]
+
+    def _read_target(self, source: Any) -> Target:
+        unapplied = _unapplied_settings(self._spec, "Application") + _unapplied_settings(source, "source")
+        if at(source, ("plugin",)) == {}:  # unlike other settings, it has an effect even if it is empty
+            unapplied.append("plugin")
+
+        url, revision = self._origin_of(source)
+        destination = at(self._spec, ("destination",))
+        return Target(
+            url=url,
+            revision=revision,
+            path=self._text_at(source, "path"),
+            namespace=self._text_at(destination, "namespace"),
+            unapplied=tuple(unapplied),
             is_recursive=at(source, ("directory", "recurse")) is True,
-            release=filled(source, "helm", "releaseName") or filled(application, "metadata", "name"),
-            values=values,
-            cluster=cluster_name(filled(spec, "destination", "name") or filled(spec, "destination", "server")),
+            release=self._text_at(source, "helm", "releaseName") or self._text_at(self._manifest, "metadata", "name"),
+            values=tuple(self._values_files(source)),
+            cluster=cluster_name(self._text_at(destination, "name") or self._text_at(destination, "server")),
         )
 
+    def _values_files(self, source: Any) -> Iterator[str]:
+        """Yield the values files. ``$ref/a.yaml`` becomes ``/a.yaml`` if that source has the same origin."""
+        siblings = [other for other in self._sources if self._origin_of(other) == self._origin_of(source)]
+        prefixes = tuple(f"${text_at(sibling, 'ref')}/" for sibling in siblings)
+        for name in map(self._text_at, items_at(source, "helm", "valueFiles")):
+            if name.startswith(prefixes):
+                yield "/" + name.partition("/")[2]
+            else:
+                yield name
 
-def _parameters(generator: Any, folders: Folders) -> list[Any]:
+    def _origin_of(self, source: Any) -> tuple[str, str]:
+        return self._text_at(source, "repoURL"), self._text_at(source, "targetRevision")
+
+    def _text_at(self, value: Any, *steps: str) -> str:
+        """Return a field with its ``{{parameters}}`` filled in; unknown ones stay as they are."""
+        text = str(at(value, steps) or "")
+        return _PARAMETER.sub(lambda match: text_at(self._parameters, match[1]) or match[0], text)
+
+
+def _read_application_set(spec: Any, folders: Folders) -> Iterator[Target]:
+    generated = [_run_generator(generator, folders) for generator in items_at(spec, "generators")]
+    if not all(generated):  # one unknown generator leaves the whole set unknown
+        return
+
+    unapplied = _unapplied_settings(spec, "ApplicationSet")
+    for parameters in chain.from_iterable(generated):
+        for target in _Application(at(spec, ("template",)), parameters).read_targets():
+            yield target._replace(unapplied=(*unapplied, *target.unapplied))
+
+
+def _run_generator(generator: Any, folders: Folders) -> list[Any]:
     """Return the parameters of each Application of a list or directory generator; nothing for other generators."""
-    if _keys(at(generator, ("list",))) == {"elements"}:
+    if _keys_with_values(at(generator, ("list",))) == {"elements"}:
         return items_at(generator, "list", "elements")
     git = at(generator, ("git",))
-    if _keys(git) - {"repoURL", "revision", "requeueAfterSeconds"} != {"directories"}:
+    if _keys_with_values(git) - {"repoURL", "revision", "requeueAfterSeconds"} != {"directories"}:
         return []
+
     included: set[str] = set()
     excluded: set[str] = set()
     for entry in items_at(git, "directories"):
         paths = folders(text_at(git, "repoURL"), text_at(git, "revision"), text_at(entry, "path"))
-        (excluded if at(entry, ("exclude",)) else included).update(paths)
+        if at(entry, ("exclude",)):
+            excluded.update(paths)
+        else:
+            included.update(paths)
+
+    # `{{path}}` is written `{{.path.path}}` in a Go template.
     return [
         {"path": path, "path.path": path, "path.basename": PurePosixPath(path).name}
         for path in sorted(included - excluded)
     ]
+
+
+def _keys_with_values(mapping: Any) -> set[str]:
+    if not isinstance(mapping, dict):
+        return set()
+    return {key for key, value in mapping.items() if value}
+
+
+def _unapplied_settings(spec: Any, kind: str) -> list[str]:
+    return list(other_settings(spec, _UNDERSTOOD[kind].split()))
