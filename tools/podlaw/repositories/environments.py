@@ -1,40 +1,53 @@
 """Separates plain folders that cannot be in one cluster, because they define the same object."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.state import NAMESPACE
-from podlaw.manifests.subjects import LIMITING
+from podlaw.manifests.subjects import LIMITING, Subject
 
 Identity = tuple[str, str, str, str]
 """The API group, kind, namespace and name of an object."""
+_Objects = Mapping[Path, set[Identity]]
 
 
 def environments(pooled: Documents) -> dict[Path, str]:
-    """Return the folders to separate, each with the name of its unit.
-
-    They are the highest folders that keep two definitions apart, and their siblings with both workloads and limits.
-    """
-    contents: dict[Path, set[Identity]] = defaultdict(set)
-    own: dict[Path, set[Identity]] = defaultdict(set)
+    """Return the folders to separate, each with the name of its unit. ``pooled`` has all plain files as one unit."""
+    objects_in: dict[Path, set[Identity]] = defaultdict(set)
+    objects_below: dict[Path, set[Identity]] = defaultdict(set)
     for file, identity in _identities(pooled):
-        own[file.parent].add(identity)
+        objects_in[file.parent].add(identity)
         for folder in file.parents:
-            contents[folder].add(identity)
-    separate: set[Path] = set()
-    holders: dict[tuple[Path, Identity], Path] = {}
-    for folder, identities in contents.items():
-        for identity in identities if folder != folder.parent else ():
-            holder = holders.setdefault((folder.parent, identity), folder)
-            if holder != folder or identity in own[folder.parent]:
-                separate |= {holder, folder}
-    limited, working = (_folders(pooled, is_limiting=is_limiting) for is_limiting in (True, False))
+            objects_below[folder].add(identity)
+    separate = _find_clashes(objects_in, objects_below)
+
+    # Beside such folders, one with both workloads and limits is taken for a further environment.
+    with_limits = _folders_around(subject for subject in pooled.subjects if subject.kind in LIMITING)
+    with_workloads = _folders_around(subject for subject in pooled.subjects if subject.kind not in LIMITING)
     parents = {folder.parent for folder in separate}
-    separate |= {folder for folder in limited & working if folder.parent in parents and folder != folder.parent}
-    return _named(separate, contents, limited - working)
+    for folder in with_limits & with_workloads:
+        if folder.parent in parents and folder != folder.parent:
+            separate.add(folder)
+
+    return _name_units(separate, objects_below, only_limits=with_limits - with_workloads)
+
+
+def _find_clashes(objects_in: _Objects, objects_below: _Objects) -> set[Path]:
+    """Return the folders that define the same object as a sibling, or as a file beside them."""
+    clashing: set[Path] = set()
+    first_holders: dict[tuple[Path, Identity], Path] = {}
+    for folder, identities in objects_below.items():
+        parent = folder.parent
+        if folder == parent:  # the top has no siblings
+            continue
+        for identity in identities:
+            holder = first_holders.setdefault((parent, identity), folder)
+            if holder != folder or identity in objects_in.get(parent, ()):
+                clashing |= {holder, folder}
+    return clashing
 
 
 def _identities(documents: Documents) -> Iterator[tuple[Path, Identity]]:
@@ -46,19 +59,22 @@ def _identities(documents: Documents) -> Iterator[tuple[Path, Identity]]:
             yield Path(subject.source.label), (group, subject.kind, subject.namespace, name)
 
 
-def _folders(documents: Documents, *, is_limiting: bool) -> set[Path]:
-    labels = {s.source.label for s in documents.subjects if s.source and (s.kind in LIMITING) == is_limiting}
+def _folders_around(subjects: Iterable[Subject]) -> set[Path]:
+    labels = {subject.source.label for subject in subjects if subject.source}
     return {folder for label in labels for folder in Path(label).parents}
 
 
-def _named(folders: set[Path], contents: Mapping[Path, set[Identity]], only_limits: set[Path]) -> dict[Path, str]:
+def _name_units(folders: set[Path], objects_below: _Objects, only_limits: set[Path]) -> dict[Path, str]:
     """Name the units. ``limits/prod`` and ``apps/prod`` are one, ``*/prod``, unless they define the same object."""
     namesakes: dict[str, list[Path]] = defaultdict(list)
     for folder in folders:
         namesakes[folder.name].append(folder)
+
     names: dict[Path, str] = {}
     for name, group in namesakes.items():
-        identities = [identity for folder in group for identity in contents.get(folder, ())]
-        is_one = len(group) > 1 and len(set(identities)) == len(identities) and not only_limits.isdisjoint(group)
-        names |= {folder: f"*/{name}" if is_one else str(folder) for folder in group}
+        identities = [identity for folder in group for identity in objects_below.get(folder, ())]
+        has_clash = len(set(identities)) < len(identities)
+        is_one_unit = len(group) > 1 and not has_clash and not only_limits.isdisjoint(group)
+        for folder in group:
+            names[folder] = f"*/{name}" if is_one_unit else str(folder)
     return names

@@ -20,16 +20,18 @@ class Shared:
     def __init__(
         self, owner: Documents, objects: Iterable[Subject], errors: Sequence[str], gaps: Iterable[Gap]
     ) -> None:
-        """Take the unit, the objects to share, and the errors and gaps of their files."""
+        """``errors`` and ``gaps`` are those of the files that the objects come from."""
         self._owner = owner
         self._has_errors = bool(errors)
-        self._state = state = _with_gaps(gaps)
+        self._state = _state_with_gaps(gaps)
+
         self._by_namespace: dict[str, list[Subject]] = defaultdict(list)
         for subject in objects:
-            state.add(subject)
+            self._state.add(subject)
             if is_surrounding(subject):
-                self._by_namespace[subject.name if subject.kind == NAMESPACE else EVERYWHERE].append(subject)
-        for namespace, limits in (*state.limit_ranges.items(), *state.quotas.items()):
+                namespace = subject.name if subject.kind == NAMESPACE else EVERYWHERE
+                self._by_namespace[namespace].append(subject)
+        for namespace, limits in (*self._state.limit_ranges.items(), *self._state.quotas.items()):
             self._by_namespace[namespace] += limits
 
     @property
@@ -39,31 +41,39 @@ class Shared:
 
     def give(self, unit: Documents) -> None:
         """Add what applies to the namespaces of a unit."""
-        state, used = unit.state, unit.used_namespaces | {EVERYWHERE}
+        state = unit.state
+        used = unit.used_namespaces | {EVERYWHERE}
         namespaces = used.union(subject.namespace for subject in state.objects)
+
+        # What is added first wins, so the objects for all namespaces come last.
         for namespace in sorted(namespaces, key=lambda name: name == EVERYWHERE):
             for subject in self._by_namespace.get(namespace, ()):
-                is_for_each = subject.kind == QUOTA and namespace == EVERYWHERE  # each namespace has its own usage
-                for limit in _copies(subject, sorted(namespaces - {EVERYWHERE})) if is_for_each else [subject]:
-                    state.add_stored(limit)
+                if subject.kind == QUOTA and namespace == EVERYWHERE:  # each namespace has its own usage
+                    _add_quota_to_each(state, subject, sorted(namespaces - {EVERYWHERE}))
+                else:
+                    state.add_stored(subject)
                 if namespace in used:
                     self._owner.shared.add(subject.place)
+
         _pass_gaps(self._state, unit)
         if self._has_errors:
             state.add_gap(LIMIT_RANGE, AFTER_ERROR)
 
 
+def _add_quota_to_each(state: ClusterState, quota: Subject, namespaces: Iterable[str]) -> None:
+    if not isinstance(quota.value.get("metadata"), dict):
+        return  # its own answer reports the error
+    for namespace in namespaces:
+        manifest = changed(quota.value, ("metadata", "namespace"), namespace)
+        state.add_stored(replace(quota, namespace=namespace, value=manifest))
+
+
 def give_outer_limits(original: Documents, variant: Documents) -> None:
     """Give a variant of a chart the limits that its unit has from elsewhere."""
+    rendered = {id(subject.source) for subject in original.subjects if subject.source and subject.source.origin}
     for limit in chain(*original.limit_ranges.values(), *original.quotas.values()):
-        if not any(limit.source is own.source and own.source and own.source.origin for own in original.subjects):
+        if id(limit.source) not in rendered:
             variant.state.add_stored(limit)
-
-
-def _copies(quota: Subject, namespaces: Iterable[str]) -> list[Subject]:
-    if not isinstance(quota.value.get("metadata"), dict):
-        return []  # its own answer reports the error
-    return [replace(quota, namespace=n, value=changed(quota.value, ("metadata", "namespace"), n)) for n in namespaces]
 
 
 def pass_outside_gaps(units: Sequence[Documents], unlisted: Sequence[Documents]) -> None:
@@ -73,18 +83,21 @@ def pass_outside_gaps(units: Sequence[Documents], unlisted: Sequence[Documents])
     """
     gaps = [(part, gap) for part in (units[0], *unlisted) for gap in part.gaps]
     gaps += ((unit, gap) for unit in units[1:] for gap in unit.gaps if not _is_for_own_objects(gap, unit))
+
+    # Units in the same clusters get the same gaps, so these are collected only once.
     by_clusters: dict[frozenset[str], ClusterState] = {}
     for unit in units:
         if unit.clusters not in by_clusters:
-            by_clusters[unit.clusters] = _with_gaps(gap for owner, gap in gaps if not are_apart(owner, unit))
+            by_clusters[unit.clusters] = _state_with_gaps(gap for owner, gap in gaps if not are_apart(owner, unit))
         _pass_gaps(by_clusters[unit.clusters], unit)
 
 
 def _is_for_own_objects(gap: Gap, unit: Documents) -> bool:
-    return any(gap.namespace in (EVERYWHERE, s.namespace) for s in unit.subjects if s.kind not in LIMITING)
+    workloads = (subject for subject in unit.subjects if subject.kind not in LIMITING)
+    return any(gap.namespace in (EVERYWHERE, workload.namespace) for workload in workloads)
 
 
-def _with_gaps(gaps: Iterable[Gap]) -> ClusterState:
+def _state_with_gaps(gaps: Iterable[Gap]) -> ClusterState:
     state = ClusterState()
     for gap in gaps:
         state.add_gap(LIMIT_RANGE, gap.reason, gap.namespace)

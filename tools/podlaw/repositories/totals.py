@@ -4,7 +4,7 @@ import re
 from collections import defaultdict
 from collections.abc import Container, Iterator, Sequence
 from dataclasses import replace
-from itertools import chain, islice
+from itertools import chain
 from typing import Final
 
 from podlaw.manifests.documents import Documents, SharedNamespace
@@ -14,6 +14,9 @@ from podlaw.repositories.clusters import are_apart
 from podlaw.repositories.sources import STANDARD_INPUT
 
 _CONTENT: Final = re.compile(rb"^[^#\n]*:", re.MULTILINE)
+
+_Limits = defaultdict[tuple[str, str], list[tuple[Documents, Subject]]]
+"""The limits of all units by kind and namespace, each after its unit."""
 
 
 def total(parts: list[Documents], shared: Sequence[SharedNamespace] = (), common: Container[str] = ()) -> Documents:
@@ -26,13 +29,14 @@ def total(parts: list[Documents], shared: Sequence[SharedNamespace] = (), common
         documents.unchecked += [replace(notice, unit=part.unit) for notice in part.unchecked]
         documents.warnings += [replace(notice, unit=part.unit) for notice in part.warnings]
         documents.emptiness = documents.emptiness or part.emptiness
+
     documents.errors = list(dict.fromkeys(error for part in parts for error in part.errors))
-    documents.remarks += _limits_elsewhere(parts, common)
-    documents.remarks += _sharing(shared)
+    documents.remarks += _remark_on_missed_limits(parts, common)
+    documents.remarks += _remark_on_shared_quotas(shared)
     return documents
 
 
-def _sharing(shared: Sequence[SharedNamespace]) -> Iterator[str]:
+def _remark_on_shared_quotas(shared: Sequence[SharedNamespace]) -> Iterator[str]:
     names = list(dict.fromkeys(namespace.name for namespace in shared))
     if len(shared) == 1:
         yield f"The quota of namespace {names[0]} is shared by {listed([unit.unit for unit in shared[0].units])}."
@@ -41,21 +45,23 @@ def _sharing(shared: Sequence[SharedNamespace]) -> Iterator[str]:
         yield f"The quotas of {where} are shared by several units."
 
 
-def _limits_elsewhere(parts: Sequence[Documents], common: Container[str]) -> Iterator[str]:
+def _remark_on_missed_limits(parts: Sequence[Documents], common: Container[str]) -> Iterator[str]:
     """Yield a remark if objects lack limits that another unit has for their namespace: they may share a cluster."""
-    owners: dict[tuple[str, str], list[tuple[Documents, Subject]]] = defaultdict(list)
+    limits: _Limits = defaultdict(list)
     for part in parts:
         for limit in chain(*part.limit_ranges.values(), *part.quotas.values()):
             if limit.place not in common:
-                owners[limit.kind, limit.namespace].append((part, limit))
-    missed: list[Subject] = []
+                limits[limit.kind, limit.namespace].append((part, limit))
+
+    missed: list[Subject] = []  # one limit for each object that misses any
     for part in parts:
-        decided = {namespace for namespace in part.used_namespaces if not part.state.gap_in(namespace)}
-        for subject in (one for one in part.subjects if one.kind not in LIMITING and one.namespace in decided):
-            own = {kind for kind in LIMITING for one in part.state.limits_of(subject, kind) if one.place not in common}
-            lacking = (kind for kind in LIMITING if kind not in own)
-            others = (entry for kind in lacking for entry in reversed(owners[kind, subject.namespace]))
-            missed += islice((limit for owner, limit in others if not are_apart(owner, part)), 1)
+        without_gaps = {namespace for namespace in part.used_namespaces if not part.state.gap_in(namespace)}
+        for subject in part.subjects:
+            if subject.kind in LIMITING or subject.namespace not in without_gaps:
+                continue
+            if missed_limit := _find_missed_limit(subject, part, limits, common):
+                missed.append(missed_limit)
+
     if missed:
         yield (
             f"Limits of other units, such as {missed[0].title} in {missed[0].place}, were not applied to "
@@ -63,8 +69,22 @@ def _limits_elsewhere(parts: Sequence[Documents], common: Container[str]) -> Ite
         )
 
 
+def _find_missed_limit(subject: Subject, unit: Documents, limits: _Limits, common: Container[str]) -> Subject | None:
+    """Return a limit of another unit for an object, of a kind that its own unit lacks."""
+    for kind in LIMITING:
+        if any(limit.place not in common for limit in unit.state.limits_of(subject, kind)):
+            continue
+        for owner, limit in reversed(limits[kind, subject.namespace]):
+            if not are_apart(owner, unit):
+                return limit
+    return None
+
+
 def emptiness(documents: Documents, plain: Sequence[Source]) -> str:
-    """Return why input without Pods and claims is not a check of limits alone; "" if it is one, or has some."""
+    """Return why input that has only limits must not pass; "" if it has more, or is meant as a check of limits.
+
+    A renderer that fails often leaves an empty file, which would otherwise look like a success.
+    """
     if documents.used_namespaces or not documents.subjects:
         return ""
     # What is not checked comes first: beside it, a rendering may be meant to be empty, like a chart with only values.
@@ -72,18 +92,30 @@ def emptiness(documents: Documents, plain: Sequence[Source]) -> str:
         return "nothing that creates Pods was checked"
     if documents.emptiness:
         return documents.emptiness
+
     objects = (subject for part in documents.parts for subject in part.state.objects)
-    filled = {subject.source.label for subject in objects if subject.source and subject.kind}
+    with_objects = {subject.source.label for subject in objects if subject.source and subject.kind}
     for source in plain:
-        if source.label not in filled and not source.error and not (source.is_discovered and _has_keys(source)):
+        if source.label in with_objects or source.error:
+            continue
+        is_other_data = source.is_discovered and _has_keys(source)
+        if not is_other_data:
             return f"{source.label} has no objects"
-    labels = {source.label for source in plain}
-    has_limits = any(s.source and (s.source.origin or s.source.label in labels) for s in documents.subjects)
-    has_quotas = any(part.quotas for part in documents.parts)
-    if STANDARD_INPUT in labels and not has_quotas:
-        has_limits = any(subject.source and subject.source.label == STANDARD_INPUT for subject in documents.subjects)
-    is_declared = any(part.subjects for part in documents.parts[1:])
-    return "" if has_limits or is_declared else "the input has no Pods or claims"
+
+    return "" if _is_check_of_limits(documents, plain) else "the input has no Pods or claims"
+
+
+def _is_check_of_limits(documents: Documents, plain: Sequence[Source]) -> bool:
+    """Whether the limits are themselves the input, and not just what it was to be checked against."""
+    if any(part.subjects for part in documents.parts[1:]):  # the first part also has the limits of the settings
+        return True
+
+    input_files = {source.label for source in plain}
+    limit_sources = [subject.source for subject in documents.subjects if subject.source]
+    # LimitRanges beside a pipe are meant for its Pods, while a quota can also count other objects.
+    if STANDARD_INPUT in input_files and not any(part.quotas for part in documents.parts):
+        return any(source.label == STANDARD_INPUT for source in limit_sources)
+    return any(source.origin or source.label in input_files for source in limit_sources)
 
 
 def _has_keys(source: Source) -> bool:
