@@ -24,7 +24,7 @@ from podlaw.v1 import policy_pb2 as pb
 
 
 class Moved(NamedTuple):
-    """An amount that changes, be it a default, by its path in the Pod or claim; "" if it is absent."""
+    """A written or default amount before and after a change, with its path in the Pod or claim; "" if it is absent."""
 
     path: str
     old: str
@@ -32,15 +32,15 @@ class Moved(NamedTuple):
 
 
 class Objection(NamedTuple):
-    """Why a line is not changed, where the change belongs instead, and whether new amounts are the cause.
-
-    ``unit`` is the one that the change would harm, if that is the reason.
-    """
+    """Why a proposal is not written."""
 
     reason: str
     home: str = ""
+    """The kind of place where the change belongs instead; see :mod:`podlaw.fixing.homes`."""
     is_about_amounts: bool = False
+    """Whether the new amounts are the cause, rather than their place."""
     unit: str = ""
+    """The unit that the change would harm, if that is the reason."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,35 +57,49 @@ class Judgement:
 
 
 def moved_amounts(old: Answer, new: pb.Verdict | None) -> list[Moved]:
-    """Return the amounts that differ in another verdict. Of an object that cannot be read, only its advice is known."""
-    before, after = _values(old.verdict), _values(new)
-    advised = {change.path: change for change in changes_of(old)}
+    """Return the amounts of an object that differ in a new verdict."""
+    before = _amounts_by_path(old.verdict)
+    after = _amounts_by_path(new)
+
+    # The verdict on an object that cannot be read has no amounts, so only those in its advice are known.
+    advice = {change.path: change for change in changes_of(old)}
     if not after:
-        return [Moved(path, change.before, change.after) for path, change in advised.items()]
-    if not before and any(change.before for change in advised.values()):
-        return [Moved(path, change.before, after.get(path, "")) for path, change in advised.items()]
-    return [amount for amount in _all_amounts(old.verdict, new) if direction(amount.old, amount.new)]
+        return [Moved(path, change.before, change.after) for path, change in advice.items()]
+    if not before and any(change.before for change in advice.values()):
+        return [Moved(path, change.before, after.get(path, "")) for path, change in advice.items()]
+
+    return [amount for amount in _pair_amounts(old.verdict, new) if direction(amount.old, amount.new)]
 
 
-def _values(verdict: pb.Verdict | None) -> dict[str, str]:
-    return {value.path: value.value for value in (verdict or pb.Verdict()).values}
+def _amounts_by_path(verdict: pb.Verdict | None) -> dict[str, str]:
+    if verdict is None:
+        return {}
+    return {amount.path: amount.value for amount in verdict.values}
 
 
-def _all_amounts(old: pb.Verdict | None, new: pb.Verdict | None) -> list[Moved]:
-    before, after = _values(old), _values(new)
+def _pair_amounts(old: pb.Verdict | None, new: pb.Verdict | None) -> list[Moved]:
+    """Return all amounts of two verdicts, including those that stay the same."""
+    before = _amounts_by_path(old)
+    after = _amounts_by_path(new)
     return [Moved(path, before.get(path, ""), after.get(path, "")) for path in before | after]
 
 
 class Conditions:
-    """The conditions under which a fix is written."""
+    """The conditions under which a fix is written.
+
+    They depend on the Nodes, autoscalers and LimitRanges around an object, so ``run`` must cover the whole input.
+    The dictionaries that go to the rules are described in ``rules/fixes/facts.yaml``.
+    """
 
     def __init__(self, rules: FixRules, files: WritableFiles, run: Run) -> None:
-        """Take the run of the whole input, for its Nodes, its autoscalers and the warnings about its LimitRanges."""
-        self._rules, self._file_facts = rules, cache(partial(file_facts, files=files))
+        self._rules = rules
+        self._file_facts = cache(partial(file_facts, files=files))
+
+        limit_ranges = (answer for answer in run.answers.values() if answer.subject.kind == LIMIT_RANGE)
+        self._limit_range_warnings = {answer.subject.place: answer.warnings for answer in limit_ranges}
+
         self._nodes: list[Any] = []
         self._autoscalers: dict[tuple[str, str, str], list[Any]] = defaultdict(list)
-        ranges = (answer for answer in run.answers.values() if answer.subject.kind == LIMIT_RANGE)
-        self._range_warnings = {answer.subject.place: answer.warnings for answer in ranges}
         for part in run.documents.parts:
             for subject in part.state.objects:
                 if subject.kind == "Node":
@@ -94,43 +108,63 @@ class Conditions:
                     self._autoscalers[part.unit, subject.namespace, target].append(subject.value)
 
     def judge_place(self, edited: Iterable[Path], users: Iterable[User]) -> Objection | None:
-        """Return what speaks against a change of these files, whatever its amounts."""
-        files = list(map(self._file_facts, sorted(edited)))
-        found = self._rules.writing({"files": files, "otherUsers": [user._asdict() for user in users]})
-        return next(map(Objection, found.get("objections", ()), found.get("homes") or [""]), None)
+        """Return the first objection to changing these files, or lines with these users, whatever the amounts."""
+        edit = {
+            "files": [self._file_facts(file) for file in sorted(edited)],
+            "otherUsers": [user._asdict() for user in users],
+        }
+        conclusions = self._rules.writing(edit)
+        if not conclusions.get("objections"):
+            return None
+        homes = conclusions.get("homes") or [""]
+        return Objection(conclusions["objections"][0], homes[0])
 
     def judge(self, old: Answer, new: pb.Verdict | None) -> Judgement:
         """Judge the amounts in a new verdict on an object."""
-        kind, namespace, name = old.subject.object_key
-        scalers = self._autoscalers[old.unit, namespace, name]
-        later = (finding for finding in (new or pb.Verdict()).findings if finding.severity == pb.SEVERITY_WARNING)
-        of_ranges = (finding for one in old.limit_ranges for finding in self._range_warnings.get(one.place, ()))
-        edit = {
-            "kind": kind,
-            "name": name,
-            "changes": [self._change(old, amount) for amount in moved_amounts(old, new)],
-            "amounts": [self._change(old, amount) for amount in _all_amounts(old.verdict, new)] if scalers else [],
-            "rejections": list(map(_finding, old.refusals)),
-            "warnings": list(map(_finding, (*old.warnings, *later, *of_ranges))),
-            "nodes": self._nodes,
-            "autoscalers": scalers,
-        }
-        found = self._rules.writing(edit)
+        conclusions = self._rules.writing(self._describe_edit(old, new))
+        objections = conclusions.get("objections")
         return Judgement(
-            next(iter(found.get("objections", ())), ""),
-            list(_other_ways(old, found)),
-            [(effect["field"], effect["words"]) for effect in found.get("effects", ())],
-            bool(found.get("buildsOnSlip")),
+            objection=objections[0] if objections else "",
+            other_ways=list(_other_ways(old, conclusions)),
+            effects=[(effect["field"], effect["words"]) for effect in conclusions.get("effects", ())],
+            builds_on_slip=bool(conclusions.get("buildsOnSlip")),
         )
 
-    def _change(self, answer: Answer, amount: Moved) -> dict[str, Any]:
-        *holder, side, resource = steps_of(amount.path)
-        container = at(answer.subject.value, tuple(holder[:-1]))
-        old = amount.old if quantity_of(amount.old) is not None else self._rules.meant(str(resource), amount.old)
+    def _describe_edit(self, old: Answer, new: pb.Verdict | None) -> dict[str, Any]:
+        kind, namespace, name = old.subject.object_key
+        autoscalers = self._autoscalers[old.unit, namespace, name]
+        # An autoscaler measures all containers together, so the amounts that stay matter too.
+        all_amounts = _pair_amounts(old.verdict, new) if autoscalers else []
+
+        warnings = list(old.warnings)
+        if new is not None:
+            warnings += [finding for finding in new.findings if finding.severity == pb.SEVERITY_WARNING]
+        for limit_range in old.limit_ranges:
+            warnings += self._limit_range_warnings.get(limit_range.place, ())
+
+        return {
+            "kind": kind,
+            "name": name,
+            "changes": [self._describe_amount(old, amount) for amount in moved_amounts(old, new)],
+            "amounts": [self._describe_amount(old, amount) for amount in all_amounts],
+            "rejections": list(map(_describe_finding, old.refusals)),
+            "warnings": list(map(_describe_finding, warnings)),
+            "nodes": self._nodes,
+            "autoscalers": autoscalers,
+        }
+
+    def _describe_amount(self, answer: Answer, amount: Moved) -> dict[str, Any]:
+        *resources_path, side, resource = steps_of(amount.path)  # such as spec.containers[0].resources.limits.cpu
+        container = at(answer.subject.value, tuple(resources_path[:-1]))
+
+        old = amount.old
+        if quantity_of(old) is None:  # a misspelt amount counts as what its author meant
+            old = self._rules.meant(str(resource), old)
+
         return {
             "field": amount.path,
             "container": text_at(container, "name"),
-            "keepsRunning": "initContainers" not in holder or text_at(container, "restartPolicy") == "Always",
+            "keepsRunning": "initContainers" not in resources_path or text_at(container, "restartPolicy") == "Always",
             "side": side,
             "resource": resource,
             "direction": direction(old, amount.new),
@@ -139,29 +173,34 @@ class Conditions:
         }
 
 
-def _finding(finding: pb.Finding) -> dict[str, str]:
-    about = finding.explanation
+def _describe_finding(finding: pb.Finding) -> dict[str, str]:
+    explanation = finding.explanation
     return {
         "name": finding.name,
-        "limitRange": about.limit_range,
-        "item": about.item,
-        "resource": about.resource,
-        "at": about.at,
-        "observed": about.observed,
-        "bound": about.bound,
+        "limitRange": explanation.limit_range,
+        "item": explanation.item,
+        "resource": explanation.resource,
+        "at": explanation.at,
+        "observed": explanation.observed,
+        "bound": explanation.bound,
     }
 
 
 def _other_ways(answer: Answer, conclusions: Mapping[str, Any]) -> Iterator[pb.AlternativeStep]:
-    """Yield the steps that the rules name; of those about one field, the one that moves it furthest."""
+    """Yield the steps that the rules offer instead of a fix, the changes of LimitRanges first."""
+    # Of several changes of one field, the largest suits all containers.
+    by_distance = sorted(conclusions.get("limitChanges", ()), key=partial(_distance, answer))
+    largest = {(change["limitRange"], change["field"]): change for change in by_distance}
+
     roots = {limit.name: f"limitRanges[{number}]" for number, limit in enumerate(answer.limit_ranges)}
-
-    def distance(change: Mapping[str, str]) -> Fraction:
-        limit = next((one.value for one in answer.limit_ranges if one.name == change["limitRange"]), None)
-        return abs(size_of(change["amount"]) - size_of(str(at(limit, steps_of(change["field"]), "0"))))
-
-    ordered = sorted(conclusions.get("limitChanges", ()), key=distance)
-    changes = {(one["limitRange"], one["field"]): one for one in ordered}
-    for (name, path), change in sorted(changes.items()):
+    for (name, path), change in sorted(largest.items()):
         yield pb.AlternativeStep(text=change["advice"], root=roots.get(name, ""), path=path, after=change["amount"])
-    yield from (pb.AlternativeStep(text=text) for text in dict.fromkeys(conclusions.get("alternatives", ())))
+    for text in dict.fromkeys(conclusions.get("alternatives", ())):
+        yield pb.AlternativeStep(text=text)
+
+
+def _distance(answer: Answer, change: Mapping[str, str]) -> Fraction:
+    """Return how far a change moves a field of a LimitRange."""
+    manifest = next((limit.value for limit in answer.limit_ranges if limit.name == change["limitRange"]), None)
+    current = str(at(manifest, steps_of(change["field"]), "0"))
+    return abs(size_of(change["amount"]) - size_of(current))

@@ -7,6 +7,7 @@ import stat
 import tempfile
 from collections.abc import Mapping, Sequence
 from functools import cache
+from itertools import takewhile
 from pathlib import Path
 from typing import Final
 
@@ -31,7 +32,7 @@ class WritableFiles:
         self._named = {path.parent if path.name in MARKERS else path for path in map(real, names)}
         self._settings = settings
         self._originals: dict[Path, bytes] = {}
-        self.obstacle = cache(self._obstacle)
+        self.obstacle = cache(self._find_obstacle)
         self.label = Files(is_relative=not Path(names[0]).is_absolute()).label
 
     def original(self, file: Path) -> bytes:
@@ -44,38 +45,42 @@ class WritableFiles:
         """Return the outermost named folder around a file, else its own folder."""
         return next((folder for folder in reversed(file.parents) if folder in self._named), file.parent)
 
-    def _obstacle(self, file: Path) -> str:
+    def _find_obstacle(self, file: Path) -> str:
         """Return why a file, given by its real path, must stay as it is; "" if it may be changed."""
-        status, text = file.stat(), text_of(self.original(file), FILE)
+        status = file.stat()
+        text = text_of(self.original(file), FILE)
         paths = [file, *file.parents]
-        depth = next((number for number, path in enumerate(paths) if path in self._named), None)
-        obstacles = {
-            "is outside of the input: name it with -f, together with all that uses it": depth is None,
-            "is excluded in podlaw.yaml": any(map(self._settings.excludes, paths[: depth or 0])),
-            "is signed by SOPS: change it with that program": _SIGNED.search(text),
-        }
-        if self._will_save:
-            obstacles |= {
-                "is read-only": not status.st_mode & stat.S_IWUSR or not os.access(file, os.W_OK),
-                "is in a read-only folder": not os.access(file.parent, os.W_OK),
-                "has hard links, which would keep the old content": status.st_nlink > 1,
-            }
-        return next((f"{self.label(file)} {reason}" for reason, applies in obstacles.items() if applies), "")
+        # What the user names is never excluded, so only the paths below it count.
+        below_named = takewhile(lambda path: path not in self._named, paths)
+
+        reason = ""
+        if self._named.isdisjoint(paths):
+            reason = "is outside of the input: name it with -f, together with all that uses it"
+        elif any(map(self._settings.excludes, below_named)):
+            reason = "is excluded in podlaw.yaml"
+        elif _SIGNED.search(text):
+            reason = "is signed by SOPS: change it with that program"
+        elif self._will_save:
+            reason = _why_not_replaceable(file, status)
+        return f"{self.label(file)} {reason}" if reason else ""
 
     def save(self, contents: Mapping[Path, bytes]) -> None:
-        """Replace files, with their owners and modes; none before all new ones are on the disk.
+        """Replace files, keeping their owners and modes. None is replaced until all new ones are on the disk.
 
         :raises OSError: if one cannot be written, or has changed since it was read.
         """
         copies: dict[Path, Path] = {}
         try:
             for file, data in contents.items():
+                # A rename is only atomic within one file system, so the copy lies beside its file.
                 descriptor, name = tempfile.mkstemp(prefix=".podlaw-", dir=file.parent)
                 copies[file] = Path(name)
-                _write(descriptor, copies[file], data, file)
+                _write_copy(descriptor, copies[file], data, file)
+
             for file in contents:
                 if file.read_bytes() != self.original(file):
                     raise OSError(0, "it has changed since it was read; no file was written", self.label(file))
+
             for file, copy in copies.items():
                 copy.replace(file)
         finally:
@@ -83,16 +88,29 @@ class WritableFiles:
                 copy.unlink(missing_ok=True)
 
 
-def _write(descriptor: int, copy: Path, data: bytes, file: Path) -> None:
+def _why_not_replaceable(file: Path, status: os.stat_result) -> str:
+    if not status.st_mode & stat.S_IWUSR or not os.access(file, os.W_OK):
+        return "is read-only"
+    if not os.access(file.parent, os.W_OK):
+        return "is in a read-only folder"
+    if status.st_nlink > 1:
+        return "has hard links, which would keep the old content"
+    return ""
+
+
+def _write_copy(descriptor: int, copy: Path, data: bytes, original: Path) -> None:
+    """Fill an open temporary file, and give it the owner and mode of the file that it will replace."""
     try:
         with os.fdopen(descriptor, "wb") as stream:
             stream.write(data)
             stream.flush()
             os.fsync(descriptor)
-        old, new = file.stat(), copy.stat()
+
+        old = original.stat()
+        new = copy.stat()
         if (old.st_uid, old.st_gid) != (new.st_uid, new.st_gid):
             os.chown(copy, old.st_uid, old.st_gid)
-        shutil.copystat(file, copy)
-        os.utime(copy)
+        shutil.copystat(original, copy)
+        os.utime(copy)  # copystat has also copied the old time of modification
     except OSError as error:
-        raise OSError(error.errno, f"{error.strerror}; no file was written", str(file)) from None
+        raise OSError(error.errno, f"{error.strerror}; no file was written", str(original)) from None

@@ -41,33 +41,53 @@ def changes_of(answer: Answer) -> list[pb.Change]:
     return [change for finding in answer.findings for change in finding.changes]
 
 
+def files_of(*proposals: Proposal) -> frozenset[Path]:
+    """Return the files that proposals change."""
+    return frozenset(change.written.file for proposal in proposals for change in proposal)
+
+
+def fields_of(*proposals: Proposal) -> set[Written]:
+    """Return the fields that proposals change."""
+    return {change.written for proposal in proposals for change in proposal}
+
+
 Probe = Callable[[FieldChange, pb.Change], bool]
 """Renders one change of a file, and returns whether it gives the object the amount of the advice."""
 
 
 def proposal_for(answer: Answer, draft: Draft, files: WritableFiles, probe: Probe) -> Proposal:
     """Return the changes of a draft that fix a rejected object; raise :class:`NoProposal`."""
-    proposal = frozenset(_field_change(answer, change, draft, files, probe) for change in changes_of(answer))
-    if len({change.written for change in proposal}) < len(proposal):
+    proposal = frozenset(_locate_change(answer, change, draft, files, probe) for change in changes_of(answer))
+    if len(fields_of(proposal)) < len(proposal):
         raise NoProposal("one value sets several of its amounts, which need different changes")
     return proposal
 
 
-def _field_change(answer: Answer, change: pb.Change, draft: Draft, files: WritableFiles, probe: Probe) -> FieldChange:
-    subject, source = answer.subject, answer.subject.source
+def _locate_change(answer: Answer, change: pb.Change, draft: Draft, files: WritableFiles, probe: Probe) -> FieldChange:
+    """Find the field in a file that sets an amount of an object; raise :class:`NoProposal` if there is none."""
+    subject = answer.subject
+    source = subject.source
     if source is None:
         raise NoProposal("it is not from a file")
     steps = steps_of(change.path)
-    path, amount = (*subject.path, *steps), at(subject.value, steps)
+    path = (*subject.path, *steps)
+    amount = at(subject.value, steps)
+
+    # A rendered object has a source map. Trust the place only if it holds the same amount.
     traced = source.written(path) if source.written else Written(Path(source.label), path)
     if traced is not None:
         file = real(traced.file)
-        if str(value_at(draft.files.get(file) or files.original(file), traced.path, traced.inner)) == str(amount):
+        content = draft.files.get(file) or files.original(file)
+        if str(value_at(content, traced.path, traced.inner)) == str(amount):
             return FieldChange(traced._replace(file=file), change.after)
-    for written in source.guesses(path) if source.guesses else ():
-        guess = FieldChange(written._replace(file=real(written.file)), change.after)
-        if change.after.endswith(written.suffix) and probe(guess, change):
-            return guess
+
+    # A template can reach a value in ways that cannot be traced, so try the places that look like the amount.
+    if source.guesses:
+        for written in source.guesses(path):
+            guess = FieldChange(written._replace(file=real(written.file)), change.after)
+            if change.after.endswith(written.suffix) and probe(guess, change):
+                return guess
+
     if traced is not None:
         raise NoProposal(f"the amount is not written as such in {files.label(real(traced.file))}")
     if amount is None:
@@ -79,14 +99,19 @@ def with_proposals(
     contents: Mapping[Path, bytes], proposals: Iterable[Proposal], files: WritableFiles
 ) -> dict[Path, bytes]:
     """Return the contents of changed files after further changes; raise a ``RewriteError``."""
-    changed = dict(contents)
-    by_file: dict[Path, dict[tuple[FieldPath, FieldPath], str]] = defaultdict(dict)
-    for written, after in sorted({change for proposal in proposals for change in proposal}, key=str):
-        file = written.file
-        if written.line:
-            changed[file] = with_literal(changed.get(file) or files.original(file), written, after)
+    new_contents = dict(contents)
+
+    def content_of(file: Path) -> bytes:
+        return new_contents.get(file) or files.original(file)
+
+    changes = {change for proposal in proposals for change in proposal}
+    fields_by_file: dict[Path, dict[tuple[FieldPath, FieldPath], str]] = defaultdict(dict)
+    for written, text in sorted(changes, key=str):
+        if written.line:  # a template is not YAML, so it is edited by line
+            new_contents[written.file] = with_literal(content_of(written.file), written, text)
         else:
-            by_file[file][written.path, written.inner] = after.removesuffix(written.suffix)
-    for file, fields in by_file.items():
-        changed[file] = rewritten(changed.get(file) or files.original(file), fields)
-    return changed
+            fields_by_file[written.file][written.path, written.inner] = text.removesuffix(written.suffix)
+
+    for file, fields in fields_by_file.items():
+        new_contents[file] = rewritten(content_of(file), fields)
+    return new_contents
