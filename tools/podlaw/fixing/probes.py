@@ -1,12 +1,11 @@
 """Finds out by rendering whether a line of a chart sets an amount."""
 
 from dataclasses import replace
-from typing import Any
 
 from podlaw.answers.answer import Answer
 from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.proposals import FieldChange, with_proposals
-from podlaw.manifests.json_path import at, steps_of
+from podlaw.manifests.json_path import Steps, at, steps_of
 from podlaw.manifests.rewriting import RewriteError
 from podlaw.manifests.subjects import Source
 from podlaw.repositories.drafts import Draft
@@ -19,18 +18,24 @@ def has_effect(answer: Answer, draft: Draft, files: WritableFiles, guess: FieldC
     """Whether one change of a file gives an object the amount of its advice. Only its chart is rendered."""
     subject = answer.subject
     try:
-        tried = replace(draft, files=with_proposals(draft.files, [frozenset([guess])], files))
+        trial = replace(draft, files=with_proposals(draft.files, [frozenset([guess])], files))
     except RewriteError:
         return False
-    for job in [job for job in draft.jobs.values() if job.unit == answer.unit and job.reads(guess.written.file)]:
-        before, after = job.render(draft), job.render(tried)
+
+    path = (*subject.path, *steps_of(change.path))
+    jobs = [job for job in draft.readers_of([guess.written.file]) if job.unit == answer.unit]
+    for job in jobs:
+        before = job.render(draft)
+        after = job.render(trial)
         if isinstance(before, RenderError) or isinstance(after, RenderError) or len(before) != len(after):
             continue
-        own = (new for old, new in zip(before, after, strict=True) if subject.source and old[:2] == subject.source[:2])
-        if any(str(at(_values(new), (*subject.path, *steps_of(change.path)), "")) == change.after for new in own):
-            return True
+        for old, new in zip(before, after, strict=True):
+            is_subject = subject.source and old.label == subject.source.label and old.data == subject.source.data
+            if is_subject and _read_amount(new, path) == change.after:
+                return True
     return False
 
 
-def _values(source: Source) -> list[Any]:
-    return [document.value for document in documents_in(source.data)]
+def _read_amount(source: Source, path: Steps) -> str:
+    documents = [document.value for document in documents_in(source.data)]
+    return str(at(documents, path, ""))

@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator
 from pathlib import Path, PurePosixPath
 from typing import Any, Final, NamedTuple
 
@@ -16,7 +16,7 @@ from podlaw.repositories.assembly import PLAIN
 from podlaw.repositories.chart_values import all_paths
 from podlaw.repositories.charts import CHART
 from podlaw.repositories.checkout import working_tree
-from podlaw.repositories.drafts import DraftJob
+from podlaw.repositories.drafts import Draft
 from podlaw.repositories.files import Files, real
 from podlaw.repositories.kustomizations import Kustomizations
 
@@ -26,12 +26,16 @@ _RESOURCES: Final = "resources"
 _CHECKSUM: Final = re.compile("[0-9a-f]{32,}")
 _AMOUNTS: Final = ("requests", "limits")
 
-Difference = tuple[Key, Steps]
-"""A field of an object."""
+
+class Difference(NamedTuple):
+    """A field that differs between two runs. The path is empty if only one of them has the object."""
+
+    key: Key
+    path: Steps
 
 
 class User(NamedTuple):
-    """An object, unit or file, and what is known of it, in the words of the rules."""
+    """An object, unit or file that uses a line. ``state`` is a word that the rules know, such as ``not checked``."""
 
     name: str
     state: str
@@ -39,154 +43,222 @@ class User(NamedTuple):
 
 def differences(before: Run, after: Run) -> set[Difference]:
     """Return the fields in which two runs differ."""
-    found: set[Difference] = {(key, ()) for key in before.objects.keys() ^ after.objects.keys()}
+    fields = {Difference(key, ()) for key in before.objects.keys() ^ after.objects.keys()}
     for key in before.objects.keys() & after.objects.keys():
-        found.update((key, path) for path in _paths(before.objects[key].value, after.objects[key].value, ()))
-    return found
+        for path in _differing_paths(before.objects[key].value, after.objects[key].value, ()):
+            fields.add(Difference(key, path))
+    return fields
 
 
-def _paths(old: Any, new: Any, path: Steps) -> Iterator[Steps]:
+def _differing_paths(old: Any, new: Any, path: Steps) -> Iterator[Steps]:
     if old == new:
         return
     if isinstance(old, dict) and isinstance(new, dict):
         for key in old.keys() | new.keys():
-            yield from _paths(old.get(key), new.get(key), (*path, key))
+            yield from _differing_paths(old.get(key), new.get(key), (*path, key))
     elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
-        for number, pair in enumerate(zip(old, new, strict=True)):
-            yield from _paths(*pair, (*path, number))
+        for index, (old_item, new_item) in enumerate(zip(old, new, strict=True)):
+            yield from _differing_paths(old_item, new_item, (*path, index))
     else:
         yield path
 
 
-def side_effects(before: Run, after: Run, random: Callable[[], set[Difference]]) -> list[Difference]:
-    """Return the changed fields that no rejection asks for; ``random`` fields differ in each rendering."""
-    found = differences(before, after)
-    needy = {key for key in {key for key, _ in found} if _needs_it(key, before, after)}
-    others = {(key, path) for key, path in found if not (key in needy and path and _follows(after.objects[key], path))}
-    return sorted(others - random() if others else (), key=str)
+def side_effects(before: Run, after: Run, random_fields: Callable[[], set[Difference]]) -> list[Difference]:
+    """Return the changed fields that no rejection asks for, except those that differ in each rendering."""
+    changed_fields = differences(before, after)
+    changed_objects = {field.key for field in changed_fields}
+    fixed_objects = {key for key in changed_objects if _changes_as_advised(key, before, after)}
+
+    effects = set()
+    for field in changed_fields:
+        is_intended = (
+            field.key in fixed_objects and field.path and _is_part_of_fix(after.objects[field.key], field.path)
+        )
+        if not is_intended:
+            effects.add(field)
+
+    if effects:  # finding the random fields takes another rendering
+        effects -= random_fields()
+    return sorted(effects, key=str)
 
 
-def _follows(subject: Subject, path: Steps) -> bool:
+def _is_part_of_fix(subject: Subject, path: Steps) -> bool:
     """Whether a field is a request or limit, or a checksum, which only makes Pods start again."""
     return _RESOURCES in path or bool(_CHECKSUM.fullmatch(str(at(subject.value, path))))
 
 
+def _changes_as_advised(owner: Key, before: Run, after: Run) -> bool:
+    """Whether amounts of an object change, and all of them are those that its advice names."""
+    if owner not in before.objects:
+        return False
+
+    advised = set()
+    changed = set()
+    for key in before.created_by(owner):
+        old = before.answers[key]
+        new = after.answers.get(key, old)
+        advised |= {(key, change.path) for change in changes_of(old)}
+        changed |= {(key, path) for path in _rewritten_amounts(old, new)}
+    return bool(changed) and changed <= advised
+
+
+def _rewritten_amounts(old: Answer, new: Answer) -> Iterator[str]:
+    """Yield the paths of the amounts that are written differently in two versions of an object."""
+    paths = {change.path for change in changes_of(old)}
+    for verdict in (old.verdict, new.verdict):
+        if verdict is not None:
+            paths.update(amount.path for amount in verdict.values)
+
+    for path in paths:
+        steps = steps_of(path)
+        if str(at(old.subject.value, steps)) != str(at(new.subject.value, steps)):
+            yield path
+
+
 def written_change(effect: Difference, before: Run, after: Run) -> FieldChange | None:
     """Return the line that a changed field can be traced to, with its new amount."""
-    key, path = effect
-    old, new = before.objects.get(key), after.objects.get(key)
+    old = before.objects.get(effect.key)
+    new = after.objects.get(effect.key)
     if old is None or new is None or old.source is None or old.source.written is None:
         return None
-    traced = old.source.written((*old.path, *path))
-    return traced and FieldChange(traced._replace(file=real(traced.file)), str(at(new.value, path)))
+
+    written = old.source.written((*old.path, *effect.path))
+    if written is None:
+        return None
+    return FieldChange(written._replace(file=real(written.file)), str(at(new.value, effect.path)))
 
 
 def changed_user(effect: Difference, before: Run, after: Run) -> User:
-    """Return the object that has a changed field; with that field, unless it is a request or limit."""
+    """Name the object that a side effect changes. The field is named too, unless it is a request or limit."""
     key, path = effect
     subject = before.objects.get(key) or after.objects[key]
-    name = in_unit(subject.title, "" if key[0] == PLAIN else key[0])
+    name = in_unit(subject.title, "" if key.unit == PLAIN else key.unit)
     if path and _RESOURCES not in path:
         return User(f"{path_text(path[-2:])} of {name}", "moved")
     return User(name, "changed")
 
 
-def _needs_it(key: Key, before: Run, after: Run) -> bool:
-    """Whether amounts of an object change, and all of them are those that its advice names."""
-    needed, changed = set(), set()
-    for own in before.created_by(key) if key in before.objects else ():
-        old, new = before.answers[own], after.answers.get(own)
-        needed |= {(own, change.path) for change in changes_of(old)}
-        changed |= {(own, path) for path in _rewritten(old, new or old)}
-    return bool(changed) and changed <= needed
-
-
-def _rewritten(old: Answer, new: Answer) -> Iterator[str]:
-    values = (value for answer in (old, new) if answer.verdict is not None for value in answer.verdict.values)
-    for path in {value.path for value in values} | {change.path for change in changes_of(old)}:
-        if str(at(old.subject.value, steps_of(path))) != str(at(new.subject.value, steps_of(path))):
-            yield path
-
-
 class UncheckedUsers:
-    """What may use edited files, but is not evaluated. It looks at the input once, however many fixes there are."""
+    """Finds what may use edited files, but is not evaluated.
 
-    def __init__(self, run: Run, jobs: Mapping[Any, DraftJob]) -> None:
-        """Take the run without changes, and the jobs of the drafts, to which later runs add."""
-        self._jobs, notices = jobs, run.documents.unchecked
-        self._clusters = {part.unit: part.clusters for part in run.documents.parts}
-        self._limited: dict[str, set[str]] = defaultdict(set)
+    ``run`` is that of the unchanged files. It is indexed once, however many fixes there are.
+    """
+
+    def __init__(self, run: Run, draft: Draft) -> None:
+        self._draft = draft  # all drafts share their jobs, so this also has those that later runs add
+        self._unit_clusters = {part.unit: part.clusters for part in run.documents.parts}
+        self._limit_range_clusters: dict[str, set[str]] = defaultdict(set)
         for part in run.documents.parts:
-            for limit in (subject for subject in part.subjects if subject.kind == LIMIT_RANGE):
-                self._limited[limit.place] |= part.clusters
-        titles = {notice.title for notice in notices}
-        unchecked = (subject for subject in run.objects.values() if subject.title in titles)
-        self._folders = {(one.title, name): None for one in unchecked for name in _folder_names(one.value)}
-        self._patches = {notice.file: _patches(real(notice.file)) for notice in notices if notice.name == UNUSED_PATCH}
+            for subject in part.subjects:
+                if subject.kind == LIMIT_RANGE:
+                    self._limit_range_clusters[subject.place] |= part.clusters
+
+        self._folder_references = list(dict.fromkeys(_folder_references(run)))
+        unused = (notice.file for notice in run.documents.unchecked if notice.name == UNUSED_PATCH)
+        self._unused_patches = {file: _patch_matcher(real(file)) for file in unused}
 
     def of(self, answer: Answer, edited: Collection[Path]) -> Iterator[User]:
-        """Yield those of the files that are edited for an object."""
-        readers = [job for job in self._jobs.values() if any(map(job.reads, edited))]
-        yield from (User(job.unit, "not rendered") for job in readers if not job.is_rendered)
-        limited = [clusters for limit in answer.limit_ranges if (clusters := self._limited[limit.place])]
-        spared = {cluster for clusters in limited for cluster in self._clusters.get(answer.unit, set()) - clusters}
-        yield from (User(f"{answer.unit} in cluster {cluster}", "changed") for cluster in sorted(spared))
+        """Yield the unchecked users of the files that are edited for an object."""
+        readers = self._draft.readers_of(edited)
+        for job in readers:
+            if not job.is_rendered:
+                yield User(job.unit, "not rendered")
+
+        for cluster in sorted(self._clusters_without_limits(answer)):
+            yield User(f"{answer.unit} in cluster {cluster}", "changed")
+
         folders = {job.file.parent for job in readers} | {file.parent for file in edited}
-        titles = dict.fromkeys(title for title, name in self._folders if _is_in(folders, name))
-        yield from (User(title, "not checked") for title in titles)
-        if any(job.unit == answer.unit and job.file.name != CHART for job in readers):
+        deployers = (title for title, path in self._folder_references if _may_lead_to(path, folders))
+        for title in dict.fromkeys(deployers):
+            yield User(title, "not checked")
+
+        is_kustomized = any(job.unit == answer.unit and job.file.name != CHART for job in readers)
+        if is_kustomized:
             kind, _, name = answer.subject.object_key
-            unused = (file for file, is_about in self._patches.items() if is_about(kind, name))
-            yield from (User(file, "not checked") for file in unused if not _is_variant(real(file), edited))
+            for file, matches in self._unused_patches.items():
+                if matches(kind, name) and not _is_variant(real(file), edited):
+                    yield User(file, "not checked")
+
+    def _clusters_without_limits(self, answer: Answer) -> set[str]:
+        """Return the clusters that get an object but not all of its LimitRanges, and so may not need the fix."""
+        clusters: set[str] = set()
+        for limit_range in answer.limit_ranges:
+            if limited := self._limit_range_clusters[limit_range.place]:
+                clusters |= self._unit_clusters.get(answer.unit, set()) - limited
+        return clusters
 
 
 def _is_variant(unused: Path, edited: Collection[Path]) -> bool:
     """Whether an unused Component takes the place of an edited one: it lies beside it, and sets the same fields."""
-    kustomizations = Kustomizations(Files())
-    component = kustomizations.at(unused.parent)
+    component = Kustomizations(Files()).at(unused.parent)
     if component is None or component.file != unused:
         return False
-    return all(
-        file.parent.parent == unused.parent.parent
-        and unused.with_name(file.name) in set(component.paths) - {unused}
-        and text_at(Files().mapping(file.with_name(unused.name)), "kind") == "Component"
-        and _outline(file) == _outline(unused.with_name(file.name))
-        for file in edited
-    )
+
+    patches = set(component.paths) - {unused}
+    for file in edited:
+        counterpart = unused.with_name(file.name)
+        if file.parent.parent != unused.parent.parent or counterpart not in patches:
+            return False
+        kustomization = Files().mapping(file.with_name(unused.name))
+        if text_at(kustomization, "kind") != "Component" or _outline(file) != _outline(counterpart):
+            return False
+    return True
 
 
 def _outline(file: Path) -> list[Any]:
     """Return the documents of a patch without their amounts."""
+    return [_blank_amounts(document.value, "") for document in Files().documents(file)]
 
-    def blank(value: Any, key: Any) -> Any:
-        if isinstance(value, list):
-            return [blank(item, key) for item in value]
-        if isinstance(value, dict):
-            return {name: None if key in _AMOUNTS else blank(inner, name) for name, inner in value.items()}
+
+def _blank_amounts(value: Any, parent_key: Any) -> Any:
+    if isinstance(value, list):
+        return [_blank_amounts(item, parent_key) for item in value]
+    if not isinstance(value, dict):
         return value
-
-    return [blank(document.value, "") for document in Files().documents(file)]
-
-
-def _folder_names(value: Any) -> Iterator[str]:
-    named = (at(value, path) for path in all_paths(value) if path and path[-1] in _REFERENCES)
-    return (name for name in named if isinstance(name, str))
+    if parent_key in _AMOUNTS:
+        return dict.fromkeys(value)
+    return {key: _blank_amounts(child, key) for key, child in value.items()}
 
 
-def _is_in(folders: Iterable[Path], name: str) -> bool:
+def _folder_references(run: Run) -> Iterator[tuple[str, str]]:
+    """Yield the title of an unchecked object and a path, for each folder that such an object may deploy."""
+    unchecked = {notice.title for notice in run.documents.unchecked}
+    for subject in run.objects.values():
+        if subject.title not in unchecked:
+            continue
+        for steps in all_paths(subject.value):
+            if steps and steps[-1] in _REFERENCES:
+                path = at(subject.value, steps)
+                if isinstance(path, str):
+                    yield subject.title, path
+
+
+def _may_lead_to(path: str, folders: Iterable[Path]) -> bool:
     """Whether a path from the top of a repository may lead to one of the folders, or above it."""
-    pattern = "/".join("*" if "{{" in step else step for step in PurePosixPath(name).parts if step != "/")
-    if name and not pattern:
-        return any(one == (working_tree(one) or real(".")) for one in folders)
-    return bool(pattern.strip("*/")) and any(path.match(pattern) for one in folders for path in (one, *one.parents))
+    steps = [step for step in PurePosixPath(path).parts if step != "/"]
+    if path and not steps:  # the top itself, as in `path: .`
+        return any(folder == (working_tree(folder) or real(".")) for folder in folders)
+
+    # A step with a parameter, as in `apps/{{name}}`, can be any folder.
+    pattern = "/".join("*" if "{{" in step else step for step in steps)
+    if not pattern.strip("*/"):
+        return False
+    return any(above.match(pattern) for folder in folders for above in (folder, *folder.parents))
 
 
-def _patches(file: Path) -> Callable[[str, str], bool]:
-    """Return whether an unused manifest or Component is about a kind and a name, which may have gained affixes."""
+def _patch_matcher(file: Path) -> Callable[[str, str], bool]:
+    """Return a test of whether an unused manifest or Component may patch the object with a kind and a name."""
     files = Files()
     component = Kustomizations(files).at(file.parent)
     if component is not None and component.file == file:
-        texts = b"".join(map(files.data, component.paths))
-        return lambda kind, _: kind.encode() in texts and b"resources" in texts
-    objects = [(text_at(one.value, "kind"), text_at(one.value, "metadata", "name")) for one in files.documents(file)]
-    return lambda kind, name: any(own_kind == kind and own_name in name for own_kind, own_name in objects)
+        content = b"".join(map(files.data, component.paths))
+        return lambda kind, _: kind.encode() in content and b"resources" in content
+
+    patches = [document.value for document in files.documents(file)]
+    targets = [(text_at(patch, "kind"), text_at(patch, "metadata", "name")) for patch in patches]
+
+    def matches(kind: str, name: str) -> bool:
+        # Kustomize may have added a prefix or suffix to the name.
+        return any(target_kind == kind and target_name in name for target_kind, target_name in targets)
+
+    return matches

@@ -3,7 +3,7 @@
 import os
 import shutil
 import tempfile
-from collections.abc import Callable, Generator, Hashable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
@@ -12,8 +12,8 @@ from pathlib import Path
 from podlaw.manifests.positions import FieldPath
 from podlaw.manifests.subjects import Source, Written
 from podlaw.repositories.discovery import Discovery
-from podlaw.repositories.drafts import Draft, DraftJob, Edited
-from podlaw.repositories.files import Files, real
+from podlaw.repositories.drafts import Draft, DraftJob, RenderingKey
+from podlaw.repositories.files import Files, is_within, real
 from podlaw.repositories.programs import RenderError
 from podlaw.repositories.rendering import Job, Renderer
 
@@ -21,74 +21,87 @@ Result = list[Source] | RenderError
 
 
 class DraftRenderer(Renderer):
-    """Renders each job once for the changes that it reads."""
+    """Renders each job once for the changes that it reads, and keeps the results in the draft."""
 
     def __init__(self, discovery: Discovery, names: Sequence[str], draft: Draft) -> None:
-        """Take the arguments of :class:`Renderer`, and the draft."""
         super().__init__(discovery, names)
-        self._discovery, self._names, self._draft = discovery, names, draft
+        self._discovery = discovery
+        self._names = names
+        self._draft = draft
 
     def render(self, jobs: Sequence[Job]) -> Generator[Result, None, None]:
         """Yield the objects of each job, or why there are none."""
-        draft, keys = self._draft, list(map(self._key, jobs))
-        new = {key: job for key, job in zip(keys, jobs, strict=True) if key not in draft.renderings}
-        changed = {key: job for key, job in new.items() if key[1] and draft.folder}
-        unchanged = {key: job for key, job in new.items() if key not in changed}
-        draft.renderings.update(zip(unchanged, super().render(list(unchanged.values())), strict=True))
-        if changed:
-            draft.renderings.update(zip(changed, self._render_copies(list(changed.values())), strict=True))
-        for key, job in unchanged.items():
-            name, inputs = job.unit.name, frozenset(with_link_targets(self.inputs(job)))
-            is_rendered = not isinstance(draft.renderings[key], RenderError)
-            draft.jobs[name, job.file] = DraftJob(
-                name, job.file, job.unit.values, inputs, is_rendered, partial(self._alone, job)
-            )
-        yield from map(draft.renderings.__getitem__, keys)
+        renderings = self._draft.renderings
+        keys = [self._key_of(job) for job in jobs]
 
-    def _alone(self, job: Job, draft: Draft) -> Result:
+        in_place: dict[RenderingKey, Job] = {}
+        in_copies: dict[RenderingKey, Job] = {}
+        for key, job in zip(keys, jobs, strict=True):
+            if key in renderings:
+                continue
+            if key.edits and self._draft.folder:  # without a folder, the edits are already saved
+                in_copies[key] = job
+            else:
+                in_place[key] = job
+
+        renderings.update(zip(in_place, super().render(list(in_place.values())), strict=True))
+        if in_copies:
+            renderings.update(zip(in_copies, self._render_copies(list(in_copies.values())), strict=True))
+        for key, job in in_place.items():
+            self._register(job, renderings[key])
+
+        for key in keys:
+            yield renderings[key]
+
+    def _register(self, job: Job, result: Result) -> None:
+        """Tell the draft what a job reads, so that the users of an edited file can be found."""
+        self._draft.jobs[job.unit.name, job.file] = DraftJob(
+            unit=job.unit.name,
+            file=job.file,
+            values=job.unit.values,
+            inputs=frozenset(with_link_targets(self.inputs(job))),
+            is_rendered=not isinstance(result, RenderError),
+            render=partial(self._render_alone, job),
+        )
+
+    def _render_alone(self, job: Job, draft: Draft) -> Result:
         (result,) = DraftRenderer(self._discovery, self._names, draft).render([job])
         return result
 
-    def _key(self, job: Job) -> tuple[tuple[Path, Hashable], Edited]:
-        read = with_link_targets(self.inputs(job)) if self._draft.files else set()
-        edited = (entry for entry in self._draft.files.items() if not read.isdisjoint((entry[0], *entry[0].parents)))
-        return (job.file, job.unit), frozenset(edited)
+    def _key_of(self, job: Job) -> RenderingKey:
+        edits = []
+        if self._draft.files:
+            inputs = with_link_targets(self.inputs(job))
+            edits = [(file, data) for file, data in self._draft.files.items() if is_within(file, inputs)]
+        return RenderingKey(job.file, job.unit, frozenset(edits))
 
     def _render_copies(self, jobs: Sequence[Job]) -> Iterator[Result]:
         copies = _Copies(self._files.is_relative, root=real(tempfile.mkdtemp(dir=self._draft.folder)))
-        self._copy(jobs, copies)
+        self._copy_inputs(jobs, copies)
+        _copy_links(jobs, copies)
+
         discovery = Discovery(self._settings, copies)
+        renderer = Renderer(discovery, names=(), roots=[copies.root])
+        for result in renderer.render([_redirect_job(job, copies, discovery) for job in jobs]):
+            if isinstance(result, RenderError):
+                yield result
+            else:
+                yield [copies.trace_to_originals(source) for source in result]
 
-        def copied(job: Job) -> Job:
-            folder, values = copies.of(job.folder), tuple(str(copies.of(real(name))) for name in job.unit.values)
-            parts = discovery.kustomizations.closure([folder]) if job.parts else ()
-            return Job(folder, replace(job.unit, values=values), parts)
-
-        for result in Renderer(discovery, (), [copies.root]).render(list(map(copied, jobs))):
-            yield result if isinstance(result, RenderError) else list(map(copies.traced, result))
-
-    def _copy(self, jobs: Sequence[Job], copies: "_Copies") -> None:
-        """Copy what jobs read, with the changes, and the links through which kustomizations reach it."""
+    def _copy_inputs(self, jobs: Sequence[Job], copies: "_Copies") -> None:
+        """Copy what jobs read, with the changes of the draft."""
 
         def copy_file(source: Path | str, target: Path | str) -> None:
             Path(target).write_bytes(self._draft.files.get(real(source)) or Path(source).read_bytes())
 
         for path in {real(path) for job in jobs for path in self.inputs(job)}:
-            copies.of(path).parent.mkdir(parents=True, exist_ok=True)
+            copy = copies.of(path)
+            copy.parent.mkdir(parents=True, exist_ok=True)
             if path.is_dir():
                 ignored = shutil.ignore_patterns(".git")
-                shutil.copytree(path, copies.of(path), ignore=ignored, copy_function=copy_file, dirs_exist_ok=True)
+                shutil.copytree(path, copy, ignore=ignored, copy_function=copy_file, dirs_exist_ok=True)
             elif path.is_file():
-                copy_file(path, copies.of(path))
-        folders = {part.file.parent for job in jobs for part in job.parts}
-        above = {parent for folder in folders for parent in folder.parents if os.access(parent, os.R_OK)}
-        for link in (
-            *_links(folders),
-            *(entry for parent in above for entry in parent.iterdir() if entry.is_symlink()),
-        ):
-            copies.of(link).parent.mkdir(parents=True, exist_ok=True)
-            with suppress(FileExistsError):
-                copies.of(link).symlink_to(copies.of(real(link)))
+                copy_file(path, copy)
 
 
 @dataclass(slots=True)
@@ -101,37 +114,64 @@ class _Copies(Files):
         return self.root / path.relative_to(path.anchor)
 
     def original(self, path: Path) -> Path:
-        return path.anchor / path.relative_to(self.root) if path.is_relative_to(self.root) else path
+        if not path.is_relative_to(self.root):
+            return path
+        return path.anchor / path.relative_to(self.root)
 
     def label(self, path: Path) -> str:
         return Files.label(self, self.original(path))
 
-    def traced(self, source: Source) -> Source:
+    def trace_to_originals(self, source: Source) -> Source:
         """Return a rendered object whose fields lead to the original files."""
         return source._replace(
-            written=source.written and partial(self._written, source.written),
-            guesses=source.guesses and partial(self._guesses, source.guesses),
+            written=source.written and partial(self._trace_field, source.written),
+            guesses=source.guesses and partial(self._guess_places, source.guesses),
         )
 
-    def _guesses(self, guess: Callable[[FieldPath], list[Written]], path: FieldPath) -> list[Written]:
+    def _guess_places(self, guess: Callable[[FieldPath], list[Written]], path: FieldPath) -> list[Written]:
         return [written._replace(file=self.original(written.file)) for written in guess(path)]
 
-    def _written(self, trace: Callable[[FieldPath], Written | None], path: FieldPath) -> Written | None:
+    def _trace_field(self, trace: Callable[[FieldPath], Written | None], path: FieldPath) -> Written | None:
         written = trace(path)
         return written._replace(file=self.original(written.file)) if written else None
 
 
+def _redirect_job(job: Job, copies: _Copies, discovery: Discovery) -> Job:
+    """Return a job that reads the copies instead of the originals."""
+    folder = copies.of(job.folder)
+    values = tuple(str(copies.of(real(name))) for name in job.unit.values)
+    parts = discovery.kustomizations.closure([folder]) if job.parts else ()
+    return Job(folder, replace(job.unit, values=values), parts)
+
+
+def _copy_links(jobs: Sequence[Job], copies: _Copies) -> None:
+    """Copy the links through which kustomizations may reach their files: those below them, and in the folders above."""
+    folders = {part.file.parent for job in jobs for part in job.parts}
+    links = list(_links_below(folders))
+    for parent in {parent for folder in folders for parent in folder.parents}:
+        if os.access(parent, os.R_OK):
+            links += filter(Path.is_symlink, parent.iterdir())
+
+    for link in links:
+        copy = copies.of(link)
+        copy.parent.mkdir(parents=True, exist_ok=True)
+        with suppress(FileExistsError):
+            copy.symlink_to(copies.of(real(link)))
+
+
 def with_link_targets(paths: Iterable[Path]) -> set[Path]:
     """Return the real paths, and those that the links below them lead to."""
-    reached = set(map(real, paths))
-    waiting = set(reached)
-    while waiting := set(map(real, _links(waiting))) - reached:
+    reached: set[Path] = set()
+    waiting = set(map(real, paths))
+    while waiting:
         reached |= waiting
+        waiting = set(map(real, _links_below(waiting))) - reached
     return reached
 
 
-def _links(folders: Iterable[Path]) -> Iterator[Path]:
+def _links_below(folders: Iterable[Path]) -> Iterator[Path]:
     for folder in folders:
-        for parent, inner, names in os.walk(folder):
-            inner[:] = [name for name in inner if name != ".git"]
-            yield from filter(Path.is_symlink, (Path(parent, name) for name in (*inner, *names)))
+        for parent, subfolders, names in os.walk(folder):
+            subfolders[:] = [name for name in subfolders if name != ".git"]
+            entries = (Path(parent, name) for name in (*subfolders, *names))
+            yield from filter(Path.is_symlink, entries)

@@ -1,13 +1,20 @@
 """Changes of a repository that are not saved yet."""
 
-from collections.abc import Callable, Hashable, Mapping
+from collections.abc import Callable, Collection, Hashable, Mapping
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import NamedTuple
 
 from podlaw.manifests.subjects import Source
 from podlaw.repositories.programs import RenderError
 
-Edited = frozenset[tuple[Path, bytes]]
+
+class RenderingKey(NamedTuple):
+    """What a rendering depends on: the file that defines it, the settings of its unit, and the edits that it reads."""
+
+    file: Path
+    settings: Hashable
+    edits: frozenset[tuple[Path, bytes]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,22 +36,28 @@ class DraftJob:
 
 @dataclass(frozen=True, slots=True)
 class Draft:
-    """New contents by the real paths of their files, and a folder for copies with them; None once they are saved.
+    """The input with some files changed.
 
+    ``files`` has the new contents by real path. ``folder`` is for temporary copies, and None once the files are saved.
     The charts that read a ``watched`` file are also rendered with each values file that no unit names.
     All drafts of one input share the rest: the ``renderings``, by job and by the changes that it saw, and the ``jobs``.
     """
 
     folder: Path | None
     files: Mapping[Path, bytes] = field(default_factory=dict)
-    renderings: dict[tuple[tuple[Path, Hashable], Edited], list[Source] | RenderError] = field(default_factory=dict)
+    renderings: dict[RenderingKey, list[Source] | RenderError] = field(default_factory=dict)
     jobs: dict[tuple[str, Path], DraftJob] = field(default_factory=dict)
     watched: frozenset[Path] = frozenset()
 
     @property
     def saved(self) -> "Draft":
         """The same once its files are written; what they affect is rendered again."""
-        return Draft(None, self.files, {key: result for key, result in self.renderings.items() if not key[1]})
+        unaffected = {key: result for key, result in self.renderings.items() if not key.edits}
+        return Draft(None, self.files, unaffected)
+
+    def readers_of(self, files: Collection[Path]) -> list[DraftJob]:
+        """Return the charts and kustomizations that read any of these files."""
+        return [job for job in self.jobs.values() if any(map(job.reads, files))]
 
     def source(self, source: Source) -> Source:
         """Return a file with its new content; a rendered object stays as it is."""

@@ -1,0 +1,105 @@
+"""Tells the user where to make a change that podlaw does not write itself."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from pathlib import Path
+
+from podlaw.answers.answer import Answer
+from podlaw.fixing.conditions import Conditions, Objection
+from podlaw.fixing.files import WritableFiles
+from podlaw.fixing.origins import copy_around
+from podlaw.fixing.proposals import Proposal, files_of
+from podlaw.repositories.assembly import PLAIN
+from podlaw.repositories.charts import CHART
+from podlaw.repositories.drafts import Draft, DraftJob
+from podlaw.repositories.files import Files
+from podlaw.repositories.source_maps import location_of
+
+
+class Homes:
+    """Turns the kind of place that an objection names, such as ``parent``, into words with the name of a file."""
+
+    def __init__(self, draft: Draft, files: WritableFiles, conditions: Conditions) -> None:
+        self._draft = draft
+        self._files = files
+        self._conditions = conditions
+
+    def find(self, answer: Answer, proposal: Proposal, objection: Objection) -> str:
+        """Return where a change belongs; "" for the line of the amount, which the finding already shows."""
+        edited = sorted(files_of(proposal))
+        match objection.home:
+            case "source":
+                return self._home_for_generated(answer.unit, edited)
+            case "parent":
+                return self._home_for_fetched(edited)
+            case "next":
+                return "the next version"
+            case "computation":
+                return "the place that it comes from"
+
+        other_units = {job.unit for job in self._draft.readers_of(edited)} - {answer.unit or PLAIN}
+        if objection.home == "unit" or objection.unit in other_units:
+            return self._home_for_shared(answer.unit, edited, objection)
+
+        # In a chart, trial renderings find lines that the finding could not be traced to.
+        source = answer.subject.source
+        if source and source.guesses:
+            return self._name_lines(proposal)
+        return ""
+
+    def _home_for_generated(self, unit: str, edited: Sequence[Path]) -> str:
+        """Advise a patch if the kustomization of the unit may be edited, else the source of the generated file."""
+        kustomizations = [job.file for job in self._jobs_of(unit) if job.file.name != CHART]
+        patch = ""
+        if kustomizations and not self._conditions.judge_place(kustomizations[:1], users=()):
+            patch = self._private_place(unit, edited=())
+        return patch or f"the source of {self._files.label(edited[0])}"
+
+    def _home_for_fetched(self, edited: Sequence[Path]) -> str:
+        """Advise the values of the parent chart or kustomization that has fetched a chart."""
+        for file in edited:
+            if copy := copy_around(file, self._files):
+                return copy.home
+        return ""
+
+    def _home_for_shared(self, unit: str, edited: Sequence[Path], objection: Objection) -> str:
+        """Advise a place where the change spares the other users of a file."""
+        if place := self._private_place(unit, edited):
+            return place
+        if objection.is_about_amounts:
+            return ""
+        return f"{self._files.label(edited[0])} only if that suits all its users, else in a copy"
+
+    def _private_place(self, unit: str, edited: Sequence[Path]) -> str:
+        """Name a place for an amount that only one unit gets. Plain files have none, nor has a base of other units."""
+        jobs = self._jobs_of(unit)
+        if not jobs:
+            return ""
+        job = jobs[0]
+
+        if job.file.name != CHART:
+            is_base = any(reader.file != job.file for reader in self._draft.readers_of([job.file]))
+            return "" if is_base else f"a patch in {self._files.label(job.file)}"
+        if not job.values:
+            return f"a new value or values file beside {self._files.label(job.file.with_name('values.yaml'))}"
+
+        values_file = job.values[-1]  # the last one wins
+        if Path(values_file).resolve() in edited:
+            return f"{values_file} only if that suits all its users, else in a new value"
+        return values_file
+
+    def _name_lines(self, proposal: Proposal) -> str:
+        """Return the lines of a proposal, as in ``a.yaml:3, 7 and b.yaml:1``."""
+        lines_by_file = defaultdict(set)
+        for change in proposal:
+            _, line, _ = location_of(Files(), change.written)
+            lines_by_file[self._files.label(change.written.file)].add(line)
+
+        places = []
+        for file, lines in sorted(lines_by_file.items()):
+            numbers = ", ".join(map(str, sorted(lines)))
+            places.append(f"{file}:{numbers}")
+        return " and ".join(places)
+
+    def _jobs_of(self, unit: str) -> list[DraftJob]:
+        return [job for job in self._draft.jobs.values() if job.unit == unit]
