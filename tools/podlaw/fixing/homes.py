@@ -9,11 +9,11 @@ from podlaw.fixing.conditions import Conditions, Objection
 from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.origins import copy_around
 from podlaw.fixing.proposals import Proposal, files_of
-from podlaw.repositories.assembly import PLAIN
 from podlaw.repositories.charts import CHART
 from podlaw.repositories.drafts import Draft, DraftJob
 from podlaw.repositories.files import Files
 from podlaw.repositories.source_maps import location_of
+from podlaw.repositories.units import PLAIN
 
 
 class Homes:

@@ -14,7 +14,7 @@ from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import steps_of
 from podlaw.manifests.subjects import CLAIM, POD, Subject
 from podlaw.messages.topics import NO_ROOM, topic_of
-from podlaw.repositories.assembly import PLAIN
+from podlaw.repositories.units import PLAIN
 from podlaw.v1 import policy_pb2 as pb
 
 Observe = Callable[[Iterable[Answer]], Iterable[Answer]]

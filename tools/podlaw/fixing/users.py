@@ -12,13 +12,13 @@ from podlaw.fixing.review import Key, Run
 from podlaw.manifests.json_path import Steps, at, path_text, steps_of, text_at
 from podlaw.manifests.notices import UNUSED_PATCH, in_unit
 from podlaw.manifests.subjects import LIMIT_RANGE, Subject
-from podlaw.repositories.assembly import PLAIN
 from podlaw.repositories.chart_values import all_paths
 from podlaw.repositories.charts import CHART
 from podlaw.repositories.checkout import working_tree
 from podlaw.repositories.drafts import Draft
 from podlaw.repositories.files import Files, real
 from podlaw.repositories.kustomizations import Kustomizations
+from podlaw.repositories.units import PLAIN
 
 _REFERENCES: Final = ("path", "chart")
 """The keys under which Argo CD and Flux name a folder."""

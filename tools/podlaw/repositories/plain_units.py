@@ -1,0 +1,127 @@
+"""Divides the files that need no rendering into units, and finds the limits among them that apply to all."""
+
+from collections import defaultdict
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from itertools import chain
+from pathlib import Path
+
+from podlaw.manifests.documents import Documents
+from podlaw.manifests.read_error import ReadError
+from podlaw.manifests.state import EVERYWHERE
+from podlaw.manifests.subjects import LIMITING, Source
+from podlaw.progress import logged
+from podlaw.repositories.clusters import split_by_cluster
+from podlaw.repositories.discovery import Layout
+from podlaw.repositories.environments import environments
+from podlaw.repositories.files import real
+from podlaw.repositories.named_limits import configured_sources, named_files
+from podlaw.repositories.shared_limits import Shared
+from podlaw.repositories.units import PLAIN, UnitReader
+
+
+class PlainFiles:
+    """The plain files of the input, and those that the settings name under ``limitRanges`` and ``namespaces``."""
+
+    def __init__(self, layout: Layout, reader: UnitReader) -> None:
+        self._layout = layout
+        self._reader = reader
+        self._settings = reader.settings
+        self._configured = configured_sources(reader.settings)
+
+    def read_units(self, destinations: Mapping[Path, set[str]]) -> list[Documents]:
+        """Return the unit ``plain files``, then one for each separate folder or cluster, with the limits above it.
+
+        ``destinations`` has the clusters that each file is deployed to, if there are several.
+        """
+        sources = self._collect_sources()
+        pooled = self._reader.read(sources, PLAIN)
+        separate = environments(pooled)
+        if not separate and not destinations:
+            return [pooled]
+
+        groups, outer_units = _group_by_folder([*sources, *self._follow_links(separate)], separate)
+        clusters = split_by_cluster(groups, outer_units, destinations, PLAIN)
+
+        units = {name: self._reader.read(group, name) for name, group in logged(groups.items(), len(groups), "read")}
+        for name, unit_clusters in clusters.items():
+            units[name].clusters = unit_clusters
+        _inherit_limits(units, outer_units)
+        return list(units.values())
+
+    def find_common_limits(self, names: Sequence[str], plain_unit: Documents) -> Shared:
+        """Return what applies to all units: the settings, named files, and named folders that only hold limits."""
+        declared_paths = [real(path) for unit in self._settings.units for path in unit.paths]
+        named, without_workloads = named_files(names, self._layout, plain_unit, self._layout.rendered + declared_paths)
+        objects = [subject for subject in plain_unit.state.objects if subject.source and subject.source.label in named]
+        errors = [error for error in plain_unit.errors if ReadError.of(error).file in named]
+        gaps = [gap for gap in plain_unit.gaps if gap.file in named]
+
+        configured = self._reader.read(self._configured)
+        objects += [subject for subject in configured.state.objects if subject.kind not in LIMITING]
+
+        # Limits without a namespace apply in all, unless workloads are in their file or an option names one.
+        sources = list(self._configured)
+        if not self._reader.namespace:
+            sources += without_workloads
+        everywhere = self._reader.read(sources, namespace=EVERYWHERE)
+        objects += chain(*everywhere.limit_ranges.values(), *everywhere.quotas.values())
+
+        return Shared(plain_unit, objects, errors + configured.errors, gaps + everywhere.gaps)
+
+    def _collect_sources(self) -> list[Source]:
+        sources = [self._excuse_emptiness(source) for source in self._layout.plain_sources]
+        if self._configured:
+            known = {real(source.label) for source in sources}
+            for source in self._configured:
+                if real(source.label) not in known:
+                    sources.append(source._replace(is_discovered=False))
+        return sources
+
+    def _excuse_emptiness(self, source: Source) -> Source:
+        """Let a named file have no objects if that is allowed, or if it has the settings, which ``*.yaml`` names."""
+        is_settings = source.named_for and real(source.label) == real(self._settings.file)
+        if self._settings.allow_empty or is_settings:
+            return source._replace(named_for=())
+        return source
+
+    def _follow_links(self, separate: Container[Path]) -> Iterator[Source]:
+        """Yield the plain files that a separate folder takes from elsewhere through a link, under their names there."""
+        if not self._layout.links:
+            return
+        sources_below: dict[Path, list[Source]] = defaultdict(list)
+        for source in self._layout.plain_sources:
+            for folder in real(source.label).parents:
+                sources_below[folder].append(source)
+
+        for link in self._layout.links:
+            target = real(link)
+            unit_folder = next((real(folder) for folder in link.parents if folder in separate), None)
+            if unit_folder is None or unit_folder.is_relative_to(target) or target.is_relative_to(unit_folder):
+                continue
+            for source in sources_below[target]:
+                label = str(link / real(source.label).relative_to(target))
+                yield source._replace(label=label, is_discovered=True)
+
+
+def _group_by_folder(
+    sources: Iterable[Source], separate: Mapping[Path, str]
+) -> tuple[dict[str, list[Source]], dict[str, dict[str, None]]]:
+    """Return the files of each unit, and the units around it as an ordered set, the innermost first."""
+    groups: dict[str, list[Source]] = defaultdict(list, {PLAIN: []})
+    outer_units: dict[str, dict[str, None]] = defaultdict(dict)
+    for source in sources:
+        folders = Path(source.label).parents if source.is_discovered else ()  # a named file is meant for all
+        enclosing = [separate[folder] for folder in folders if folder in separate]
+        unit, *outer = [*enclosing, PLAIN]
+        groups[unit].append(source)
+        outer_units[unit] |= dict.fromkeys(outer)
+    return groups, outer_units
+
+
+def _inherit_limits(units: Mapping[str, Documents], outer_units: Mapping[str, Iterable[str]]) -> None:
+    """Give each unit the limits of the units around it."""
+    shared = {name: Shared(unit, unit.state.objects, unit.errors, unit.gaps) for name, unit in units.items()}
+    for name, unit in units.items():
+        for outer in outer_units.get(name, ()):
+            if outer in shared:  # a folder without files of its own is not a unit
+                shared[outer].give(unit)

@@ -1,0 +1,174 @@
+"""Renders and reads the files of a unit, and notes what cannot be checked."""
+
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import closing
+from dataclasses import replace
+from itertools import chain
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from podlaw.manifests.documents import Documents, Reader
+from podlaw.manifests.json_path import text_at
+from podlaw.manifests.notices import NOT_RENDERED, Notice
+from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, Source, Subject
+from podlaw.progress import logged
+from podlaw.repositories.discovery import Discovery
+from podlaw.repositories.files import Files, mentions
+from podlaw.repositories.gitops import Content
+from podlaw.repositories.patches import full_path, patch_files
+from podlaw.repositories.programs import RenderError
+from podlaw.repositories.rendering import Job, Renderer
+from podlaw.repositories.settings import UnitSettings
+from podlaw.repositories.sources import SUFFIXES, file_source, inside
+
+PLAIN: Final = "plain files"
+"""The unit of the files that belong to no other."""
+_DEFINITION: Final = "CustomResourceDefinition"
+"""Objects of this kind are most of the text in many renderings, and no answer depends on them."""
+
+
+class Unit(NamedTuple):
+    """What is deployed together, before it is read: the folders to render, and the plain files."""
+
+    settings: UnitSettings
+    jobs: list[Job]
+    plain: list[Source]
+
+    @property
+    def name(self) -> str:
+        """The name that the report shows."""
+        return self.settings.name
+
+
+class UnitReader:
+    """Turns units into documents. ``new_reader`` makes a reader for a namespace; ``namespace`` is the default one."""
+
+    def __init__(
+        self, discovery: Discovery, renderer: Renderer, new_reader: Callable[[str], Reader], namespace: str
+    ) -> None:
+        self.settings = discovery.settings
+        self.namespace = namespace
+        self._files = discovery.files
+        self._renderer = renderer
+        self._new_reader = new_reader
+
+        self.renderings: list[Content] = []
+        """What each successful job has produced."""
+        self.failed: set[Path] = set()
+        """The folders that do not render."""
+        self.unrendered_limits = Documents()
+        """The limits in the files of those folders. Other units may be missing them."""
+
+    def read(self, sources: Sequence[Source], unit: str = "", namespace: str = "") -> Documents:
+        """Read files and rendered objects as one unit, with the changes of the draft if there is one."""
+        reader = self._new_reader(namespace or self.namespace)
+        documents = reader.documents
+        draft = self.settings.draft
+        patches = set(patch_files(source for source in sources if not source.origin))
+
+        pending = logged(sources, len(sources), "read") if unit == PLAIN else sources
+        for source in pending:
+            is_rendered = source.origin is not None
+            if patches and not is_rendered and full_path(Path(source.label)) in patches:
+                documents.skipped["Kustomize patch"] += 1
+            elif is_rendered and _is_definition(source):
+                documents.skipped[_DEFINITION] += 1
+            else:
+                reader.source(draft.source(source) if draft else source)
+
+        documents.unit = unit
+        documents.ignored = self.settings.ignored
+        return documents
+
+    def read_alone(self, source: Source) -> Documents:
+        """Read a file that belongs to no unit, as it is on the disk."""
+        reader = self._new_reader(self.namespace)
+        reader.source(source)
+        return reader.documents
+
+    def render(self, units: Sequence[Unit]) -> Iterator[Documents]:
+        """Yield the documents of each unit. Later units are rendered while the first are read."""
+        jobs = [job for unit in units for job in unit.jobs]
+        with closing(self._renderer.render(jobs)) as results:
+            for unit in units:
+                yield self._read_results(unit, [next(results) for _ in unit.jobs])
+
+    def _read_results(self, unit: Unit, results: Sequence[list[Source] | RenderError]) -> Documents:
+        sources = list(unit.plain)
+        for result in results:
+            if not isinstance(result, RenderError):
+                sources += result
+        documents = self.read(sources, unit.name, unit.settings.namespace)
+
+        for job, result in zip(unit.jobs, results, strict=True):
+            if isinstance(result, RenderError):
+                self._note_failure(job, result, documents)
+            else:
+                self._note_success(job, set(result), documents)
+        return documents
+
+    def _note_success(self, job: Job, rendered: set[Source], documents: Documents) -> None:
+        subjects = [subject for subject in documents.subjects if subject.source in rendered]
+        self.renderings.append(Content(job.folder, subjects, documents, job.unit))
+
+        folder = self._files.label(job.folder)
+        if not rendered:
+            documents.emptiness = f"the rendering of {folder} is empty"
+        if not documents.used_namespaces and not documents.unchecked and _may_need_values(job):
+            reason = "it creates no Pods with its default values: name others in podlaw.yaml"
+            documents.unchecked.append(Notice(f"Chart {folder}", reason, self._files.label(job.file)))
+
+    def _note_failure(self, job: Job, error: RenderError, documents: Documents) -> None:
+        """Note that a folder is not checked. If a broken manifest is the cause, that is an error."""
+        self.failed.add(job.folder)
+        kind = "Kustomization" if job.parts else "Chart"
+        title = f"{kind} {self._files.label(job.folder)}"
+
+        notice = Notice(title, str(error), self._files.label(job.file), name=NOT_RENDERED, reason=error.reason)
+        documents.unchecked.append(notice)
+        documents.state.add_gap(LIMIT_RANGE, f"{title} is not rendered, and may contain limits")
+        documents.errors += self.read(list(self._find_broken_files(job, error))).errors
+
+        reason = f"{title} is not rendered: correct that first"
+        self.unrendered_limits.subjects += [replace(limit, unchecked=reason) for limit in self._find_limits(job)]
+
+    def _find_broken_files(self, job: Job, error: RenderError) -> Iterator[Source]:
+        """Yield the resources and kustomizations of a job that cannot be decoded."""
+        files = self._files
+        if error.detail:  # else podlaw already knows the cause, such as a missing program
+            for file in chain.from_iterable(part.resources for part in job.parts):
+                if files.data(file) and not files.documents(file):
+                    yield file_source(Path(files.label(file)))._replace(is_discovered=True)
+
+        for part in job.parts:
+            if not part.fields and not part.is_template:
+                yield file_source(Path(files.label(part.file)))
+
+    def _find_limits(self, job: Job) -> Iterator[Subject]:
+        """Yield the limits in the files of a kustomization, each in the namespace that it probably gets."""
+        inherited: dict[Path, str] = {}
+        for part in job.parts:
+            # The namespace of an overlay wins over those of its bases.
+            namespace = inherited.get(part.file.parent) or text_at(part.fields, "namespace")
+            inherited |= dict.fromkeys(part.includes, namespace)
+
+            for file in part.resources:
+                if not mentions(file, LIMITING):
+                    continue
+                source = Source(self._files.label(file), self._files.data(file))
+                for subject in self.read([source]).subjects:
+                    if subject.kind in LIMITING:
+                        yield replace(subject, namespace=namespace or subject.namespace)
+
+
+def _may_need_values(job: Job) -> bool:
+    """Whether a job renders a chart with only its default values, and the templates have Pods."""
+    if job.parts or job.unit.values:
+        return False
+    return any(b"containers:" in Files.data(file) for file in inside(job.folder / "templates", SUFFIXES))
+
+
+def _is_definition(source: Source) -> bool:
+    from podlaw.repositories.source_maps import kind_of
+
+    return kind_of(source.data) == _DEFINITION
