@@ -172,3 +172,18 @@ def test_a_decision_names_the_values_file_that_wins(repository):
         "app.yaml": json.dumps(argo(path="web")),
     }
     assert "limits.memory: 1G in prod.yaml" in words(repository(files, "--diff"))
+
+
+@pytest.mark.renderers
+def test_plain_files_in_the_folder_of_a_chart_hide_no_release(repository):
+    files = {
+        "chart/Chart.yaml": CHART,
+        "chart/templates/large.yaml": deployment("3Gi", "large"),
+        "limits.yaml": limit_range("1Gi", "shop"),
+        "app.yaml": json.dumps(argo(path="chart")),
+        # These define the same object, so each folder is a unit, and the first has the name of the chart.
+        "chart/extra.yaml": deployment("512Mi"),
+        "other/extra.yaml": deployment("512Mi"),
+    }
+    ran = repository(FILES | files | {"apps/shop/web.yaml": deployment("512Mi", namespace="shop")})
+    assert (ran.status, "Deployment shop/large" in words(ran)) == (1, True), ran
