@@ -1,6 +1,6 @@
-"""Tables about a node stay readable with the long names of real Pods."""
+"""The layout of tables and sync cycles about a node."""
 
-from podlaw.cli.nodes.text import table
+from podlaw.cli.nodes.text import steps_text, table
 from podlaw.cli.output.style import Style
 
 
@@ -8,3 +8,20 @@ def test_long_names_get_a_line_of_their_own():
     name = "kube-system/kube-controller-manager-control-plane kube-controller-manager"
     lines = table([("container", "oom_score_adj", "cpu.max"), (name, "-997", "no limit")], Style())
     assert [line.strip() for line in lines] == ["container", "oom_score_adj  cpu.max", name, "-997           no limit"]
+
+
+def test_each_event_of_a_sync_cycle_gets_a_line():
+    eviction = {"signal": "nodefs.available", "gracePeriodSeconds": 1, "message": "low on disk"}
+    cycle = {
+        "nodeReclaim": {"nodefs.available": ["containers", "images"]},
+        "localStorageMessage": {"logs": "above its limit"},
+        "evictions": [eviction | {"pod": "a"}, eviction | {"pod": "b"}],
+    }
+    assert steps_text([{"at": "10s"}], [cycle], Style()).splitlines() == [
+        "10s: conditions: none",
+        "  nodefs.available: containers, images",
+        "  evicted: logs: above its limit",
+        "  one of 2 outcomes, which of them is left to chance:",
+        "  evicted for nodefs.available: a, grace 1s: low on disk",
+        "  evicted for nodefs.available: b, grace 1s: low on disk",
+    ]

@@ -136,3 +136,20 @@ def test_a_namespace_without_workloads(replay):
     ran = replay([])
     assert ran.status == 2
     assert "has no workloads, or does not exist" in " ".join(ran.err.split())
+
+
+def test_a_pod_for_which_there_is_no_node(replay):
+    waiting = stored(pod(), unschedulable("1 Insufficient cpu."))
+    assert "No node matches its node selector" in replay([waiting, node("two", "2", pool="other")]).out
+
+
+def test_a_resize_without_a_condition_on_a_deleted_node(replay):
+    web = stored(pod(nodeName="two"), READY | {"resize": "Deferred"})
+    assert "The resize does not fit yet. Node two is gone." in replay([web]).out
+
+
+@pytest.mark.parametrize(("year", "is_overdue"), [(2020, True), (2099, False)])
+def test_a_pod_that_is_being_deleted(replay, year, is_overdue):
+    web = stored(pod(), READY)
+    web["metadata"]["deletionTimestamp"] = f"{year}-01-02T00:00:00Z"
+    assert ("its grace period ended" in replay([web]).out) == is_overdue
