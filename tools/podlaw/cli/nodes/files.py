@@ -11,7 +11,7 @@ from podlaw.engine import FieldViolation
 from podlaw.manifests.decoder import ManifestError, decode_all
 from podlaw.manifests.documents import FILE, Documents, Place
 from podlaw.manifests.gaps import EVERYWHERE, INCOMPLETE, is_incomplete
-from podlaw.manifests.json_path import changed, text_at
+from podlaw.manifests.json_path import at, changed, text_at
 from podlaw.manifests.kubelet_files import CONFIGURATION, SUMMARY, configuration, unread_thresholds, why_not
 from podlaw.manifests.metrics import metrics_inputs
 from podlaw.manifests.named_files import ANY, mismatch
@@ -19,7 +19,7 @@ from podlaw.manifests.subjects import LIMIT_RANGE, POD, Source, Subject
 from podlaw.repositories.reading import read
 from podlaw.repositories.sources import sources
 
-_OF_OBJECT: Final = ("kind", "metadata", "spec", "status")
+_OBJECT_KEYS: Final = ("kind", "metadata", "spec", "status")
 
 Name = str | Sequence[str] | Sequence[Source]
 """The names of files, or what a cluster returned instead."""
@@ -33,83 +33,81 @@ class NodeFilesError(Exception):
     """Files that cannot be used: the name of each, and its error."""
 
     def __init__(self, errors: list[str]) -> None:
-        """Join the errors into one message."""
         super().__init__("; ".join(errors))
         self.errors = errors
 
 
 class NodeFiles:
-    """Reads files and collects their errors."""
+    """Reads files and collects their errors, so that :meth:`done` can report them all at once.
+
+    A file that has one error gets no second one about its missing content.
+    """
 
     def __init__(self) -> None:
-        """Start without errors."""
         self.errors: list[str] = []
         self.places: dict[int, str] = {}
         """Where each object is in its file, by its ``id``."""
 
     def objects(self, name: Name, kind: str) -> list[Any]:
         """Return the objects of a kind in a file, including the items of lists."""
-        found: list[Any] = []
-        for value, place in self._documents(name):
-            if is_incomplete(value) and not place.source.is_live:
+        objects = []
+        for document, place in self._read(name):
+            if is_incomplete(document) and not place.source.is_live:
                 self.errors.append(f"{place}: {INCOMPLETE}")
-            items = value.get("items") if isinstance(value, dict) else None
-            for index, item in enumerate(items if isinstance(items, list) else [value]):
-                item_kind = item.get("kind", kind) if isinstance(item, dict) else ""
-                if item_kind == kind and item.keys().isdisjoint(_OF_OBJECT):
-                    self.errors.append(f"{place.source.label}: {mismatch([item], (), ANY)}")
-                elif item_kind == kind:
-                    found.append(item)
-                    self.places[id(item)] = str(place if item is value else place.item(index))
+            for item, item_place in _items_of(document, place):
+                if error := _check_kind(item, kind, place):
+                    self.errors.append(error)
                 else:
-                    step = "; give it to --node, in a file of its own" if item_kind == "Node" else ""
-                    self.errors.append(
-                        f"{place}: contains a {item_kind or 'value that is not an object'} instead of a {kind}{step}"
-                    )
-        return found
+                    objects.append(item)
+                    self.places[id(item)] = str(item_place)
+        return objects
 
     def one(self, name: Name, kind: str) -> Any:
         """Return the only object of a kind in a file; if there are none or several, note an error."""
-        known_errors, found = len(self.errors), self.objects(name, kind)
-        if len(found) != 1 and len(self.errors) == known_errors:
-            self.errors.append(f"{_label(name)}: contains {len(found)} objects of kind {kind} instead of one")
-        return found[0] if found else {}
+        errors_before = len(self.errors)
+        objects = self.objects(name, kind)
+        if len(objects) != 1 and len(self.errors) == errors_before:
+            self.errors.append(f"{_label(name)}: contains {len(objects)} objects of kind {kind} instead of one")
+        return objects[0] if objects else {}
 
     def workloads(self, options: argparse.Namespace, namespace: str = "") -> Documents:
         """Return the objects of ``--pod`` and ``--limit-ranges``, with the settings; one without a kind is a Pod."""
-        name, known_errors = options.pod, len(self.errors)
-        documents = read(name, namespace, settings_for(options), default_kind=POD)
+        documents = read(options.pod, namespace, settings_for(options), default_kind=POD)
         write_errors(f"{notice.place}: warning: {notice.title}: {notice.text}" for notice in input_warnings(documents))
         write_errors(documents.notes)
-        self.errors += documents.errors
-        self.errors += (f"{_label(name)}: {gap.title}: not checked: {gap.text}" for gap in documents.unchecked)
-        self.errors += (f"{subject.place}: {subject.error}" for subject in documents.subjects if subject.error)
-        if len(self.errors) == known_errors and all(subject.kind != POD for subject in documents.subjects):
-            self.errors.append(f"{_label(name)}: contains no Pod and no workload")
+
+        self.errors += _check_workloads(documents, options.pod)
         if documents.skipped and not self.errors:
             write_errors([f"skipped: {documents.skipped_kinds}"])
-        only, *others = {subject.namespace for subject in documents.subjects if subject.kind == POD} or {""}
-        for value in self.objects(getattr(options, "limit_ranges", None) or (), LIMIT_RANGE):
-            own = (text_at(value, "metadata", "namespace") or EVERYWHERE) if others else only  # for one, all apply
-            for unit in documents.parts:
-                unit.state.add_stored(Subject(LIMIT_RANGE, value, "", own))
+
+        if limit_range_files := getattr(options, "limit_ranges", None):
+            _add_limit_ranges(documents, self.objects(limit_range_files, LIMIT_RANGE))
         return documents
 
     def document(self, name: Name, kind: str = SUMMARY) -> Any:
         """Return the only summary or configuration of a kubelet in a file; kubeadm keeps it beside other kinds."""
-        known_errors, found = len(self.errors), [value for value, _ in self._documents(name)]
-        matching = [value for value in found if not why_not(value, kind, is_file=True)]
-        if len(matching) != 1 and len(self.errors) == known_errors:
-            reason = why_not(found[0], kind, is_file=True) if found and not matching else "is not one object"
-            step = "; `podlaw node --help` shows one that you can type" if kind == SUMMARY and not matching else ""
-            self.errors.append(f"{_label(name)}: {reason}{step}")
+        errors_before = len(self.errors)
+        documents = [document for document, _ in self._read(name)]
+        matching = [document for document in documents if not why_not(document, kind, is_file=True)]
+
+        if len(matching) != 1 and len(self.errors) == errors_before:
+            reason = "is not one object"
+            if documents and not matching:
+                reason = why_not(documents[0], kind, is_file=True)
+            if kind == SUMMARY and not matching:
+                reason += "; `podlaw node --help` shows one that you can type"
+            self.errors.append(f"{_label(name)}: {reason}")
         return matching[0] if matching else {}
 
     def metrics(self, name: Name, node: Any, pods: Sequence[Any]) -> Any:
         """Return the metrics of a Node and its Pods, out of those of a whole cluster."""
+        pages = {}
+        for index, (page, _) in enumerate(self._read(name)):
+            # All pages have been read, so none must look like an incomplete list.
+            pages[f"metrics[{index}]"] = changed(page, ("metadata", "continue"), None)
+
         errors: list[FieldViolation] = []
-        pages = [changed(value, ("metadata", "continue"), None) for value, _ in self._documents(name)]
-        inputs = metrics_inputs({f"metrics[{index}]": page for index, page in enumerate(pages)}, node, pods, errors)
+        inputs = metrics_inputs(pages, node, pods, errors)
         self.errors += (f"{_label(name)}: {error.field}: {error.description}" for error in errors)
         return inputs["metrics"]
 
@@ -122,36 +120,93 @@ class NodeFiles:
 
     def steps(self, name: str) -> list[dict[str, Any]]:
         """Return a sequence of observations: the documents of a file, or the list `steps` in its only document."""
-        known_errors, found = len(self.errors), [value for value, _ in self._documents(name)]
-        if len(self.errors) > known_errors:
+        errors_before = len(self.errors)
+        steps = [document for document, _ in self._read(name)]
+        if len(self.errors) > errors_before:
             return []
-        if len(found) == 1 and isinstance(found[0], dict) and isinstance(found[0].get("steps"), list):
-            found = found[0]["steps"]
-        if not found or not all(isinstance(step, dict) and isinstance(step.get("at"), str) for step in found):
+
+        if len(steps) == 1 and isinstance(at(steps[0], ("steps",)), list):
+            steps = steps[0]["steps"]
+        if not steps or not all(map(_is_step, steps)):
             self.errors.append(f"{name}: is not a sequence of objects with `at`, such as 30s, and `summary`")
             return []
-        return found
+        return steps
 
     def done(self) -> None:
         """Raise :class:`NodeFilesError` if there were errors."""
         if self.errors:
             raise NodeFilesError(self.errors)
 
-    def _documents(self, name: Name) -> Iterator[tuple[Any, Place]]:
-        names = [name] if isinstance(name, str) else name
-        for source in (source for one in names for source in (sources([one]) if isinstance(one, str) else [one])):
+    def _read(self, name: Name) -> Iterator[tuple[Any, Place]]:
+        """Yield each YAML or JSON document with its place."""
+        for source in _sources_of(name):
             if reason := source.error or source.unread:
                 self.errors.append(f"{source.label}: {reason}")
                 continue
             try:
                 documents = list(decode_all(source.data, FILE))
-                if not documents:
-                    self.errors.append(f"{source.label}: is empty")
-                for number, document in enumerate(documents):
-                    write_errors([f"{source.label}:{key.line}: warning: {key}" for key in document.duplicates])
-                    yield document.value, Place(source, document.line, (number,))
             except ManifestError as error:
                 self.errors.append(f"{source.label}: {error}")
+                continue
+
+            if not documents:
+                self.errors.append(f"{source.label}: is empty")
+            for number, document in enumerate(documents):
+                write_errors([f"{source.label}:{key.line}: warning: {key}" for key in document.duplicates])
+                yield document.value, Place(source, document.line, (number,))
+
+
+def _sources_of(name: Name) -> Iterator[Source]:
+    entries = [name] if isinstance(name, str) else name
+    for entry in entries:
+        if isinstance(entry, str):
+            yield from sources([entry])
+        else:
+            yield entry
+
+
+def _items_of(document: Any, place: Place) -> list[tuple[Any, Place]]:
+    """Return the items of a list such as a PodList, or else the document itself; each with its place."""
+    items = at(document, ("items",))
+    if not isinstance(items, list):
+        return [(document, place)]
+    return [(item, place.item(index)) for index, item in enumerate(items)]
+
+
+def _check_kind(item: Any, expected: str, place: Place) -> str:
+    """Return an error unless a value is an object of the expected kind. It need not state its kind."""
+    kind = item.get("kind", expected) if isinstance(item, dict) else ""
+    if kind != expected:
+        hint = "; give it to --node, in a file of its own" if kind == "Node" else ""
+        return f"{place}: contains a {kind or 'value that is not an object'} instead of a {expected}{hint}"
+    if item.keys().isdisjoint(_OBJECT_KEYS):
+        return f"{place.source.label}: {mismatch([item], (), ANY)}"
+    return ""
+
+
+def _check_workloads(documents: Documents, name: Name) -> list[str]:
+    errors = list(documents.errors)
+    errors += (f"{_label(name)}: {gap.title}: not checked: {gap.text}" for gap in documents.unchecked)
+    errors += (f"{subject.place}: {subject.error}" for subject in documents.subjects if subject.error)
+    if not errors and all(subject.kind != POD for subject in documents.subjects):
+        errors.append(f"{_label(name)}: contains no Pod and no workload")
+    return errors
+
+
+def _add_limit_ranges(documents: Documents, limit_ranges: list[Any]) -> None:
+    """Add stored LimitRanges. If all Pods are in one namespace, they apply there, whichever namespace they name."""
+    pod_namespaces = {subject.namespace for subject in documents.subjects if subject.kind == POD}
+    for limit_range in limit_ranges:
+        if len(pod_namespaces) > 1:
+            namespace = text_at(limit_range, "metadata", "namespace") or EVERYWHERE
+        else:
+            namespace = next(iter(pod_namespaces), "")
+        for unit in documents.parts:
+            unit.state.add_stored(Subject(LIMIT_RANGE, limit_range, "", namespace))
+
+
+def _is_step(value: Any) -> bool:
+    return isinstance(value, dict) and isinstance(value.get("at"), str)
 
 
 def _label(name: Name) -> str:

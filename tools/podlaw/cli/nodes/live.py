@@ -25,28 +25,30 @@ def node_sources(options: argparse.Namespace) -> NodeSources:
     """
     live = Live(connection_for(options))
     name = options.what
-    found: NodeSources = {
+    sources: NodeSources = {
         "node": list(live.one(NODES, name)),
         "pods": list(live.all(PODS, fieldSelector=f"spec.nodeName={name}")),
     }
     if live.errors:
         raise ClusterError("; ".join(live.errors))
+
     if summary := live.kubelet(name, _SUMMARY):
-        found["summary"] = summary
-    elif not options.summary and (metrics := _metrics(live, name)):
-        found["metrics"] = metrics
+        sources["summary"] = summary
+    elif not options.summary and (metrics := _read_metrics(live, name)):
+        sources["metrics"] = metrics
     if settings := live.kubelet(name, _CONFIGURATION):
-        found["kubelet_config"] = settings
+        sources["kubelet_config"] = settings
     write_errors(live.errors)
-    return found
+    return sources
 
 
-def _metrics(live: Live, node: str) -> list[Source]:
+def _read_metrics(live: Live, node: str) -> list[Source]:
     """Return what the metrics API says about a node and all Pods; it cannot select those of one node."""
-    reader = Live(live.cluster)
+    reader = Live(live.cluster)  # keeps its errors apart
     try:
         metrics = list(reader.one(NODE_METRICS, node))
-        metrics += reader.all(POD_METRICS) if metrics else ()
+        if metrics:
+            metrics += reader.all(POD_METRICS)
     except ClusterError:
         return []  # many clusters lack this API, and the missing summary is reported
     if reader.errors:
@@ -56,11 +58,16 @@ def _metrics(live: Live, node: str) -> list[Source]:
 
 
 def live_inputs(options: argparse.Namespace) -> tuple[NodeSources, Documents]:
-    """Also return the objects of ``--pod``, with what the cluster applies to them; raise :class:`NodeFilesError`."""
+    """Return the state of a node, and the objects of ``--pod`` with what the cluster applies to them.
+
+    :raises NodeFilesError: if the files or the cluster cannot be read.
+    """
     try:
-        files, live = NodeFiles(), Live(connection_for(options))
+        files = NodeFiles()
+        live = Live(connection_for(options))
         workloads = files.workloads(options, live.cluster.namespace) if options.pod else Documents()
         files.done()
+
         for unit in workloads.parts:
             add_surroundings(unit, live, kinds_read([options.rules], ""))
         write_errors(live.errors)
