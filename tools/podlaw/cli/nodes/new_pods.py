@@ -36,24 +36,40 @@ class NewPod:
 
 
 def new_pod(answer: Answer, names: InputNames, *, has_assumed_usage: bool = False) -> NewPod:
-    """Return the answer with the findings that neither its outcome nor the report on the node repeats."""
-    pod, owner = (answer.verdict or pb.Verdict()).on_node, answer.subject.owner
-    outcome, status = _outcome(answer, pod, doubt_on_node(pod, has_assumed_usage=has_assumed_usage), names)
-    findings = (finding for finding in (*answer.refusals, *answer.warnings) if finding.root != "node")
-    remarks = list(dict.fromkeys(labelled(finding) for finding in findings if finding.name != NOT_CHECKED_ON_NODE))
+    """Summarize the answer about a new Pod."""
+    pod = (answer.verdict or pb.Verdict()).on_node
+    gap = doubt_on_node(pod, has_assumed_usage=has_assumed_usage)
+    outcome, status = _outcome(answer, pod, gap, names)
+
+    remarks = _finding_remarks(answer)
     if doubt := unasked_doubt(pod, names.cause):
         remarks.append(doubt)
     if pod.fit.is_node_empty:
         remarks.append("the node was taken as empty: --pods names the Pods on it")
+
+    owner = answer.subject.owner
     if owner is not None and owner.wanted > 1:
         remarks.append(f"the figures below are for one of its {owner.wanted} Pods")
-        remarks += ["the assumed usage of the others does not count"] if has_assumed_usage else []
+        if has_assumed_usage:
+            remarks.append("the assumed usage of the others does not count")
     return NewPod(answer.label, outcome, status, remarks, pod)
 
 
+def _finding_remarks(answer: Answer) -> list[str]:
+    """Return the findings that neither the outcome nor the report on the node repeats, each once."""
+    remarks = [
+        labelled(finding)
+        for finding in (*answer.refusals, *answer.warnings)
+        if finding.root != "node" and finding.name != NOT_CHECKED_ON_NODE
+    ]
+    return list(dict.fromkeys(remarks))
+
+
 def _outcome(answer: Answer, pod: pb.PodOnNode, gap: pb.Unknown | None, names: InputNames) -> tuple[str, int]:
+    """Return what happens to the Pod, and the exit status: 1 for a failure, 2 for a doubt."""
     if pod.fit.fits == pb.DECISION_NO:
-        return f"does not fit: {', '.join(pod.fit.reasons)}{'; it is also rejected' if answer.refused else ''}", 1
+        rejection = "; it is also rejected" if answer.refused else ""
+        return f"does not fit: {', '.join(pod.fit.reasons)}{rejection}", 1
     if answer.refused:
         return "is rejected", 1
     if answer.reason:
@@ -78,5 +94,5 @@ def _outcome_with_room(pod: pb.PodOnNode, gap: pb.Unknown | None, names: InputNa
 
 
 def _cause(gap: pb.Unknown, pod: pb.PodOnNode, names: InputNames) -> str:
-    is_said = any(finding.name == UNUSABLE and finding.field == gap.input for finding in pod.findings)
-    return "see the warning about the node" if is_said and gap.input.startswith("node.") else names.cause(gap)
+    has_warning = any(finding.name == UNUSABLE and finding.field == gap.input for finding in pod.findings)
+    return "see the warning about the node" if has_warning and gap.input.startswith("node.") else names.cause(gap)

@@ -40,7 +40,7 @@ class Place:
 
     @property
     def label(self) -> str:
-        """The same before a name in a list."""
+        """The number as it precedes a name in a list: "2." or "2="."""
         return self.cell if self.is_tied else f"{self.cell}."
 
 
@@ -48,17 +48,19 @@ def order_of(pods: Sequence[pb.PodOnNode], signal: str) -> list[Place]:
     """Return the Pods in the order of their eviction for a signal."""
     ranked = [(pod, rank) for pod in pods for rank in pod.ranks if rank.signal == signal]
     ranked.sort(key=lambda pair: pair[1].rank)
+
     places: list[Place] = []
     follows_tie = False
     for pod, rank in ranked:
         ties_with_next = rank.criterion == _NO_CRITERION and rank.rank < rank.pod_count
-        places.append(Place(pod, rank, places[-1].number if follows_tie else rank.rank, follows_tie or ties_with_next))
+        number = places[-1].number if follows_tie else rank.rank
+        places.append(Place(pod, rank, number, is_tied=follows_tie or ties_with_next))
         follows_tie = ties_with_next
     return places
 
 
 def by_urgency(report: pb.NodeReport) -> list[pb.Pressure]:
-    """Return the pressures by their state; those without one by the share that is left above their threshold."""
+    """Sort the pressures by their state, and resources that are not short by their distance from the threshold."""
 
     def key(pressure: pb.Pressure) -> tuple[int, bool, float]:
         state = _STATES.index(pressure.state) if pressure.state in _STATES else 0
@@ -75,14 +77,18 @@ def outcome(pod: pb.PodOnNode, report: pb.NodeReport) -> str:
         return "evicted"
     if pod.eviction.is_protected:
         return "protected"
+
     crossed = [pressure for pressure in by_urgency(report) if pressure.state in _WHEN_NEEDED]
     for pressure in crossed:
         if any(consumer.is_needed and consumer.pod == pod_name(pod) for consumer in pressure.pods):
-            is_tied = any(
-                place.is_tied and place.pod.about == pod.about for place in order_of(report.pods, pressure.signal)
-            )
-            return "may be evicted" if is_tied and pressure.state == EVICTING else _WHEN_NEEDED[pressure.state]
+            if pressure.state == EVICTING and _is_tied(pod, report, pressure.signal):
+                return "may be evicted"
+            return _WHEN_NEEDED[pressure.state]
     return _later_outcome(pod, report)
+
+
+def _is_tied(pod: pb.PodOnNode, report: pb.NodeReport, signal: str) -> bool:
+    return any(place.is_tied and place.pod.about == pod.about for place in order_of(report.pods, signal))
 
 
 def _later_outcome(pod: pb.PodOnNode, report: pb.NodeReport) -> str:
