@@ -1,10 +1,10 @@
 """Formats what is wrong on a node: the cause, who uses the resource, who goes first, and what to do."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
-from typing import Final
+from typing import Final, NamedTuple
 
-from podlaw.cli.nodes.details import Details
+from podlaw.cli.nodes.details import Details, OomKill
 from podlaw.cli.nodes.outcomes import NO_PRESSURE, TIE_NOTE, Place, by_urgency, order_of, outcome
 from podlaw.cli.nodes.text import IN_BYTES, pod_name, size, size_in_bytes
 from podlaw.cli.output.pod_totals import explain_replaced_budget
@@ -13,219 +13,312 @@ from podlaw.diagnosis.usage import largest_users
 from podlaw.manifests.names import counted
 from podlaw.v1 import policy_pb2 as pb
 
-_USERS: Final = 3
-_PARTS: Final = 2
-_OUTCOME: Final = "outcome"
-_PLACES: Final = 4
-_EVICTIONS: Final = 4
-_EARLIER: Final = 2
-_HOUR: Final = 60
-_RECENT: Final = 24 * _HOUR
-"""For how many minutes an OOM kill is mentioned."""
-_PENDING: Final = "pendingResize"
-_SMALL: Final = 100
+# How many entries each list shows.
+_MAX_USERS: Final = 3
+_MAX_PARTS: Final = 2
+_MAX_PLACES: Final = 4
+_MAX_EVICTIONS: Final = 4
+_MAX_HISTORY: Final = 2
+
+_MINUTES_PER_HOUR: Final = 60
+_RECENT_MINUTES: Final = 24 * _MINUTES_PER_HOUR
+"""For how long an OOM kill is mentioned."""
+_NEGLIGIBLE_RATIO: Final = 100
 """An amount is too small to show beside one that is this many times as large."""
+_OUTCOME: Final = "outcome"
+_PENDING_RESIZE: Final = "pendingResize"
 
 
-class Causes:
-    """The paragraphs about a node that has measurements."""
+class _User(NamedTuple):
+    """A line in the list of the largest users of a resource."""
+
+    name: str
+    usage: int
+    parts: Sequence[pb.Consumer] = ()
+
+
+class CauseText:
+    """Writes the paragraphs about a node that has measurements. They go into detail about one signal."""
 
     def __init__(self, details: Details, report: pb.NodeReport, style: Style) -> None:
-        """Choose the signal to explain: the one asked about, else the most urgent, or memory after an OOM kill."""
-        signal, pressures = details.asked_signal, by_urgency(report)
-        self._report, self._style, self._asked = report, style, signal
-        self._node = f"Node {report.name}" if report.name else "The node"
-        self._short = [pressure for pressure in pressures if pressure.state != NO_PRESSURE]
-        self._workloads, self._measured = details.workloads, details.measured_at
-        self._kills = [kill for kill in details.kills if _minutes(kill[0], self._measured) < _RECENT]
-        if self._kills and not self._short:
+        self._details = details
+        self._report = report
+        self._style = style
+        self._asked_signal = details.asked_signal
+
+        pressures = by_urgency(report)
+        self._shortages = [pressure for pressure in pressures if pressure.state != NO_PRESSURE]
+        self._over_limit = list(_find_exceeded_limits(report))
+        self._past_evictions = list(details.evicted.items())
+        self._kills = [kill for kill in details.kills if self._minutes_since(kill) < _RECENT_MINUTES]
+
+        # The focus is on the signal that was asked about, else on the most urgent, or on memory after an OOM kill.
+        if self._kills and not self._shortages:
             pressures.sort(key=lambda pressure: pressure.resource != "memory")
-        self._pressure = next((each for each in pressures if not signal or signal in each.signals), None)
-        self._order = order_of(report.pods, signal or pressures[0].signal)
-        self._over_limit = [(pod, check) for pod in report.pods if (check := _exceeded(pod))]
-        self._earlier = list(details.evicted.items())
+        if self._asked_signal:
+            pressures = [pressure for pressure in pressures if self._asked_signal in pressure.signals]
+        self._focus = pressures[0] if pressures else None
+        self._order = order_of(report.pods, self._asked_signal or pressures[0].signal)
 
     @property
     def is_calm(self) -> bool:
         """Whether nothing is short and no Pod is evicted."""
-        return not (self._short or self._over_limit)
+        return not (self._shortages or self._over_limit)
 
     @property
     def has_order(self) -> bool:
-        """Whether the order for the signal is known."""
+        """Whether the eviction order for the signal is known."""
         return bool(self._order)
+
+    @property
+    def _is_focus_short(self) -> bool:
+        return self._focus is not None and self._focus.state != NO_PRESSURE
 
     def causes(self) -> list[Iterator[str]]:
         """Return the paragraphs about what is short, and about Pods that exceed limits or were evicted."""
-        if self._short:
-            return [self._pressures(), self._storage(), self._history(), self._users()]
-        return [self._storage(), self._history(), self._pressures(), self._users()]
+        if self._shortages:
+            return [self._pressure_lines(), self._storage_lines(), self._history_lines(), self._user_lines()]
+        return [self._storage_lines(), self._history_lines(), self._pressure_lines(), self._user_lines()]
 
     def order(self) -> Iterator[str]:
         """Yield the start of the eviction order; for the signal that was asked about, all of it with reasons."""
-        if not self._order or (not self._asked and not self._short and (self._over_limit or self._earlier)):
+        if not self._order:
             return
-        signal = self._order[0].rank.signal
-        if self._asked:
-            yield f"Eviction order for {signal}{', if it runs short' if self._is_plenty else ''}:"
-            for place in self._order:
-                yield f"  {place.label} {pod_name(place.pod)} {place.rank.reason}{self._fate(place)}"
-                yield from (f"     {text}" for text in _remarks(place.pod, _PENDING))
-            return
-        shown = self._order[:_PLACES]
-        heading = "Order of eviction, if it runs short" if self._is_plenty else "Order of eviction"
-        rows = [(heading, "uses", "request", "priority", _OUTCOME), *map(self._row, shown)]
-        yield from self._columns([row[:-1] if self._is_plenty else row for row in rows])
-        if len(shown) < len(self._order):
-            yield f"  and {len(self._order) - len(shown)} more; --signal {signal} explains each place"
-        if any(place.is_tied for place in shown):
-            yield f"  {TIE_NOTE}"
-        if any(_remarks(place.pod, _PENDING) for place in shown):
-            yield "  * what the kubelet has allocated; a resize of the Pod has not finished"
+        has_other_cause = self._over_limit or self._past_evictions
+        if self._asked_signal:
+            yield from self._order_with_reasons()
+        elif self._shortages or not has_other_cause:
+            yield from self._start_of_order()
 
     def next_steps(self) -> Iterator[str]:
-        """Yield what to do, if anything is short or has ended."""
-        steps = [advice for pressure in self._short[:1] for advice in pressure.advice]
-        if self._short and not steps:
-            steps.append("To see who uses it, the summary needs the statistics of all Pods of the node.")
-        for pod, check in self._over_limit[:_EVICTIONS]:
-            steps.append(f"In {pod_name(pod)}, {check.part} needs {check.to_change}.")
-        if self._kills and not steps:
-            _, name, container = self._kills[-1]
-            steps.append(
-                f"Check the memory request and limit of container {container} of {name}. "
-                "The kernel kills at a limit, or when the node is full."
-            )
-        if self._earlier and not steps:
-            steps.append(f"Compare the requests and limits of {self._earlier[-1][0]} with its eviction message.")
+        """Yield what to do about the present problems, or else about the last kill or eviction."""
+        steps = self._steps_for_present() or self._steps_for_past()
         for number, step in enumerate(steps):
-            yield f"{'Also' if number else 'Next'}: {step}"
+            label = "Next" if number == 0 else "Also"
+            yield f"{label}: {step}"
 
-    @property
-    def _is_plenty(self) -> bool:
-        return self._pressure is None or self._pressure.state == NO_PRESSURE
+    def _steps_for_present(self) -> list[str]:
+        steps: list[str] = []
+        if self._shortages:
+            steps += self._shortages[0].advice
+            if not steps:
+                steps.append("To see who uses it, the summary needs the statistics of all Pods of the node.")
+        for pod, check in self._over_limit[:_MAX_EVICTIONS]:
+            steps.append(f"In {pod_name(pod)}, {check.part} needs {check.to_change}.")
+        return steps
 
-    def _pressures(self) -> Iterator[str]:
-        for number, pressure in enumerate(self._short):
-            yield f"{f'{self._node} is' if number == 0 else 'It is also'} short of {pressure.title}."
+    def _steps_for_past(self) -> list[str]:
+        if self._kills:
+            kill = self._kills[-1]
+            step = f"Check the memory request and limit of container {kill.container} of {kill.pod}."
+            return [f"{step} The kernel kills at a limit, or when the node is full."]
+        if self._past_evictions:
+            name, _ = self._past_evictions[-1]
+            return [f"Compare the requests and limits of {name} with its eviction message."]
+        return []
+
+    def _pressure_lines(self) -> Iterator[str]:
+        node = f"Node {self._report.name}" if self._report.name else "The node"
+        for number, pressure in enumerate(self._shortages):
+            opening = f"{node} is" if number == 0 else "It is also"
+            yield f"{opening} short of {pressure.title}."
             yield from self._style.paragraph(pressure.summary, 2)
-        if not self._short:
-            has_doubts = any(
-                gap.part in ("nodePressure", "otherSignals") for pod in self._report.pods for gap in pod.unknown
-            )
-            extent = " that podlaw could check" if has_doubts else ""
-            yield f"{self._node} crosses no eviction threshold{extent}{' now' if self._earlier or self._kills else ''}."
-        if self._pressure is not None and self._is_plenty and (self._asked or not self._over_limit):
-            yield f"  {'' if self._asked or self._kills else 'Closest: '}{self._pressure.summary}"
 
-    def _users(self) -> Iterator[str]:
-        pressure = self._pressure
+        if not self._shortages:
+            extent = " that podlaw could check" if _has_unchecked_thresholds(self._report) else ""
+            when = " now" if self._past_evictions or self._kills else ""
+            yield f"{node} crosses no eviction threshold{extent}{when}."
+
+        # A resource that is not short has had no summary yet.
+        if self._focus is None or self._is_focus_short:
+            return
+        if self._asked_signal or not self._over_limit:
+            label = "" if self._asked_signal or self._kills else "Closest: "
+            yield f"  {label}{self._focus.summary}"
+
+    def _user_lines(self) -> Iterator[str]:
+        pressure = self._focus
         if pressure is None or not pressure.HasField("outside_pods"):
             return
-        workloads = largest_users(pressure, self._workloads)
-        users = list(map(_user, workloads[:_USERS]))
-        if others := [pod for workload in workloads[_USERS:] for pod in workload.parts]:
-            users.append((f"{counted(len(others), 'other Pod')}", sum(consumer.usage for consumer in others), []))
-        users.append((pressure.outside_pods.name, pressure.outside_pods.usage, list(pressure.outside_pods.parts)))
+        users = _list_users(pressure, self._details.workloads)
+        longest_name = max(len(user.name) for user in users)
+        name_width = min(longest_name, self._style.width // 3)
+
         yield f"Largest users of {pressure.title} now:"
-        names = min(max(len(name) for name, _, _ in users), self._style.width // 3)
-        for name, usage, parts in users:
-            line = f"  {_amount(usage, pressure.resource):>7}  {name:{names}}"
-            largest = _largest([(part.name, part.usage) for part in parts], pressure.resource)
-            if len(line) + 2 + len(largest) <= self._style.width:
-                yield f"{line}  {largest}"
+        for user in users:
+            total = f"  {_format_amount(user.usage, pressure.resource):>7}  {user.name:{name_width}}"
+            parts = _describe_largest([(part.name, part.usage) for part in user.parts], pressure.resource)
+            line = f"{total}  {parts}"
+            if len(line) <= self._style.width:
+                yield line
             else:
-                yield from filter(str.strip, (line, f"{'':13}{largest}"))
+                yield total
+                if parts:
+                    yield " " * 13 + parts  # indented below the name
 
-    def _columns(self, rows: Sequence[Sequence[str]]) -> Iterator[str]:
-        """Yield a table under its heading; if names are too long for that, the values follow each name in words."""
-        widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
-        if sum(widths) + 2 * (len(widths) - 1) <= self._style.width:
-            yield from ("  ".join(map(str.ljust, row, widths)) for row in rows)
-            return
-        (heading, *titles), *places = rows
-        yield f"{heading}:"
-        for name, *cells in places:
-            yield name
-            yield "     " + ", ".join(
-                cell if title == _OUTCOME else f"{title} {cell}" for title, cell in zip(titles, cells, strict=True)
-            )
-
-    def _row(self, place: Place) -> tuple[str, ...]:
-        rank = place.rank
-        return (
-            f"  {place.label} {pod_name(place.pod)}",
-            _amount(rank.usage, rank.resource) if rank.HasField("usage") else "?",
-            (size(rank.request) if rank.request else "-") + ("*" if _remarks(place.pod, _PENDING) else ""),
-            str(rank.priority),
-            outcome(place.pod, self._report),
-        )
-
-    def _fate(self, place: Place) -> str:
-        return "" if self._is_plenty else f" ({outcome(place.pod, self._report)})"
-
-    def _storage(self) -> Iterator[str]:
-        for pod, check in self._over_limit[:_EVICTIONS]:
-            used = size_in_bytes(check.used)
-            shown = size(used) if -size_in_bytes(check.left) * _SMALL > used else f"{used} bytes"
-            what = shown if check.check == "emptyDir" else f"{shown} of local storage"
-            yield f"{pod_name(pod)} is evicted: {check.part} uses {what}, above its limit of {check.limit}."
-            if check.check == "pod":
-                terms = [term for term in pod.storage.usage_terms if term.is_counted]
-                if largest := _largest([(term.part, size_in_bytes(term.amount)) for term in terms], IN_BYTES[0]):
-                    yield f"  Largest parts: {largest}."
-                limits = ", ".join(f"{term.part} {term.amount}" for term in pod.storage.budget_terms)
-                reason = explain_replaced_budget(pod.storage)
-                yield f"  It has this limit {reason}." if reason else f"  Its limit is the total of: {limits}."
-            rounded = _remarks(pod, "pageRounding", check.part) if check.check == "emptyDir" else ()
-            yield from (f"  {text[:1].upper()}{text[1:]}." for text in rounded)
-        if others := self._over_limit[_EVICTIONS:]:
+    def _storage_lines(self) -> Iterator[str]:
+        for pod, check in self._over_limit[:_MAX_EVICTIONS]:
+            yield from _describe_exceeded_limit(pod, check)
+        if others := self._over_limit[_MAX_EVICTIONS:]:
             yield f"Limits on local storage also evict {counted(len(others), 'other Pod')}; -v lists them."
 
-    def _history(self) -> Iterator[str]:
-        shown = self._earlier[-_EARLIER:] if self.is_calm else []
-        yield from (f"{name} was evicted: {message}" for name, message in shown)
-        if others := len(self._earlier) - len(shown):
-            yield f"The kubelet has already evicted {counted(others, 'other Pod' if shown else 'Pod')}; -v lists them."
-        for time, pod, container in self._kills[-_EARLIER:]:
-            minutes = _minutes(time, self._measured)
-            age = counted(minutes // _HOUR, "hour") if minutes >= _HOUR else counted(minutes, "minute")
-            when = (f" at {time}" if time else "") + (f", {age} before the statistics" if minutes > 0 else "")
-            yield f"Container {container} of {pod} was OOMKilled{when}."
-        if older := self._kills[:-_EARLIER]:
+    def _history_lines(self) -> Iterator[str]:
+        shown = self._past_evictions[-_MAX_HISTORY:] if self.is_calm else []
+        for name, message in shown:
+            yield f"{name} was evicted: {message}"
+        if hidden_count := len(self._past_evictions) - len(shown):
+            noun = "other Pod" if shown else "Pod"
+            yield f"The kubelet has already evicted {counted(hidden_count, noun)}; -v lists them."
+
+        for kill in self._kills[-_MAX_HISTORY:]:
+            yield _describe_kill(kill, self._minutes_since(kill))
+        if older := self._kills[:-_MAX_HISTORY]:
             yield f"The kernel has also killed {counted(len(older), 'other container')}."
 
+    def _minutes_since(self, kill: OomKill) -> int:
+        """Return the whole minutes from a kill to the statistics; 0 if either time is unknown."""
+        try:
+            age = datetime.fromisoformat(self._details.measured_at) - datetime.fromisoformat(kill.time)
+        except (TypeError, ValueError):
+            return 0
+        return age // timedelta(minutes=1)
 
-def _minutes(start: str, end: str) -> int:
-    """Return the whole minutes between two times; 0 if one is unknown."""
-    try:
-        return (datetime.fromisoformat(end) - datetime.fromisoformat(start)) // timedelta(minutes=1)
-    except (TypeError, ValueError):
-        return 0
+    def _order_with_reasons(self) -> Iterator[str]:
+        proviso = "" if self._is_focus_short else ", if it runs short"
+        yield f"Eviction order for {self._asked_signal}{proviso}:"
+        for place in self._order:
+            fate = f" ({outcome(place.pod, self._report)})" if self._is_focus_short else ""
+            yield f"  {place.label} {pod_name(place.pod)} {place.rank.reason}{fate}"
+            for remark in _remarks(place.pod, _PENDING_RESIZE):
+                yield f"     {remark}"
+
+    def _start_of_order(self) -> Iterator[str]:
+        shown = self._order[:_MAX_PLACES]
+        if self._is_focus_short:
+            headings = ["Order of eviction", "uses", "request", "priority", _OUTCOME]
+            rows = [[*_order_row(place), outcome(place.pod, self._report)] for place in shown]
+        else:
+            headings = ["Order of eviction, if it runs short", "uses", "request", "priority"]
+            rows = [_order_row(place) for place in shown]
+        yield from _order_table(headings, rows, self._style.width)
+
+        if hidden := self._order[_MAX_PLACES:]:
+            yield f"  and {len(hidden)} more; --signal {hidden[0].rank.signal} explains each place"
+        if any(place.is_tied for place in shown):
+            yield f"  {TIE_NOTE}"
+        if any(_remarks(place.pod, _PENDING_RESIZE) for place in shown):
+            yield "  * what the kubelet has allocated; a resize of the Pod has not finished"
 
 
-def _user(workload: pb.Consumer) -> tuple[str, int, list[pb.Consumer]]:
-    """Return the name, the usage and the parts to show: replicas are one user, and a single Pod has its own parts."""
-    pod, *replicas = workload.parts
-    if replicas:
-        return f"{workload.name}, {counted(len(workload.parts), 'Pod')}", workload.usage, []
-    return pod.pod or pod.name, pod.usage, list(pod.parts)
+def _order_row(place: Place) -> list[str]:
+    rank = place.rank
+    usage = _format_amount(rank.usage, rank.resource) if rank.HasField("usage") else "?"
+    request = size(rank.request) if rank.request else "-"
+    if _remarks(place.pod, _PENDING_RESIZE):
+        request += "*"
+    return [f"  {place.label} {pod_name(place.pod)}", usage, request, str(rank.priority)]
 
 
-def _exceeded(pod: pb.PodOnNode) -> pb.StorageCheck | None:
-    """Return the check of local storage that evicts a Pod."""
-    return next((check for check in pod.storage.checks if check.is_over and check.check == pod.eviction.check), None)
+def _order_table(headings: list[str], rows: list[list[str]], max_width: int) -> Iterator[str]:
+    """Yield a table. If the names are too long for that, the values follow each name in words."""
+    widths = [max(map(len, column)) for column in zip(headings, *rows, strict=True)]
+    lines = ["  ".join(map(str.ljust, row, widths)) for row in (headings, *rows)]
+    if len(lines[0]) <= max_width:
+        yield from lines
+        return
+
+    title, *labels = headings
+    yield f"{title}:"
+    for name, *cells in rows:
+        phrases = [cell if label == _OUTCOME else f"{label} {cell}" for label, cell in zip(labels, cells, strict=True)]
+        yield name
+        yield "     " + ", ".join(phrases)
+
+
+def _has_unchecked_thresholds(report: pb.NodeReport) -> bool:
+    return any(gap.part in ("nodePressure", "otherSignals") for pod in report.pods for gap in pod.unknown)
+
+
+def _list_users(pressure: pb.Pressure, workload_names: Mapping[str, str]) -> list[_User]:
+    """Return the largest workloads, then all other Pods together, then the usage outside Pods."""
+    workloads = largest_users(pressure, workload_names)
+    users = [_as_user(workload) for workload in workloads[:_MAX_USERS]]
+
+    other_pods = [pod for workload in workloads[_MAX_USERS:] for pod in workload.parts]
+    if other_pods:
+        users.append(_User(counted(len(other_pods), "other Pod"), sum(pod.usage for pod in other_pods)))
+
+    outside = pressure.outside_pods
+    return [*users, _User(outside.name, outside.usage, outside.parts)]
+
+
+def _as_user(workload: pb.Consumer) -> _User:
+    """Show replicas as one user, and a single Pod under its own name and with its parts."""
+    pods = workload.parts
+    if len(pods) > 1:
+        return _User(f"{workload.name}, {counted(len(pods), 'Pod')}", workload.usage)
+    only = pods[0]
+    return _User(only.pod or only.name, only.usage, only.parts)
+
+
+def _find_exceeded_limits(report: pb.NodeReport) -> Iterator[tuple[pb.PodOnNode, pb.StorageCheck]]:
+    """Yield each Pod that a limit on local storage evicts, with the check of that limit."""
+    for pod in report.pods:
+        for check in pod.storage.checks:
+            if check.is_over and check.check == pod.eviction.check:
+                yield pod, check
+                break
+
+
+def _describe_exceeded_limit(pod: pb.PodOnNode, check: pb.StorageCheck) -> Iterator[str]:
+    used = size_in_bytes(check.used)
+    excess = -size_in_bytes(check.left)
+    usage = size(used) if excess * _NEGLIGIBLE_RATIO > used else f"{used} bytes"  # rounding would hide a tiny excess
+    if check.check != "emptyDir":
+        usage += " of local storage"
+    yield f"{pod_name(pod)} is evicted: {check.part} uses {usage}, above its limit of {check.limit}."
+
+    if check.check == "pod":
+        yield from _describe_pod_storage(pod)
+    elif check.check == "emptyDir":
+        for remark in _remarks(pod, "pageRounding", check.part):
+            yield f"  {remark[:1].upper()}{remark[1:]}."
+
+
+def _describe_pod_storage(pod: pb.PodOnNode) -> Iterator[str]:
+    """Yield what uses the local storage of a Pod, and where its limit comes from."""
+    parts = [(term.part, size_in_bytes(term.amount)) for term in pod.storage.usage_terms if term.is_counted]
+    if largest := _describe_largest(parts, "ephemeral-storage"):
+        yield f"  Largest parts: {largest}."
+
+    if reason := explain_replaced_budget(pod.storage):
+        yield f"  It has this limit {reason}."
+    else:
+        limits = ", ".join(f"{term.part} {term.amount}" for term in pod.storage.budget_terms)
+        yield f"  Its limit is the total of: {limits}."
+
+
+def _describe_kill(kill: OomKill, minutes_ago: int) -> str:
+    when = f" at {kill.time}" if kill.time else ""
+    if minutes_ago > 0:
+        hours = minutes_ago // _MINUTES_PER_HOUR
+        age = counted(hours, "hour") if hours else counted(minutes_ago, "minute")
+        when += f", {age} before the statistics"
+    return f"Container {kill.container} of {kill.pod} was OOMKilled{when}."
+
+
+def _describe_largest(parts: Sequence[tuple[str, int]], resource: str) -> str:
+    """Name the largest parts of a usage, each with its amount."""
+    largest = sorted(parts, key=lambda part: -part[1])[:_MAX_PARTS]
+    top_usage = max((usage for _, usage in largest), default=0)
+    notable = [(name, usage) for name, usage in largest if usage * _NEGLIGIBLE_RATIO > top_usage]
+    return ", ".join(f"{name} {_format_amount(usage, resource)}" for name, usage in notable)
 
 
 def _remarks(pod: pb.PodOnNode, kind: str, part: str = "") -> list[str]:
+    """Return the remarks of one kind about a Pod, or only those about one part of it."""
     return [remark.text for remark in pod.remarks if remark.kind == kind and part in ("", remark.part)]
 
 
-def _amount(number: int, resource: str) -> str:
+def _format_amount(number: int, resource: str) -> str:
     return size(number) if resource in IN_BYTES else str(number)
-
-
-def _largest(parts: Sequence[tuple[str, int]], resource: str) -> str:
-    """Return the largest parts of a usage in words."""
-    largest = sorted(parts, key=lambda part: -part[1])[:_PARTS]
-    return ", ".join(f"{name} {_amount(usage, resource)}" for name, usage in largest if usage * _SMALL > largest[0][1])

@@ -1,11 +1,14 @@
 """What the text about a node needs beside the typed report."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, Self
+from typing import Any, NamedTuple, Self
+
+import msgspec
 
 from podlaw.answers.input_names import InputNames
 from podlaw.answers.node_overview import name_of
+from podlaw.cli.nodes.conclusions import Overview
 from podlaw.cli.nodes.text import eviction_text
 from podlaw.diagnosis.symptoms import oom_kills
 from podlaw.diagnosis.usage import workload_of
@@ -13,29 +16,40 @@ from podlaw.manifests.json_path import at, text_at
 from podlaw.v1 import policy_pb2 as pb
 
 
+class OomKill(NamedTuple):
+    """A container that the kernel killed for lack of memory. ``time`` is empty if it is unknown."""
+
+    time: str
+    pod: str
+    container: str
+
+
 @dataclass(frozen=True, slots=True)
 class Details:
-    """What the rules conclude about a node, and ``NodeReport`` has no field for. Pods are known by their names."""
+    """The facts about a node that ``NodeReport`` has no field for. Pods are named as NAMESPACE/NAME."""
 
     kubernetes: str
     has_conditions: bool
     """Whether the conditions of the report are known."""
     reported_conditions: Sequence[str]
-    """Those in the status of the Node."""
+    """The conditions in the status of the Node."""
     not_ready: str
     config_error: str
     default_settings: Mapping[str, str]
     signals: Sequence[str]
-    """Those with an eviction order, as the policy lists them."""
+    """The signals with an eviction order, as the policy lists them."""
     possible_evictions: Sequence[str]
     unanswered: Sequence[str]
     """The errors in the input, each once."""
+    has_unusable_input: bool
+    """Whether one of them leaves a question about the whole node unanswered."""
     finished: frozenset[str]
     evicted: Mapping[str, str]
     """The kubelet's message, for each Pod that it has evicted."""
     workloads: Mapping[str, str]
-    kills: Sequence[tuple[str, str, str]]
-    """The time, the Pod and the container of each OOM kill, the latest last."""
+    """The workload of each Pod."""
+    kills: Sequence[OomKill]
+    """Sorted by time."""
     measured_at: str
     asked_signal: str
     names: InputNames
@@ -44,31 +58,58 @@ class Details:
     @classmethod
     def of(
         cls,
-        overview: Mapping[str, Any],
+        overview_json: Mapping[str, Any],
         inputs: Mapping[str, Any],
         names: InputNames | None = None,
         findings: Sequence[pb.Finding] = (),
     ) -> Self:
         """Read the result of ``build_overview``, the inputs of its request, and the findings about the node."""
-        names, causes = names or InputNames(), (cause for gap in overview["refused"] for cause in gap["because"])
-        pods, times = inputs.get("nodePods", ()), [text_at(item, "timestamp") for item in inputs.get("metrics", ())]
-        evidence = overview.get("observations") or at(inputs, ("node", "status", "conditions"))
+        overview = msgspec.convert(overview_json, Overview)
+        names = names or InputNames()
+        pods = inputs.get("nodePods", ())
+
         return cls(
-            kubernetes=overview["kubernetes"],
-            has_conditions=bool(evidence) and ("nodeConditions" in overview or "conditionsOfNode" in overview),
-            reported_conditions=overview.get("conditionsOfNode", ()),
-            not_ready=overview.get("notReady", ""),
-            has_kubelet_config="kubeletConfig" in inputs,
-            config_error=overview.get("configError", ""),
-            default_settings=overview.get("filledIn", {}),
-            signals=list(overview["rankings"]),
-            possible_evictions=list(map(eviction_text, overview.get("evictions", ()))),
-            unanswered=[f"warning: {text}" for text in names.errors(findings).values() or dict.fromkeys(causes)],
-            finished=frozenset(pod["name"] for pod in overview["pods"] if pod.get("isFinished")),
-            evicted={pod["name"]: pod["evictedWith"] for pod in overview["pods"] if "evictedWith" in pod},
+            kubernetes=overview.kubernetes,
+            has_conditions=_are_conditions_known(overview, inputs),
+            reported_conditions=overview.conditions_of_node or (),
+            not_ready=overview.not_ready,
+            config_error=overview.config_error,
+            default_settings=overview.filled_in,
+            signals=list(overview.rankings),
+            possible_evictions=list(map(eviction_text, overview.evictions)),
+            unanswered=[f"warning: {error}" for error in _input_errors(overview, findings, names)],
+            has_unusable_input=any(not question.about for question in overview.refused),
+            finished=frozenset(pod.name for pod in overview.pods if pod.is_finished),
+            evicted={pod.name: pod.evicted_with for pod in overview.pods if pod.evicted_with is not None},
             workloads={name_of(pod): workload_of(pod) for pod in pods},
-            kills=sorted((time, name_of(pod), name) for pod in pods for name, time in oom_kills(pod).items()),
-            measured_at=text_at(inputs, "summary", "node", "memory", "time") or max(times, default=""),
+            kills=sorted(_find_kills(pods)),
+            measured_at=_time_of_measurement(inputs),
             asked_signal=inputs.get("signal", ""),
             names=names,
+            has_kubelet_config="kubeletConfig" in inputs,
         )
+
+
+def _are_conditions_known(overview: Overview, inputs: Mapping[str, Any]) -> bool:
+    has_evidence = bool(overview.observations or at(inputs, ("node", "status", "conditions")))
+    are_concluded = overview.node_conditions is not None or overview.conditions_of_node is not None
+    return has_evidence and are_concluded
+
+
+def _input_errors(overview: Overview, findings: Sequence[pb.Finding], names: InputNames) -> list[str]:
+    """Return the errors in the input. Those from findings are preferred, because they can name the file."""
+    if errors := names.errors(findings):
+        return list(errors.values())
+    reasons = [reason for question in overview.refused for reason in question.because]
+    return list(dict.fromkeys(reasons))
+
+
+def _find_kills(pods: Sequence[Any]) -> Iterator[OomKill]:
+    for pod in pods:
+        for container, time in oom_kills(pod).items():
+            yield OomKill(time, name_of(pod), container)
+
+
+def _time_of_measurement(inputs: Mapping[str, Any]) -> str:
+    metric_times = [text_at(metrics, "timestamp") for metrics in inputs.get("metrics", ())]
+    return text_at(inputs, "summary", "node", "memory", "time") or max(metric_times, default="")

@@ -1,9 +1,12 @@
 """Takes a node through a sequence of observations. A Pod that one cycle evicts is gone in the next."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple
+
+import msgspec
 
 from podlaw.answers.node_overview import names_in_rules
+from podlaw.cli.nodes.conclusions import Measurements, SyncCycle
 from podlaw.conformance.sync_cycles import Conclusions, looks
 from podlaw.engine import Policy
 from podlaw.manifests.json_path import changed
@@ -13,9 +16,17 @@ from podlaw.messages.verdict import conclusions_json
 from podlaw.v1 import policy_pb2 as pb
 
 
+class SimulatedStep(NamedTuple):
+    """The sync cycle at the time of one observation, with all its ``conclusions`` as JSON values for the output."""
+
+    at: str
+    cycle: SyncCycle
+    conclusions: Conclusions
+
+
 def simulate(
     policy: Policy, inputs: Mapping[str, Any], steps: Sequence[Mapping[str, Any]], minor: str
-) -> Iterator[Conclusions]:
+) -> Iterator[SimulatedStep]:
     """Yield the conclusions of the eviction manager for each step."""
     settings = {name: inputs[name] for name in ("kubeletConfig", "diskInfo", "fillIn") if name in inputs}
     pods = inputs["nodePods"]
@@ -25,13 +36,20 @@ def simulate(
         request = pb.EvaluateRequest(kubernetes=minor, question=question, node=state)
         return conclusions_json(evaluate(request, policy).verdict.conclusions)
 
-    for cycle, next_step in zip(looks(steps, ask), [*steps[1:], {}], strict=True):
-        yield cycle
-        victims = {eviction["pod"] for eviction in cycle.get("evictions", ())}
+    def pods_measured_in(step: Mapping[str, Any]) -> set[str]:
+        conclusions = ask({"summary": step.get("summary") or {}}, "usage")
+        return {entry.pod for entry in msgspec.convert(conclusions, Measurements).usage}
+
+    # `looks` asks lazily, so each cycle sees the Pods as the previous one left them.
+    next_steps = [*steps[1:], {}]
+    for step, next_step, conclusions in zip(steps, next_steps, looks(steps, ask), strict=True):
+        cycle = msgspec.convert(conclusions, SyncCycle)
+        yield SimulatedStep(step["at"], cycle, conclusions)
+
+        victims = {eviction.pod for eviction in cycle.evictions}
         if len(victims) > 1:  # the kubelet picks one by chance, so only the next summary can tell which
-            measured = ask({"summary": next_step.get("summary") or {}}, "usage").get("usage", ())
-            victims -= {entry["pod"] for entry in measured}
-        pods = _mark_evicted(pods, victims.union(cycle.get("localStorageMessage", ())))
+            victims -= pods_measured_in(next_step)
+        pods = _mark_evicted(pods, victims.union(cycle.local_storage_message))
 
 
 def _mark_evicted(pods: Sequence[Any], victims: Collection[str]) -> list[Any]:

@@ -1,8 +1,11 @@
 """Formats the sync cycles of a node, tables and amounts as text."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, Final
 
+import msgspec
+
+from podlaw.cli.nodes.conclusions import PossibleEviction, SyncCycle
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable
 from podlaw.engine.values.quantity import parse
@@ -13,6 +16,7 @@ from podlaw.v1 import policy_pb2 as pb
 Row = Sequence[str]
 
 IN_BYTES: Final = ("memory", "ephemeral-storage")
+_GAP: Final = "  "
 
 
 def pod_name(pod: pb.PodOnNode) -> str:
@@ -33,41 +37,50 @@ def size(amount: str | int) -> str:
 
 def steps_text(steps: Sequence[Mapping[str, Any]], conclusions: Sequence[Mapping[str, Any]], style: Style) -> str:
     """Return the events of each sync cycle as lines."""
-    return wrapped((line for step, one in zip(steps, conclusions, strict=True) for line in _step(step, one)), style)
+    lines: list[str] = []
+    for step, of_step in zip(steps, conclusions, strict=True):
+        lines += _cycle_lines(step["at"], msgspec.convert(of_step, SyncCycle))
+    return wrap(lines, style)
 
 
-def wrapped(lines: Iterator[str], style: Style) -> str:
-    """Return lines that fit the width; the rest of a long one is indented further."""
-    found: list[str] = []
-    for line in map(str.rstrip, map(printable, lines)):
-        indent = len(line) - len(line.lstrip())
-        found += [line] if len(line) <= style.width else style.paragraph(line.lstrip(), indent, 2)
-    return "".join(f"{line}\n" for line in found)
+def wrap(lines: Iterable[str], style: Style) -> str:
+    """Join lines into a text that fits the width; the rest of a long line is indented further."""
+    wrapped: list[str] = []
+    for raw_line in lines:
+        line = printable(raw_line).rstrip()
+        if len(line) <= style.width:
+            wrapped.append(line)
+        else:
+            indent = len(line) - len(line.lstrip())
+            wrapped += style.paragraph(line.lstrip(), indent, hanging=2)
+    return "".join(f"{line}\n" for line in wrapped)
 
 
-def _step(step: Mapping[str, Any], conclusions: Mapping[str, Any]) -> Iterator[str]:
-    conditions = ", ".join(conclusions.get("nodeConditions", ())) or "none"
-    yield f"{step['at']}: conditions: {conditions}"
-    for name, title in (("observed", "threshold crossed"), ("met", "grace period over")):
-        if conclusions.get(name):
-            yield f"  {title}: {', '.join(conclusions[name])}"
-    for signal, calls in sorted(conclusions.get("nodeReclaim", {}).items()):
-        yield f"  {signal}: {', '.join(calls)}"
-    for pod, message in conclusions.get("localStorageMessage", {}).items():
+def _cycle_lines(time: str, cycle: SyncCycle) -> Iterator[str]:
+    conditions = ", ".join(cycle.node_conditions) or "none"
+    yield f"{time}: conditions: {conditions}"
+    if cycle.observed:
+        yield f"  threshold crossed: {', '.join(cycle.observed)}"
+    if cycle.met:
+        yield f"  grace period over: {', '.join(cycle.met)}"
+    for signal, cleanups in sorted(cycle.node_reclaim.items()):
+        yield f"  {signal}: {', '.join(cleanups)}"
+
+    for pod, message in cycle.local_storage_message.items():
         yield f"  evicted: {pod}: {message}"
-    evictions = conclusions.get("evictions", ())
-    if len(evictions) > 1:
-        yield f"  one of {counted(len(evictions), 'outcome')}, which of them is left to chance:"
-    for one in evictions:
-        yield f"  evicted for {eviction_text(one)}"
-    turned_away = [pod for pod, admitted in conclusions.get("admit", {}).items() if not admitted]
-    if turned_away:
-        yield f"  would not be admitted now: {', '.join(turned_away)}"
+    if len(cycle.evictions) > 1:
+        yield f"  one of {counted(len(cycle.evictions), 'outcome')}, which of them is left to chance:"
+    for eviction in cycle.evictions:
+        yield f"  evicted for {eviction_text(eviction)}"
+
+    rejected = [pod for pod, is_admitted in cycle.admit.items() if not is_admitted]
+    if rejected:
+        yield f"  would not be admitted now: {', '.join(rejected)}"
 
 
-def eviction_text(one: Mapping[str, Any]) -> str:
+def eviction_text(eviction: PossibleEviction) -> str:
     """Return an eviction for node pressure in one line."""
-    return f"{one['signal']}: {one['pod']}, grace {one['gracePeriodSeconds']}s: {one['message']}"
+    return f"{eviction.signal}: {eviction.pod}, grace {eviction.grace_period_seconds}s: {eviction.message}"
 
 
 def table(rows: Sequence[Row], style: Style) -> Iterator[str]:
@@ -77,21 +90,34 @@ def table(rows: Sequence[Row], style: Style) -> Iterator[str]:
     column takes most of the line, each of its cells gets a line of its own instead.
     """
     widths = [max(len(printable(cell)) for cell in column) for column in zip(*rows, strict=True)]
-    if widths[0] > style.width // 2 and sum(widths) + 2 * len(widths) > style.width:
-        for row, rest in zip(rows, _columns(rows, range(1, len(widths)), widths), strict=True):
-            yield from (f"  {printable(row[0])}", f"  {rest}")
+    if widths[0] > style.width // 2 and _line_width(widths) > style.width:
+        for row in rows:
+            yield f"  {printable(row[0])}"
+            yield f"  {_align(row, range(1, len(widths)), widths)}"
         return
-    shown, used = [0], 2 + widths[0]
-    for column in range(1, len(widths)):
-        if len(shown) > 1 and used + 2 + widths[column] > style.width:
-            yield from _columns(rows, shown, widths)
+
+    for number, columns in enumerate(_split_columns(widths, style.width)):
+        if number > 0:
             yield ""
-            shown, used = [0], 2 + widths[0]
-        shown.append(column)
-        used += 2 + widths[column]
-    yield from _columns(rows, shown, widths)
+        for row in rows:
+            yield _align(row, columns, widths)
 
 
-def _columns(rows: Sequence[Row], shown: Sequence[int], widths: Sequence[int]) -> Iterator[str]:
-    for row in rows:
-        yield "  " + "  ".join(printable(row[column]).ljust(widths[column]) for column in shown)
+def _split_columns(widths: Sequence[int], max_width: int) -> Iterator[list[int]]:
+    """Yield the columns of each partial table: the first column, and as many others as fit, but at least one."""
+    columns = [0]
+    for column in range(1, len(widths)):
+        needed = _line_width(widths[index] for index in [*columns, column])
+        if needed > max_width and len(columns) > 1:
+            yield columns
+            columns = [0]
+        columns.append(column)
+    yield columns
+
+
+def _line_width(widths: Iterable[int]) -> int:
+    return sum(len(_GAP) + width for width in widths)
+
+
+def _align(row: Row, columns: Sequence[int], widths: Sequence[int]) -> str:
+    return _GAP + _GAP.join(printable(row[column]).ljust(widths[column]) for column in columns)

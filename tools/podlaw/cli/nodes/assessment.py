@@ -1,0 +1,109 @@
+"""Asks the rules about a node, and about the new Pods of ``--pod`` on it."""
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any
+
+from podlaw.analysis.handover import receiver
+from podlaw.answers.answer import Answer, Outcome
+from podlaw.answers.input_names import InputNames
+from podlaw.answers.local_client import LocalClient
+from podlaw.answers.node_overview import build_overview
+from podlaw.answers.old_node_rules import report_from
+from podlaw.answers.pipeline import answers as answers_about
+from podlaw.cli.nodes.details import Details
+from podlaw.cli.nodes.files import NodeFilesError
+from podlaw.cli.nodes.inputs import NodeInputs
+from podlaw.cli.nodes.new_pods import NewPod, new_pod
+from podlaw.engine import Policy, RequestError, UnsupportedRequest
+from podlaw.manifests.documents import Documents
+from podlaw.manifests.subjects import POD
+from podlaw.messages.evaluation import evaluate
+from podlaw.messages.request_builder import request_with, state_with
+from podlaw.v1 import policy_pb2 as pb
+
+
+@dataclass(frozen=True, slots=True)
+class Assessment:
+    """Everything that the rules say about a node and the new Pods."""
+
+    api_report: pb.NodeReport
+    """The report as the API returns it."""
+    report: pb.NodeReport
+    """The same, except with old rules that cannot fill it: then it is built from the overview."""
+    details: Details
+    overview: Mapping[str, Any]
+    """The untyped answers, for ``--output json``."""
+    new_pods: Sequence[NewPod]
+    failed_objects: Sequence[Answer]
+    """The other objects of ``--pod``, such as claims, that are rejected or could not be checked."""
+
+
+def assess(policy: Policy, inputs: NodeInputs, minor: str, names: InputNames) -> Assessment:
+    """Evaluate the new Pods, and then the node. If ``minor`` is empty, each call chooses its Kubernetes version."""
+    state = state_with(inputs.state)
+    state.assumed_usage.update(inputs.assumed_usage)
+
+    answers = _ask_about_workloads(policy, state, inputs.workloads, minor)
+    pods = [answer for answer in answers if answer.subject.kind == POD]
+    others = [answer for answer in answers if answer.subject.kind != POD]
+
+    response = _ask_about_node(policy, pb.EvaluateRequest(kubernetes=minor, node=state), pods, inputs.workloads)
+    overview = build_overview(inputs.state, response.answers, minor or _version_used_for(pods))
+    return Assessment(
+        api_report=response.node_report,
+        report=response.node_report if receiver(policy) else report_from(overview),
+        details=Details.of(overview, inputs.state, names, response.node_report.findings),
+        overview=overview,
+        new_pods=[new_pod(answer, names, has_assumed_usage=bool(inputs.assumed_usage)) for answer in pods],
+        failed_objects=[answer for answer in others if answer.outcome is not Outcome.ADMITTED],
+    )
+
+
+def _ask_about_workloads(policy: Policy, state: pb.NodeState, workloads: Documents, minor: str) -> list[Answer]:
+    """Return what ``podlaw evaluate`` says about the objects of ``--pod`` on the node."""
+    if not workloads.subjects:
+        return []
+    answers = list(answers_about(workloads, pb.EvaluateRequest(kubernetes=minor), LocalClient(policy).ask, node=state))
+    if errors := [text for answer in answers for text in answer.error_texts]:
+        raise NodeFilesError(list(dict.fromkeys(errors)))
+    return answers
+
+
+def _ask_about_node(
+    policy: Policy, request: pb.EvaluateRequest, pods: Sequence[Answer], workloads: Documents
+) -> pb.EvaluateResponse:
+    """Return the report on the node, with the untyped answers about it and about the first new Pod."""
+    request.node.at = "0s"
+    request_with_pod = _with_pod(request, pods[0], workloads) if pods else None
+    request.node.ClearField("assumed_usage")  # it is an error in a request without a Pod
+
+    if request_with_pod is None:
+        response = evaluate(request, policy)
+    elif len(pods) == 1 and _is_ranked(pods[0]):
+        # A single new Pod whose usage is known has a place in the eviction order of the others.
+        response = evaluate(request_with_pod, policy)
+    else:
+        response = evaluate(request, policy)
+        request_with_pod.node.only_pod = True
+        response.answers.extend(evaluate(request_with_pod, policy).answers)
+
+    with suppress(RequestError, UnsupportedRequest):  # the Node is missing or damaged, or old rules lack the question
+        request.question = "newPod"
+        response.answers.add(question=request.question, verdict=evaluate(request, policy).verdict)
+    return response
+
+
+def _with_pod(request: pb.EvaluateRequest, pod: Answer, workloads: Documents) -> pb.EvaluateRequest:
+    """Return a copy of the request with a new Pod and the limits of its namespace."""
+    unit = next(part for part in workloads.parts if part.unit == pod.unit)
+    return request_with(unit.state.inputs_for(pod.subject), request)
+
+
+def _is_ranked(pod: Answer) -> bool:
+    return pod.verdict is not None and bool(pod.verdict.on_node.ranks)
+
+
+def _version_used_for(pods: Sequence[Answer]) -> str:
+    return next((pod.verdict.kubernetes for pod in pods if pod.verdict is not None), "")

@@ -1,0 +1,82 @@
+"""Types for the conclusions that ``podlaw node`` reads, and that ``NodeReport`` has no field for.
+
+``rules/node/facts.yaml`` describes them under the same names, in camel case. Each has a default, because a rule may not
+apply, and an old copy of the rules lacks the newer ones.
+"""
+
+from collections.abc import Mapping
+
+from podlaw.messages.node_conclusions import Concluded
+
+
+class PossibleEviction(Concluded, frozen=True):
+    """An eviction under node pressure. If a cycle has several, at most one of them happens."""
+
+    signal: str
+    pod: str
+    message: str
+    grace_period_seconds: int
+
+
+class SyncCycle(Concluded, frozen=True):
+    """What the kubelet's eviction manager does after one observation."""
+
+    config_error: str = ""
+    node_conditions: tuple[str, ...] = ()
+    observed: tuple[str, ...] = ()
+    """The thresholds that are crossed."""
+    met: tuple[str, ...] = ()
+    """The crossed thresholds whose grace period is over."""
+    node_reclaim: Mapping[str, tuple[str, ...]] = {}
+    """By signal, what the kubelet deletes before it evicts a Pod."""
+    evictions: tuple[PossibleEviction, ...] = ()
+    local_storage_message: Mapping[str, str] = {}
+    """The message for each Pod that is evicted because of its own limits."""
+    admit: Mapping[str, bool] = {}
+    """By Pod, whether the kubelet would admit it now."""
+
+
+class MeasuredPod(Concluded, frozen=True):
+    """A Pod that has statistics."""
+
+    pod: str
+
+
+class Measurements(Concluded, frozen=True):
+    """Which Pods a summary covers."""
+
+    usage: tuple[MeasuredPod, ...] = ()
+
+
+class PodState(Concluded, frozen=True):
+    """Whether a Pod has ended; ``evicted_with`` is the kubelet's message if it was evicted."""
+
+    name: str
+    is_finished: bool = False
+    evicted_with: str | None = None
+
+
+class UnansweredQuestion(Concluded, frozen=True):
+    """A question whose input has errors. ``about`` is empty if it is about the whole node."""
+
+    about: str
+    because: tuple[str, ...]
+
+
+class Overview(Concluded, frozen=True):
+    """The combined answers about a node, from ``build_overview``. None means that no rule concluded it."""
+
+    kubernetes: str
+    pods: tuple[PodState, ...]
+    rankings: Mapping[str, object]
+    refused: tuple[UnansweredQuestion, ...]
+    observations: Mapping[str, object] = {}
+    node_conditions: tuple[str, ...] | None = None
+    """The conditions that follow from the observations."""
+    conditions_of_node: tuple[str, ...] | None = None
+    """The conditions in the status of the Node."""
+    not_ready: str = ""
+    config_error: str = ""
+    filled_in: Mapping[str, str] = {}
+    """The defaults that the kubelet adds to its settings."""
+    evictions: tuple[PossibleEviction, ...] = ()
