@@ -27,37 +27,54 @@ def applied(manifest: Any, stored: Any) -> Any:
     """Return the result of a three-way merge: a stored field stays unless the manifest changes or has dropped it."""
     if at(stored, _ANNOTATIONS) and not at(manifest, _ANNOTATIONS):  # kubectl always sends its own
         manifest = changed(manifest, _ANNOTATIONS, {})
-    merged = _merged(manifest, stored, last_applied(stored), ())
-    kept = {key: value for key, value in stored["metadata"].items() if key in ("uid", "creationTimestamp")}
-    return {**merged, "metadata": merged["metadata"] | kept, "status": stored.get("status", {})}
+    merged = _merge(manifest, stored, last_applied(stored), ())
+    identity = {key: value for key, value in stored["metadata"].items() if key in ("uid", "creationTimestamp")}
+    return {**merged, "metadata": merged["metadata"] | identity, "status": stored.get("status", {})}
 
 
-def _merged(new: Any, stored: Any, last: Any, path: tuple[str, ...]) -> Any:
-    if isinstance(new, dict) and (isinstance(stored, dict) or stored is None):
-        stored = stored or {}
-        kept = {key: value for key, value in stored.items() if key not in new and at(last, (key,)) is None}
-        given = (key for key in new if new[key] is not None)
-        return kept | {key: _merged(new[key], stored.get(key), at(last, (key,)), (*path, key)) for key in given}
+def _merge(new: Any, stored: Any, last: Any, path: tuple[str, ...]) -> Any:
+    """Merge the values at one path of the new manifest, the stored object and the manifest that was applied last."""
+    if isinstance(new, dict) and isinstance(stored, dict | None):
+        return _merge_dict(new, stored or {}, last, path)
     if isinstance(new, list) and isinstance(stored, list):
-        return _merged_list(new, stored, last if isinstance(last, list) else [], path)
-    return stored if _WITH_AMOUNTS.intersection(path) and _is_same_amount(new, stored) else new
+        return _merge_list(new, stored, last if isinstance(last, list) else [], path)
+    if _WITH_AMOUNTS.intersection(path) and _is_same_amount(new, stored):
+        return stored  # the server stores 0.5 as 500m, so that is no change
+    return new
 
 
-def _merged_list(new: list[Any], stored: list[Any], last: list[Any], path: tuple[str, ...]) -> list[Any]:
+def _merge_dict(new: dict[str, Any], stored: dict[str, Any], last: Any, path: tuple[str, ...]) -> dict[str, Any]:
+    # A field that neither manifest has was set by someone else, and stays.
+    merged = {key: value for key, value in stored.items() if key not in new and at(last, (key,)) is None}
+    for key, value in new.items():
+        if value is not None:  # null deletes a field
+            merged[key] = _merge(value, stored.get(key), at(last, (key,)), (*path, key))
+    return merged
+
+
+def _merge_list(new: list[Any], stored: list[Any], last: list[Any], path: tuple[str, ...]) -> list[Any]:
     key = _MERGE_KEYS.get(path[-1])
     if key is None:  # such a list is replaced, and the server then fills in the same defaults
-        merged = [_merged(item, at(stored, (index,)), at(last, (index,)), path) for index, item in enumerate(new)]
+        merged = [_merge(item, at(stored, (index,)), at(last, (index,)), path) for index, item in enumerate(new)]
         return stored if merged == stored else new
-    in_new, in_stored, in_last = ({text_at(item, key): item for item in items} for items in (new, stored, last))
-    merged = [_merged(item, in_stored.get(text_at(item, key)), in_last.get(text_at(item, key)), path) for item in new]
-    for index, (name, item) in enumerate(in_stored.items()):
-        if name not in in_new and name not in in_last:
+
+    stored_by_name = {text_at(item, key): item for item in stored}
+    last_by_name = {text_at(item, key): item for item in last}
+    merged = []
+    for item in new:
+        name = text_at(item, key)
+        merged.append(_merge(item, stored_by_name.get(name), last_by_name.get(name), path))
+
+    # An item that neither manifest has keeps its position.
+    names_in_manifests = {text_at(item, key) for item in new + last}
+    for index, (name, item) in enumerate(stored_by_name.items()):
+        if name not in names_in_manifests:
             merged.insert(index, item)
     return merged
 
 
 def _is_same_amount(new: Any, stored: Any) -> bool:
     try:
-        return parse(str(new)).canonical == stored if isinstance(stored, str) else False
+        return isinstance(stored, str) and parse(str(new)).canonical == stored
     except QuantityError:
         return False

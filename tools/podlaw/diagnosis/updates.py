@@ -1,7 +1,7 @@
 """Treats the objects of files that a cluster has already as updates."""
 
 from dataclasses import replace
-from typing import Any
+from typing import Any, Final
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.answers.namespaces import APPLY, CONTROLLERS
@@ -21,94 +21,163 @@ from podlaw.manifests.workloads import subjects_of
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
+_LIMIT_RESOURCES: Final = {LIMIT_RANGE: LIMIT_RANGES, QUOTA: QUOTAS, **CLASS_RESOURCES}
+"""The kinds that affect the admission of other objects, with their API resources."""
+
 
 def add_previous(unit: Documents, inventory: Inventory, kinds: Kinds) -> None:
-    """Find the stored version of each object, and replace its subjects with those after the update."""
-    state, positions = unit.state, dict[tuple[object, ...], list[int]]()
+    """Record the stored version of each object in the files, and replace the object by what applying it would give.
+
+    Its subjects, such as the Pod and the claims of a StatefulSet, are replaced too, and keep their place in the unit.
+    """
+    positions_by_object = _subject_positions(unit)
+    slots = [[subject] for subject in unit.subjects]  # the merge can change how many subjects an object has
+
+    for index, manifest in enumerate(unit.state.objects):
+        if manifest.source is None:  # it comes from the cluster
+            continue
+        positions = positions_by_object.get((manifest.object_key, manifest.place), [])
+        stored = _record_previous(manifest, unit, inventory, kinds, has_subjects=bool(positions))
+        if stored is None or not positions:
+            continue
+        if any(_is_incomplete(unit.subjects[position]) for position in positions):
+            continue
+
+        merged = replace(manifest, value=applied(manifest.value, stored))
+        unit.state.objects[index] = merged
+        for position in positions:
+            slots[position] = []
+        for subject in subjects_of(merged, kinds):
+            slots[positions[0]].append(known_part(subject, kinds.variable_roles).subject)
+
+    unit.subjects = [subject for slot in slots for subject in slot]
+
+
+def _subject_positions(unit: Documents) -> dict[tuple[object, ...], list[int]]:
+    """Return the indexes of the Pods and claims in ``unit.subjects``, by the key and the place of their object."""
+    positions: dict[tuple[object, ...], list[int]] = {}
     for position, subject in enumerate(unit.subjects):
         if subject.kind not in LIMITING:
             positions.setdefault((subject.object_key, subject.place), []).append(position)
-    subjects = [[subject] for subject in unit.subjects]
-    for index, given in enumerate(state.objects):
-        if given.source is None:  # it is the stored one
-            continue
-        own = positions.get((given.object_key, given.place), [])
-        try:
-            stored = _stored(given, inventory, state, has_subjects=bool(own))
-        except UnreadableError as error:
-            unit.unchecked.append(Notice(given.title, f"whether it exists; it counts as new. {error}", given.place))
-            continue
-        if stored is None:
-            continue
-        before = list(subjects_of(replace(given, value=stored, source=None), kinds)) if own else []
-        state.previous[given.object_key] = Previous(stored, before)
-        if own and not any(_is_incomplete(unit.subjects[position]) for position in own):
-            state.objects[index] = merged = replace(given, value=applied(given.value, stored))
-            for position in own:
-                subjects[position] = []
-            subjects[own[0]] = [known_part(item, kinds.variable_roles).subject for item in subjects_of(merged, kinds)]
-    unit.subjects = [subject for group in subjects for subject in group]
+    return positions
 
 
-def immutable_change(merged: Subject, stored: Any) -> str:
-    """Return why an update may be invalid. Kubernetes makes exceptions, and some tools replace the object."""
-    kind = shipped_kinds().find(merged.kind, merged.value)
-    for path in kind.entry.get("immutable", ()) if kind else ():
-        if at(merged.value, steps_of(path)) != at(stored, steps_of(path)):
-            return f"the file changes {path}, which is normally immutable: try `kubectl apply --dry-run=server`"
-    return ""
+def _record_previous(
+    manifest: Subject, unit: Documents, inventory: Inventory, kinds: Kinds, *, has_subjects: bool
+) -> Any:
+    """Add the stored version of an object to the unit, and return it; None if the object counts as new."""
+    try:
+        stored = _read_stored(manifest, inventory, unit.state, has_subjects=has_subjects)
+    except UnreadableError as error:
+        unit.unchecked.append(Notice(manifest.title, f"whether it exists; it counts as new. {error}", manifest.place))
+        return None
+
+    if stored is not None:
+        old_object = replace(manifest, value=stored, source=None)
+        old_subjects = list(subjects_of(old_object, kinds)) if has_subjects else []
+        unit.state.previous[manifest.object_key] = Previous(stored, old_subjects)
+    return stored
+
+
+def _read_stored(manifest: Subject, inventory: Inventory, state: ClusterState, *, has_subjects: bool) -> Any:
+    """Return the stored object. Other kinds than workloads, such as Secrets, are read only if a quota counts them."""
+    if not name_of(manifest.value) or is_surrounding(manifest):
+        return None
+    counted = _resources_in_quotas(state, manifest.namespace)
+    if not has_subjects and not counted:
+        return None
+    resource = inventory.resource_of(text_at(manifest.value, "apiVersion"), manifest.kind)
+    if resource is None:
+        return None
+
+    if has_subjects:
+        listing = inventory.listing(resource, manifest.namespace)
+    elif resource.plural in counted:
+        listing = inventory.listing(resource, manifest.namespace, f"metadata.name={manifest.name}")
+    else:
+        return None
+    if listing.error:
+        raise UnreadableError(listing.error)
+
+    namesakes = listing.where(("metadata", "name"), manifest.name)
+    return next((item for item in namesakes if text_at(item, "metadata", "namespace") == manifest.namespace), None)
+
+
+def _resources_in_quotas(state: ClusterState, namespace: str) -> set[str]:
+    """Return what the quotas of a namespace limit, such as "jobs" for ``count/jobs.batch``."""
+    resources: set[str] = set()
+    for quota in state.limits_in(namespace, QUOTA):
+        hard = at(quota.value, ("spec", "hard"))
+        if isinstance(hard, dict):
+            resources.update(key.removeprefix("count/").partition(".")[0] for key in hard)
+    return resources
 
 
 def _is_incomplete(subject: Subject) -> bool:
     return bool(subject.error or subject.unchecked or subject.unknown_resources)
 
 
-def _stored(given: Subject, inventory: Inventory, state: ClusterState, *, has_subjects: bool) -> Any:
-    """Return the stored object. Other kinds than workloads, such as Secrets, are read only if a quota counts them."""
-    limits = (at(quota.value, ("spec", "hard")) for quota in state.limits_in(given.namespace, QUOTA))
-    counted = {
-        key.removeprefix("count/").partition(".")[0] for hard in limits if isinstance(hard, dict) for key in hard
-    }
-    if not name_of(given.value) or is_surrounding(given) or not (has_subjects or counted):
-        return None
-    resource = inventory.resource_of(text_at(given.value, "apiVersion"), given.kind)
-    if resource is None or not (has_subjects or resource.plural in counted):
-        return None
-    listing = inventory.listing(resource, given.namespace, "" if has_subjects else f"metadata.name={given.name}")
-    if listing.error:
-        raise UnreadableError(listing.error)
-    named = listing.where(("metadata", "name"), given.name)
-    return next((item for item in named if text_at(item, "metadata", "namespace") == given.namespace), None)
+def immutable_change(merged: Subject, stored: Any) -> str:
+    """Return why an update may be invalid. Kubernetes makes exceptions, and some tools replace the object."""
+    kind = shipped_kinds().find(merged.kind, merged.value)
+    if kind is None:
+        return ""
+    for path in kind.entry.get("immutable", ()):
+        if at(merged.value, steps_of(path)) != at(stored, steps_of(path)):
+            return f"the file changes {path}, which is normally immutable: try `kubectl apply --dry-run=server`"
+    return ""
 
 
 def as_update(answer: Answer, unit: Documents, ask: Ask) -> tuple[Answer, list[str]]:
-    """Return the answer to the update of a Pod or claim, and whether a resize would work instead."""
-    subject, state = answer.subject, unit.state
-    previous = state.previous.get(subject.object_key)
-    if previous is None or subject.owner or not previous.subjects or answer.verdict is None or _is_incomplete(subject):
+    """Evaluate an existing Pod or claim again, as an update. Return the answer, and notes on whether a resize works."""
+    subject = answer.subject
+    previous = unit.state.previous.get(subject.object_key)
+    if previous is None or not previous.subjects:
         return answer, []
-    wanted = pb.EvaluateRequest(kubernetes=answer.verdict.kubernetes, operation=pb.OPERATION_UPDATE, advice=True)
-    wanted.old_object.manifest = encode(previous.value)
-    request = request_with(state.inputs_for(replace(subject, may_exist=False)), wanted)
-    if is_unchanged(subject, state):
-        request.ClearField("limit_ranges")
+    if subject.owner or answer.verdict is None or _is_incomplete(subject):
+        return answer, []
+
+    request = _update_request(subject, previous, unit.state, answer.verdict.kubernetes)
     try:
-        verdict = ask(request).verdict
-        updated = replace(answer, verdict=verdict)
-        for finding in updated.warnings:
-            if finding.name in unit.ignored:
-                verdict.findings.remove(finding)
-        if not updated.refused:
-            return updated.with_findings(item for item in answer.findings if item.stage in (APPLY, CONTROLLERS)), []
-        if subject.kind != POD:
-            return updated, []
-        request.subresource, request.advice = "resize", False
-        resized = replace(answer, verdict=ask(request).verdict)
+        update = _evaluate_update(answer, request, unit, ask)
+        if update.refused and subject.kind == POD:
+            return _try_resize(update, request, ask)
     except RefusedQuestion as error:
         return replace(answer, verdict=None, errors=[("", str(error))]), []
-    if resized.refused:  # no update changes amounts, so what keeps them from a resize is the cause
-        return resized, ["The Pod exists, and a resize would be rejected, too."]
-    return updated, ["The Pod exists. Its new amounts are admitted as a resize: `kubectl patch --subresource resize`."]
+    return update, []
+
+
+def _update_request(subject: Subject, previous: Previous, state: ClusterState, kubernetes: str) -> pb.EvaluateRequest:
+    settings = pb.EvaluateRequest(kubernetes=kubernetes, operation=pb.OPERATION_UPDATE, advice=True)
+    settings.old_object.manifest = encode(previous.value)
+    request = request_with(state.inputs_for(replace(subject, may_exist=False)), settings)
+    if is_unchanged(subject, state):
+        request.ClearField("limit_ranges")  # kubectl sends nothing that they could reject
+    return request
+
+
+def _evaluate_update(answer: Answer, request: pb.EvaluateRequest, unit: Documents, ask: Ask) -> Answer:
+    verdict = ask(request).verdict
+    update = replace(answer, verdict=verdict)
+    for finding in update.warnings:
+        if finding.name in unit.ignored:
+            verdict.findings.remove(finding)
+
+    if update.refused:
+        return update
+    # These stages look at all objects together, so a request about one object does not repeat their findings.
+    return update.with_findings(finding for finding in answer.findings if finding.stage in (APPLY, CONTROLLERS))
+
+
+def _try_resize(update: Answer, request: pb.EvaluateRequest, ask: Ask) -> tuple[Answer, list[str]]:
+    """Evaluate the rejected update of a Pod as a resize. Return the answer to show, and a note."""
+    request.subresource = "resize"
+    request.advice = False
+    resize = replace(update, verdict=ask(request).verdict)
+    if resize.refused:
+        # An update can never change amounts, so the rejection of the resize is the one that shows the cause.
+        return resize, ["The Pod exists, and a resize would be rejected, too."]
+    return update, ["The Pod exists. Its new amounts are admitted as a resize: `kubectl patch --subresource resize`."]
 
 
 def is_unchanged(subject: Subject, state: ClusterState) -> bool:
@@ -119,19 +188,31 @@ def is_unchanged(subject: Subject, state: ClusterState) -> bool:
 
 def namespaces_with_new_limits(unit: Documents, inventory: Inventory) -> set[str]:
     """Return the namespaces for which the files add or change a LimitRange, a ResourceQuota or a class."""
-    resources, namespaces = {LIMIT_RANGE: LIMIT_RANGES, QUOTA: QUOTAS, **CLASS_RESOURCES}, set()
-    for given in (given for given in unit.state.objects if given.kind in resources):
-        named = inventory.listing(resources[given.kind], given.namespace).where(("metadata", "name"), given.name)
-        stored = (item for item in named if text_at(item, "metadata", "namespace") in ("", given.namespace))
-        ignored = dict.fromkeys(("metadata", "status"))
-        if not any(applied(given.value, item) | ignored == item | ignored for item in stored):
-            is_local = given.kind in LIMITING and given.namespace != EVERYWHERE
-            namespaces |= {given.namespace} if is_local else unit.used_namespaces
+    namespaces = set()
+    for manifest in unit.state.objects:
+        if manifest.kind not in _LIMIT_RESOURCES or _is_in_force(manifest, inventory):
+            continue
+        if manifest.kind in LIMITING and manifest.namespace != EVERYWHERE:
+            namespaces.add(manifest.namespace)
+        else:
+            namespaces |= unit.used_namespaces
     return namespaces
 
 
+def _is_in_force(limit: Subject, inventory: Inventory) -> bool:
+    """Whether the cluster has this LimitRange, quota or class already, apart from its metadata and status."""
+    listing = inventory.listing(_LIMIT_RESOURCES[limit.kind], limit.namespace)
+    blanks = {"metadata": None, "status": None}
+    for stored in listing.where(("metadata", "name"), limit.name):
+        is_same_object = text_at(stored, "metadata", "namespace") in ("", limit.namespace)  # a class has no namespace
+        if is_same_object and (applied(limit.value, stored) | blanks) == (stored | blanks):
+            return True
+    return False
+
+
 def namespaces_limited_anew(unit: Documents, inventory: Inventory) -> set[str]:
-    """Return those of them for which the files have a LimitRange or a ResourceQuota."""
-    given = (item for item in unit.state.objects if item.source is not None)
-    limited = {item.namespace for item in given if item.kind in LIMITING}
-    return limited & namespaces_with_new_limits(unit, inventory) if limited else set()
+    """Return the namespaces with new limits for which the files have a LimitRange or a quota, not just a class."""
+    limited = {item.namespace for item in unit.state.objects if item.source is not None and item.kind in LIMITING}
+    if not limited:
+        return set()
+    return limited & namespaces_with_new_limits(unit, inventory)
