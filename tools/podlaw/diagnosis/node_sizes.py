@@ -18,10 +18,12 @@ _UNCHECKED: Final = "Whether a node is large enough was not checked, because the
 
 def with_node_size(answer: Answer, unit: Documents, inventory: Inventory, empty_nodes: NodeRoom) -> Answer:
     """Return an answer with a warning if its Pod fits on no node that it may use, even an empty one."""
-    subject, verdict = answer.subject, answer.verdict
+    subject = answer.subject
+    verdict = answer.verdict
     is_new = subject.kind == POD and subject.source is not None and answer.outcome is Outcome.ADMITTED
     if verdict is None or not is_new or _TOO_LARGE in unit.ignored:
         return answer
+
     if inventory.listing(NODES).error and _UNCHECKED not in unit.remarks:
         unit.remarks.append(_UNCHECKED)
     try:
@@ -30,5 +32,6 @@ def with_node_size(answer: Answer, unit: Documents, inventory: Inventory, empty_
         return replace(answer, gap=f"the size of the nodes cannot be read: {error}")
     if not shortages:
         return answer
+
     summary = f"no node that it may use is large enough, even without other Pods, so it waits. {shortages}"
     return answer.with_findings([pb.Finding(name=_TOO_LARGE, severity=pb.SEVERITY_WARNING, summary=summary)])

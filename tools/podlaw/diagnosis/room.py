@@ -27,117 +27,159 @@ class Shortage(NamedTuple):
     requested: str
     free: str
     allocatable: str
-    largest_share: str
+    container_note: str
+    """Which container requests the most, in parentheses; empty if the Pod has only one."""
 
     @property
     def share(self) -> float:
         """The part of the request that is free."""
         return float(parse(self.free).exact / parse(self.requested).exact)
 
-    def text(self, holder: str = "the closest node") -> str:
-        """Return it as sentences."""
+    def text(self, which_node: str = "the closest node") -> str:
+        """Describe the shortage to the user."""
         if self.resource == PODS.plural:
             return f"Node {self.node} has reached its maximum number of Pods, {self.allocatable}."
+        free = _round_down(self.free) if self.share > 0 else "0"
         return (
-            f"Short of {self.resource}: the Pod requests {self.requested}{self.largest_share}. The largest request"
-            f" that fits on {holder} is {_rounded_down(self.free) if self.share > 0 else 0}"
-            f" (node {self.node}, {_rounded_down(self.allocatable)} allocatable)."
+            f"Short of {self.resource}: the Pod requests {self.requested}{self.container_note}. The largest request"
+            f" that fits on {which_node} is {free} (node {self.node}, {_round_down(self.allocatable)} allocatable)."
         )
 
 
 class NodeRoom:
-    """The room on each node; waiting Pods that request the same resources share one evaluation of it."""
+    """Finds out what the nodes lack for a Pod. With ``are_empty``, it ignores the Pods that are on them.
+
+    The *closest* node is the one that comes nearest to having room.
+    """
 
     def __init__(self, inventory: Inventory, ask: Ask, kubernetes: str, *, are_empty: bool = False) -> None:
-        self._inventory, self._ask, self._kubernetes, self._are_empty = inventory, ask, kubernetes, are_empty
+        self._inventory = inventory
+        self._ask = ask
+        self._kubernetes = kubernetes
+        self._are_empty = are_empty
         self._rooms: dict[tuple[str, ...], list[pb.ResourceFit]] = {}
 
     def causes(self, pod: Any) -> Iterator[str]:
         """Yield which resources are short on the node of a Pod, or on all that it may use."""
-        listing, bound = self._inventory.listing(NODES), text_at(pod, "spec", "nodeName")
-        if error := listing.error or self._inventory.listing(PODS).error:
+        all_nodes = self._inventory.listing(NODES)
+        if error := all_nodes.error or self._inventory.listing(PODS).error:
             yield f"Whether it fits on a node was not checked: {error}"
             return
-        nodes = [node for node in listing.items if _may_use(pod, node)]
+
+        nodes = [node for node in all_nodes.items if _may_use(pod, node)]
         if not nodes:
-            yield f"Node {bound} is gone." if bound else "No node matches its node selector, affinity and tolerations."
+            if name := _node_name(pod):
+                yield f"Node {name} is gone."
+            else:
+                yield "No node matches its node selector, affinity and tolerations."
             return
-        requested = {room.resource: room.requested for room in self._fit(pod, nodes[0], [])}
-        if not requested:
+
+        requests = self._total_requests(pod, nodes[0])
+        if not requests:
             yield "Whether it fits on a node was not checked: the rules have no answer for this Pod."
             return
-        shortages = {name_of(node): self._shortages(pod, node, requested) for node in nodes}
-        closest = min(shortages, key=lambda name: _distance(shortages[name]))
-        is_pinned = bound or is_of_daemon_set(pod)
-        if not shortages[closest]:
-            yield (
-                f"Its requests fit on node {closest}, but the cluster wins: other Pods may just have ended, or"
-                " something else keeps the Pod away, such as a volume, a port or Pod affinity."
-            )
-        elif is_pinned or len(shortages[closest]) > 1:
-            yield from (
-                shortage.text("its node" if is_pinned else "the closest node") for shortage in shortages[closest]
-            )
-            if not bound and is_of_daemon_set(pod):
-                yield (
-                    "Next: move other Pods off that node, or give the DaemonSet a higher priority than theirs."
-                    " Its Pod cannot use another node."
-                )
-        else:
-            single = sorted((items[0] for items in shortages.values() if len(items) == 1), key=lambda item: item.share)
-            yield from {shortage.resource: shortage.text("a node") for shortage in single}.values()
+
+        shortages_by_node = {name_of(node): self._find_shortages(pod, node, requests) for node in nodes}
+        yield from _describe_shortages(pod, shortages_by_node)
 
     def pressures(self, pod: Any) -> list[str]:
         """Return which pressure keeps a Pod away from a node that it could use otherwise, and where to look."""
-        advice = ((name_of(node), pressure_advice(pod, node)) for node in self._inventory.listing(NODES).items)
-        found = next(((name, text) for name, text in advice if text), None)
-        return [found[1], f"`kubectl podlaw node {found[0]}` shows what fills it."] if found else []
+        for node in self._inventory.listing(NODES).items:
+            if advice := pressure_advice(pod, node):
+                return [advice, f"`kubectl podlaw node {name_of(node)}` shows what fills it."]
+        return []
 
     def shortages_after(self, new: Any, old: Any = None, only: Container[str] | None = None) -> list[Shortage]:
-        """Return what the closest node lacks for a Pod, which may replace another; nothing if that cannot be told.
+        """Return what the closest node lacks for a new Pod once the old one is gone; nothing if that is unknown.
 
         ``only`` names the resources that count; by default, all do.
         """
-        listing = self._inventory.listing(NODES)
+        all_nodes = self._inventory.listing(NODES).items
         if not self._are_empty and self._inventory.listing(PODS).error:
             return []
-        own = text_at(old, "spec", "nodeName")  # its taint ends with the pressure
-        nodes = [node for node in listing.items if name_of(node) == own or _may_use(new, node)]
-        requested = {room.resource: room.requested for room in self._fit(new, nodes[0], [])} if nodes else {}
-        found = []
-        for node in nodes if requested else ():
-            shortages = self._shortages(new, node, requested, uid_of(old))
-            found.append([one for one in shortages if only is None or one.resource in only])
-            if not found[-1]:
-                break
-        return min(found, key=_distance, default=[])
 
-    def _shortages(self, pod: Any, node: Any, requested: dict[str, str], replaced: str = "") -> list[Shortage]:
-        name, gone = name_of(node), replaced or (text_at(pod, "spec", "nodeName") and uid_of(pod))
-        key = name, gone, *requested
+        # The node of the old Pod always counts, because its taint ends with the pressure.
+        nodes = [node for node in all_nodes if name_of(node) == _node_name(old) or _may_use(new, node)]
+        requests = self._total_requests(new, nodes[0]) if nodes else {}
+        if not requests:
+            return []
+
+        shortages_per_node = []
+        for node in nodes:
+            shortages = self._find_shortages(new, node, requests, ignored_uid=uid_of(old))
+            if only is not None:
+                shortages = [shortage for shortage in shortages if shortage.resource in only]
+            if not shortages:
+                return []
+            shortages_per_node.append(shortages)
+        return min(shortages_per_node, key=_distance_from_fitting)
+
+    def _total_requests(self, pod: Any, any_node: Any) -> dict[str, str]:
+        return {room.resource: room.requested for room in self._evaluate_fit(pod, any_node, [])}
+
+    def _find_shortages(self, pod: Any, node: Any, requests: dict[str, str], ignored_uid: str = "") -> list[Shortage]:
+        """Return what one node lacks for a Pod, without counting the Pod that has ``ignored_uid``."""
+        if not ignored_uid and _node_name(pod):
+            ignored_uid = uid_of(pod)  # a Pod that is on the node does not compete with itself
+
+        # Pods that request the same resources share one evaluation of the node, whatever their amounts.
+        key = (name_of(node), ignored_uid, *requests)
         if key not in self._rooms:
-            on_node = () if self._are_empty else self._inventory.listing(PODS).where(("spec", "nodeName"), name)
-            self._rooms[key] = self._fit(pod, node, [other for other in on_node if uid_of(other) != gone])
-        return [
-            Shortage(
-                name,
-                room.resource,
-                requested[room.resource],
-                room.free,
-                room.allocatable,
-                _largest_share(pod, room.resource),
-            )
-            for room in self._rooms[key]
-            if not replicas_in(room.free, requested[room.resource])
-        ]
+            neighbours = [other for other in self._pods_on(node) if uid_of(other) != ignored_uid]
+            self._rooms[key] = self._evaluate_fit(pod, node, neighbours)
 
-    def _fit(self, pod: Any, node: Any, others: list[Any]) -> list[pb.ResourceFit]:
-        is_bound = bool(text_at(pod, "spec", "nodeName"))  # then the kubelet counts what it has allocated
-        state = pb.NodeState(stored=not is_bound)
-        wanted = pb.EvaluateRequest(kubernetes=self._kubernetes, node=state, facets=[WHOLE_VERDICT])
-        wanted.node.node.manifest = encode(node)
-        wanted.node.pods.extend(pb.KubernetesObject(manifest=encode(other)) for other in others)
-        return list(self._ask(request_with({"pod": {**pod, "status": {}}}, wanted)).verdict.on_node.fit.resources)
+        shortages = []
+        for room in self._rooms[key]:
+            requested = requests[room.resource]
+            if not replicas_in(room.free, requested):
+                note = _largest_container_note(pod, room.resource)
+                shortages.append(Shortage(name_of(node), room.resource, requested, room.free, room.allocatable, note))
+        return shortages
+
+    def _pods_on(self, node: Any) -> list[Any]:
+        if self._are_empty:
+            return []
+        return self._inventory.listing(PODS).where(("spec", "nodeName"), name_of(node))
+
+    def _evaluate_fit(self, pod: Any, node: Any, neighbours: list[Any]) -> list[pb.ResourceFit]:
+        is_bound = bool(_node_name(pod))  # then the kubelet counts what it has allocated
+        state = pb.NodeState(stored=not is_bound, node={"manifest": encode(node)})
+        state.pods.extend(pb.KubernetesObject(manifest=encode(neighbour)) for neighbour in neighbours)
+
+        settings = pb.EvaluateRequest(kubernetes=self._kubernetes, node=state, facets=[WHOLE_VERDICT])
+        response = self._ask(request_with({"pod": {**pod, "status": {}}}, settings))
+        return list(response.verdict.on_node.fit.resources)
+
+
+def _describe_shortages(pod: Any, by_node: dict[str, list[Shortage]]) -> Iterator[str]:
+    closest = min(by_node, key=lambda name: _distance_from_fitting(by_node[name]))
+    shortages = by_node[closest]
+
+    if not shortages:
+        yield (
+            f"Its requests fit on node {closest}, but the cluster wins: other Pods may just have ended, or"
+            " something else keeps the Pod away, such as a volume, a port or Pod affinity."
+        )
+    elif _node_name(pod):
+        yield from (shortage.text("its node") for shortage in shortages)
+    elif is_of_daemon_set(pod):
+        yield from (shortage.text("its node") for shortage in shortages)
+        yield (
+            "Next: move other Pods off that node, or give the DaemonSet a higher priority than theirs."
+            " Its Pod cannot use another node."
+        )
+    elif len(shortages) > 1:
+        yield from (shortage.text("the closest node") for shortage in shortages)
+    else:
+        yield from (shortage.text("a node") for shortage in _smallest_single_shortages(by_node))
+
+
+def _smallest_single_shortages(by_node: dict[str, list[Shortage]]) -> list[Shortage]:
+    """Return the smallest shortage of each resource, among the nodes that lack nothing else."""
+    singles = [shortages[0] for shortages in by_node.values() if len(shortages) == 1]
+    singles.sort(key=lambda shortage: shortage.share)
+    last_by_resource = {shortage.resource: shortage for shortage in singles}
+    return list(last_by_resource.values())
 
 
 def is_of_daemon_set(pod: Any) -> bool:
@@ -145,23 +187,33 @@ def is_of_daemon_set(pod: Any) -> bool:
     return any(text_at(owner, "kind") == DAEMON_SET for owner in items_at(pod, "metadata", "ownerReferences"))
 
 
-def _rounded_down(amount: str) -> str:
+def _round_down(amount: str) -> str:
     """Return a size in whole Mi, as people write requests; Nodes report Ki or bytes."""
     mebibytes = parse(amount).exact // _MEBI
     return parse(f"{mebibytes}Mi").canonical if mebibytes else amount
 
 
-def _largest_share(pod: Any, resource: str) -> str:
+def _largest_container_note(pod: Any, resource: str) -> str:
     """Return which of several containers requests the most of a resource."""
-    requests = {one["name"]: at(one, ("resources", "requests", resource)) for one in containers(pod).values()}
-    name = max(filter(requests.get, requests), key=lambda name: parse(str(requests[name])).exact, default="")
-    return f" (container {name} requests {requests[name]})" if name and len(requests) > 1 else ""
+    path = ("resources", "requests", resource)
+    requests = {container["name"]: at(container, path) for container in containers(pod).values()}
+    requesters = [name for name, amount in requests.items() if amount]
+    largest = max(requesters, key=lambda name: parse(str(requests[name])).exact, default="")
+    if not largest or len(requests) == 1:
+        return ""
+    return f" (container {largest} requests {requests[largest]})"
 
 
-def _distance(shortages: list[Shortage]) -> tuple[int, float]:
+def _distance_from_fitting(shortages: list[Shortage]) -> tuple[int, float]:
+    """Return a sort key for a node: the fewer resources it lacks, and the less of them, the closer it is."""
     return len(shortages), -sum(shortage.share for shortage in shortages)
 
 
+def _node_name(pod: Any) -> str:
+    return text_at(pod, "spec", "nodeName")
+
+
 def _may_use(pod: Any, node: Any) -> bool:
-    bound = text_at(pod, "spec", "nodeName")
-    return name_of(node) == bound if bound else is_eligible(pod, node)
+    if name := _node_name(pod):
+        return name_of(node) == name
+    return is_eligible(pod, node)
