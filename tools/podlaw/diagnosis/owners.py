@@ -10,31 +10,37 @@ from podlaw.manifests.json_path import items_at, text_at
 
 def owners_of(value: Any, inventory: Inventory) -> Iterator[Any]:
     """Yield the owner of an object, the owner of that, and so on. One that cannot be read has only its identity."""
-    namespace, seen = text_at(value, "metadata", "namespace"), {uid_of(value)}
+    namespace = text_at(value, "metadata", "namespace")
+    seen = {uid_of(value)}  # references can form a cycle
     while references := items_at(value, "metadata", "ownerReferences"):
         reference = next((item for item in references if item.get("controller")), references[0])
         if text_at(reference, "uid") in seen:
             return
-        value = _read(reference, namespace, inventory)
+        value = _read_owner(reference, namespace, inventory)
         seen.add(uid_of(value))
         yield value
 
 
-def _read(reference: Any, namespace: str, inventory: Inventory) -> Any:
+def _read_owner(reference: Any, namespace: str, inventory: Inventory) -> Any:
     version, kind, name, uid = (text_at(reference, key) for key in ("apiVersion", "kind", "name", "uid"))
     identity = {"apiVersion": version, "kind": kind, "metadata": {"name": name, "uid": uid}}
     try:
         resource = inventory.resource_of(version, kind)
     except UnreadableError:
         return identity
-    found = inventory.listing(resource, namespace).where(("metadata", "uid"), uid) if resource else []
-    return found[0] if found else identity
+    matches = inventory.listing(resource, namespace).where(("metadata", "uid"), uid) if resource else []
+    return matches[0] if matches else identity
 
 
 def ownership(value: Any, inventory: Inventory) -> str:
     """Return which custom resource an object belongs to, "" if none."""
-    owners = [owner for owner in owners_of(value, inventory) if "." in owner["apiVersion"].partition("/")[0]]
+    owners = [owner for owner in owners_of(value, inventory) if _has_custom_group(owner)]
     if not owners or owners[-1]["kind"].lower() in BUILT_IN:
         return ""
     title = f"{owners[-1]['kind']} {name_of(owners[-1])}"
     return f"It belongs to {title}. Make changes there, because its controller can undo others."
+
+
+def _has_custom_group(value: Any) -> bool:
+    """Whether the API group is a domain, as that of every custom resource is."""
+    return "." in value["apiVersion"].partition("/")[0]
