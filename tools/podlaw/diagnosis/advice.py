@@ -46,3 +46,10 @@ class Advice:
     is_fix: bool = False
     role: str = ""
     may_wait: bool = False
+    """Whether the change is right even if the new Pod then has to wait for a node."""
+
+    @property
+    def steps_text(self) -> str:
+        """The steps as a labelled paragraph."""
+        label = "Fix" if self.is_fix else "Next"
+        return f"{label}: {' '.join(self.steps)}"

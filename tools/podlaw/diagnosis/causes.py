@@ -3,11 +3,11 @@
 import json
 from collections.abc import Iterator
 from dataclasses import replace
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from podlaw.answers.answer import Ask, RefusedQuestion
 from podlaw.diagnosis.inventory import Inventory
-from podlaw.diagnosis.questions import failure_hint, meaning_of
+from podlaw.diagnosis.questions import failure_hint
 from podlaw.diagnosis.room import NodeRoom
 from podlaw.diagnosis.symptoms import Symptom, Topic, container_statuses
 from podlaw.manifests.json_path import at
@@ -20,50 +20,80 @@ _REQUESTS: Final = ("resources", "requests")
 _UNRELATED: Final = "Nothing in this report points to requests, limits or quotas."
 
 
+class DefaultedAmount(NamedTuple):
+    """An amount that a LimitRange gave a container. ``side`` is "requests" or "limits"."""
+
+    container: str
+    side: str
+    resource: str
+
+
 class Causes:
     """Explains symptoms with the rules."""
 
     def __init__(self, inventory: Inventory, ask: Ask, kubernetes: str) -> None:
-        self._ask, self._kubernetes = ask, kubernetes
+        self._ask = ask
+        self._kubernetes = kubernetes
         self.room = NodeRoom(inventory, ask, kubernetes)
 
-    def explained(self, symptom: Symptom) -> Symptom:
+    def explain(self, symptom: Symptom) -> Symptom:
         """Return a symptom with its causes."""
+        if symptom.is_death:
+            return symptom
+
         causes = list(symptom.causes)
         try:
-            causes.extend(() if symptom.is_death else self._causes(symptom))
+            causes.extend(self._find_causes(symptom))
         except RefusedQuestion as error:
             causes.append(f"The amounts behind this were not checked: {error}")
         return replace(symptom, causes=tuple(causes))
 
-    def defaults(self, pod: Any) -> set[tuple[str, str, str]]:
-        """Return the container, the list and the resource of each amount that a LimitRange gave a stored Pod."""
-        names = {path: container["name"] for path, container in containers(pod).items()}
-        lists = self.conclusion("defaultsInForce", pod)
-        paths = ((path.partition(".resources."), resource) for path in lists for resource in lists[path])
-        return {(names[holder], side, resource) for (holder, _, side), resource in paths}
+    def defaults(self, pod: Any) -> set[DefaultedAmount]:
+        """Return the amounts that a LimitRange gave a stored Pod."""
+        names_by_path = {path: container["name"] for path, container in containers(pod).items()}
+        defaults = set()
+        for path, resources in self._ask_about(pod, "defaultsInForce").items():
+            container_path, _, side = path.partition(".resources.")
+            for resource in resources:
+                defaults.add(DefaultedAmount(names_by_path[container_path], side, resource))
+        return defaults
 
-    def conclusion(self, question: str, pod: Any) -> Any:
-        """Return the answer to a question about a Pod."""
-        wanted = pb.EvaluateRequest(kubernetes=self._kubernetes, question=question)
-        verdict = self._ask(request_with({"pod": {**pod, "status": {}}}, wanted)).verdict
+    def storage_budget(self, pod: Any) -> object:
+        """Return how much local storage a Pod may use. The result is only passed on to the rules about deaths."""
+        return self._ask_about(pod, "localStorageBudget")
+
+    def _ask_about(self, pod: Any, question: str) -> Any:
+        """Ask a question about a Pod, and return the conclusion of the same name."""
+        settings = pb.EvaluateRequest(kubernetes=self._kubernetes, question=question)
+        verdict = self._ask(request_with({"pod": {**pod, "status": {}}}, settings)).verdict
         return json.loads(verdict.conclusions.more[question].json or "{}")
 
-    def _causes(self, symptom: Symptom) -> Iterator[str]:
-        pod, suspect = symptom.value, meaning_of(symptom.reason, symptom.message).get("suspectedCause")
-        match symptom.topic if pod["kind"] == POD else None:
-            case None:
-                yield from filter(None, [failure_hint(symptom.reason, pod)])
+    def _find_causes(self, symptom: Symptom) -> Iterator[str]:
+        suspect = symptom.meaning.suspected_cause
+        if symptom.value["kind"] != POD:
+            if hint := failure_hint(symptom.reason, symptom.value):
+                yield hint
+            return
+
+        pod = symptom.value
+        match symptom.topic:
             case Topic.SCHEDULING:
                 yield from self.room.causes(pod)
             case Topic.RESIZE:
-                is_deferred = symptom.reason == "Deferred"
-                yield "The resize does not fit yet." if is_deferred else "The resize cannot happen on this node."
-                for status in container_statuses(pod):
-                    if requests := at(status, _REQUESTS):
-                        yield f"Container {status['name']} still runs with requests {amounts(requests)}."
+                yield from _describe_resize(symptom)
                 yield from self.room.causes(pod)
             case Topic.OTHER if suspect == "taints":
                 yield from self.room.pressures(pod) or [_UNRELATED]
             case Topic.OTHER if not suspect:
                 yield _UNRELATED
+
+
+def _describe_resize(symptom: Symptom) -> Iterator[str]:
+    if symptom.reason == "Deferred":
+        yield "The resize does not fit yet."
+    else:
+        yield "The resize cannot happen on this node."
+
+    for status in container_statuses(symptom.value):
+        if requests := at(status, _REQUESTS):
+            yield f"Container {status['name']} still runs with requests {amounts(requests)}."

@@ -1,4 +1,8 @@
-"""Asks the rules why a Pod was evicted or a container killed, and what to do."""
+"""Asks the rules why a Pod was evicted or a container killed, and what to do.
+
+For each group of similar deaths, this gathers the evidence, asks ``rules/diagnosis/deaths`` about the worst one, and
+tries the proposed amounts against the namespace and the nodes before it advises them.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -10,12 +14,13 @@ from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.diagnosis import clock
 from podlaw.diagnosis.advice import Advice, Probe, Proposal
 from podlaw.diagnosis.causes import Causes
+from podlaw.diagnosis.conclusions import DeathConclusions, ProbeCommand, ProposedAmount
 from podlaw.diagnosis.diagnoses import Diagnosis
 from podlaw.diagnosis.inventory import Inventory, controller_of, created_at, name_of, uid_of
 from podlaw.diagnosis.node_evidence import NodeEvidence
-from podlaw.diagnosis.overlaps import merged
+from podlaw.diagnosis.overlaps import merge_related_deaths
 from podlaw.diagnosis.owners import owners_of, ownership
-from podlaw.diagnosis.questions import death_of, meaning_of, patch_target
+from podlaw.diagnosis.questions import death_of, patch_target
 from podlaw.diagnosis.room import is_of_daemon_set
 from podlaw.diagnosis.symptoms import Symptom, condition, container_statuses, is_active
 from podlaw.diagnosis.trials import Origin, Trials
@@ -29,126 +34,137 @@ from podlaw.manifests.workloads import subjects_of
 _REVISION: Final = ("metadata", "labels", "controller-revision-hash")
 _TEMPLATE: Final = ("spec", "template", "spec")
 _STEP_DIVISORS: Final = (1, 2, 4)
+"""A limit is raised by the whole proposed step if possible, else by a half or a quarter of it."""
 
 
 class _Case(NamedTuple):
-    """A death with what the rules conclude about it."""
+    """A death, with the evidence that the rules got and what they concluded."""
 
     death: Symptom
     origin: Origin
-    found: Mapping[str, Any]
-    is_over: bool
     evidence: Mapping[str, Any]
-
-    @property
-    def settlement(self) -> str:
-        """Why it needs no advice, "" if it does."""
-        return str(self.found.get("outdated") or self.found.get("history") or "")
+    conclusions: DeathConclusions
+    is_over: bool
 
 
 class Deaths:
     """Adds causes and advice to the evictions and kills among the symptoms."""
 
     def __init__(self, inventory: Inventory, causes: Causes, ask: Ask, kubernetes: str, kinds: Kinds) -> None:
-        self._inventory, self._causes, self._kinds = inventory, causes, kinds
+        self._inventory = inventory
+        self._causes = causes
+        self._kinds = kinds
         self._nodes = NodeEvidence(inventory, ask, kubernetes)
         self._trials = Trials(inventory, causes.room, ask, kubernetes, kinds)
 
-    def explained(self, diagnosis: Diagnosis, unit: Documents) -> Diagnosis:
-        """Return a diagnosis with advice, and with where a change belongs if not into the object itself."""
-        answer, subject = diagnosis.answer, diagnosis.answer.subject
-        if not diagnosis.symptoms and not answer.refused:
+    def explain(self, diagnosis: Diagnosis, unit: Documents) -> Diagnosis:
+        """Return the diagnosis with advice for each death, and with notes on where to make changes."""
+        if not diagnosis.symptoms and not diagnosis.answer.refused:
             return diagnosis
-        given = next((item for item in unit.state.objects if item.object_key == subject.object_key), subject)
-        stored = {"kind": given.kind, **given.value}
+
+        stored = _object_behind(diagnosis.answer.subject, unit)
         symptoms = [
-            self._explained(symptom, diagnosis, stored, unit) if symptom.is_death else symptom
+            self._explain_group(symptom, diagnosis, stored, unit) if symptom.is_death else symptom
             for symptom in diagnosis.symptoms
         ]
-        diagnosis = replace(diagnosis, symptoms=merged(symptoms))
-        owner = ownership(stored, self._inventory) if diagnosis.is_failing or answer.refused else ""
-        has_fix = subject.source is None and any(finding.changes for finding in answer.findings)
-        manager = patch_target(stored).get("manager", "") if has_fix else ""
-        return replace(diagnosis, notes=[*diagnosis.notes, *filter(None, [owner, manager])], is_managed=bool(manager))
+        diagnosis = replace(diagnosis, symptoms=merge_related_deaths(symptoms))
+        return self._with_manager_notes(diagnosis, stored)
 
-    def _explained(self, group: Symptom, diagnosis: Diagnosis, stored: Any, unit: Documents) -> Symptom:
-        """Explain the worst of some deaths that are alike, among those that still matter."""
-        revisions: dict[tuple[str, str], list[Symptom]] = {}
-        for death in group.alike or (group,):
-            revisions.setdefault((controller_of(death.value), text_at(death.value, *_REVISION)), []).append(death)
+    def _with_manager_notes(self, diagnosis: Diagnosis, stored: Any) -> Diagnosis:
+        """Add a note if an operator, or a tool such as Helm, would undo a change of the object."""
+        answer = diagnosis.answer
+        needs_change = diagnosis.is_failing or answer.refused
+        owner_note = ownership(stored, self._inventory) if needs_change else ""
+
+        has_patch = answer.subject.source is None and any(finding.changes for finding in answer.findings)
+        manager_note = patch_target(stored).manager if has_patch else ""
+
+        notes = [note for note in (owner_note, manager_note) if note]
+        return replace(diagnosis, notes=diagnosis.notes + notes, is_managed=bool(manager_note))
+
+    def _explain_group(self, group: Symptom, diagnosis: Diagnosis, stored: Any, unit: Documents) -> Symptom:
+        """Explain a group of similar deaths by the worst one that still matters."""
         try:
-            cases = [self._case(deaths, diagnosis, stored) for deaths in revisions.values()]
+            cases = [self._investigate(deaths, diagnosis, stored) for deaths in _split_by_revision(group)]
         except RequestError as error:  # a file can have any text as an amount
             return replace(group, causes=(f"The amounts behind this were not checked: {error}",))
-        case = max(cases, key=lambda case: (not case.settlement, _weight(case.death)))
-        found, is_aftermath = case.found, all(other.found.get("isAftermath") for other in cases)
-        death = replace(case.death, count=group.count, alike=group.alike, is_aftermath=is_aftermath)
-        if "causeOfDeath" not in found:
+
+        unsettled = [case for case in cases if not case.conclusions.why_settled]
+        worst = max(unsettled or cases, key=lambda case: _severity(case.death))
+        is_aftermath = all(case.conclusions.is_aftermath for case in cases)
+        death = replace(worst.death, count=group.count, alike=group.alike, is_aftermath=is_aftermath)
+
+        if not worst.conclusions.cause_of_death:
             return death
-        if case.settlement:
-            effect = patch_target(case.origin.workload, death.value).get("patchEffect", "")
-            is_stuck = "outdated" in found and death.is_stored and is_active(death.value)
-            advice = Advice(found["causeOfDeath"], notes=(case.settlement, *filter(None, [effect if is_stuck else ""])))
-            return replace(death, advice=advice, is_failure=group.is_failure and not case.is_over)
-        remarks = list(found.get("remarks", ()))
-        if death.owner is not None:
-            remarks.append("The Pod is gone: only its name connects its event with this workload.")
-        advice = self._advice(case, diagnosis.pods, unit)
-        causes = [*found["explanation"], *remarks, *filter(None, [found.get("usageNow")])]
-        return replace(death, causes=tuple(causes), advice=advice, is_failure=group.is_failure)
+        if worst.conclusions.why_settled:
+            return replace(death, advice=_advice_when_settled(worst), is_failure=group.is_failure and not worst.is_over)
+        advice = self._advise(worst, [death.value, *diagnosis.pods], unit)
+        return replace(death, causes=_causes_of(worst), advice=advice, is_failure=group.is_failure)
 
-    def _case(self, deaths: Sequence[Symptom], diagnosis: Diagnosis, stored: Any) -> _Case:
-        """Ask about the worst of the deaths of one template; they are over only if all of them are."""
-        death, answer = max(deaths, key=_weight), diagnosis.answer
-        origin = self._origin(death.value, answer.subject, stored)
-        is_over = all(_is_over(other, diagnosis.pods) for other in deaths)
-        evidence = self._evidence(death, origin, answer) | {
-            "earlier": self._nodes.of_workload(origin.workload) if origin.template.owner else [],
-            "isOver": is_over,
-            "hasEvent": any(other.event is not None for other in deaths),
-            "lastTime": max(other.moment for other in deaths),
-        }
-        found = death_of(evidence)
-        if "nodeSignal" in found and "history" not in found:
-            evidence["measured"] = self._nodes.usage(found["nodeSignal"], death)
-            found = death_of(evidence)
-        return _Case(death, origin, found, is_over, evidence)
+    def _investigate(self, deaths: Sequence[Symptom], diagnosis: Diagnosis, stored: Any) -> _Case:
+        """Ask the rules about the worst of the deaths of one revision."""
+        worst = max(deaths, key=_severity)
+        origin = self._find_origin(worst.value, diagnosis.answer.subject, stored)
+        is_over = all(_is_over(death, diagnosis.pods) for death in deaths)
 
-    def _origin(self, pod: Any, subject: Subject, stored: Any) -> Origin:
-        """Return the highest owner with a template for a Pod; a file takes the place of the cluster."""
+        evidence = self._gather_evidence(worst, origin, diagnosis.answer)
+        evidence["earlier"] = self._nodes.pressure_evictions(origin.workload) if origin.template.owner else []
+        evidence["isOver"] = is_over
+        evidence["hasEvent"] = any(death.event is not None for death in deaths)
+        evidence["lastTime"] = max(death.moment for death in deaths)
+        conclusions = death_of(evidence)
+
+        # Only now is it known which resource ran short. Measure who uses it, and ask again.
+        if conclusions.node_signal is not None and not conclusions.history:
+            evidence["measured"] = self._nodes.measure_usage(conclusions.node_signal, worst)
+            conclusions = death_of(evidence)
+        return _Case(worst, origin, evidence, conclusions, is_over)
+
+    def _find_origin(self, pod: Any, subject: Subject, stored: Any) -> Origin:
+        """Return the template of a Pod in its highest owner. A template in a file takes precedence."""
         if subject.source is not None or not at(stored, ("spec",)):
             return Origin(subject, None)
-        names = _names(pod)
-        for owner in reversed(list(self._workloads(stored))):
-            created = subjects_of(Subject(owner["kind"], owner, "", subject.namespace), self._kinds)
-            templates = [item for item in created if item.kind == POD and not item.error and not item.unchecked]
+
+        container_names = _container_names(pod)
+        for workload in reversed(list(self._workload_chain(stored))):
+            templates = self._pod_templates(workload, subject.namespace)
             if len(templates) > 1:
-                templates = [item for item in templates if _names(item.value) <= names]
+                # A subset is enough, because webhooks add containers to the Pod.
+                templates = [template for template in templates if _container_names(template.value) <= container_names]
             if len(templates) == 1:
-                return Origin(templates[0], owner)
+                return Origin(templates[0], workload)
         return Origin(subject, stored if subject.owner is None else None)
 
-    def _workloads(self, stored: Any) -> Iterator[Any]:
+    def _pod_templates(self, workload: Any, namespace: str) -> list[Subject]:
+        subjects = subjects_of(Subject(workload["kind"], workload, "", namespace), self._kinds)
+        return [subject for subject in subjects if subject.kind == POD and not subject.error and not subject.unchecked]
+
+    def _workload_chain(self, stored: Any) -> Iterator[Any]:
         """Yield an object and its controllers as long as they are workloads: other owners have other templates."""
         if stored["kind"] != POD:
             yield stored
         for child, owner in pairwise([stored, *owners_of(stored, self._inventory)]):
             kind = self._kinds.find(owner["kind"], owner)
-            if kind is None or not kind.is_workload or "spec" not in owner or controller_of(child) != uid_of(owner):
+            is_readable_workload = kind is not None and kind.is_workload and "spec" in owner
+            if not is_readable_workload or controller_of(child) != uid_of(owner):
                 return
             yield owner
 
-    def _evidence(self, death: Symptom, origin: Origin, answer: Answer) -> dict[str, Any]:
-        template, pod = origin.template.value, death.value
+    def _gather_evidence(self, death: Symptom, origin: Origin, answer: Answer) -> dict[str, Any]:
+        """Return the input ``death``, whose fields ``rules/diagnosis/facts.yaml`` describes."""
+        template = origin.template.value
+        pod = death.value
         if not death.is_stored:
             pod = pod | {"spec": at(death.owner, _TEMPLATE)}
+        probe_message = text_at(death.event, "message") if death.container else ""
+
         evidence = {
             "reason": death.reason,
             "message": death.message,
             "container": death.container,
             "time": death.moment,
             "now": clock.now().isoformat(),
-            "probe": " ".join(text_at(death.event, "message").split()) if death.container else "",
+            "probe": " ".join(probe_message.split()),
             "node": death.node,
             "pod": pod,
             "isOfDaemonSet": is_of_daemon_set(pod),
@@ -157,11 +173,11 @@ class Deaths:
             "isCurrent": self._is_current(death, origin),
             "limitRanges": [limit_range.value for limit_range in answer.limit_ranges],
         }
-        with suppress(RefusedQuestion):  # an old copy of the rules
-            evidence["defaults"] = sorted(map("/".join, self._causes.defaults(pod)))
-            evidence["storage"] = self._causes.conclusion("localStorageBudget", pod)
-            evidence["templateStorage"] = self._causes.conclusion("localStorageBudget", template)
-        return evidence | self._nodes.about(death)
+        with suppress(RefusedQuestion):  # an old copy of the rules lacks these questions
+            evidence["defaults"] = sorted("/".join(default) for default in self._causes.defaults(pod))
+            evidence["storage"] = self._causes.storage_budget(pod)
+            evidence["templateStorage"] = self._causes.storage_budget(template)
+        return evidence | self._nodes.gather(death)
 
     def _is_current(self, death: Symptom, origin: Origin) -> bool:
         """Whether a Pod is known to come from the present template, whatever a webhook has made of it."""
@@ -171,95 +187,149 @@ class Deaths:
             return False
         if revision := text_at(origin.workload, "status", "updateRevision"):
             return text_at(death.value, *_REVISION) == revision
+
+        # The ReplicaSet of a Deployment, like the Job of a CronJob, keeps the template that it was created with.
         parent = death.owner or next(owners_of(death.value, self._inventory), None)
         is_snapshot = text_at(parent, "kind") in ("ReplicaSet", "Job") and bool(controller_of(parent))
         return is_snapshot and at(parent, _TEMPLATE) == at(origin.template.value, ("spec",))
 
-    def _advice(self, case: _Case, pods: Sequence[Any], unit: Documents) -> Advice:
-        death, origin, found = case.death, case.origin, case.found
-        pods = [death.value, *pods]
-        advice = _advice_from(found, pods)
-        if advice.proposals and "obstacle" in found and origin.template.owner is not None:
-            return replace(advice, notes=(found["obstacle"],))
-        if not advice.proposals or origin.workload is None:
+    def _advise(self, case: _Case, pods: Sequence[Any], unit: Documents) -> Advice:
+        """Return the advice of the rules, with a patch if one would work and last."""
+        advice = _advice_from(case.conclusions, pods)
+        if not advice.proposals:
             return advice
-        advice = self._possible(case, pods, unit)
-        target = patch_target(origin.workload, death.value)
-        if "manager" in target:
-            return replace(advice, template=None, notes=(*advice.notes, target["manager"]))
-        if advice.template is not None and "patchEffect" in target:
-            return replace(advice, notes=(*advice.notes, target["patchEffect"]))
+        if case.conclusions.obstacle and case.origin.template.owner is not None:
+            return replace(advice, notes=(case.conclusions.obstacle,))
+        if case.origin.workload is None:
+            return advice
+
+        advice = self._find_feasible_advice(case, pods, unit)
+        target = patch_target(case.origin.workload, case.death.value)
+        if target.manager:
+            return replace(advice, template=None, notes=(*advice.notes, target.manager))
+        if advice.template is not None and target.patch_effect:
+            return replace(advice, notes=(*advice.notes, target.patch_effect))
         return advice
 
-    def _possible(self, case: _Case, pods: Sequence[Any], unit: Documents) -> Advice:
-        """Return checked advice. If the namespace or the nodes do not allow a trial limit, try smaller steps."""
-        steps = (_advice_from(death_of({**case.evidence, "stepDivisor": one}), pods) for one in _STEP_DIVISORS)
-        replaced, unpatched = _replaced(case.death, pods), None
-        for advice in dict.fromkeys(steps):
-            checked = self._trials.checked(advice, replaced, case.origin, unit)
-            if checked is not None and checked.template is not None:
+    def _find_feasible_advice(self, case: _Case, pods: Sequence[Any], unit: Documents) -> Advice:
+        """Return checked advice. If the namespace or the nodes do not allow a higher limit, try smaller steps."""
+        old_pod = _pod_to_replace(case.death, pods)
+        candidates = [_ask_again(case, {"stepDivisor": divisor}, pods) for divisor in _STEP_DIVISORS]
+
+        without_patch = []
+        for candidate in dict.fromkeys(candidates):
+            checked = self._trials.check(candidate, old_pod, case.origin, unit)
+            if checked is None:
+                continue
+            if checked.template is not None:
                 return checked
-            unpatched = unpatched or checked
-        if unpatched is not None:
-            return unpatched
-        advice = _advice_from(death_of({**case.evidence, "isTooLarge": True}), pods)
-        checked = self._trials.checked(advice, replaced, case.origin, unit) if advice.proposals else None
-        return checked or advice
+            without_patch.append(checked)
+        if without_patch:
+            return without_patch[0]
+
+        # No node has room even for the smallest step.
+        advice = _ask_again(case, {"isTooLarge": True}, pods)
+        if not advice.proposals:
+            return advice
+        return self._trials.check(advice, old_pod, case.origin, unit) or advice
 
 
-def _replaced(death: Symptom, pods: Sequence[Any]) -> Any:
-    """Return the Pod whose room a changed one takes. A DaemonSet may have put another on the node already."""
-    if not is_of_daemon_set(death.value):
-        return death.value
-    on_node = (pod for pod in pods if is_active(pod) and text_at(pod, "spec", "nodeName") == death.node)
-    return next(on_node, changed(death.value, ("spec", "nodeName"), death.node))
+def _object_behind(subject: Subject, unit: Documents) -> Any:
+    """Return the workload that creates a subject, or else the subject's own object."""
+    whole = next((item for item in unit.state.objects if item.object_key == subject.object_key), subject)
+    return {"kind": whole.kind, **whole.value}
 
 
-def _advice_from(found: Mapping[str, Any], pods: Sequence[Any]) -> Advice:
-    if "otherStep" in found:
-        return Advice(found["causeOfDeath"], (found["otherStep"],))
-    return Advice(
-        found["causeOfDeath"],
-        tuple(found.get("fixSteps") or found["checkSteps"]),
-        tuple(map(_proposal, found.get("proposals", ()))),
-        probes=_runnable(found.get("probes", ()), pods),
-        is_fix=bool(found.get("fixSteps")),
-        role=found.get("role", ""),
-        may_wait=found.get("mayWait", False),
-    )
+def _split_by_revision(group: Symptom) -> list[list[Symptom]]:
+    """Separate deaths whose Pods come from different versions of a template."""
+    by_revision: dict[tuple[str, str], list[Symptom]] = {}
+    for death in group.alike or (group,):
+        revision = (controller_of(death.value), text_at(death.value, *_REVISION))
+        by_revision.setdefault(revision, []).append(death)
+    return list(by_revision.values())
 
 
-def _weight(death: Symptom) -> tuple[int, str, str]:
-    """Return the key by which the worst death is the last: the largest usage, then the newest Pod, then the latest."""
-    return int(meaning_of(death.reason, death.message).get("reportedUsage", 0)), created_at(death.value), death.time
+def _severity(death: Symptom) -> tuple[int, str, str]:
+    """Return a sort key that puts the worst death last: the largest usage, then the newest Pod, then the latest."""
+    return death.meaning.reported_usage, created_at(death.value), death.time
 
 
 def _is_over(death: Symptom, pods: Sequence[Any]) -> bool:
     """Whether the container runs again, or the Pod has ended and its workload has one that is ready."""
     if death.is_stored and is_active(death.value):
-        return _runs(death.container, death.value)
+        return _is_running(death.container, death.value)
     return any(condition(pod, "Ready") for pod in pods)
 
 
-def _runs(container: str, pod: Any) -> bool:
-    statuses = container_statuses(pod) if is_active(pod) else []
+def _is_running(container: str, pod: Any) -> bool:
+    if not is_active(pod):
+        return False
+    statuses = container_statuses(pod)
     return any(status["name"] == container and at(status, ("state", "running")) is not None for status in statuses)
 
 
-def _runnable(probes: Sequence[Mapping[str, Any]], pods: Sequence[Any]) -> tuple[Probe, ...]:
-    """Return each command once, for the first of some Pods in which its container runs."""
-    found: dict[tuple[str, ...], Probe] = {}
-    for probe in probes:
-        command = tuple(probe["command"])
-        if pod := next((pod for pod in pods if _runs(probe["container"], pod)), None):
-            found.setdefault(command, Probe(probe["container"], command, name_of(pod)))
-    return tuple(found.values())
-
-
-def _names(pod: Any) -> set[str]:
+def _container_names(pod: Any) -> set[str]:
     return {container["name"] for container in containers(pod).values()}
 
 
-def _proposal(item: Mapping[str, Any]) -> Proposal:
-    path = item["at"].removeprefix("template.")
-    return Proposal(item["holder"], item["field"], path, str(item.get("old", "")), str(item["new"]), item["purpose"])
+def _pod_to_replace(death: Symptom, pods: Sequence[Any]) -> Any:
+    """Return the Pod that makes room for the patched one. A DaemonSet may have put another on the node already."""
+    if not is_of_daemon_set(death.value):
+        return death.value
+    for pod in pods:
+        if is_active(pod) and text_at(pod, "spec", "nodeName") == death.node:
+            return pod
+    return changed(death.value, ("spec", "nodeName"), death.node)
+
+
+def _causes_of(case: _Case) -> tuple[str, ...]:
+    causes = [*case.conclusions.explanation, *case.conclusions.remarks]
+    if case.death.owner is not None:
+        causes.append("The Pod is gone: only its name connects its event with this workload.")
+    if case.conclusions.usage_now:
+        causes.append(case.conclusions.usage_now)
+    return tuple(causes)
+
+
+def _advice_when_settled(case: _Case) -> Advice:
+    """Say why the template needs no change, and what it takes for an earlier fix to reach the Pod."""
+    notes = [case.conclusions.why_settled]
+    effect = patch_target(case.origin.workload, case.death.value).patch_effect
+    awaits_fix = case.conclusions.outdated and case.death.is_stored and is_active(case.death.value)
+    if awaits_fix and effect:
+        notes.append(effect)
+    return Advice(case.conclusions.cause_of_death, notes=tuple(notes))
+
+
+def _ask_again(case: _Case, more_evidence: Mapping[str, Any], pods: Sequence[Any]) -> Advice:
+    return _advice_from(death_of({**case.evidence, **more_evidence}), pods)
+
+
+def _advice_from(conclusions: DeathConclusions, pods: Sequence[Any]) -> Advice:
+    if conclusions.other_step:  # it replaces proposals that no node can bear
+        return Advice(conclusions.cause_of_death, steps=(conclusions.other_step,))
+    return Advice(
+        conclusions.cause_of_death,
+        steps=conclusions.fix_steps or conclusions.check_steps,
+        proposals=tuple(map(_proposal_from, conclusions.proposals)),
+        probes=_runnable_probes(conclusions.probes, pods),
+        is_fix=bool(conclusions.fix_steps),
+        role=conclusions.role,
+        may_wait=conclusions.may_wait,
+    )
+
+
+def _proposal_from(amount: ProposedAmount) -> Proposal:
+    path = amount.at.removeprefix("template.")
+    return Proposal(amount.holder, amount.field, path, before=amount.old, after=amount.new, purpose=amount.purpose)
+
+
+def _runnable_probes(probes: Sequence[ProbeCommand], pods: Sequence[Any]) -> tuple[Probe, ...]:
+    """Return each command once, for the first Pod in which its container runs."""
+    by_command: dict[tuple[str, ...], Probe] = {}
+    for probe in probes:
+        for pod in pods:
+            if _is_running(probe.container, pod):
+                by_command.setdefault(probe.command, Probe(probe.container, probe.command, name_of(pod)))
+                break
+    return tuple(by_command.values())

@@ -1,7 +1,6 @@
 """What a cluster knows about the node on which a Pod died: its size, its settings, and its usage now."""
 
-from collections.abc import Container
-from contextlib import suppress
+from collections.abc import Container, Iterator
 from typing import Any, Final
 
 from podlaw.answers.answer import Ask, RefusedQuestion
@@ -9,7 +8,6 @@ from podlaw.answers.node_overview import name_of as full_name
 from podlaw.cluster.resources import NODES, PODS
 from podlaw.diagnosis.inventory import Inventory, name_of, uid_of
 from podlaw.diagnosis.observation import Observation
-from podlaw.diagnosis.questions import meaning_of
 from podlaw.diagnosis.symptoms import Symptom, Topic, condition
 from podlaw.diagnosis.usage import largest_users, workload_of
 from podlaw.manifests.decoder import encode
@@ -21,85 +19,129 @@ _NODE_EVENTS: Final = "default"
 
 
 class NodeEvidence:
-    """Gathers the facts about nodes for ``rules/diagnosis``. What cannot be read is left out, and they claim less."""
+    """Gathers the parts of the input ``death`` that are about nodes; ``rules/diagnosis/facts.yaml`` describes them.
+
+    Whatever cannot be read is left out, and the rules then claim less.
+    """
 
     def __init__(self, inventory: Inventory, ask: Ask, kubernetes: str) -> None:
-        self._inventory, self._ask, self._kubernetes = inventory, ask, kubernetes
-        self._earlier: dict[str, list[dict[str, Any]]] = {}
+        self._inventory = inventory
+        self._ask = ask
+        self._kubernetes = kubernetes
+        self._evictions_by_workload: dict[str, list[dict[str, Any]]] = {}
         self._reports: dict[tuple[str, str], pb.NodeReport] = {}
 
-    def about(self, death: Symptom) -> dict[str, Any]:
-        """Return the part of the input ``death`` that matters for this way to die."""
-        node = self._node(death)
-        sizes = {
+    def gather(self, death: Symptom) -> dict[str, Any]:
+        """Return the sizes of the nodes, plus the settings for an eviction, or the events and usage for a kill."""
+        node = self._node_of(death)
+        evidence = {
             "host": at(node, ("status",)),
-            "nodes": [one.get("status") for one in self._inventory.listing(NODES).items],
+            "nodes": [other.get("status") for other in self._inventory.listing(NODES).items],
         }
-        if death.topic is not Topic.EVICTION:
-            events = self._inventory.warning_events(_NODE_EVENTS).where(("involvedObject", "name"), death.node)
-            return sizes | {"nodeEvents": events, "statistics": self._statistics(node, [full_name(death.value)])}
-        return sizes | {"kubelet": at(self._kubelet(node, "configz"), ("kubeletconfig",))}
 
-    def usage(self, signal: str, death: Symptom) -> dict[str, Any] | None:
+        if death.topic is Topic.EVICTION:
+            evidence["kubelet"] = at(self._ask_kubelet(node, "configz"), ("kubeletconfig",))
+        else:
+            events = self._inventory.warning_events(_NODE_EVENTS)
+            evidence["nodeEvents"] = events.where(("involvedObject", "name"), death.node)
+            evidence["statistics"] = {
+                "node": at(self._summary_of(node), ("node",)),
+                "containers": self._container_statistics(node, [full_name(death.value)]),
+            }
+        return evidence
+
+    def measure_usage(self, signal: str, death: Symptom) -> dict[str, Any] | None:
         """Return who uses a resource now, from the report that ``podlaw node`` prints."""
-        report, pods = self._report(self._node(death), signal, death), self._pods_on(death)
-        pressure = next((item for item in report.pressures if signal in item.signals), None)
+        report = self._node_report(signal, death)
+        pods = self._pods_on_node(death)
+        pressure = next((pressure for pressure in report.pressures if signal in pressure.signals), None)
         if pressure is None:
             return None
-        if self._scope(death):  # the largest users may be in other namespaces
+        if self._restricted_namespace(death):  # the largest users may be in other namespaces
             return {"available": pressure.available}
+
         users = largest_users(pressure, {full_name(pod): workload_of(pod) for pod in pods})
-        replicas = [pod for user in users if user.name == workload_of(death.value) for pod in user.parts]
-        is_complete = {full_name(pod) for pod in pods if condition(pod, "Ready")} <= {pod.pod for pod in pressure.pods}
+        replicas: list[pb.Consumer] = []
+        for user in users:
+            if user.name == workload_of(death.value):
+                replicas += user.parts
+
         return {
             "available": pressure.available,
             "users": [{"name": user.name, "usage": user.usage, "pods": len(user.parts)} for user in users],
-            "replicas": [{"usage": pod.usage} for pod in replicas],
-            "containers": self._statistics(self._node(death), [pod.pod for pod in replicas])["containers"],
-            "outside": pressure.outside_pods.usage if is_complete and pressure.HasField("outside_pods") else None,
+            "replicas": [{"usage": replica.usage} for replica in replicas],
+            "containers": self._container_statistics(self._node_of(death), [replica.pod for replica in replicas]),
+            "outside": _usage_outside_pods(pressure, pods),
         }
 
-    def of_workload(self, workload: Any) -> list[dict[str, Any]]:
-        """Return the evictions under pressure among the Pods of a stored workload."""
-        if uid_of(workload) not in self._earlier:
-            groups = Observation(workload, self._inventory).symptoms if uid_of(workload) else []
-            deaths = (death for group in groups for death in group.alike if death.topic is Topic.EVICTION)
-            short = (death for death in deaths if "shortSignal" in meaning_of(death.reason, death.message))
-            self._earlier[uid_of(workload)] = list(map(self._victim, short))
-        return self._earlier[uid_of(workload)]
+    def pressure_evictions(self, workload: Any) -> list[dict[str, Any]]:
+        """Return the evictions under node pressure among the Pods of a stored workload."""
+        uid = uid_of(workload)
+        if not uid:
+            return []
+        if uid not in self._evictions_by_workload:
+            self._evictions_by_workload[uid] = list(self._find_pressure_evictions(workload))
+        return self._evictions_by_workload[uid]
 
-    def _node(self, death: Symptom) -> Any:
-        return next(iter(self._inventory.listing(NODES).where(("metadata", "name"), death.node)), None)
+    def _find_pressure_evictions(self, workload: Any) -> Iterator[dict[str, Any]]:
+        for group in Observation(workload, self._inventory).symptoms:
+            for death in group.alike:
+                if death.topic is Topic.EVICTION and death.meaning.short_signal:
+                    host = at(self._node_of(death), ("status",))
+                    yield {"pod": full_name(death.value), "message": death.message, "time": death.moment, "host": host}
 
-    def _victim(self, death: Symptom) -> dict[str, Any]:
-        host = at(self._node(death), ("status",))
-        return {"pod": full_name(death.value), "message": death.message, "time": death.moment, "host": host}
+    def _node_of(self, death: Symptom) -> Any:
+        nodes = self._inventory.listing(NODES).where(("metadata", "name"), death.node)
+        return nodes[0] if nodes else None
 
-    def _scope(self, death: Symptom) -> str:
-        """Return "" if the Pods of all namespaces can be read, else the namespace of the Pod."""
+    def _restricted_namespace(self, death: Symptom) -> str:
+        """Return the namespace of the Pod if the Pods of all namespaces cannot be listed, else ""."""
         return text_at(death.value, "metadata", "namespace") if self._inventory.listing(PODS).error else ""
 
-    def _pods_on(self, death: Symptom) -> list[Any]:
-        return self._inventory.listing(PODS, self._scope(death)).where(("spec", "nodeName"), death.node)
+    def _pods_on_node(self, death: Symptom) -> list[Any]:
+        pods = self._inventory.listing(PODS, self._restricted_namespace(death))
+        return pods.where(("spec", "nodeName"), death.node)
 
-    def _kubelet(self, node: Any, path: str) -> Any:
-        """Return what a kubelet answers. That of a lost node would only let the request time out."""
-        return self._inventory.kubelet(name_of(node), path) if condition(node, "Ready") else None
+    def _ask_kubelet(self, node: Any, path: str) -> Any:
+        if not condition(node, "Ready"):
+            return None  # the request would only time out
+        return self._inventory.kubelet(name_of(node), path)
 
-    def _statistics(self, node: Any, names: Container[str]) -> dict[str, Any]:
-        """Return what the summary has about the node, and about the containers of the Pods with these full names."""
-        summary = self._kubelet(node, "stats/summary")
-        pods = (one for one in items_at(summary, "pods") if full_name({"metadata": at(one, ("podRef",))}) in names)
-        return {"node": at(summary, ("node",)), "containers": [c for pod in pods for c in items_at(pod, "containers")]}
+    def _summary_of(self, node: Any) -> Any:
+        return self._ask_kubelet(node, "stats/summary")
 
-    def _report(self, node: Any, signal: str, death: Symptom) -> pb.NodeReport:
-        key = death.node, signal
+    def _container_statistics(self, node: Any, pod_names: Container[str]) -> list[Any]:
+        """Return what the summary has about the containers of some Pods, named as NAMESPACE/NAME."""
+        statistics = []
+        for pod in items_at(self._summary_of(node), "pods"):
+            if full_name({"metadata": at(pod, ("podRef",))}) in pod_names:
+                statistics += items_at(pod, "containers")
+        return statistics
+
+    def _node_report(self, signal: str, death: Symptom) -> pb.NodeReport:
+        key = (death.node, signal)
         if key not in self._reports:
-            self._reports[key] = pb.NodeReport()
-            if summary := self._kubelet(node, "stats/summary"):
-                state = pb.NodeState(summary=encode(summary).decode(), signal=signal, node={"manifest": encode(node)})
-                state.pods.extend(pb.KubernetesObject(manifest=encode(pod)) for pod in self._pods_on(death))
-                with suppress(RefusedQuestion):
-                    wanted = pb.EvaluateRequest(kubernetes=self._kubernetes, node=state)
-                    self._reports[key] = self._ask(wanted).node_report
+            self._reports[key] = self._evaluate_node(signal, death)
         return self._reports[key]
+
+    def _evaluate_node(self, signal: str, death: Symptom) -> pb.NodeReport:
+        node = self._node_of(death)
+        summary = self._summary_of(node)
+        if not summary:
+            return pb.NodeReport()
+
+        state = pb.NodeState(summary=encode(summary).decode(), signal=signal, node={"manifest": encode(node)})
+        state.pods.extend(pb.KubernetesObject(manifest=encode(pod)) for pod in self._pods_on_node(death))
+        try:
+            return self._ask(pb.EvaluateRequest(kubernetes=self._kubernetes, node=state)).node_report
+        except RefusedQuestion:
+            return pb.NodeReport()
+
+
+def _usage_outside_pods(pressure: pb.Pressure, pods: list[Any]) -> int | None:
+    """Return what the node uses apart from its Pods. That is unknown unless every ready Pod was measured."""
+    ready = {full_name(pod) for pod in pods if condition(pod, "Ready")}
+    measured = {consumer.pod for consumer in pressure.pods}
+    if ready <= measured and pressure.HasField("outside_pods"):
+        return pressure.outside_pods.usage
+    return None

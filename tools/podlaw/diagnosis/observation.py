@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from podlaw.cluster.resources import NODES
 from podlaw.diagnosis.death_list import DeathList
-from podlaw.diagnosis.inventory import BUILT_IN, SECONDS, Inventory, created_at, last_seen, name_of, uid_of
+from podlaw.diagnosis.inventory import BUILT_IN, SECONDS, Inventory, Listing, created_at, last_seen, name_of, uid_of
 from podlaw.diagnosis.questions import death_sign, failure_topic
 from podlaw.diagnosis.symptoms import (
     Symptom,
@@ -18,7 +18,7 @@ from podlaw.diagnosis.symptoms import (
     is_active,
     overdue_deletion,
     pod_symptoms,
-    reported,
+    symptom_from,
 )
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.kinds import shipped_kinds
@@ -26,145 +26,193 @@ from podlaw.manifests.pod_groups import is_stopped
 from podlaw.manifests.subjects import CLAIM, POD, Subject
 from podlaw.manifests.workloads import subjects_of
 
-_CHILDREN: Final = {"Deployment": "replicaset", "CronJob": "job"}
+ROLLING_KINDS: Final = ("Deployment", "StatefulSet", "DaemonSet")
+"""The workloads whose status says how many Pods have the present template."""
+
+_CHILD_KINDS: Final = {"Deployment": "replicaset", "CronJob": "job"}
+"""The built-in workloads that do not create Pods themselves, with what they create instead."""
 
 
 class Observation:
-    """What the cluster has for an object, the newest first. ``gaps`` say what could not be read."""
+    """The symptoms of a stored object and of its descendants, such as the ReplicaSets and Pods of a Deployment.
+
+    ``descendants`` has them by UID, the newest children first. ``gaps`` say what could not be read.
+    """
 
     def __init__(self, value: Any, inventory: Inventory) -> None:
-        self._inventory, self._namespace = inventory, text_at(value, "metadata", "namespace")
+        self._inventory = inventory
+        self._namespace = text_at(value, "metadata", "namespace")
+        self._deaths = DeathList(inventory, self._namespace)
         self.value = value
         self.descendants: dict[str, Any] = {}
         self.gaps: list[str] = []
-        self._deaths = DeathList(inventory, self._namespace)
-        self.symptoms = grouped(self._symptoms(value))
+
+        self.symptoms = _group_alike(self._examine(value))
         self.gaps += self._deaths.gaps
 
     @property
     def pods(self) -> list[Any]:
         """The Pods that have not ended."""
-        return [pod for pod in (self.value, *self.descendants.values()) if pod["kind"] == POD and is_active(pod)]
+        return _active_pods([self.value, *self.descendants.values()])
 
     @property
     def rejection(self) -> str:
         """Why a controller cannot create something, "" if it can."""
         return next((symptom.message for symptom in self.symptoms if symptom.topic is Topic.CREATION), "")
 
-    def _symptoms(self, value: Any) -> list[Symptom]:
+    def _examine(self, value: Any) -> list[Symptom]:
+        """Return the symptoms of an object and its descendants."""
         if value["kind"] == POD:
-            if eviction := self._deaths.eviction(value):
-                return [eviction, *overdue_deletion(value)]
-            symptoms = pod_symptoms(value, self._deaths.of_containers(value))
-            is_waiting = is_active(value) and not condition(value, "Ready")
-        elif value["kind"] == CLAIM:
-            symptoms = list(condition_symptoms(value))
-            is_waiting = text_at(value, "status", "phase") != "Bound"
-        else:
-            return self._of_complete(value) if condition(value, "Complete") else self._of_workload(value)
-        if is_waiting and not any(symptom.is_failure for symptom in symptoms):
-            symptoms += self._waiting(value)
-        if is_waiting and not text_at(value, "spec", "nodeName"):
-            symptoms += self._of_claims(value)
-        return [*symptoms, *overdue_deletion(value)]
+            return [*self._examine_pod(value), *overdue_deletion(value)]
+        if value["kind"] == CLAIM:
+            return [*self._examine_claim(value), *overdue_deletion(value)]
+        if condition(value, "Complete"):
+            return self._examine_complete_job(value)
+        return self._examine_workload(value)
 
-    def _of_claims(self, pod: Any) -> Iterator[Symptom]:
-        """Yield the failures of the claims that a Pod without a node may wait for."""
-        for volume in items_at(pod, "spec", "volumes"):
-            generated = f"{name_of(pod)}-{volume['name']}" if "ephemeral" in volume else ""
-            if name := generated or text_at(volume, "persistentVolumeClaim", "claimName"):
-                listing = self._inventory.listing(BUILT_IN[CLAIM.lower()], self._namespace)
-                self.gaps += filter(None, [listing.error])
-                for claim in listing.where(("metadata", "name"), name):
-                    if text_at(claim, "metadata", "namespace") == self._namespace:
-                        yield from (symptom for symptom in self._symptoms(claim) if symptom.is_failure)
+    def _examine_pod(self, pod: Any) -> list[Symptom]:
+        if eviction := self._deaths.eviction(pod):
+            return [eviction]
 
-    def _waiting(self, value: Any) -> list[Symptom]:
-        """Return why a Pod is not ready or a claim not bound: the latest warning, else its state.
+        symptoms = pod_symptoms(pod, self._deaths.container_symptoms(pod))
+        is_waiting = is_active(pod) and not condition(pod, "Ready")
+        if is_waiting and not _failures(symptoms):
+            symptoms += self._explain_waiting(pod)
+        if is_waiting and not text_at(pod, "spec", "nodeName"):  # the scheduler may be waiting for a claim
+            for claim in self._claims_of(pod):
+                symptoms += _failures(self._examine(claim))
+        return symptoms
 
-        A warning is over if a container has started since.
-        """
-        if lost := self._lost_node(value):
-            return [lost]
-        starts = (text_at(status, "state", "running", "startedAt") for status in container_statuses(value))
-        since = max(starts, default="")[:SECONDS]
-        recent = (event for event in self._deaths.events(value) if last_seen(event) >= since)
-        events = [event for event in recent if event.get("reason") != "FailedScheduling"]
-        if events:
-            is_death = death_sign(events[0]) == "kill"
-            return [replace(reported(events[0], value), is_death=is_death, event=events[0] if is_death else None)]
+    def _examine_claim(self, claim: Any) -> list[Symptom]:
+        symptoms = list(condition_symptoms(claim))
+        if text_at(claim, "status", "phase") != "Bound" and not _failures(symptoms):
+            symptoms += self._explain_waiting(claim)
+        return symptoms
+
+    def _claims_of(self, pod: Any) -> Iterator[Any]:
+        for name in _claim_names(pod):
+            for claim in self._list(CLAIM.lower()).where(("metadata", "name"), name):
+                if text_at(claim, "metadata", "namespace") == self._namespace:
+                    yield claim
+
+    def _explain_waiting(self, value: Any) -> list[Symptom]:
+        """Return why a Pod is not ready or a claim not bound: a lost node, the latest warning, or else its state."""
+        if lost_node := self._check_node(value):
+            return [lost_node]
+
+        if event := self._current_warning(value):
+            symptom = symptom_from(event, value)
+            if death_sign(event) == "kill":
+                symptom = replace(symptom, is_death=True, event=event)
+            return [symptom]
+
         report = condition(value, "Ready", "False") or value.get("status")
+        if not report:
+            return []
         if text_at(report, "type") and not text_at(report, "reason"):
-            report = report | {"reason": "not ready"}
-        return [reported(report, value, Topic.PROGRESS, is_failure=False)] if report else []
+            report = report | {"reason": "not ready"}  # or else its type, "Ready", would be shown as the reason
+        return [symptom_from(report, value, Topic.PROGRESS, is_failure=False)]
 
-    def _lost_node(self, pod: Any) -> Symptom | None:
-        """Return that the node of a Pod is not ready; the status of the Pod is then as old as its last report."""
-        name = text_at(pod, "spec", "nodeName")
-        nodes = self._inventory.listing(NODES).where(("metadata", "name"), name) if name else []
-        for report in (item for node in nodes for item in items_at(node, "status", "conditions")):
-            if text_at(report, "type") == "Ready" and (topic := failure_topic("nodeReady", report["status"])):
-                said = text_at(report, "message") or text_at(report, "reason") or f"Ready is {report['status']}"
-                causes = (f"`kubectl describe node {name}` shows its conditions and events.",)
-                message = f"not ready, because node {name} is not: {said}"
-                return Symptom(Topic(topic), "NodeNotReady", message, pod, causes=causes)
+    def _current_warning(self, value: Any) -> Any:
+        """Return the latest warning event, unless a container has started since."""
+        starts = [text_at(status, "state", "running", "startedAt") for status in container_statuses(value)]
+        for event in self._warnings_since(max(starts, default=""), value):
+            if event.get("reason") != "FailedScheduling":  # while that holds, a condition reports it
+                return event
         return None
 
-    def _of_complete(self, job: Any) -> list[Symptom]:
-        """Return the deaths that a complete Job took for successes. It has made up for those that it saw."""
-        found = [symptom for pod in self._children(job) for symptom in self._symptoms(pod) if symptom.is_death]
-        has_retried = bool(at(job, ("status", "failed")))
-        gone = [replace(death, is_failure=not has_retried) for death in self._deaths.gone_from(job)]
-        return [*(death for death in found if not has_failed(death.value)), *gone]
+    def _check_node(self, pod: Any) -> Symptom | None:
+        """Return a symptom if the node of a Pod is not ready. The status of the Pod is then out of date."""
+        name = text_at(pod, "spec", "nodeName")
+        if not name:
+            return None
+        nodes = self._inventory.listing(NODES).where(("metadata", "name"), name)
+        return _lost_node_symptom(pod, nodes[0]) if nodes else None
 
-    def _of_workload(self, value: Any) -> list[Symptom]:
-        children = self._children(value)
-        is_built_in = shipped_kinds().is_built_in_workload(value)
-        active = [child for child in children if child["kind"] == POD and is_active(child)]
-        wanted = _wanted(value) if is_built_in else 0
-        is_short = value["kind"] not in _CHILDREN and len(active) < wanted and not self.gaps
-        is_scheduled = value["kind"] == "CronJob" and wanted > 0
-        symptoms = list(condition_symptoms(value))
-        if not symptoms and (is_short or is_scheduled or update_progress(value) or not is_built_in):
-            symptoms += self._failed_creation(value, children)
-        for child in children:
-            if value["kind"] == "CronJob" and child is not children[0] and _has_ended(child):
-                continue
-            is_replaced = child["kind"] == POD and not is_active(child) and bool(active) and not is_short
-            for symptom in self._symptoms(child):
-                is_over = is_replaced and symptom.topic is Topic.OTHER
-                symptoms.append(replace(symptom, is_failure=False) if is_over else symptom)
-        if not symptoms and is_short and {"observedGeneration", "startTime"} & set(value.get("status") or ()):
-            text = f"{len(active)} of {wanted} Pods exist, and no recent event says why"
-            symptoms.append(Symptom(Topic.PROGRESS, "", text, value, is_failure=False))
-        paused = update_progress(value) and condition(value, "Progressing", "Unknown")
-        report = paused or condition(value, "Available", "False") or condition(value, "Ready", "False")
-        if report and not symptoms:
-            symptoms.append(reported(report, value, Topic.PROGRESS, is_failure=False))
-        if not symptoms and (progress := update_progress(value)):
-            text = f"its update is not finished. Pods: {progress}"
-            symptoms.append(Symptom(Topic.PROGRESS, "", text, value, is_failure=False))
+    def _examine_complete_job(self, job: Any) -> list[Symptom]:
+        """Return the deaths that a complete Job took for successes. It has retried those that it saw as failures."""
+        deaths = []
+        for pod in self._find_children(job):
+            deaths += [symptom for symptom in self._examine(pod) if symptom.is_death and not has_failed(symptom.value)]
+
+        has_retried = bool(at(job, ("status", "failed")))
+        for eviction in self._deaths.evictions_gone_from(job):
+            deaths.append(replace(eviction, is_failure=not has_retried))
+        return deaths
+
+    def _examine_workload(self, workload: Any) -> list[Symptom]:
+        children = self._find_children(workload)
+        is_built_in = shipped_kinds().is_built_in_workload(workload)
+        creates_pods = workload["kind"] not in _CHILD_KINDS
+        active_count = len(_active_pods(children))
+        wanted_count = _count_wanted_pods(workload) if is_built_in else 0
+        lacks_pods = creates_pods and active_count < wanted_count and not self.gaps
+
+        # What the workload and its children report.
+        symptoms = list(condition_symptoms(workload))
+        is_scheduled = workload["kind"] == "CronJob" and wanted_count > 0
+        may_be_creating = lacks_pods or is_scheduled or update_progress(workload) or not is_built_in
+        if not symptoms and may_be_creating:
+            symptoms += self._find_failed_creation(workload, children)
+        symptoms += self._examine_children(workload, children, has_all_pods=active_count > 0 and not lacks_pods)
+
+        # If they report nothing, say how far the workload has come.
+        if not symptoms and lacks_pods and _is_seen_by_controller(workload):
+            message = f"{active_count} of {wanted_count} Pods exist, and no recent event says why"
+            symptoms.append(Symptom(Topic.PROGRESS, "", message, workload, is_failure=False))
+        if not symptoms:
+            symptoms += _progress_symptoms(workload)
+
         if not children and not is_built_in:
             self.gaps.append("no Pod or built-in workload names it as its controller")
-        gone = self._deaths.gone_from(value) if value["kind"] not in _CHILDREN else []
-        return [*symptoms, *gone]
+        if creates_pods:
+            symptoms += self._deaths.evictions_gone_from(workload)
+        return symptoms
 
-    def _children(self, value: Any) -> list[Any]:
-        is_built_in = shipped_kinds().is_built_in_workload(value)
+    def _examine_children(self, workload: Any, children: list[Any], *, has_all_pods: bool) -> Iterator[Symptom]:
+        for child in children:
+            is_past_run = workload["kind"] == "CronJob" and child is not children[0] and _has_ended(child)
+            if is_past_run:
+                continue
+
+            # Once a Pod has been replaced, a failure that has nothing to do with resources is over.
+            is_replaced = has_all_pods and child["kind"] == POD and not is_active(child)
+            for symptom in self._examine(child):
+                is_over = is_replaced and symptom.topic is Topic.OTHER
+                yield replace(symptom, is_failure=False) if is_over else symptom
+
+    def _find_children(self, workload: Any) -> list[Any]:
+        """Return the children of a workload that are not among the descendants yet, and add them there."""
+        if shipped_kinds().is_built_in_workload(workload):
+            kinds = [_CHILD_KINDS.get(workload["kind"], "pod")]
+        else:
+            kinds = list(BUILT_IN)
+
         children: list[Any] = []
-        for kind in [_CHILDREN.get(value["kind"], "pod")] if is_built_in else BUILT_IN:
-            listing = self._inventory.listing(BUILT_IN[kind], self._namespace)
-            self.gaps += filter(None, [listing.error])
-            children += listing.by_controller.get(uid_of(value), ())
+        for kind in kinds:
+            children += self._list(kind).by_controller.get(uid_of(workload), ())
         unseen = {uid_of(child): child for child in children if uid_of(child) not in self.descendants}
         self.descendants |= unseen
         return list(unseen.values())
 
-    def _failed_creation(self, value: Any, children: list[Any]) -> list[Symptom]:
+    def _find_failed_creation(self, workload: Any, children: list[Any]) -> list[Symptom]:
         """Return the latest failure to create a child, unless one was created since: events outlive their cause."""
-        since = max([text_at(value, "status", "lastScheduleTime"), *map(created_at, children)])[:SECONDS]
-        recent = (reported(event, value) for event in self._deaths.events(value) if last_seen(event) >= since)
-        return [symptom for symptom in recent if symptom.topic is Topic.CREATION][:1]
+        last_creation = max([text_at(workload, "status", "lastScheduleTime"), *map(created_at, children)])
+        for event in self._warnings_since(last_creation, workload):
+            symptom = symptom_from(event, workload)
+            if symptom.topic is Topic.CREATION:
+                return [symptom]
+        return []
+
+    def _warnings_since(self, time: str, value: Any) -> list[Any]:
+        return [event for event in self._deaths.warnings_about(value) if last_seen(event) >= time[:SECONDS]]
+
+    def _list(self, kind: str) -> Listing:
+        """List the objects of a built-in kind, and note a gap if that fails."""
+        listing = self._inventory.listing(BUILT_IN[kind], self._namespace)
+        if listing.error:
+            self.gaps.append(listing.error)
+        return listing
 
 
 def update_progress(workload: Any) -> str:
@@ -172,36 +220,89 @@ def update_progress(workload: Any) -> str:
     status = workload.get("status") or {}
     if not shipped_kinds().is_built_in_workload(workload) or "observedGeneration" not in status:
         return ""
-    if workload["kind"] not in ("Deployment", "StatefulSet", "DaemonSet"):
+    if workload["kind"] not in ROLLING_KINDS:
         return ""
+
+    # A DaemonSet has its own names for both numbers.
     updated = status.get("updatedReplicas", status.get("updatedNumberScheduled", 0))
-    old = status.get("replicas", status.get("currentNumberScheduled", 0)) - updated
-    return f"{updated} new and {old} old" if old > 0 else ""
+    total = status.get("replicas", status.get("currentNumberScheduled", 0))
+    return f"{updated} new and {total - updated} old" if total > updated else ""
 
 
-def _wanted(workload: Any) -> int:
+def _progress_symptoms(workload: Any) -> Iterator[Symptom]:
+    """Yield a symptom if a workload is paused, not available yet, or in the middle of an update."""
+    progress = update_progress(workload)
+    paused = condition(workload, "Progressing", "Unknown") if progress else None
+    report = paused or condition(workload, "Available", "False") or condition(workload, "Ready", "False")
+    if report:
+        yield symptom_from(report, workload, Topic.PROGRESS, is_failure=False)
+    elif progress:
+        yield Symptom(Topic.PROGRESS, "", f"its update is not finished. Pods: {progress}", workload, is_failure=False)
+
+
+def _lost_node_symptom(pod: Any, node: Any) -> Symptom | None:
+    name = name_of(node)
+    for report in items_at(node, "status", "conditions"):
+        if text_at(report, "type") != "Ready":
+            continue
+        if topic := failure_topic("nodeReady", report["status"]):
+            detail = text_at(report, "message") or text_at(report, "reason") or f"Ready is {report['status']}"
+            message = f"not ready, because node {name} is not: {detail}"
+            next_step = f"`kubectl describe node {name}` shows its conditions and events."
+            return Symptom(Topic(topic), "NodeNotReady", message, pod, causes=(next_step,))
+    return None
+
+
+def _claim_names(pod: Any) -> Iterator[str]:
+    for volume in items_at(pod, "spec", "volumes"):
+        if "ephemeral" in volume:
+            yield f"{name_of(pod)}-{volume['name']}"
+        elif name := text_at(volume, "persistentVolumeClaim", "claimName"):
+            yield name
+
+
+def _active_pods(objects: list[Any]) -> list[Any]:
+    return [value for value in objects if value["kind"] == POD and is_active(value)]
+
+
+def _failures(symptoms: list[Symptom]) -> list[Symptom]:
+    return [symptom for symptom in symptoms if symptom.is_failure]
+
+
+def _is_seen_by_controller(workload: Any) -> bool:
+    status = workload.get("status") or {}
+    return "observedGeneration" in status or "startTime" in status
+
+
+def _count_wanted_pods(workload: Any) -> int:
     if at(workload, ("spec", "replicas")) == 0:
         return 0
-    owner = next(subjects_of(Subject(workload["kind"], workload, "", ""))).owner
-    return owner.wanted if owner is not None else 0
+    template = next(subjects_of(Subject(workload["kind"], workload, "", "")))
+    return template.owner.wanted if template.owner is not None else 0
 
 
 def _has_ended(job: Any) -> bool:
     return is_stopped(shipped_kinds().built_in[job["kind"]].entry, job)
 
 
-def grouped(symptoms: list[Symptom]) -> list[Symptom]:
-    """Return failures first, and what several Pods have in common once."""
+def _group_alike(symptoms: list[Symptom]) -> list[Symptom]:
+    """Return one symptom for each group of similar ones, failures first."""
     groups: dict[tuple[object, ...], list[Symptom]] = {}
     for symptom in sorted(symptoms, key=lambda symptom: not symptom.is_failure):
-        # A status has "Pod was rejected: " before the words of its event.
-        check = symptom.message.partition(". ")[0].rpartition(": ")[2] if symptom.topic is Topic.EVICTION else ""
-        groups.setdefault((symptom.topic, symptom.reason, symptom.container, symptom.is_death, check), []).append(
-            symptom
-        )
-    found = []
-    for first, *others in groups.values():
-        objects = {uid_of(item.value) or item.title for item in others if item.value["kind"] == first.value["kind"]}
-        count = len(objects | {uid_of(first.value) or first.title})
-        found.append(replace(first, count=count, alike=(first, *others)))
-    return found
+        key = (symptom.topic, symptom.reason, symptom.container, symptom.is_death, _eviction_cause(symptom))
+        groups.setdefault(key, []).append(symptom)
+    return [replace(group[0], count=_count_objects(group), alike=tuple(group)) for group in groups.values()]
+
+
+def _eviction_cause(symptom: Symptom) -> str:
+    """Return the part of the kubelet's message that tells different kinds of eviction apart."""
+    if symptom.topic is not Topic.EVICTION:
+        return ""
+    first_sentence = symptom.message.partition(". ")[0]
+    return first_sentence.rpartition(": ")[2]  # a status has "Pod was rejected: " before the words of its event
+
+
+def _count_objects(group: list[Symptom]) -> int:
+    """Count the distinct objects in a group that have the same kind as the first."""
+    kind = group[0].value["kind"]
+    return len({uid_of(symptom.value) or symptom.title for symptom in group if symptom.value["kind"] == kind})

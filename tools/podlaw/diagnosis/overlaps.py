@@ -3,44 +3,73 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from podlaw.diagnosis.questions import meaning_of
 from podlaw.diagnosis.symptoms import Symptom
 from podlaw.manifests.names import counted
 
 
-def merged(symptoms: Sequence[Symptom]) -> list[Symptom]:
-    """Return one symptom for the kills that a limit of the whole Pod explains; it is the one that says most.
-
-    A death that is settled is left out beside one of the same kind that is not.
-    """
-    symptoms = _without_aftermath(symptoms)
-    unsettled = {symptom.topic for symptom in symptoms if symptom.advice and symptom.advice.steps}
-    current = (item for item in symptoms if not item.advice or item.advice.steps or item.topic not in unsettled)
-    result: list[Symptom] = []
-    for symptom in sorted(current, key=lambda symptom: (not symptom.is_failure, -len(_paths(symptom)))):
-        same = (number for number, other in enumerate(result) if other.container and _paths(other) & _paths(symptom))
-        position = next(same, None) if symptom.container else None
-        if position is None:
-            result.append(symptom)
-        else:
-            causes = (*result[position].causes, f"Container {symptom.container} was killed too.")
-            result[position] = replace(result[position], causes=causes)
-    return result
+def merge_related_deaths(symptoms: Sequence[Symptom]) -> list[Symptom]:
+    """Return the symptoms without the deaths that another one already explains, failures first."""
+    symptoms = _merge_aftermath(symptoms)
+    symptoms = _drop_settled(symptoms)
+    return _merge_kills(symptoms)
 
 
-def _without_aftermath(symptoms: Sequence[Symptom]) -> list[Symptom]:
-    """Let an eviction under pressure stand for the replacements that its nodes then rejected."""
-    result = list(symptoms)
-    for rejection in (symptom for symptom in symptoms if symptom.is_aftermath):
-        for position, eviction in enumerate(result):
-            is_pressure = "shortSignal" in meaning_of(eviction.reason, eviction.message)
-            if is_pressure and set(rejection.nodes) <= set(eviction.nodes):
-                remark = f"After the eviction, the node rejected {counted(rejection.count, 'new Pod')}."
-                result[position] = replace(eviction, causes=(*eviction.causes, remark)) if eviction.causes else eviction
-                result.remove(rejection)
+def _merge_aftermath(symptoms: Sequence[Symptom]) -> list[Symptom]:
+    """Merge the replacements that a node rejected into the eviction under pressure that came before."""
+    merged = list(symptoms)
+    rejections = [symptom for symptom in symptoms if symptom.is_aftermath]
+    for rejection in rejections:
+        for position, eviction in enumerate(merged):
+            if _led_to(eviction, rejection):
+                if eviction.causes:  # a settled eviction is not explained any further
+                    remark = f"After the eviction, the node rejected {counted(rejection.count, 'new Pod')}."
+                    merged[position] = _with_cause(eviction, remark)
+                merged.remove(rejection)
                 break
-    return result
+    return merged
 
 
-def _paths(symptom: Symptom) -> set[str]:
-    return {proposal.path for proposal in symptom.advice.proposals if proposal.path} if symptom.advice else set()
+def _led_to(eviction: Symptom, rejection: Symptom) -> bool:
+    was_under_pressure = bool(eviction.meaning.short_signal)
+    return was_under_pressure and set(rejection.nodes) <= set(eviction.nodes)
+
+
+def _drop_settled(symptoms: Sequence[Symptom]) -> list[Symptom]:
+    """Leave out a death that needs no action if another one with the same topic does."""
+    open_topics = {symptom.topic for symptom in symptoms if symptom.advice and symptom.advice.steps}
+    kept = []
+    for symptom in symptoms:
+        is_settled = symptom.advice is not None and not symptom.advice.steps
+        if not is_settled or symptom.topic not in open_topics:
+            kept.append(symptom)
+    return kept
+
+
+def _merge_kills(symptoms: Sequence[Symptom]) -> list[Symptom]:
+    """Merge the kills that one limit of the whole Pod explains into the kill with the most proposals."""
+    by_importance = sorted(symptoms, key=lambda symptom: (not symptom.is_failure, -len(_paths_to_change(symptom))))
+    merged: list[Symptom] = []
+    for symptom in by_importance:
+        for position, earlier in enumerate(merged):
+            if _are_kills_at_same_limit(earlier, symptom):
+                merged[position] = _with_cause(earlier, f"Container {symptom.container} was killed too.")
+                break
+        else:
+            merged.append(symptom)
+    return merged
+
+
+def _are_kills_at_same_limit(first: Symptom, second: Symptom) -> bool:
+    if not first.container or not second.container:
+        return False
+    return bool(_paths_to_change(first) & _paths_to_change(second))
+
+
+def _paths_to_change(symptom: Symptom) -> set[str]:
+    if symptom.advice is None:
+        return set()
+    return {proposal.path for proposal in symptom.advice.proposals if proposal.path}
+
+
+def _with_cause(symptom: Symptom, cause: str) -> Symptom:
+    return replace(symptom, causes=(*symptom.causes, cause))

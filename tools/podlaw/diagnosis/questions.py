@@ -2,9 +2,19 @@
 
 from collections.abc import Mapping
 from functools import cache, lru_cache
-from typing import Any, Final
+from typing import Any, Final, TypeVar
+
+import msgspec
 
 from podlaw.cluster.errors import ClusterError
+from podlaw.diagnosis.conclusions import (
+    DeathConclusions,
+    FailureState,
+    NodeEligibility,
+    PatchTarget,
+    ReportMeaning,
+    UpdateObstacle,
+)
 from podlaw.engine import Policy, Request
 from podlaw.engine.policy import shipped_policy
 from podlaw.manifests.json_path import at, text_at
@@ -20,62 +30,67 @@ INPUTS: Final = (
 )
 """The inputs that ``podlaw why`` supplies."""
 
+_Conclusions = TypeVar("_Conclusions")
+
 
 @lru_cache(maxsize=1024)
 def failure_topic(name: str, status: str, reason: str = "") -> str:
     """Return the topic of a condition or field of a status if it is a failure, else ""."""
     state = {"type": name, "status": status, "reason": reason}
-    return str(_ask("failureState", reportedState=state).get("failureTopic", ""))
+    return _ask("failureState", FailureState, reportedState=state).failure_topic
 
 
 @lru_cache(maxsize=1024)
-def meaning_of(reason: str, message: str, exit_code: int | None = None) -> Mapping[str, str]:
+def meaning_of(reason: str, message: str, exit_code: int | None = None) -> ReportMeaning:
     """Return the conclusions about the words of a status or event."""
     report = {"reason": reason, "message": " ".join(message.split()), "exitCode": exit_code}
-    return _ask("reportMeaning", clusterReport=report)
+    return _ask("reportMeaning", ReportMeaning, clusterReport=report)
 
 
 def death_sign(report: Any) -> str:
     """Return what a status, a condition, an event or the end of a container says about a death, "" if nothing."""
-    reason, code = text_at(report, "reason"), str(at(report, ("exitCode",)))
+    reason = text_at(report, "reason")
     if not reason:
         return ""
-    return meaning_of(reason, text_at(report, "message"), int(code) if code.isdecimal() else None).get("deathSign", "")
+    digits = str(at(report, ("exitCode",)))
+    exit_code = int(digits) if digits.isdecimal() else None
+    return meaning_of(reason, text_at(report, "message"), exit_code).death_sign
 
 
 def failure_hint(reason: str, value: Any) -> str:
     """Return what the spec of an object says about its failure, "" if nothing."""
-    return str(_ask("reportMeaning", clusterReport={"reason": reason, "about": value}).get("failureHint", ""))
+    return _ask("reportMeaning", ReportMeaning, clusterReport={"reason": reason, "about": value}).failure_hint
 
 
-def patch_target(workload: Any, pod: Any = None) -> Mapping[str, str]:
-    """Return the ``manager`` that would undo a patch of a workload, and its ``patchEffect``, if there are any."""
-    return _ask("patchTarget", patched={"workload": workload, "pod": pod})
+def patch_target(workload: Any, pod: Any = None) -> PatchTarget:
+    """Return what a user should know before patching a workload."""
+    return _ask("patchTarget", PatchTarget, patched={"workload": workload, "pod": pod})
 
 
 def is_eligible(pod: Any, node: Any) -> bool:
     """Whether the node selector, the required node affinity and the tolerations of a Pod allow a node."""
-    return bool(_ask("nodeEligibility", waitingPod=pod, candidateNode=node)["isEligibleNode"])
+    return _ask("nodeEligibility", NodeEligibility, waitingPod=pod, candidateNode=node).is_eligible_node
 
 
 def update_advice(workload: Any, pod: Any, topic: str) -> str:
     """Return what lets an unfinished update get past a Pod that is not ready, "" if the rules know nothing."""
     update = {"workload": workload, "pod": pod, "topic": topic}
-    return str(_ask("updateObstacle", unfinishedUpdate=update).get("updateAdvice", ""))
+    return _ask("updateObstacle", UpdateObstacle, unfinishedUpdate=update).update_advice
 
 
 def pressure_advice(pod: Any, node: Any) -> str:
     """Return which pressure keeps a Pod away from a node, "" if none does or something else does too."""
-    return str(_ask("nodeEligibility", waitingPod=pod, candidateNode=node).get("pressureAdvice", ""))
+    return _ask("nodeEligibility", NodeEligibility, waitingPod=pod, candidateNode=node).pressure_advice
 
 
-def death_of(evidence: Mapping[str, Any]) -> Mapping[str, Any]:
+def death_of(evidence: Mapping[str, Any]) -> DeathConclusions:
     """Return the cause of an eviction or a kill, and the advice; nothing if the evidence names no cause."""
-    return _ask("death", death=evidence)
+    return _ask("death", DeathConclusions, death=evidence)
 
 
-def _ask(question: str, **inputs: Any) -> Mapping[str, Any]:
-    return _policy().evaluate(Request(inputs, question=question)).conclusions
+def _ask(question: str, result_type: type[_Conclusions], **inputs: Any) -> _Conclusions:
+    verdict = _policy().evaluate(Request(inputs, question=question))
+    return msgspec.convert(verdict.conclusions, result_type)
 
 
 @cache

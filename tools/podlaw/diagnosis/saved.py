@@ -24,28 +24,30 @@ def _is_saved(subject: Subject) -> bool:
     return subject.kind == POD and subject.owner is None and isinstance(subject.value.get("status"), dict)
 
 
-def with_deaths(found: Sequence[Answer], documents: Documents, ask: Ask) -> Iterator[Answer]:
+def with_deaths(answers: Sequence[Answer], documents: Documents, ask: Ask) -> Iterator[Answer]:
     """Yield the answers, with a warning for each death. Events and Nodes among the objects are evidence too."""
     units = {part.unit: part for part in documents.parts}
     objects = [{**item.value, "kind": item.kind} for part in documents.parts for item in part.state.objects]
     inventory = SavedInventory(objects)
     causes = Causes(inventory, ask, documents.kubernetes)
     deaths = Deaths(inventory, causes, ask, documents.kubernetes, shipped_kinds())
-    for answer in found:
+
+    for answer in answers:
         unit = units[answer.unit]
         if answer.verdict is None or not _is_saved(answer.subject) or DIED in unit.ignored:
             yield answer
             continue
-        symptoms = _deaths(answer.subject, inventory)
-        explained = deaths.explained(Diagnosis(answer, symptoms), unit).symptoms if symptoms else []
-        yield answer.with_findings(_warning(symptom) for symptom in explained if symptom.is_failure)
+        symptoms = _find_deaths(answer.subject, inventory)
+        explained = deaths.explain(Diagnosis(answer, symptoms), unit).symptoms if symptoms else []
+        yield answer.with_findings(_warning_about(symptom) for symptom in explained if symptom.is_failure)
 
 
-def _deaths(subject: Subject, inventory: SavedInventory) -> list[Symptom]:
-    pod, deaths = {**subject.value, "kind": POD}, DeathList(inventory, subject.namespace)
+def _find_deaths(subject: Subject, inventory: SavedInventory) -> list[Symptom]:
+    pod = {**subject.value, "kind": POD}
+    deaths = DeathList(inventory, subject.namespace)
     if eviction := deaths.eviction(pod):
         return [eviction]
-    return [symptom for symptom in pod_symptoms(pod, deaths.of_containers(pod)) if _is_about_resources(symptom)]
+    return [symptom for symptom in pod_symptoms(pod, deaths.container_symptoms(pod)) if _is_about_resources(symptom)]
 
 
 def _is_about_resources(symptom: Symptom) -> bool:
@@ -53,10 +55,12 @@ def _is_about_resources(symptom: Symptom) -> bool:
     return symptom.is_death or (symptom.topic is Topic.SCHEDULING and has_failed(symptom.value))
 
 
-def _warning(death: Symptom) -> pb.Finding:
+def _warning_about(death: Symptom) -> pb.Finding:
     where = f" on node {death.node}" if death.node else ""
-    cause = " ".join([f"its status says {death.reason}{where}.", *(death.causes or [death.message])])
+    explanation = " ".join(death.causes) if death.causes else death.message
+    cause = f"its status says {death.reason}{where}. {explanation}"
     step = " ".join(_step_sentences(death.advice)) if death.advice else ""
+
     summary = f"{cause} {step}".strip().removesuffix(".")
     finding = pb.Finding(
         name=DIED, severity=pb.SEVERITY_WARNING, summary=summary, message=death.message, field="status"
@@ -67,6 +71,7 @@ def _warning(death: Symptom) -> pb.Finding:
 
 def _step_sentences(advice: Advice) -> Iterator[str]:
     if advice.steps:
-        yield f"{'Fix' if advice.is_fix else 'Next'}: {' '.join(advice.steps)}"
-    yield from (f"In {item.holder}, set {item.field}: {item.after}." for item in advice.proposals)
+        yield advice.steps_text
+    for proposal in advice.proposals:
+        yield f"In {proposal.holder}, set {proposal.field}: {proposal.after}."
     yield from advice.notes

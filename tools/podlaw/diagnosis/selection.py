@@ -1,4 +1,4 @@
-"""Which objects of a cluster to explain."""
+"""Selects the objects of a cluster that ``podlaw why`` explains."""
 
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
@@ -18,67 +18,107 @@ from podlaw.manifests.subjects import CLAIM, POD, Subject
 def top_level(inventory: Inventory, namespace: str) -> Iterator[Any]:
     """Yield the workloads that no built-in workload controls, and the other Pods and claims that have a problem.
 
-    Where there is nothing else, healthy Pods are the answer.
+    If there are none of these, yield the healthy Pods.
     """
-    found = list(_top_level(inventory, namespace))
-    yield from found or inventory.listing(PODS, namespace).items
+    objects = list(_built_in_objects(inventory, namespace))
+    workload_uids = {uid_of(item) for item in objects if item["kind"] not in (POD, CLAIM)} - {""}
+    independent = [item for item in objects if item["kind"] == CLAIM or controller_of(item) not in workload_uids]
+    selected = [item for item in independent if _is_worth_showing(item, inventory)]
+    yield from selected or inventory.listing(PODS, namespace).items
 
 
 def gone_pods(inventory: Inventory, namespace: str) -> list[tuple[Symptom, Any]]:
     """Return the evictions of Pods that no longer exist, each with the highest workload that its name fits, or None."""
-    gone = DeathList(inventory, namespace).gone()
-    owners: dict[str, Any] = {}
-    for resource in NAMED if gone else ():
-        for item in inventory.listing(resource, namespace).items:
-            if at(item, ("spec", "template")) and item["kind"] != "Deployment":
-                for death in DeathList(inventory, text_at(item, "metadata", "namespace")).gone_from(item):
-                    above = takewhile(lambda other: other["kind"].lower() in BUILT_IN, owners_of(item, inventory))
-                    owners[uid_of(death.value)] = [item, *(other for other in above if "spec" in other)][-1]
-    return [(death, owners.get(uid_of(death.value))) for death in gone]
+    evictions = DeathList(inventory, namespace).evictions_of_gone_pods()
+    if not evictions:
+        return []
+
+    workloads_by_pod: dict[str, Any] = {}
+    for workload in filter(_creates_pods, _built_in_objects(inventory, namespace)):
+        deaths = DeathList(inventory, text_at(workload, "metadata", "namespace"))
+        for eviction in deaths.evictions_gone_from(workload):
+            workloads_by_pod[uid_of(eviction.value)] = _highest_built_in_owner(workload, inventory)
+    return [(eviction, workloads_by_pod.get(uid_of(eviction.value))) for eviction in evictions]
 
 
 def owned_by(owner: Any, inventory: Inventory) -> Iterator[Any]:
     """Yield the highest built-in workloads and Pods that belong to a custom resource."""
-    for resource in NAMED:
-        for item in inventory.listing(resource, text_at(owner, "metadata", "namespace")).items:
-            between = takewhile(lambda other: other["kind"].lower() not in BUILT_IN, owners_of(item, inventory))
-            if uid_of(owner) in map(uid_of, between) and _is_current(item, inventory):
-                yield item
-
-
-def _is_current(item: Any, inventory: Inventory) -> bool:
-    """Whether an object is neither an old revision, nor a completed Job or a claim without a problem."""
-    if item["kind"] == CLAIM or condition(item, "Complete"):
-        return any(symptom.is_failure for symptom in Observation(item, inventory).symptoms)
-    is_revision = controller_of(item) and item["kind"].startswith("Replica") and at(item, ("spec", "replicas")) == 0
-    return not is_revision
-
-
-def _top_level(inventory: Inventory, namespace: str) -> Iterator[Any]:
-    objects = [item for resource in NAMED for item in inventory.listing(resource, namespace).items]
-    workloads = {uid_of(item) for item in objects if item["kind"] not in (POD, CLAIM)} - {""}
-    for item in objects:
-        if item["kind"] != CLAIM and controller_of(item) in workloads:
-            continue
-        if Observation(item, inventory).symptoms if item["kind"] == POD else _is_current(item, inventory):
+    for item in _built_in_objects(inventory, text_at(owner, "metadata", "namespace")):
+        custom_owners = takewhile(lambda parent: not _is_built_in(parent), owners_of(item, inventory))
+        if uid_of(owner) in map(uid_of, custom_owners) and _is_current(item, inventory):
             yield item
 
 
+def _built_in_objects(inventory: Inventory, namespace: str) -> Iterator[Any]:
+    for resource in NAMED:
+        yield from inventory.listing(resource, namespace).items
+
+
+def _is_built_in(item: Any) -> bool:
+    return item["kind"].lower() in BUILT_IN
+
+
+def _creates_pods(item: Any) -> bool:
+    """Whether an object creates Pods itself. A Deployment leaves that to its ReplicaSets."""
+    return bool(at(item, ("spec", "template"))) and item["kind"] != "Deployment"
+
+
+def _highest_built_in_owner(workload: Any, inventory: Inventory) -> Any:
+    """Return the top of a workload's chain of built-in owners, which may be the workload itself."""
+    highest = workload
+    for owner in takewhile(_is_built_in, owners_of(workload, inventory)):
+        if "spec" in owner:  # an owner that cannot be read has none
+            highest = owner
+    return highest
+
+
+def _is_worth_showing(item: Any, inventory: Inventory) -> bool:
+    if item["kind"] == POD:
+        return bool(Observation(item, inventory).symptoms)
+    return _is_current(item, inventory)
+
+
+def _is_current(item: Any, inventory: Inventory) -> bool:
+    """Whether an object still matters: an old revision does not, and a claim or complete Job only if it fails."""
+    if item["kind"] == CLAIM or condition(item, "Complete"):
+        return any(symptom.is_failure for symptom in Observation(item, inventory).symptoms)
+    is_revision = controller_of(item) and item["kind"].startswith("Replica")
+    return not is_revision or at(item, ("spec", "replicas")) != 0
+
+
 def custom_resources(words: Sequence[str], inventory: Inventory, kinds: Kinds) -> Iterator[Resource]:
-    """Yield the resources of the custom workloads in the table of kinds that words may name."""
-    names = {name for word in words for name in word.lower().partition("/")[0].split(",")}
-    stems = {name.partition(".")[0] for name in names if not any(resource.is_called(name) for resource in NAMED)}
+    """Yield the resources of the custom workloads that a command line may name, among those in the table of kinds."""
+    names = set(_possible_custom_kinds(words))
     for kind in kinds.by_group.values():
-        if kind.is_workload and not kind.is_built_in and {kind.name.lower(), f"{kind.name.lower()}s"} & stems:
-            yield from filter(None, (inventory.resource_of(version, kind.name) for version in kind.api_versions))
+        singular = kind.name.lower()
+        is_named = singular in names or f"{singular}s" in names
+        if is_named and kind.is_workload and not kind.is_built_in:
+            for api_version in kind.api_versions:
+                if resource := inventory.resource_of(api_version, kind.name):
+                    yield resource
+
+
+def _possible_custom_kinds(words: Sequence[str]) -> Iterator[str]:
+    """Yield what may be a custom kind, such as "rollouts" for ``rollouts.argoproj.io/web`` or ``jobs,rollouts``."""
+    for word in words:
+        kind_list = word.lower().partition("/")[0]
+        for name in kind_list.split(","):
+            if not any(resource.is_called(name) for resource in NAMED):
+                yield name.partition(".")[0]
 
 
 def other_resources(words: Sequence[str], known: Sequence[Resource], inventory: Inventory) -> Iterator[Resource]:
-    """Yield the custom resources that words name beyond the known ones."""
-    kinds = [word.partition("/")[0] for word in words] if any("/" in word for word in words) else words[0].split(",")
+    """Ask the cluster for the resources that a command line names, and that are neither built in nor ``known``."""
+    if any("/" in word for word in words):
+        kinds = [word.partition("/")[0] for word in words]  # KIND/NAME KIND/NAME
+    else:
+        kinds = words[0].split(",")  # KIND,KIND NAME
+
     for kind in dict.fromkeys(kinds):
-        if not any(resource.is_called(kind) for resource in (*NAMED, *known)):
-            yield from filter(None, [inventory.custom_resource(kind)])
+        if any(resource.is_called(kind) for resource in (*NAMED, *known)):
+            continue
+        if resource := inventory.custom_resource(kind):
+            yield resource
 
 
 def idle_remarks(subjects: Sequence[Subject], kinds: Kinds) -> Iterator[str]:
@@ -88,10 +128,12 @@ def idle_remarks(subjects: Sequence[Subject], kinds: Kinds) -> Iterator[str]:
         if subject.kind != POD or owner is None:
             continue
         kind = kinds.find(owner.kind, owner.value)
-        flag, status = kind.entry.get("suspend") if kind else None, owner.value.get("status")
+        suspend_field = kind.entry.get("suspend") if kind else None
+        status = owner.value.get("status")
+
         if owner.replicas == 0:
             yield f"{subject.title} has no Pods because spec.replicas is 0."
-        elif flag and at(owner.value, steps_of(flag)) is True:
-            yield f"{subject.title} starts no Pods because {flag} is true."
+        elif suspend_field and at(owner.value, steps_of(suspend_field)) is True:
+            yield f"{subject.title} starts no Pods because {suspend_field} is true."
         elif at(status, ("observedGeneration",)) and at(status, ("desiredNumberScheduled",)) == 0:
             yield f"{subject.title} has no Pods because no node matches its node selector, affinity and tolerations."

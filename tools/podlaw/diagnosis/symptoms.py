@@ -8,6 +8,7 @@ from typing import Any
 
 from podlaw.diagnosis import clock
 from podlaw.diagnosis.advice import Advice
+from podlaw.diagnosis.conclusions import ReportMeaning
 from podlaw.diagnosis.inventory import name_of
 from podlaw.diagnosis.questions import failure_topic, meaning_of
 from podlaw.manifests.json_path import at, items_at, text_at
@@ -28,28 +29,36 @@ class Topic(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Symptom:
-    """A problem of an object in the cluster's words. One that is no failure is over, or may pass by itself.
-
-    It stands for all that are ``alike``, on ``count`` objects. ``causes`` and ``advice`` are what podlaw adds.
-    A death has a ``time`` and may have an ``event``. If its Pod is gone, ``owner`` is the workload that its name fits.
-    A rejection ``is_aftermath`` of the pressure that evicted another Pod of its workload.
-    """
+    """A problem of an object, in the cluster's words. podlaw adds ``causes`` and ``advice`` later."""
 
     topic: Topic
     reason: str
     message: str
     value: Any = field(repr=False)
+    """The object that has the problem."""
     container: str = ""
     is_failure: bool = True
-    count: int = 1
+    """False if the problem is over, or may pass by itself."""
     causes: tuple[str, ...] = ()
     advice: Advice | None = None
+    alike: tuple["Symptom", ...] = field(default=(), repr=False)
+    """The group of similar symptoms that this one represents, such as those of all replicas."""
+    count: int = 1
+    """The number of objects in that group."""
+
+    # Only deaths have the remaining fields.
     is_death: bool = False
     time: str = ""
     event: Any = field(default=None, repr=False)
     owner: Any = field(default=None, repr=False)
+    """If the Pod is gone, the workload that its name fits."""
     is_aftermath: bool = False
-    alike: tuple["Symptom", ...] = field(default=(), repr=False)
+    """Whether the node rejected the Pod under the pressure that had evicted another Pod of its workload."""
+
+    @property
+    def meaning(self) -> ReportMeaning:
+        """What the rules read from the reason and the message."""
+        return meaning_of(self.reason, self.message)
 
     @property
     def node(self) -> str:
@@ -77,27 +86,28 @@ class Symptom:
         return f"{text_at(self.value, 'kind')} {name_of(self.value)}"
 
 
-def reported(report: Any, value: Any, topic: Topic = Topic.OTHER, *, is_failure: bool = True) -> Symptom:
+def symptom_from(report: Any, value: Any, topic: Topic = Topic.OTHER, *, is_failure: bool = True) -> Symptom:
     """Return the symptom of a condition, an event or a status; ``topic`` applies if its reason names none."""
     reason = text_at(report, "reason") or text_at(report, "type") or text_at(report, "phase")
     message = text_at(report, "message").strip()
-    named = Topic(meaning_of(reason, message).get("reportTopic", topic))
-    return Symptom(named, reason, message, value, is_failure=is_failure)
+    topic = Topic(meaning_of(reason, message).report_topic or topic)
+    return Symptom(topic, reason, message, value, is_failure=is_failure)
 
 
 def condition(value: Any, name: str, status: str = "True") -> Any:
     """Return the condition of an object with this type and status, or None."""
-    conditions = items_at(value, "status", "conditions")
-    return next(
-        (item for item in conditions if (text_at(item, "type"), text_at(item, "status")) == (name, status)), None
-    )
+    for report in items_at(value, "status", "conditions"):
+        if text_at(report, "type") == name and text_at(report, "status") == status:
+            return report
+    return None
 
 
 def condition_symptoms(value: Any) -> Iterator[Symptom]:
     """Yield the conditions of an object that report a failure."""
     for report in items_at(value, "status", "conditions"):
-        if topic := failure_topic(*(text_at(report, key) for key in ("type", "status", "reason"))):
-            yield reported(report, value, Topic(topic))
+        topic = failure_topic(text_at(report, "type"), text_at(report, "status"), text_at(report, "reason"))
+        if topic:
+            yield symptom_from(report, value, Topic(topic))
 
 
 def is_active(pod: Any) -> bool:
@@ -110,22 +120,32 @@ def has_failed(pod: Any) -> bool:
     return bool(failure_topic("phase", text_at(pod, "status", "phase")))
 
 
-def pod_symptoms(pod: Any, of_containers: Iterable[Symptom]) -> list[Symptom]:
-    """Return what the status of a Pod that was not evicted reports, with those of its containers that matter."""
-    status, is_failure = pod.get("status"), has_failed(pod)
+def pod_symptoms(pod: Any, container_symptoms: Iterable[Symptom]) -> list[Symptom]:
+    """Return the symptoms of a Pod that was not evicted, including those of its containers that still matter."""
+    status = pod.get("status")
+    is_failure = has_failed(pod)
     if has_ended(pod) and text_at(status, "reason"):
-        return [reported(status, pod, is_failure=is_failure)]
+        return [symptom_from(status, pod, is_failure=is_failure)]
     if disruption := condition(pod, "DisruptionTarget"):
-        return [reported(disruption, pod, Topic.PROGRESS, is_failure=False)]
+        return [symptom_from(disruption, pod, Topic.PROGRESS, is_failure=False)]
     if text_at(pod, "metadata", "deletionTimestamp"):
         return []
-    if has_ended(pod) and not is_failure:  # the kernel can kill a process of a container that then exits with 0
-        return [symptom for symptom in of_containers if symptom.topic is Topic.OUT_OF_MEMORY]
-    symptoms, resize = list(condition_symptoms(pod)), text_at(status, "resize")
-    if not symptoms and (topic := failure_topic("resize", resize)):
-        symptoms.append(Symptom(Topic(topic), resize, "", pod))
-    symptoms += of_containers
-    return symptoms or ([reported(status, pod)] if is_failure else [])
+    if has_ended(pod) and not is_failure:
+        # The kernel can kill a process of a container that then exits with 0.
+        return [symptom for symptom in container_symptoms if symptom.topic is Topic.OUT_OF_MEMORY]
+
+    symptoms = list(condition_symptoms(pod)) or _resize_symptoms(pod)
+    symptoms += container_symptoms
+    if is_failure and not symptoms:
+        return [symptom_from(status, pod)]
+    return symptoms
+
+
+def _resize_symptoms(pod: Any) -> list[Symptom]:
+    """Return the failure in ``status.resize``, the field that preceded the conditions about resizes."""
+    resize = text_at(pod, "status", "resize")
+    topic = failure_topic("resize", resize)
+    return [Symptom(Topic(topic), resize, "", pod)] if topic else []
 
 
 def overdue_deletion(value: Any) -> Iterator[Symptom]:
@@ -152,28 +172,41 @@ def last_run(status: Any) -> Any:
 def oom_kills(pod: Any) -> dict[str, str]:
     """Return the time, or "", for each container whose last run the kernel ended for lack of memory."""
     runs = {status["name"]: last_run(status) for status in container_statuses(pod)}
-    return {
-        name: text_at(run, "finishedAt")
-        for name, run in runs.items()
-        if run and meaning_of(text_at(run, "reason"), "").get("reportTopic") == Topic.OUT_OF_MEMORY.value
-    }
+    return {name: text_at(run, "finishedAt") for name, run in runs.items() if run and _is_oom_kill(run)}
+
+
+def _is_oom_kill(run: Any) -> bool:
+    return meaning_of(text_at(run, "reason"), "").report_topic == Topic.OUT_OF_MEMORY
 
 
 def container_symptom(status: Any, pod: Any) -> Symptom | None:
-    """Return what the status of a container reports."""
-    name, waiting, ended = status["name"], at(status, ("state", "waiting")), at(status, ("state", "terminated"))
-    last = last_run(status)
-    time, reason = text_at(last, "finishedAt"), text_at(last, "reason")
-    ending = f"exit code {last.get('exitCode')}" if last else ""
-    if time:
+    """Return the problem that the status of a container reports, if any."""
+    name = status["name"]
+    message = _describe_container(status)
+    run = last_run(status)
+
+    # A known reason for the end, such as OOMKilled, says more than the CrashLoopBackOff that follows it.
+    end_reason = text_at(run, "reason")
+    if topic := meaning_of(end_reason, "").report_topic:
+        return Symptom(Topic(topic), end_reason, message, pod, name)
+
+    waiting_reason = text_at(status, "state", "waiting", "reason")
+    if topic := failure_topic("waiting", waiting_reason):
+        return Symptom(Topic(topic), waiting_reason, message, pod, name)
+
+    if run.get("exitCode"):
+        is_terminated = bool(at(status, ("state", "terminated")))
+        return Symptom(Topic.OTHER, end_reason or "Error", message, pod, name, is_failure=is_terminated)
+    return None
+
+
+def _describe_container(status: Any) -> str:
+    """Return a text such as "exit code 137 at 2026-12-24T18:00:00Z; restarts: 3", with the kubelet's messages."""
+    run = last_run(status)
+    ending = f"exit code {run.get('exitCode')}" if run else ""
+    if time := text_at(run, "finishedAt"):
         ending += f" at {time}"
     restarts = f"restarts: {status['restartCount']}" if status.get("restartCount") else ""
-    parts = text_at(waiting, "message"), ending, restarts, text_at(last, "message")
-    message = "; ".join(filter(None, dict.fromkeys(parts)))
-    if topic := meaning_of(reason, "").get("reportTopic"):
-        return Symptom(Topic(topic), reason, message, pod, name)
-    if topic := failure_topic("waiting", text_at(waiting, "reason")):
-        return Symptom(Topic(topic), waiting["reason"], message, pod, name)
-    if last.get("exitCode"):
-        return Symptom(Topic.OTHER, reason or "Error", message, pod, name, is_failure=bool(ended))
-    return None
+
+    parts = [text_at(status, "state", "waiting", "message"), ending, restarts, text_at(run, "message")]
+    return "; ".join(part for part in dict.fromkeys(parts) if part)

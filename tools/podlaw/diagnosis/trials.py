@@ -28,72 +28,108 @@ class Origin(NamedTuple):
 
     template: Subject
     workload: Any
+    """The stored object to patch, None if there is none."""
 
 
 class Trials:
-    """Evaluates changed workloads."""
+    """Tries out proposed amounts by evaluating the changed workload. Nothing is written to the cluster."""
 
     def __init__(self, inventory: Inventory, room: NodeRoom, ask: Ask, kubernetes: str, kinds: Kinds) -> None:
-        self._inventory, self._room, self._kinds = inventory, room, kinds
-        self._ask, self._kubernetes = ask, kubernetes
+        self._inventory = inventory
+        self._ask = ask
+        self._kubernetes = kubernetes
+        self._kinds = kinds
+        self._room = room
         self._empty_nodes = NodeRoom(inventory, ask, kubernetes, are_empty=True)
 
-    def checked(self, advice: Advice, pod: Any, origin: Origin, unit: Documents) -> Advice | None:
-        """Return advice with its patch, or with why the namespace does not admit it; None if no node has room."""
-        answer = self._trial(advice.proposals, origin, unit)
-        if answer is None or answer.verdict is None or answer.gap:
-            reason = answer.reason if answer is not None else "the workload has no Pod to evaluate"
-            return replace(advice, notes=(f"This change was not checked: {reason}",))
-        against = answer.refusals or [item for item in answer.warnings if topic_of(item) in NO_ROOM]
-        if against:
-            return replace(advice, notes=(f"The namespace does not allow that yet: {against[0].summary}.",))
-        successor, notes = _successor(pod, answer, advice.proposals), tuple(_side_effects(pod, answer))
-        resources = {proposal.field.partition(".")[2] for proposal in advice.proposals}
-        room = self._empty_nodes if advice.may_wait else self._room
-        if room.shortages_after(successor, pod, resources):
-            return None
-        if short := " and ".join(shortage.resource for shortage in self._room.shortages_after(successor, pod)):
-            notes = (_shortage_note(text_at(successor, "spec", "nodeName"), short), *notes)
-        return replace(advice, template=origin.template, notes=notes)
+    def check(self, advice: Advice, old_pod: Any, origin: Origin, unit: Documents) -> Advice | None:
+        """Return the advice with the template to patch, or with a note on why not; None if no node has room."""
+        answer = self._evaluate_change(advice.proposals, origin, unit)
+        if answer is None:
+            return replace(advice, notes=("This change was not checked: the workload has no Pod to evaluate",))
+        if objection := _find_objection(answer):
+            return replace(advice, notes=(objection,))
 
-    def _trial(self, proposals: Sequence[Proposal], origin: Origin, unit: Documents) -> Answer | None:
-        """Evaluate the changed workload as an update, among the limits of its namespace."""
-        value, template = origin.workload, origin.template
-        for proposal in proposals:
-            path = (*(template.path if template.owner else ()), *steps_of(proposal.path))
-            value = changed(value, path, proposal.after)
-        if template.owner is None:
-            value = {"apiVersion": "v1", "kind": POD, "metadata": {"name": template.name}, "spec": value["spec"]}
-        reader = Reader(template.namespace, kinds=self._kinds)
-        reader.source(Source("the change", json.dumps(value).encode()))
-        trial = reader.documents
-        trial.limit_ranges, trial.quotas, trial.surroundings = unit.limit_ranges, unit.quotas, unit.surroundings
-        trial.state.gaps = unit.state.gaps
+        new_pod = _build_successor(old_pod, answer, advice.proposals)
+        changed_resources = {proposal.field.partition(".")[2] for proposal in advice.proposals}
+        room = self._empty_nodes if advice.may_wait else self._room
+        if room.shortages_after(new_pod, old_pod, only=changed_resources):
+            return None
+
+        # Any other shortage does not count against the change, but the user should know of it.
+        notes = []
+        if shortages := self._room.shortages_after(new_pod, old_pod):
+            resources = " and ".join(shortage.resource for shortage in shortages)
+            notes.append(_shortage_note(text_at(new_pod, "spec", "nodeName"), resources))
+        notes += _side_effects(old_pod, answer)
+        return replace(advice, template=origin.template, notes=tuple(notes))
+
+    def _evaluate_change(self, proposals: Sequence[Proposal], origin: Origin, unit: Documents) -> Answer | None:
+        """Evaluate the changed workload as an update, and return the answer about its Pod."""
+        template = origin.template
+        trial = self._build_unit(_apply_proposals(proposals, origin), template.namespace, unit)
         if template.owner is not None:
             add_previous(trial, self._inventory, self._kinds)
+
         examination = Examination(trial, self._inventory)
-        found = answers(trial, pb.EvaluateRequest(kubernetes=self._kubernetes), self._ask)
-        own = (item for item in found if item.subject.kind == POD and item.title == template.title)
-        return next(map(examination.with_quota_room, own), None)
+        for answer in answers(trial, pb.EvaluateRequest(kubernetes=self._kubernetes), self._ask):
+            if answer.subject.kind == POD and answer.title == template.title:
+                return examination.apply_quota_room(answer)
+        return None
+
+    def _build_unit(self, manifest: Any, namespace: str, original: Documents) -> Documents:
+        """Return a unit with one manifest, under the same limits as the original unit."""
+        reader = Reader(namespace, kinds=self._kinds)
+        reader.source(Source("the change", json.dumps(manifest).encode()))
+
+        unit = reader.documents
+        unit.limit_ranges = original.limit_ranges
+        unit.quotas = original.quotas
+        unit.surroundings = original.surroundings
+        unit.state.gaps = original.state.gaps
+        return unit
 
 
-def _successor(pod: Any, answer: Answer, proposals: Sequence[Proposal]) -> Any:
-    """Return the Pod that replaces one. That of a DaemonSet stays on its node.
+def _apply_proposals(proposals: Sequence[Proposal], origin: Origin) -> Any:
+    """Return the manifest of the workload with the proposed amounts."""
+    template = origin.template
+    template_path = template.path if template.owner else ()
+    manifest = origin.workload
+    for proposal in proposals:
+        manifest = changed(manifest, (*template_path, *steps_of(proposal.path)), proposal.after)
 
-    It requests all of a trial limit: if no node has that much, the trial would be at the cost of other Pods.
-    """
-    node = at(pod, ("spec", "nodeName")) if is_of_daemon_set(pod) else None
-    new = changed(answer.subject.value, ("spec", "nodeName"), node)
+    if template.owner is None:  # a Pod without a workload is created again, not updated
+        return {"apiVersion": "v1", "kind": POD, "metadata": {"name": template.name}, "spec": manifest["spec"]}
+    return manifest
+
+
+def _find_objection(answer: Answer) -> str:
+    """Return why the namespace may not admit the changed workload, "" if it does."""
+    if answer.verdict is None or answer.gap:
+        return f"This change was not checked: {answer.reason}"
+    findings = answer.refusals or [warning for warning in answer.warnings if topic_of(warning) in NO_ROOM]
+    return f"The namespace does not allow that yet: {findings[0].summary}." if findings else ""
+
+
+def _build_successor(old_pod: Any, answer: Answer, proposals: Sequence[Proposal]) -> Any:
+    """Return the Pod that a node must have room for after the change. That of a DaemonSet stays on its node."""
+    node = at(old_pod, ("spec", "nodeName")) if is_of_daemon_set(old_pod) else None
+    pod = changed(answer.subject.value, ("spec", "nodeName"), node)
+
+    # It requests all of a trial limit: if no node has that much, the trial would be at the cost of other Pods.
     for proposal in proposals:
         if proposal.purpose == "trial" and _LIMITS in proposal.path:
-            new = changed(new, steps_of(proposal.path.replace(_LIMITS, _REQUESTS)), proposal.after)
-    affinity = at(pod, ("spec", "affinity"))
-    return changed(new, ("spec", "affinity"), affinity) if affinity else new
+            request_path = proposal.path.replace(_LIMITS, _REQUESTS)
+            pod = changed(pod, steps_of(request_path), proposal.after)
+
+    if affinity := at(old_pod, ("spec", "affinity")):
+        pod = changed(pod, ("spec", "affinity"), affinity)
+    return pod
 
 
-def _shortage_note(own_node: str, resources: str) -> str:
-    if own_node:
-        return f"Node {own_node} has too little {resources} free for the new Pod, so move other Pods off it first."
+def _shortage_note(required_node: str, resources: str) -> str:
+    if required_node:
+        return f"Node {required_node} has too little {resources} free for the new Pod, so move other Pods off it first."
     return f"The new Pod waits until a node has more {resources} free, or you add one."
 
 

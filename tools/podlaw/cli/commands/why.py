@@ -37,31 +37,64 @@ def run(options: argparse.Namespace) -> int:
         write_errors([pasted])
         return 2
     if node := _named_node(options.names):
-        return _as_node(node, options)
+        return _run_node_command(node, options)
+
     try:
         inventory = inventory_for(options)
-        documents, orphans = live_documents(options, inventory), _orphans(options, inventory)
+        documents = live_documents(options, inventory)
+        orphans = _find_orphans(options, inventory)
         if orphans and not documents.subjects:
-            write_errors(documents.errors)
+            write_errors(documents.errors)  # there is still something to explain, so go on
         elif checked(documents, options) is None:
             return 2
-        diagnoses = _diagnoses(documents, orphans, inventory, options) if documents.subjects or orphans else []
+        diagnoses = _diagnose(documents, orphans, inventory, options)
     except ClusterError as error:
         write_errors([str(error)])
         return 2
-    given = (("--context", inventory.cluster.context), ("--kubeconfig", options.kubeconfig))
-    cluster_options = "".join(f" {name} {quoted(value)}" for name, value in given if value)
-    cluster_options += "".join(f" {quoted(flag)}" for flag in impersonation_flags(options))
-    if options.output == "text":
-        lines = why_lines(diagnoses, documents, Style.of(sys.stdout), options.verbose, cluster_options)
-        sys.stdout.write("".join(f"{line}\n" for line in lines))
-    else:
-        from podlaw.cli.output.data import json_text, yaml_text
-        from podlaw.cli.output.why_data import why_data
 
-        as_text = json_text if options.output == "json" else yaml_text
-        sys.stdout.write(as_text(why_data(diagnoses, documents, cluster_options)))
-    return _status(diagnoses, documents, is_strict=getattr(options, "strict", False))
+    _print_diagnoses(diagnoses, documents, _kubectl_options(options, inventory), options)
+    return _choose_status(diagnoses, documents, is_strict=getattr(options, "strict", False))
+
+
+def _diagnose(
+    documents: Documents, orphans: Sequence[Diagnosis], inventory: Inventory, options: argparse.Namespace
+) -> list[Diagnosis]:
+    """Find out what is wrong with each object, why, and what to change."""
+    if not documents.subjects and not orphans:
+        return []
+    version = documents.kubernetes
+    units = {part.unit: part for part in documents.parts}
+
+    # 1. Collect what the cluster reports.
+    examinations = {part.unit: Examination(part, inventory) for part in documents.parts}
+
+    with client_for(options) as client:
+        # 2. Try the running Pods under the limits in the files. The answers about quotas depend on the result.
+        request = pb.EvaluateRequest(advice=True, kubernetes=version)
+        replacements = []
+        for part in documents.parts:
+            replacements += replacements_in(part, inventory, request, client.ask)
+
+        # 3. Ask the rules whether each object is admitted, and whether any node is large enough for it.
+        empty_nodes = NodeRoom(inventory, client.ask, version, are_empty=True)
+        predictions = [
+            with_node_size(answer, units[answer.unit], inventory, empty_nodes)
+            for answer in answers(documents, request, client.ask, observe=progress_of(documents))
+        ]
+
+        # 4. Compare the answers with the reports, and find the amounts behind each symptom.
+        causes = Causes(inventory, client.ask, version)
+        diagnoses = [examinations[answer.unit].diagnose(answer, causes, client.ask) for answer in predictions]
+
+        # 5. Explain evictions and kills, and check the advice about them.
+        kinds = settings_for(options).kinds or shipped_kinds()
+        deaths = Deaths(inventory, causes, client.ask, version, kinds)
+        explained = []
+        for diagnosis in (*diagnoses, *orphans):
+            unit = units.get(diagnosis.answer.unit, documents)  # an orphan belongs to no unit
+            explained.append(deaths.explain(diagnosis, unit))
+
+        return [*explained, *rejected_among(replacements, predictions)]
 
 
 def _named_node(words: Sequence[str]) -> str:
@@ -70,58 +103,77 @@ def _named_node(words: Sequence[str]) -> str:
     return name if NODES.is_called(kind) and "/" not in name else ""
 
 
-def _as_node(name: str, options: argparse.Namespace) -> int:
+def _run_node_command(name: str, options: argparse.Namespace) -> int:
     """Run ``podlaw node`` with the options that both commands have."""
     from podlaw.cli.commands import node, node_arguments
 
     if options.output == "yaml" or options.server or options.filename:
         write_errors([f"node/{name} takes neither -f, --server nor -o yaml: see `podlaw node --help`"])
         return 2
+
     parser = argparse.ArgumentParser()
     node_arguments.add_arguments(parser)
-    return node.run(argparse.Namespace(**vars(parser.parse_args([])) | vars(options) | {"what": name}))
+    defaults = parser.parse_args([])
+    node_options = {**vars(defaults), **vars(options), "what": name}
+    return node.run(argparse.Namespace(**node_options))
 
 
-def _orphans(options: argparse.Namespace, inventory: Inventory) -> list[Diagnosis]:
+def _find_orphans(options: argparse.Namespace, inventory: Inventory) -> list[Diagnosis]:
     """Return the evictions that the options ask about, and of which neither the Pod nor a workload is left."""
-    words = [word.rpartition("/")[2] for word in options.names]
-    if options.filename or (words and not PODS.is_called(options.names[0].partition("/")[0])):
+    asks_for_other_kind = options.names and not PODS.is_called(options.names[0].partition("/")[0])
+    if options.filename or asks_for_other_kind:
         return []
+
+    names = [word.rpartition("/")[2] for word in options.names]
+    asks_for_all = all(PODS.is_called(name) for name in names)  # as in `why` and `why pods`
     namespace = "" if options.all_namespaces else options.namespace or inventory.cluster.namespace
-    is_named = any(not PODS.is_called(word) for word in words)
-    found = []
+
+    orphans = []
     for death, owner in gone_pods(inventory, namespace):
-        if owner is None and (not is_named or name_of(death.value) in words):
+        if owner is None and (asks_for_all or name_of(death.value) in names):
             subject = Subject(POD, death.value, inventory.cluster.name, death.value["metadata"]["namespace"])
             answer = Answer(subject, [], pb.Verdict(allowed=True), gap="only an event is left of the Pod")
-            found.append(Diagnosis(answer, [death]))
-    return found
+            orphans.append(Diagnosis(answer, [death]))
+    return orphans
 
 
-def _diagnoses(
-    documents: Documents, orphans: Sequence[Diagnosis], inventory: Inventory, options: argparse.Namespace
-) -> list[Diagnosis]:
-    examinations = {part.unit: Examination(part, inventory) for part in documents.parts}
-    with client_for(options) as client:
-        wanted = pb.EvaluateRequest(advice=True, kubernetes=documents.kubernetes)
-        units = {part.unit: part for part in documents.parts}
-        empty_nodes = NodeRoom(inventory, client.ask, documents.kubernetes, are_empty=True)
-        # The answers about quotas count the replacements, so these come first.
-        replacements = [one for part in documents.parts for one in replacements_in(part, inventory, wanted, client.ask)]
-        found = [
-            with_node_size(answer, units[answer.unit], inventory, empty_nodes)
-            for answer in answers(documents, wanted, client.ask, observe=progress_of(documents))
-        ]
-        causes = Causes(inventory, client.ask, documents.kubernetes)
-        kinds = settings_for(options).kinds or shipped_kinds()
-        deaths = Deaths(inventory, causes, client.ask, documents.kubernetes, kinds)
-        diagnoses = [examinations[answer.unit].diagnosis(answer, causes, client.ask) for answer in found]
-        explained = [deaths.explained(item, units.get(item.answer.unit, documents)) for item in (*diagnoses, *orphans)]
-        return [*explained, *rejected_among(replacements, found)]
+def _kubectl_options(options: argparse.Namespace, inventory: Inventory) -> str:
+    """Return the options that make a printed kubectl command reach the same cluster, as the same user."""
+    text = ""
+    if inventory.cluster.context:
+        text += f" --context {quoted(inventory.cluster.context)}"
+    if options.kubeconfig:
+        text += f" --kubeconfig {quoted(options.kubeconfig)}"
+    for flag in impersonation_flags(options):
+        text += f" {quoted(flag)}"
+    return text
 
 
-def _status(diagnoses: Sequence[Diagnosis], documents: Documents, *, is_strict: bool) -> int:
-    found = [diagnosis.answer for diagnosis in diagnoses]
-    is_failing = any(diagnosis.is_failing or diagnosis.answer.subject.cluster_message for diagnosis in diagnoses)
-    has_doubts = is_strict and (any(diagnosis.symptoms for diagnosis in diagnoses) or not is_clean(found, documents))
-    return 2 if documents.errors else exit_status(found) or int(is_failing or has_doubts)
+def _print_diagnoses(
+    diagnoses: Sequence[Diagnosis], documents: Documents, cluster_options: str, options: argparse.Namespace
+) -> None:
+    if options.output == "text":
+        lines = why_lines(diagnoses, documents, Style.of(sys.stdout), options.verbose, cluster_options)
+        sys.stdout.write("".join(f"{line}\n" for line in lines))
+        return
+
+    from podlaw.cli.output.data import json_text, yaml_text
+    from podlaw.cli.output.why_data import why_data
+
+    data = why_data(diagnoses, documents, cluster_options)
+    sys.stdout.write(json_text(data) if options.output == "json" else yaml_text(data))
+
+
+def _choose_status(diagnoses: Sequence[Diagnosis], documents: Documents, *, is_strict: bool) -> int:
+    if documents.errors:
+        return 2
+    predictions = [diagnosis.answer for diagnosis in diagnoses]
+    if status := exit_status(predictions):
+        return status
+
+    if any(diagnosis.is_failing or diagnosis.answer.subject.cluster_message for diagnosis in diagnoses):
+        return 1
+    has_symptoms = any(diagnosis.symptoms for diagnosis in diagnoses)
+    if is_strict and (has_symptoms or not is_clean(predictions, documents)):
+        return 1
+    return 0

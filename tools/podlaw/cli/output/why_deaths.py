@@ -11,19 +11,27 @@ from podlaw.diagnosis.symptoms import Symptom, Topic
 from podlaw.manifests.names import listed
 
 
-def affected(symptom: Symptom) -> str:
-    """Return the objects that have a symptom."""
-    container = f", container {symptom.container}" if symptom.container else ""
-    return symptom.title + and_more(symptom.count - 1) + container
+def report_line(symptom: Symptom, reason: str, message: str) -> str:
+    """Return the objects that have a symptom, followed by the cluster's reason and message."""
+    objects = symptom.title + and_more(symptom.count - 1)
+    if symptom.container:
+        objects += f", container {symptom.container}"
+    return ": ".join(part for part in (objects, reason, message) if part)
 
 
 def death_lines(symptom: Symptom, namespace: str, style: Style, detail: int, options: str) -> Iterator[str]:
-    """Yield what happened, and the advice. The causes repeat the message of an eviction, so it needs ``-v``."""
-    is_repeated = symptom.topic is Topic.EVICTION and not detail
-    where = f" on node{'s' if symptom.nodes[1:] else ''} {listed(symptom.nodes)}" if symptom.nodes else ""
-    report = affected(symptom), symptom.reason + where, "" if is_repeated else symptom.message
-    yield from style.paragraph(": ".join(filter(None, report)), 2, 2)
-    yield from (line for cause in symptom.causes for line in style.paragraph(cause, 2))
+    """Yield what happened, and the advice."""
+    reason = symptom.reason
+    if symptom.nodes:
+        noun = "nodes" if len(symptom.nodes) > 1 else "node"
+        reason += f" on {noun} {listed(symptom.nodes)}"
+    # The causes repeat the message of an eviction, so only -v shows it.
+    message = symptom.message if detail or symptom.topic is not Topic.EVICTION else ""
+
+    yield from style.paragraph(report_line(symptom, reason, message), 2, 2)
+    for cause in symptom.causes:
+        yield from style.paragraph(cause, 2)
+
     if advice := symptom.advice:
         yield from _step_lines(advice, style)
         yield from command_lines("To apply the fix", patch_commands(advice, options), style)
@@ -32,7 +40,7 @@ def death_lines(symptom: Symptom, namespace: str, style: Style, detail: int, opt
 
 def _step_lines(advice: Advice, style: Style) -> Iterator[str]:
     if advice.steps:
-        yield from style.paragraph(f"{'Fix' if advice.is_fix else 'Next'}: {' '.join(advice.steps)}", 2)
+        yield from style.paragraph(advice.steps_text, 2)
     for proposal in advice.proposals:
         yield from style.paragraph(f"{proposal.holder}: {proposal.field}: {proposal.after}", 4, 2)
     yield from style.paragraph(" ".join(advice.notes), 2)

@@ -1,0 +1,93 @@
+"""What the rules in ``rules/diagnosis`` conclude, with one type for each question.
+
+``facts.yaml`` there describes the conclusions under the same names, in camel case. One keeps its default if no rule
+applies.
+"""
+
+from podlaw.messages.node_conclusions import Concluded
+
+
+class FailureState(Concluded, frozen=True):
+    """Whether a part of a status is a failure; only then does it have a topic."""
+
+    failure_topic: str = ""
+
+
+class ReportMeaning(Concluded, frozen=True):
+    """What the reason and the message of a status, a condition or an event mean."""
+
+    report_topic: str = ""
+    suspected_cause: str = ""
+    death_sign: str = ""
+    reported_usage: int = 0
+    short_signal: str = ""
+    failure_hint: str = ""
+
+
+class PatchTarget(Concluded, frozen=True):
+    """Sentences about a patch of a workload: which tool would undo it, and when it reaches the Pods."""
+
+    manager: str = ""
+    patch_effect: str = ""
+
+
+class NodeEligibility(Concluded, frozen=True):
+    """Whether the labels and taints of a node allow a Pod."""
+
+    is_eligible_node: bool = False
+    pressure_advice: str = ""
+
+
+class UpdateObstacle(Concluded, frozen=True):
+    """What lets an unfinished update go on."""
+
+    update_advice: str = ""
+
+
+class ProposedAmount(Concluded, frozen=True):
+    """An amount to change; ``at`` is its path in the input."""
+
+    purpose: str
+    holder: str
+    field: str
+    at: str
+    new: str
+    old: str = ""
+
+
+class ProbeCommand(Concluded, frozen=True):
+    """A command that measures usage from within a container."""
+
+    container: str
+    command: tuple[str, ...]
+
+
+class DeathConclusions(Concluded, frozen=True):
+    """Why a Pod was evicted or a container killed, and what to do about it."""
+
+    # What happened
+    cause_of_death: str = ""
+    explanation: tuple[str, ...] = ()
+    remarks: tuple[str, ...] = ()
+    role: str = ""
+    is_aftermath: bool = False
+    node_signal: str | None = None
+    usage_now: str = ""
+
+    # What to do
+    fix_steps: tuple[str, ...] = ()
+    check_steps: tuple[str, ...] = ()
+    other_step: str = ""
+    proposals: tuple[ProposedAmount, ...] = ()
+    probes: tuple[ProbeCommand, ...] = ()
+    may_wait: bool = False
+    obstacle: str = ""
+
+    # Why nothing needs doing
+    outdated: str = ""
+    history: str = ""
+
+    @property
+    def why_settled(self) -> str:
+        """Why the death needs no advice: the fix is in place, or it was long ago. Empty if it does need advice."""
+        return self.outdated or self.history
