@@ -14,9 +14,8 @@ def patch_commands(advice: Advice, options: str) -> Iterator[str]:
     """Yield the patch of the template, if there is one to apply."""
     if advice.template is not None:
         changes = [pb.Change(path=proposal.path, after=proposal.after) for proposal in advice.proposals]
-        yield from fix_commands(
-            Answer(advice.template, [], pb.Verdict(findings=[pb.Finding(changes=changes)])), options
-        )
+        verdict = pb.Verdict(findings=[pb.Finding(changes=changes)])
+        yield from fix_commands(Answer(advice.template, [], verdict), options)
 
 
 def measuring_commands(advice: Advice, namespace: str, options: str) -> Iterator[str]:

@@ -13,28 +13,30 @@ from podlaw.diagnosis.symptoms import Symptom
 from podlaw.manifests.documents import Documents
 
 _FAILING: Final = {"outcome": "failing"}
+"""Replaces any outcome but a rejection if the cluster reports a failure."""
 
 
 def why_data(diagnoses: Sequence[Diagnosis], documents: Documents, cluster_options: str) -> dict[str, Any]:
     """Return the data of ``evaluate``, with what the cluster reports."""
-    more = [_keys(diagnosis, cluster_options) for diagnosis in diagnoses]
-    data = answers_data([diagnosis.answer for diagnosis in diagnoses], documents, more)
+    extra_keys = [_diagnosis_data(diagnosis, cluster_options) for diagnosis in diagnoses]
+    data = answers_data([diagnosis.answer for diagnosis in diagnoses], documents, extra_keys)
     is_failing = data["outcome"] != Outcome.REJECTED and any(diagnosis.is_failing for diagnosis in diagnoses)
     return data | _FAILING if is_failing else data
 
 
-def _keys(diagnosis: Diagnosis, cluster_options: str) -> dict[str, Any]:
+def _diagnosis_data(diagnosis: Diagnosis, cluster_options: str) -> dict[str, Any]:
     namespace = diagnosis.answer.subject.namespace
-    keys = {
-        "symptoms": [_symptom(symptom, namespace, cluster_options) for symptom in diagnosis.symptoms],
+    data = {
+        "symptoms": [_symptom_data(symptom, namespace, cluster_options) for symptom in diagnosis.symptoms],
         "notes": diagnosis.notes,
         "commands": rejection_commands(diagnosis, cluster_options),
     }
-    return keys | _FAILING if diagnosis.is_failing and diagnosis.answer.outcome is not Outcome.REJECTED else keys
+    is_failing = diagnosis.is_failing and diagnosis.answer.outcome is not Outcome.REJECTED
+    return data | _FAILING if is_failing else data
 
 
-def _symptom(symptom: Symptom, namespace: str, cluster_options: str) -> dict[str, Any]:
-    return {
+def _symptom_data(symptom: Symptom, namespace: str, cluster_options: str) -> dict[str, Any]:
+    data: dict[str, Any] = {
         "topic": symptom.topic.value,
         "object": symptom.title,
         "container": symptom.container,
@@ -45,11 +47,13 @@ def _symptom(symptom: Symptom, namespace: str, cluster_options: str) -> dict[str
         "causes": list(symptom.causes),
         "node": symptom.node,
         "nodes": symptom.nodes,
-        **({"advice": _advice(symptom.advice, namespace, cluster_options)} if symptom.advice else {}),
     }
+    if symptom.advice:
+        data["advice"] = _advice_data(symptom.advice, namespace, cluster_options)
+    return data
 
 
-def _advice(advice: Advice, namespace: str, cluster_options: str) -> dict[str, Any]:
+def _advice_data(advice: Advice, namespace: str, cluster_options: str) -> dict[str, Any]:
     return {
         "cause": advice.cause,
         "role": advice.role,
