@@ -6,13 +6,19 @@ from typing import Any, Final, NamedTuple
 
 from google.rpc import code_pb2, status_pb2
 
+from podlaw.engine import Problem
 from podlaw.messages.status import reason_of, status_of
+from podlaw.server.contents import Contents
 from podlaw.v1 import policy_pb2 as pb
 
 METHODS: Final = tuple(method.name for method in pb.DESCRIPTOR.services_by_name["PolicyService"].methods)
 
 READY, FAILED, PREPARED, CHANGED, STARTED = "ready", "failed", "prepared", "changed", "started"
 """The reports of the process that loads the rules."""
+
+FORK_QUICK: Final = b"q"
+FORK_SLOW: Final = b"s"
+"""The commands that make this process fork a worker for the quick or the slow pool."""
 
 LOCKED: Final = "--locked"
 """The argument of that process for rules that must match their lock file."""
@@ -30,6 +36,19 @@ class LoadRequest(NamedTuple):
     """The methods and compiled modules that calls have used. They are prepared before the new rules answer."""
     prepares_all: bool
     """Whether everything else is prepared by then, too."""
+
+
+class LoadResult(NamedTuple):
+    """What that process sends with :data:`READY`. The version, digest and minors are those of the default policy."""
+
+    files: bytes
+    """The pickled files of each policy."""
+    problems: list[Problem]
+    """The errors of the folders that keep their earlier files."""
+    contents: list[Contents]
+    version: str
+    digest: str
+    minors: list[str]
 
 
 class Job(NamedTuple):
@@ -85,8 +104,8 @@ def fault_fields(error: Exception, status: status_pb2.Status) -> dict[str, str]:
 
 def places_of(error: BaseException | None) -> str:
     """Return where an error and its causes were raised; their messages could contain the text of a manifest."""
-    found = []
+    tracebacks = []
     while error is not None:
-        found.append("".join((*traceback.format_tb(error.__traceback__), type(error).__name__)))
+        tracebacks.append("".join((*traceback.format_tb(error.__traceback__), type(error).__name__)))
         error = error.__cause__ or error.__context__
-    return "\ncaused by\n".join(found)
+    return "\ncaused by\n".join(tracebacks)
