@@ -13,13 +13,13 @@ class QueueFull(Exception):
 
 
 class FairQueue(Generic[Item]):
-    """Callers take turns, whoever sends how much.
+    """A queue in which callers take turns, no matter how much each one sends.
 
     If all places are taken, the caller with the most waiting items loses its last one to a caller with fewer.
     """
 
     def __init__(self, places: int, share: int) -> None:
-        """Take how many items can wait, and how many of one caller can be taken out at the same time."""
+        """Make room for ``places`` waiting items. Each caller can have ``share`` items in use at the same time."""
         self._places = places
         self._share = share
         self._waiting: dict[str, deque[Item]] = {}
@@ -35,21 +35,24 @@ class FairQueue(Generic[Item]):
         return itertools.chain.from_iterable(self._waiting.values())
 
     def put(self, caller: str, item: Item) -> Item | None:
-        """Add an item at the end of its caller's; return the item that had to leave for it, if there is one.
+        """Add an item behind the others of its caller. Return the item that was dropped to make room, if any.
 
-        :raises QueueFull: if the caller already has as many waiting items as any other.
+        :raises QueueFull: if all places are taken, and the caller would have as many waiting items as any other.
         """
-        own = self._waiting.get(caller, ())
         dropped = None
         if self._size >= self._places:
-            most = max(self._waiting, key=lambda one: len(self._waiting[one]), default=caller)
-            if len(self._waiting.get(most, ())) <= len(own) + 1:
+            busiest = max(self._waiting, key=self._count_waiting, default=caller)
+            if self._count_waiting(busiest) <= self._count_waiting(caller) + 1:
                 raise QueueFull
-            dropped = self._waiting[most][-1]
-            self.remove(most, dropped)
+            dropped = self._waiting[busiest][-1]
+            self.remove(busiest, dropped)
+
         self._waiting.setdefault(caller, deque()).append(item)
         self._size += 1
         return dropped
+
+    def _count_waiting(self, caller: str) -> int:
+        return len(self._waiting.get(caller, ()))
 
     def put_back(self, caller: str, item: Item) -> None:
         """Make an item that was taken out the next one, even if all places are taken."""
@@ -58,17 +61,21 @@ class FairQueue(Generic[Item]):
         self._size += 1
 
     def take(self) -> tuple[str, Item] | None:
-        """Take out the first item of the caller whose turn it is, with the caller; :meth:`done` ends its use."""
+        """Return the caller whose turn it is, and its first item. The item is in use until :meth:`done`."""
         for caller, items in self._waiting.items():
-            if (taken := self._taken.get(caller, 0)) < self._share:
-                item = items[0]
-                del self._waiting[caller]
-                if len(items) > 1:  # the caller goes to the end
-                    items.popleft()
-                    self._waiting[caller] = items
-                self._size -= 1
-                self._taken[caller] = taken + 1
-                return caller, item
+            in_use = self._taken.get(caller, 0)
+            if in_use >= self._share:
+                continue
+
+            item = items.popleft()
+            self._size -= 1
+            self._taken[caller] = in_use + 1
+
+            # The order of the keys is the order of turns, so the caller moves to the end.
+            del self._waiting[caller]
+            if items:
+                self._waiting[caller] = items
+            return caller, item
         return None
 
     def done(self, caller: str) -> None:
