@@ -9,7 +9,7 @@ from podlaw.server.log import log_event
 
 @dataclass(frozen=True, slots=True)
 class Contents:
-    """What a folder gave. ``skipped`` are the paths that gave nothing, ``unparsed`` the errors in such files."""
+    """A summary of a loaded folder. ``skipped`` are paths that gave no rules, ``unparsed`` the errors in those."""
 
     folder: str
     house_rules: int
@@ -29,9 +29,12 @@ def log_losses(now: Sequence[Contents], before: Sequence[Contents]) -> None:
             log_event("file not parsed", logging.WARNING, message=message)
         if contents.simulations:
             log_event("simulation", logging.WARNING, folder=contents.folder, changes=", ".join(contents.simulations))
-        if contents is not now[0] and contents.version in now[0].also_serves:
-            answering = now[0] if contents.simulations and not now[0].simulations else contents
+
+        default = now[0]
+        if contents is not default and contents.version in default.also_serves:
+            answering = default if contents.simulations and not default.simulations else contents
             fields = {"folder": contents.folder, "version": contents.version, "answeredBy": answering.folder}
             log_event("version collision", logging.WARNING, **fields)
+
         if removed := earlier.get(contents.folder, frozenset()) - contents.rule_sets:
             log_event("rule sets removed", logging.WARNING, folder=contents.folder, ruleSets=", ".join(sorted(removed)))

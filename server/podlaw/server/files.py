@@ -17,34 +17,34 @@ class WatchedFiles(Generic[Value]):
     """A value that is read from files; as long as their new content is not valid, the last value remains."""
 
     def __init__(self, paths: tuple[Path, ...], read: Callable[..., Value]) -> None:
-        """Take the files, and a function of their contents that returns the value, or raises :class:`ValueError`."""
+        """Read the files. ``read`` turns their contents into the value, or raises :class:`ValueError`."""
         self._paths = paths
-        self._read = read
-        self._contents = self._now()
+        self._parse = read
+        self._contents = self._read_files()
         self._value = read(*self._contents)
-        self._looked = time.monotonic()
+        self._checked_at = time.monotonic()
 
     @property
     def value(self) -> Value:
         """The value; files that changed more than a second ago have been read again."""
         now = time.monotonic()
-        if now - self._looked > _LOOK_SECONDS:
-            self._looked = now
-            self._look()
+        if now - self._checked_at > _LOOK_SECONDS:
+            self._checked_at = now
+            self._refresh()
         return self._value
 
-    def _look(self) -> None:
+    def _refresh(self) -> None:
         names = ", ".join(map(str, self._paths))
         try:
-            contents = self._now()
+            contents = self._read_files()
             if contents == self._contents:
                 return
-            self._value = self._read(*contents)
+            self._value = self._parse(*contents)
         except (OSError, ValueError) as error:
             log_event("files not read", logging.ERROR, files=names, message=str(error))
             return
         self._contents = contents
         log_event("files read again", files=names)
 
-    def _now(self) -> tuple[bytes, ...]:
+    def _read_files(self) -> tuple[bytes, ...]:
         return tuple(path.read_bytes() for path in self._paths)

@@ -46,7 +46,8 @@ class ResponseGate:
 
     async def close(self, max_seconds: float) -> None:
         """Close the gate, and wait until the traffic has ceased."""
-        self.is_closed, self._ticks_left = True, _IDLE_TICKS
+        self.is_closed = True
+        self._ticks_left = _IDLE_TICKS
         for _ in range(int(max_seconds / _TICK_SECONDS)):
             self._ticks_left -= 1
             await asyncio.sleep(_TICK_SECONDS)

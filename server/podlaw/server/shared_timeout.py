@@ -12,7 +12,6 @@ class SharedTimeout:
     """Limits all waits to the same time, with one timer for the oldest."""
 
     def __init__(self, seconds: float) -> None:
-        """Take the limit."""
         self._seconds = seconds
         self._deadlines: dict[asyncio.Task[Any], float] = {}
         self._has_timer = False
