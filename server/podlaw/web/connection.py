@@ -22,7 +22,7 @@ class Connection(H11Protocol):
     """
 
     def __init__(self, *arguments: Any, tls: ssl.SSLContext | None = None, **options: Any) -> None:
-        """Take what the server of uvicorn passes, and TLS for HTTPS."""
+        """Pass all arguments on to uvicorn, except ``tls``, which turns on HTTPS."""
         super().__init__(*arguments, **options)
         self.waits_since = 0.0
         self._tls = tls
@@ -46,12 +46,14 @@ class Connection(H11Protocol):
         The TLS handshake begins here instead of in uvicorn, so that connections count from their start.
         """
         super().connection_made(transport)
-        self._wait(RECEIVE_SECONDS)
+        self._restart_timer(RECEIVE_SECONDS)
+
         if len(self.connections) > MAX_CONNECTIONS:
-            others = (one for one in self.connections if isinstance(one, Connection) and one is not self)
-            closed = min(others, key=lambda one: one.priority)
+            others = (other for other in self.connections if isinstance(other, Connection) and other is not self)
+            closed = min(others, key=lambda other: other.priority)
             closed.transport.abort()
             self.connections.discard(closed)  # it is lost a little later
+
         if self._tls is not None:
             transport.pause_reading()  # until the handshake begins
             self._handshake = self.loop.create_task(self._encrypt(transport, self._tls))
@@ -63,13 +65,13 @@ class Connection(H11Protocol):
             return
         if self._is_idle:
             self._is_idle = False
-            self._wait(RECEIVE_SECONDS)
+            self._restart_timer(RECEIVE_SECONDS)
         super().data_received(data)
 
     def on_response_complete(self) -> None:
         """Begin to wait for the next request; this is also the time that the client has to read the answer."""
         self._is_idle = True
-        self._wait(IDLE_SECONDS)
+        self._restart_timer(IDLE_SECONDS)
         super().on_response_complete()
 
     def connection_lost(self, exc: Exception | None) -> None:
@@ -89,7 +91,7 @@ class Connection(H11Protocol):
         else:
             super().connection_made(encrypted)
 
-    def _wait(self, seconds: float) -> None:
+    def _restart_timer(self, seconds: float) -> None:
         if self._timer is not None:
             self._timer.cancel()
         self.waits_since = self.loop.time()

@@ -38,14 +38,14 @@ def gatekeeper_route(calls: Calls) -> Route:
         body = {
             "apiVersion": "externaldata.gatekeeper.sh/v1beta1",
             "kind": "ProviderResponse",
-            "response": {"idempotent": True, **await _response(request, calls)},
+            "response": {"idempotent": True, **await _evaluate_keys(request, calls)},
         }
         return Response(msgspec.json.encode(body), media_type=_JSON)
 
     return Route("/gatekeeper", provide, methods=["POST"])
 
 
-async def _response(request: Request, calls: Calls) -> dict[str, Any]:
+async def _evaluate_keys(request: Request, calls: Calls) -> dict[str, Any]:
     """Make a call for each key. The first reads the body, so that access and limits apply as to any call."""
     address = f"{request.client.host}:{request.client.port}" if request.client else ""
     caller = Caller(peer_name(address), (), request.headers.get("authorization", ""))
@@ -55,10 +55,10 @@ async def _response(request: Request, calls: Calls) -> dict[str, Any]:
 
     async def receive() -> bytes:
         if not items:
-            keys.extend(await _keys(request))
+            keys.extend(await _read_keys(request))
         return Json(keys[0].encode())
 
-    while keys or not items:
+    while keys or not items:  # before the first call, the keys are not known yet
         answer = await calls.answer("Evaluate", caller, request_id, None, receive)
         status = status_pb2.Status.FromString(answer.status)
         if not answer.status:
@@ -70,9 +70,10 @@ async def _response(request: Request, calls: Calls) -> dict[str, Any]:
     return {"items": items}
 
 
-async def _keys(request: Request) -> list[str]:
+async def _read_keys(request: Request) -> list[str]:
     if not request.headers.get("content-type", "").startswith(_JSON):
         raise UnreadableError(f"the Content-Type must be {_JSON}")
+
     body = bytearray()
     try:
         async for chunk in request.stream():
