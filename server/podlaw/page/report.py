@@ -28,7 +28,7 @@ LATER: Final = tuple(
 )
 """What a report asks about each Pod if the rules are a copy that is too old for ``Verdict.on_node``."""
 
-_MANIFESTS: Final = ("pod", "persistent_volume_claim", "limit_ranges", "json_patch")
+_MANIFEST_FIELDS: Final = ("pod", "persistent_volume_claim", "limit_ranges", "json_patch")
 _FOLDER: Final = Path(__file__).parent
 _MODULES: Final = ("dom", "amounts", "packing", "eviction", "placement", "storage")
 """What all reports need, in the order in which they need each other."""
@@ -57,20 +57,23 @@ _PAGE: Final = """\
 
 
 def report(answers: pb.EvaluateManifestsResponse) -> str:
-    """Return the page about answers."""
-    for one in answers.objects:  # manifests can contain secrets, and reports are passed on
-        for name in _MANIFESTS if one.HasField("verdict") else ():
-            one.verdict.ClearField(name)
+    """Return the HTML report on some answers. This removes the manifests from ``answers``."""
+    # Manifests can contain secrets, and reports are passed on.
+    for answer in answers.objects:
+        if answer.HasField("verdict"):
+            for name in _MANIFEST_FIELDS:
+                answer.verdict.ClearField(name)
+
     text = MessageToJson(answers, indent=None, always_print_fields_with_no_presence=True, ensure_ascii=False)
-    return _page(text, ("yaml", "answers", "old_rules", "views", "report"))
+    return _render_page(text, ("yaml", "answers", "old_rules", "views", "report"))
 
 
 def node_page(content: Mapping[str, Any]) -> str:
     """Return the page about a node, from the JSON values that ``node_report.js`` draws."""
-    return _page(json.dumps(content), ("node_report",))
+    return _render_page(json.dumps(content), ("node_report",))
 
 
-def _page(text: str, modules: Sequence[str]) -> str:
+def _render_page(text: str, modules: Sequence[str]) -> str:
     """Return a page with its data, compressed into letters and digits that no browser takes for markup."""
     data = base64.urlsafe_b64encode(zlib.compress(text.encode(), 9)).decode()
     script = "".join(_IMPORT.sub("", read(f"{name}.js")) for name in (*_MODULES, *modules))

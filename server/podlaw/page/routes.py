@@ -27,12 +27,15 @@ _HEADERS: Final = {
 
 def page_routes() -> tuple[BaseRoute, ...]:
     """Return a route for each file; the page itself is at ``/``."""
-    files = [file for file in sorted(FOLDER.rglob("*")) if file.suffix in _TYPES]
-    names = {"/" if file.name == "index.html" else f"/{file.relative_to(FOLDER).as_posix()}": file for file in files}
-    return tuple(Route(path, _answer(file)) for path, file in names.items())
+    routes = []
+    for file in sorted(FOLDER.rglob("*")):
+        if file.suffix in _TYPES:
+            path = "/" if file.name == "index.html" else f"/{file.relative_to(FOLDER).as_posix()}"
+            routes.append(Route(path, _file_handler(file)))
+    return tuple(routes)
 
 
-def _answer(file: Path) -> Callable[[Request], Awaitable[Response]]:
+def _file_handler(file: Path) -> Callable[[Request], Awaitable[Response]]:
     async def answer(_: Request) -> Response:
         return Response(file.read_bytes(), media_type=_TYPES[file.suffix], headers=_HEADERS)
 
