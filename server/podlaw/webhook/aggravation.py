@@ -11,26 +11,35 @@ _Distances = dict[tuple[str, str, str], Fraction]
 
 
 def new_or_worse(before: Iterable[pb.Finding], after: Iterable[pb.Finding]) -> list[pb.Finding]:
-    """Return the findings that no earlier one excuses. Each excuses one of its rule that is no further from a bound."""
+    """Return the findings that an update adds or makes worse.
+
+    Each earlier finding excuses one later finding of the same name, unless that is further from a bound.
+    """
     excuses: dict[str, list[_Distances]] = {}
     for finding in before:
         excuses.setdefault(finding.name, []).append(_distances(finding))
-    found = []
+
+    unexcused = []
     for finding in after:
-        now, unused = _distances(finding), excuses.get(finding.name, [])
-        excuse = next((old for old in unused if all(now[key] <= old[key] for key in now.keys() & old.keys())), None)
+        distances = _distances(finding)
+        unused = excuses.get(finding.name, [])
+        excuse = next((old for old in unused if _is_no_worse(distances, old)), None)
         if excuse is None:
-            found.append(finding)
+            unexcused.append(finding)
         else:
             unused.remove(excuse)
-    return found
+    return unexcused
+
+
+def _is_no_worse(new: _Distances, old: _Distances) -> bool:
+    return all(new[key] <= old[key] for key in new.keys() & old.keys())
 
 
 def _distances(finding: pb.Finding) -> _Distances:
     """Return how far apart the sides are, for each comparison of amounts that caused a finding."""
     distances = {}
-    for one in finding.comparisons:
+    for comparison in finding.comparisons:
         with suppress(QuantityError):
-            distance = abs(parse(one.left_value).exact - parse(one.right_value).exact)
-            distances[one.left, one.operator, one.right] = distance
+            distance = abs(parse(comparison.left_value).exact - parse(comparison.right_value).exact)
+            distances[comparison.left, comparison.operator, comparison.right] = distance
     return distances

@@ -1,4 +1,10 @@
-"""Applies house rules to the object of a review, as Kubernetes knows neither their denials nor their defaults."""
+"""Applies house rules to the object of a review, as Kubernetes knows neither their denials nor their defaults.
+
+An object is evaluated in two ways:
+
+- *As written*: as its author wrote it, with all house defaults. The mutating webhook patches it to match.
+- *As stored*: a house default counts only if the object really has it. The validating webhook judges this.
+"""
 
 import json
 import re
@@ -24,9 +30,9 @@ from podlaw.webhook.owners import Ownership, ownership_of
 from podlaw.webhook.view import View, missing_classes, state_of
 from podlaw.webhook.wording import rejection_text, response_with, unproven_owner_text, warning_text
 
-_DEFAULTS: Final = "defaultsInForce"
-_OF_KUBERNETES: Final = ("/status", "/metadata/annotations")
-_AMOUNTS: Final = re.compile(r"/spec(/\w*[cC]ontainers/\d+)?/resources(/|$)")
+_DEFAULTS_QUESTION: Final = "defaultsInForce"
+_LEFT_TO_KUBERNETES: Final = ("/status", "/metadata/annotations")
+_RESOURCES_POINTER: Final = re.compile(r"/spec(/\w*[cC]ontainers/\d+)?/resources(/|$)")
 
 
 class HouseReview:
@@ -34,21 +40,25 @@ class HouseReview:
 
     def __init__(self, evaluation: Evaluation, state: ClusterState, ownership: Ownership) -> None:
         """Use :meth:`of`."""
-        self._evaluation, self._review = evaluation, evaluation.review
-        self._state, self._ownership = state, ownership
+        self._evaluation = evaluation
+        self._review = evaluation.review
+        self._state = state
+        self._ownership = ownership
         self._exchanges: list[tuple[pb.EvaluateRequest, pb.EvaluateResponse]] = []
+        """The evaluations so far. Only the one that decides goes to the decision log."""
 
     @classmethod
     async def of(cls, evaluation: Evaluation, view: View) -> "HouseReview":
-        """Read what rules may depend on: the workload, and a class that is too new for the view."""
+        """Prepare a review by reading what the rules may need: the owner of the object, and its classes."""
         review = evaluation.review
         limits = view.limits(review.namespace)
         state = state_of(limits, review.namespace)
+
         missing = missing_classes(Ownership().subject(review, review.value), state, limits)
         if review.old is not None:  # a Pod can outlive its class
             for kind, name in missing:
                 state.add_missing_class(kind, name)
-        elif missing:
+        elif missing:  # the class may be too new for the view
             state = state_of(await view.current_limits(review.namespace), review.namespace)
         return cls(evaluation, state, await ownership_of(review, view))
 
@@ -60,60 +70,73 @@ class HouseReview:
         :raises NoAnswerError: if it is not certain that the object breaks none.
         """
         review = self._review
-        verdict = await self._as_stored(review.value)
+        verdict = await self._evaluate_as_stored(review.value)
         self._record(verdict)
-        broken = await self._broken(verdict)
+        violations = await self._find_violations(verdict)
+
         subject = Ownership().subject(review, review.value)
-        rejections = [rejection_text(subject, finding) for finding in broken]
-        if not broken and self._ownership.may_be_forged:
-            broken = await self._broken_without_owner()
-            rejections = [unproven_owner_text(subject, finding, review.user) for finding in broken]
-        if broken and can_deny:
+        rejections = [rejection_text(subject, finding) for finding in violations]
+        if not violations and self._ownership.may_be_forged:
+            violations = await self._find_violations_without_owner()
+            rejections = [unproven_owner_text(subject, finding, review.user) for finding in violations]
+        if violations and can_deny:
             return response_with(rejections, is_denied=True)
-        warnings = self._findings(verdict, pb.SEVERITY_WARNING) if review.old is None else []
-        if review.is_controlled:  # the workload has had these warnings
-            return replace(response_with(rejections), names=tuple(finding.name for finding in (*broken, *warnings)))
-        return response_with((*rejections, *(warning_text(subject, finding) for finding in warnings)))
+
+        warnings = self._house_findings(verdict, pb.SEVERITY_WARNING) if review.old is None else []
+        if review.is_controlled:  # the workload has had these warnings, so they are only recorded
+            names = tuple(finding.name for finding in violations + warnings)
+            return replace(response_with(rejections), names=names)
+        warning_texts = [warning_text(subject, finding) for finding in warnings]
+        return response_with(rejections + warning_texts)
 
     async def defaults(self) -> AdmissionResponse:
         """Answer with the JSON Patch that gives a new Pod or claim the values of its verdict.
 
         :raises NoAnswerError: if the rules have no verdict on it.
         """
-        _, verdict = await self._as_written(self._review.value)
+        _, verdict = await self._evaluate_as_written(self._review.value)
         self._record(verdict)
-        patch = _patch(self._review.value, verdict)
-        if not patch and self._ownership.failure:
-            raise NoAnswerError(self._ownership.failure, "CLUSTER_NOT_READ")
-        return AdmissionResponse(patch=json.dumps(patch) if patch else "")
 
-    async def _broken(self, verdict: pb.Verdict) -> list[pb.Finding]:
-        """Return the denials of a verdict; for an update, the new or worse ones, else those of rules for updates."""
-        broken = self._findings(verdict, pb.SEVERITY_REFUSED)
-        if broken and self._review.old is not None:
-            before = self._findings(await self._as_stored(self._review.old), pb.SEVERITY_REFUSED)
-            broken = new_or_worse(before, broken)
-        if not broken and self._review.old is not None:
-            broken = await self._broken_by_update()
-        if not broken:
+        patch = _build_patch(self._review.value, verdict)
+        if patch:
+            return AdmissionResponse(patch=json.dumps(patch))
+        self._require_owner()
+        return AdmissionResponse()
+
+    async def _find_violations(self, verdict: pb.Verdict) -> list[pb.Finding]:
+        """Return the violations of house rules that count against the object."""
+        violations = self._house_findings(verdict, pb.SEVERITY_REFUSED)
+        is_update = self._review.old is not None
+
+        # An update is not blamed for what was already wrong.
+        if is_update and violations:
+            old_verdict = await self._evaluate_as_stored(self._review.old)
+            old_violations = self._house_findings(old_verdict, pb.SEVERITY_REFUSED)
+            violations = new_or_worse(old_violations, violations)
+        if is_update and not violations:
+            violations = await self._find_update_violations()
+
+        if not violations:
             self._require_complete(verdict)
-        return broken
+        return violations
 
-    async def _broken_without_owner(self) -> list[pb.Finding]:
+    async def _find_violations_without_owner(self) -> list[pb.Finding]:
         """Return the denials that a Pod avoids only by its owner reference."""
         unowned = HouseReview(self._evaluation, self._state, Ownership(is_unproven=True))
-        verdict = await unowned._as_stored(self._review.value)
-        if broken := await unowned._broken(verdict):
+        verdict = await unowned._evaluate_as_stored(self._review.value)
+        if violations := await unowned._find_violations(verdict):
             unowned._record(verdict)
-        return broken
+        return violations
 
-    async def _broken_by_update(self) -> list[pb.Finding]:
+    async def _find_update_violations(self) -> list[pb.Finding]:
         """Return the denials of the rules that run `on` updates."""
         review = self._review
         if review.kind in LIMITING:
             return []
-        request = self._request(review.value, without_house_values=True)
-        request.operation, request.old_object.manifest = pb.OPERATION_UPDATE, encode(review.old)
+
+        request = self._build_request(review.value, without_house_values=True)
+        request.operation = pb.OPERATION_UPDATE
+        request.old_object.manifest = encode(review.old)
         request.subresource = review.subresource if review.subresource == "resize" else ""
         try:
             response = await self._evaluation.response(request)
@@ -121,18 +144,22 @@ class HouseReview:
             if error.reason == "NOT_SUPPORTED":  # these rules know no updates
                 return []
             raise
-        if broken := self._findings(response.verdict, pb.SEVERITY_REFUSED):
+
+        if violations := self._house_findings(response.verdict, pb.SEVERITY_REFUSED):
             self._evaluation.record(request, response)
         self._require_complete(response.verdict)
-        return broken
+        return violations
 
     def _record(self, verdict: pb.Verdict) -> None:
-        """Pass on the evaluation that decides, for the decision log."""
-        self._evaluation.record(*next(one for one in reversed(self._exchanges) if one[1].verdict == verdict))
+        """Pass the latest evaluation with this verdict to the decision log."""
+        for request, response in reversed(self._exchanges):
+            if response.verdict == verdict:
+                self._evaluation.record(request, response)
+                return
 
-    def _findings(self, verdict: pb.Verdict, severity: "pb.Severity") -> list[pb.Finding]:
-        found = findings_of(verdict, severity, is_limit=self._review.kind in LIMITING)
-        return [finding for finding in found if finding.rule.house and finding.name != ASSUMED.finding]
+    def _house_findings(self, verdict: pb.Verdict, severity: "pb.Severity") -> list[pb.Finding]:
+        findings = findings_of(verdict, severity, is_limit=self._review.kind in LIMITING)
+        return [finding for finding in findings if finding.rule.house and finding.name != ASSUMED.finding]
 
     def _require_complete(self, verdict: pb.Verdict) -> None:
         """Raise :class:`NoAnswerError` if a verdict could lack the denial of a house rule."""
@@ -141,53 +168,66 @@ class HouseReview:
         for finding in verdict.findings:
             if "undecidedRule" in finding.explanation.more:
                 raise NoAnswerError(finding.summary, "UNDECIDED")
+        self._require_owner()
+
+    def _require_owner(self) -> None:
+        """Raise :class:`NoAnswerError` if the workload could not be read, since a rule may depend on it."""
         if self._ownership.failure:
             raise NoAnswerError(self._ownership.failure, "CLUSTER_NOT_READ")
 
-    async def _as_stored(self, value: Any) -> pb.Verdict:
+    async def _evaluate_as_stored(self, value: Any) -> pb.Verdict:
         """Return the verdict on an object that nothing changes any more: a house value counts only if it is there."""
-        written, verdict = await self._as_written(value)
-        if not _patch(value, verdict):
+        written, verdict = await self._evaluate_as_written(value)
+        if not _build_patch(value, verdict):
             return verdict
-        if written is not value:
-            verdict = await self._verdict(written, without_house_values=True)
-            if not _patch(value, verdict):
-                return verdict
-        return await self._verdict(value, without_house_values=True)
 
-    async def _as_written(self, value: Any) -> tuple[Any, pb.Verdict]:
+        # The object lacks house defaults. Its written form still counts if, without them, it leads to the object.
+        if written is not value:
+            verdict = await self._evaluate(written, without_house_values=True)
+            if not _build_patch(value, verdict):
+                return verdict
+        return await self._evaluate(value, without_house_values=True)
+
+    async def _evaluate_as_written(self, value: Any) -> tuple[Any, pb.Verdict]:
         """Return an object as its author wrote it, and the verdict on that."""
         if self._review.kind != POD:
-            return value, await self._verdict(value)
+            return value, await self._evaluate(value)
+
         changes = as_written.stated_changes(value, self._ownership.controller)
         if changes is None:
-            changes = await self._without_range_defaults(value)
-        without = partial(self._verdict, without_house_values=True)
-        return await as_written.reconstructed(value, changes, self._verdict, without)
+            changes = await self._undo_range_defaults(value)
+        evaluate_without_house = partial(self._evaluate, without_house_values=True)
+        return await as_written.reconstruct(value, changes, self._evaluate, evaluate_without_house)
 
-    async def _without_range_defaults(self, pod: Any) -> as_written.Changes:
-        """Return the removal of the amounts that a LimitRange set, according to the annotation of a Pod."""
-        if not self._state.limits_in(self._review.namespace, LIMIT_RANGE) or not at(pod, ("metadata", "annotations")):
+    async def _undo_range_defaults(self, pod: Any) -> as_written.Changes:
+        """Return changes that remove the amounts which a LimitRange set, according to the annotation of a Pod."""
+        limit_ranges = self._state.limits_in(self._review.namespace, LIMIT_RANGE)
+        if not limit_ranges or not at(pod, ("metadata", "annotations")):
             return {}
-        wanted = pb.EvaluateRequest(kubernetes=self._evaluation.kubernetes, question=_DEFAULTS)
+
+        question = pb.EvaluateRequest(kubernetes=self._evaluation.kubernetes, question=_DEFAULTS_QUESTION)
         try:
-            response = await self._evaluation.response(request_with({"pod": pod}, wanted))
+            response = await self._evaluation.response(request_with({"pod": pod}, question))
         except NoAnswerError as error:
             if error.is_about_request:  # a copy of older rules lacks the question
                 return {}
             raise
-        lists = json.loads(response.verdict.conclusions.more[_DEFAULTS].json or "{}")
-        listed = ((*steps_of(path), resource) for path, resources in lists.items() for resource in resources)
-        return dict.fromkeys(as_written.amounts_of(pod).keys() & set(listed))
 
-    def _request(self, value: Any, *, without_house_values: bool) -> pb.EvaluateRequest:
+        resources_by_path = json.loads(response.verdict.conclusions.more[_DEFAULTS_QUESTION].json or "{}")
+        defaulted = set()
+        for path, resources in resources_by_path.items():
+            for resource in resources:
+                defaulted.add((*steps_of(path), resource))
+        return dict.fromkeys(as_written.amounts_of(pod).keys() & defaulted)
+
+    def _build_request(self, value: Any, *, without_house_values: bool) -> pb.EvaluateRequest:
         inputs = self._state.inputs_for(self._ownership.subject(self._review, value))
         request = self._evaluation.own_request(inputs, ["jsonPatch"])
         request.without_house_values = without_house_values
         return request
 
-    async def _verdict(self, value: Any, *, without_house_values: bool = False) -> pb.Verdict:
-        request = self._request(value, without_house_values=without_house_values)
+    async def _evaluate(self, value: Any, *, without_house_values: bool = False) -> pb.Verdict:
+        request = self._build_request(value, without_house_values=without_house_values)
         response = await self._evaluation.response(request)
         verdict = response.verdict
         if verdict.code == HTTPStatus.BAD_REQUEST and not verdict.findings[0].rule.file:  # no rule has run
@@ -196,26 +236,46 @@ class HouseReview:
         return verdict
 
 
-def _patch(value: Any, verdict: pb.Verdict) -> list[dict[str, Any]]:
-    """Return the JSON Patch from an object to the verdict on it; the Pod of the verdict can have had other amounts.
+def _build_patch(value: Any, verdict: pb.Verdict) -> list[dict[str, Any]]:
+    """Return the JSON Patch that gives an object the values of a verdict."""
+    operations = json.loads(verdict.json_patch or "[]")
+    patch = [operation for operation in operations if not operation["path"].startswith(_LEFT_TO_KUBERNETES)]
+    is_pod = at(value, ("spec", "containers")) is not None
+    if not is_pod:
+        return patch
+
+    # The verdict's patch applies to the Pod as it was written, whose amounts can differ from those of this one.
+    patch = [operation for operation in patch if not _RESOURCES_POINTER.match(operation["path"])]
+    return patch + _patch_container_resources(value, verdict) + _patch_pod_resources(value, verdict)
+
+
+def _patch_container_resources(pod: Any, verdict: pb.Verdict) -> list[dict[str, Any]]:
+    """Return operations that replace the whole ``resources`` of each container whose amounts change."""
+    changes = as_written.differences(as_written.amounts_of(pod), as_written.amounts_in(verdict))
+    patched_pod = as_written.with_changes(pod, changes)
+    resources_paths = dict.fromkeys(path[:-2] for path in changes)  # without an end such as limits, cpu
+
+    operations = []
+    for path in resources_paths:
+        pointer = "".join(f"/{step}" for step in path)
+        operations.append({"op": "add", "path": pointer, "value": at(patched_pod, path)})
+    return operations
+
+
+def _patch_pod_resources(pod: Any, verdict: pb.Verdict) -> list[dict[str, Any]]:
+    """Return the operation that replaces the pod-level ``resources``, if house rules change them.
 
     Kubernetes' own pod-level defaults are left to the API server: they must count containers that later webhooks add.
     """
-    steps = [step for step in json.loads(verdict.json_patch or "[]") if not step["path"].startswith(_OF_KUBERNETES)]
-    if at(value, ("spec", "containers")) is None:
-        return steps
-    patch = [step for step in steps if not _AMOUNTS.match(step["path"])]
-    changes = as_written.differences(as_written.amounts_of(value), as_written.amounts_in(verdict))
-    wanted = as_written.with_changes(value, changes)
-    holders = dict.fromkeys(path[:-2] for path in changes)
-    patch += ({"op": "add", "path": "".join(f"/{step}" for step in one), "value": at(wanted, one)} for one in holders)
-    pod_level = given = at(value, ("spec", "resources"))
+    original = at(pod, ("spec", "resources"))
+    resources = original
     for amount in verdict.values:
         if amount.path.startswith("spec.resources") and is_from_house_rule(amount):
-            pod_level = changed(pod_level, steps_of(amount.path)[2:], amount.value)
+            resources = changed(resources, steps_of(amount.path)[2:], amount.value)
     for amount in verdict.removed:
         if amount.path.startswith("spec.resources"):
-            pod_level = changed(pod_level, steps_of(amount.path)[2:], None)
-    if pod_level != given:
-        patch.append({"op": "add", "path": "/spec/resources", "value": pod_level})
-    return patch
+            resources = changed(resources, steps_of(amount.path)[2:], None)
+
+    if resources == original:
+        return []
+    return [{"op": "add", "path": "/spec/resources", "value": resources}]

@@ -13,7 +13,7 @@ from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.messages import Review, controller_of
 from podlaw.webhook.view import View
 
-_SECONDS: Final = 0.3
+_READ_SECONDS: Final = 0.3
 _LEVELS: Final = 2
 """A Pod belongs to a ReplicaSet or Job, and that to a Deployment or CronJob."""
 
@@ -23,7 +23,9 @@ _ADMINISTRATORS: Final = "system:masters"
 
 def controller_user(subject: Subject) -> pb.User:
     """Return the user that will create a Pod or claim of a workload; an empty one if it is not known."""
-    return pb.User(**creator_of(subject, subject.owner.kind if subject.owner else "") or {})
+    owner_kind = subject.owner.kind if subject.owner else ""
+    creator = creator_of(subject, owner_kind) or {}
+    return pb.User(**creator)
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,10 +42,13 @@ class Ownership:
     """Whether the owner may be true, but the author of the Pod can have written the reference to it."""
 
     def subject(self, review: Review, value: dict[str, Any]) -> Subject:
-        """Return a version of the reviewed object as rules see it."""
-        if self.is_unproven and (references := items_at(value, "metadata", "ownerReferences")):
-            # Kubernetes' workloads have known controllers; that of another kind can be anybody.
-            kept = [one for one in references if self.may_be_forged and text_at(one, "kind") not in CONTROLLERS]
+        """Return a version of the reviewed object as rules see it: without owner references that do not count."""
+        references = items_at(value, "metadata", "ownerReferences")
+        if self.is_unproven and references:
+            kept = []
+            if self.may_be_forged:
+                # Kubernetes' workloads have known controllers; that of another kind can be anybody.
+                kept = [reference for reference in references if text_at(reference, "kind") not in CONTROLLERS]
             value = changed(value, ("metadata", "ownerReferences"), kept)
         return Subject(review.kind, value, "", review.namespace, self.owner)
 
@@ -52,25 +57,45 @@ async def ownership_of(review: Review, view: View) -> Ownership:
     """Return what owns a Pod. Anyone can write an owner reference, so a new one counts only from a controller."""
     if review.kind != POD:
         return Ownership()
-    is_trusted = review.user == _CONTROLLER_MANAGER or not {SYSTEM_ACCOUNTS, _ADMINISTRATORS}.isdisjoint(review.groups)
+    if _is_from_trusted_user(review):
+        return await _read_owners(review, view)
+
     kinds = {text_at(reference, "kind") for reference in items_at(review.value, "metadata", "ownerReferences")}
     unproven = Ownership(is_unproven=True, may_be_forged=not kinds.issubset(CONTROLLERS))
-    if not is_trusted and (review.old is None or controller_of(review.old) != controller_of(review.value)):
+    is_new_reference = review.old is None or controller_of(review.old) != controller_of(review.value)
+    if is_new_reference:
         return unproven
-    owner, controller, value, failure = None, None, review.value, ""
+
+    ownership = await _read_owners(review, view)
+    if ownership.owner is None:
+        return replace(unproven, failure=ownership.failure)
+    return replace(ownership, may_be_forged=True)
+
+
+def _is_from_trusted_user(review: Review) -> bool:
+    return review.user == _CONTROLLER_MANAGER or SYSTEM_ACCOUNTS in review.groups or _ADMINISTRATORS in review.groups
+
+
+async def _read_owners(review: Review, view: View) -> Ownership:
+    """Follow the owner references of a Pod upwards, as far as the workloads exist and can be read."""
+    owner = None
+    controller = None
+    failure = ""
+    manifest = review.value
     try:
-        async with asyncio.timeout(_SECONDS):
+        async with asyncio.timeout(_READ_SECONDS):
             for _ in range(_LEVELS):
-                if not (reference := controller_of(value)):
+                reference = controller_of(manifest)
+                if not reference:
                     break
-                value = await view.stored(reference["kind"], reference["name"], review.namespace)
-                if not value or value["metadata"].get("uid") != reference.get("uid"):
-                    break
-                controller = controller or value
-                owner = next(subjects_of(Subject(reference["kind"], value, "", review.namespace))).owner
+                manifest = await view.stored(reference["kind"], reference["name"], review.namespace)
+                if not manifest or manifest["metadata"].get("uid") != reference.get("uid"):
+                    break  # the workload is gone, or another one has taken its name
+
+                controller = controller or manifest
+                workload = Subject(reference["kind"], manifest, "", review.namespace)
+                owner = next(subjects_of(workload)).owner
     except (TimeoutError, ClusterError) as error:
         if not isinstance(error, ForbiddenError):
             failure = f"its workload could not be read: {str(error) or 'it took too long'}"
-    if not is_trusted and owner is None:
-        return replace(unproven, failure=failure)
-    return Ownership(owner, controller, failure=failure, may_be_forged=not is_trusted)
+    return Ownership(owner, controller, failure=failure)
