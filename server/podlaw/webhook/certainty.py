@@ -18,17 +18,28 @@ UNREAD_MUTATORS: Final = f"podlaw cannot read {WEBHOOKS.plural} or {POLICIES[0].
 
 def doubt_about(finding: pb.Finding, subject: Subject, verdict: pb.Verdict, limits: Limits) -> str:
     """Return why a Pod or claim may be admitted despite a rejection; "" if nothing suggests it."""
-    about, is_house = finding.explanation, finding.rule.house
-    values = [value for value in verdict.values if value.resource == about.resource]
-    named = next((value for value in values if value.path == about.at), None)
-    is_missing = bool(about.resource) and named is None and not about.observed
-    is_declared = about.limit_range and named and named.origin.kind == pb.ORIGIN_KIND_DECLARED
-    if MUTATORS not in limits:
-        if not is_declared and not is_house and any(value.origin.rule.house for value in values):
-            return "this depends on a house default"
-        return f"{UNREAD_MUTATORS}, which may add what is missing" if is_missing and not is_house else ""
-    name = next(other_mutators(subject, limits), "")
-    return name and f"{name} may still {'add what is missing' if is_missing else 'change them'}"
+    explanation = finding.explanation
+    values = [value for value in verdict.values if value.resource == explanation.resource]
+    rejected_value = next((value for value in values if value.path == explanation.at), None)
+    is_missing = bool(explanation.resource) and rejected_value is None and not explanation.observed
+
+    if MUTATORS in limits:
+        mutator = next(other_mutators(subject, limits), "")
+        if not mutator:
+            return ""
+        action = "add what is missing" if is_missing else "change them"
+        return f"{mutator} may still {action}"
+
+    # The mutators are unknown, and so is whether podlaw's own adds the house defaults.
+    if finding.rule.house:
+        return ""
+    is_declared = rejected_value is not None and rejected_value.origin.kind == pb.ORIGIN_KIND_DECLARED
+    breaks_range_as_written = bool(explanation.limit_range) and is_declared
+    if not breaks_range_as_written and any(value.origin.rule.house for value in values):
+        return "this depends on a house default"
+    if is_missing:
+        return f"{UNREAD_MUTATORS}, which may add what is missing"
+    return ""
 
 
 def other_mutators(subject: Subject, limits: Limits) -> Iterator[str]:
@@ -43,10 +54,13 @@ def is_step_towards_fix(before: pb.Verdict | None, after: pb.Verdict) -> bool:
     """Whether an update of a rejected Pod ends or eases a rejection, or changes amounts and makes nothing worse."""
     if before is None or not is_rejected(before):
         return False
-    broken = {finding.name for finding in findings_of(before) if finding.rule.house}
-    if any(finding.name in broken for finding in new_or_worse(findings_of(before), findings_of(after))):
+
+    broken_house_rules = {finding.name for finding in findings_of(before) if finding.rule.house}
+    if any(finding.name in broken_house_rules for finding in new_or_worse(findings_of(before), findings_of(after))):
         return False  # the explanation of a house rule seldom has the bound that _excesses needs
-    old, new = dict(_excesses(before)), dict(_excesses(after))
+
+    old = dict(_excesses(before))
+    new = dict(_excesses(after))
     if any(key not in new or new[key] < excess for key, excess in old.items()):
         return True
     return old == new and _amounts(before) != _amounts(after)
@@ -59,11 +73,11 @@ def _amounts(verdict: pb.Verdict) -> dict[str, str]:
 def _excesses(verdict: pb.Verdict) -> Iterator[tuple[tuple[str, ...], Fraction]]:
     """Yield what identifies each rejection, and how far its amount is from the bound."""
     for finding in findings_of(verdict):
-        about = finding.explanation
+        explanation = finding.explanation
         try:
-            excess = abs(parse(about.observed).exact - parse(about.bound).exact)
+            excess = abs(parse(explanation.observed).exact - parse(explanation.bound).exact)
         except QuantityError:
             yield (finding.name, finding.summary), Fraction()
         else:
-            field = about.at.rpartition(".resources.")[2]  # the position of a container can change
-            yield (finding.name, about.limit_range, about.subject, about.resource, field), excess
+            field = explanation.at.rpartition(".resources.")[2]  # the position of a container can change
+            yield (finding.name, explanation.limit_range, explanation.subject, explanation.resource, field), excess

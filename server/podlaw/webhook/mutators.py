@@ -33,6 +33,7 @@ def mutators_in(value: Any, ignored: Collection[str] = ()) -> list[dict[str, Any
     else:
         keys = ("name", "rules", "namespaceSelector", "objectSelector")
         mutators = [{key: hook.get(key) for key in keys} for hook in value.get("webhooks") or ()]
+
     if at(value, _CHANGES_RESOURCES) == "false":
         return list(filter(_is_own, mutators))
     return [mutator for mutator in mutators if _is_own(mutator) or mutator["name"] not in (*_OF_PROVIDERS, *ignored)]
@@ -50,7 +51,7 @@ def mutator_of(subject: Subject, namespace: Any, mutators: Iterable[Mapping[str,
     for mutator in mutators:
         if (
             _is_own(mutator) == own
-            and any(_covers(rule, f"{subject.kind.lower()}s") for rule in mutator["rules"] or ())
+            and any(_covers_creation(rule, f"{subject.kind.lower()}s") for rule in mutator["rules"] or ())
             and _selects(mutator.get("namespaceSelector"), namespace)
             and _selects(mutator.get("objectSelector"), subject.value)
         ):
@@ -58,17 +59,25 @@ def mutator_of(subject: Subject, namespace: Any, mutators: Iterable[Mapping[str,
     return ""
 
 
-def _covers(rule: Mapping[str, Any], plural: str) -> bool:
+def _covers_creation(rule: Mapping[str, Any], plural: str) -> bool:
     wanted = {"operations": {"CREATE"}, "apiGroups": {""}, "resources": {plural, f"{plural}/*", "*/*"}}
     return all((names | {"*"}).intersection(rule.get(key) or ()) for key, names in wanted.items())
 
 
 def _selects(selector: Any, value: Any) -> bool:
+    """Whether a label selector matches an object. An unknown object counts as a match."""
     if not selector or value is None:
         return True
+
     labels = at(value, ("metadata", "labels")) or {}
     for term in selector.get("matchExpressions") or ():
-        has_label = labels.get(term["key"]) in term["values"] if term.get("values") else term["key"] in labels
-        if has_label != (term["operator"] in ("In", "Exists")):
+        if term.get("values"):
+            has_label = labels.get(term["key"]) in term["values"]
+        else:
+            has_label = term["key"] in labels
+        needs_label = term["operator"] in ("In", "Exists")
+        if has_label != needs_label:
             return False
-    return bool((selector.get("matchLabels") or {}).items() <= labels.items())
+
+    required_labels = selector.get("matchLabels") or {}
+    return bool(required_labels.items() <= labels.items())

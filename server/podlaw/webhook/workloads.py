@@ -4,10 +4,11 @@ import logging
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import islice
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from podlaw.cluster.errors import UnreadableError
 from podlaw.engine.house_defaults import ASSUMED
+from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import CLAIM, POD, QUOTA, RANDOM, Subject
 from podlaw.manifests.workloads import subjects_of
 from podlaw.messages.outcome import findings_of, outcome_of
@@ -29,104 +30,166 @@ _EXCUSED: Final = (
 )
 
 
+class _Forecast(NamedTuple):
+    """What will happen when a controller creates the Pods and claims of a workload."""
+
+    warnings: list[Text]
+    rejected: list[Subject]
+    """The rejected ones that the review adds or changes, and that the workload needs. Only these can get it denied."""
+
+
 class WorkloadReview:
-    """The review of a workload, or of a new Pod or claim: what neither the API server nor house rules say of these."""
+    """Reviews a workload by its subjects: the Pod and the claims that it creates.
+
+    A new Pod or claim is its own subject. It gets only the warnings that neither the API server nor house rules give.
+    """
 
     def __init__(self, evaluation: Evaluation, view: View) -> None:
         """Find the Pod and the claims that the object creates, before and after an update."""
         review = evaluation.review
-        self._evaluation, self._view, self._review = evaluation, view, review
-        self._created = _created(review, review.value)
-        self._stored = [] if review.old is None else _created(review, review.old)
-        stored = [subject.value for subject in self._stored]
-        self._changed = [subject for subject in self._created if subject.value not in stored]
+        self._evaluation = evaluation
+        self._view = view
+        self._review = review
+
+        self._created = _subjects_created_by(review, review.value)
+        self._stored = [] if review.old is None else _subjects_created_by(review, review.old)
+        stored_values = [subject.value for subject in self._stored]
+        self._changed = [subject for subject in self._created if subject.value not in stored_values]
 
     async def answer(self, *, can_deny: bool) -> AdmissionResponse:
-        """Return the answer. A denial needs the current limits, which the view may not have yet.
+        """Warn of what will be rejected. With ``can_deny``, deny a workload that certainly cannot work.
 
         :raises NoAnswerError: if nothing could be evaluated or, where it can deny, not everything.
         :raises ClusterError: if the current limits cannot be read.
         """
         if len(self._created) > _MAX_SUBJECTS:
             raise NoAnswerError.beyond_limit(f"its Pod has more than {_MAX_SUBJECTS - 1} claims")
-        if errors := [subject.error for subject in self._created if subject.error]:
-            raise NoAnswerError.beyond_limit(errors[0], "INVALID")
+        for subject in self._created:
+            if subject.error:
+                raise NoAnswerError.beyond_limit(subject.error, "INVALID")
+
         limits = self._view.limits(self._review.namespace)
-        texts, rejected = await self._foreseen(limits, needs_all=can_deny)
-        if not (can_deny and rejected):
-            return response_with(texts)
-        current = await self._view.current_limits(self._review.namespace)
-        if current != limits:
-            texts, rejected = await self._foreseen(current, needs_all=True)
-        denials, doubts = await self._denials(rejected, current)
+        forecast = await self._forecast(limits, needs_all=can_deny)
+        if not can_deny or not forecast.rejected:
+            return response_with(forecast.warnings)
+
+        # A denial must rest on the current limits, which the view may not have yet.
+        current_limits = await self._view.current_limits(self._review.namespace)
+        if current_limits != limits:
+            forecast = await self._forecast(current_limits, needs_all=True)
+        denials, doubts = await self._confirm_rejections(forecast.rejected, current_limits)
         if not denials:
-            return response_with([*texts, *doubts])
+            return response_with(forecast.warnings + doubts)
+
         denial = response_with(denials, is_denied=True)
-        return denial if MUTATORS in current else denial.with_notice(UNREAD_MUTATORS)
+        if MUTATORS not in current_limits:
+            return denial.with_notice(UNREAD_MUTATORS)
+        return denial
 
-    async def _foreseen(self, limits: Limits, *, needs_all: bool) -> tuple[list[Text], list[Subject]]:
-        """Return the warnings, and the new or changed Pod and claims that are wanted and rejected."""
-        namespace, created = self._review.namespace, self._created
-        is_growing = self._review.old is None or any(subject.owner and subject.owner.missing for subject in created)
+    async def _forecast(self, limits: Limits, *, needs_all: bool) -> _Forecast:
+        """Find out what happens to the subjects in the namespace as it is. With ``needs_all``, each needs a verdict."""
+        lacks_replicas = any(subject.owner and subject.owner.missing for subject in self._created)
+        is_growing = self._review.old is None or lacks_replicas
         if not is_growing and not self._changed:
-            return [], []
-        state = state_of(limits, namespace)
-        for pod in (subject for subject in created if subject.owner):
-            for kind, name in missing_classes(pod, state, limits):  # this denies nothing: they may be applied next
-                state.add_missing_class(kind, name)
-        checks = [(replace(subject, may_exist=subject.may_exist or not is_growing), state) for subject in created]
-        stored = self._stored if self._changed and limits[QUOTA] else []
-        checks += ((replace(subject, may_exist=True), state) for subject in stored)
-        is_recorded = self._review.kind not in (POD, CLAIM) or not self._evaluation.has_house_rules
-        verdicts = await self._evaluation.verdicts(
-            checks, required=len(created) if needs_all else 0, recorded=len(created) if is_recorded else 0
-        )
-        verdicts, replaced = verdicts[: len(created)], list(zip(stored, verdicts[len(created) :], strict=True))
-        await add_room(self._evaluation, [(subject, state) for subject in created], verdicts, replaced)
-        evaluated = [pair for pair in zip(created, verdicts, strict=True) if is_growing or pair[0] in self._changed]
-        texts = list(_texts(evaluated, limits))
-        for subject, verdict in evaluated:
-            gap = outcome_of(verdict).reason if verdict else "there was an error or no time"
-            gap = gap or state.gap_for(subject)  # it can also make a rejection wrong
-            if gap and subject.owner:
-                texts.append(gap_text(subject, gap))
-        rejected = (subject for subject, verdict in evaluated if findings_of(verdict) and subject in self._changed)
-        return texts, [subject for subject in rejected if _is_wanted(subject)]
+            return _Forecast(warnings=[], rejected=[])
 
-    async def _denials(self, rejected: Sequence[Subject], limits: Limits) -> tuple[list[Text], list[Text]]:
-        """Return why the workload cannot work even in an empty namespace, and why rejections are no such reason."""
-        namespace, evaluation = self._review.namespace, self._evaluation
-        empty, without_quotas = state_of(as_if_empty(limits), namespace), state_of({**limits, QUOTA: {}}, namespace)
+        state = self._build_state(limits)
+        evaluated = await self._evaluate_subjects(state, limits, is_growing=is_growing, needs_all=needs_all)
+        if not is_growing:
+            evaluated = [(subject, verdict) for subject, verdict in evaluated if subject in self._changed]
+
+        warnings = _describe_findings(evaluated, limits)
+        warnings += _describe_gaps(evaluated, state)
+        rejected = []
+        for subject, verdict in evaluated:
+            if findings_of(verdict) and subject in self._changed and _is_wanted(subject):
+                rejected.append(subject)
+        return _Forecast(warnings, rejected)
+
+    def _build_state(self, limits: Limits) -> ClusterState:
+        """Return the state for warnings. That for denials knows of no missing classes: they may be applied next."""
+        state = state_of(limits, self._review.namespace)
+        for subject in self._created:
+            if subject.owner:
+                for kind, name in missing_classes(subject, state, limits):
+                    state.add_missing_class(kind, name)
+        return state
+
+    async def _evaluate_subjects(
+        self, state: ClusterState, limits: Limits, *, is_growing: bool, needs_all: bool
+    ) -> Templates:
+        """Return each subject with its verdict, which also says if quotas lack room for the replicas."""
+        created = self._created
+        count = len(created)
+        checks = []
+        for subject in created:
+            may_exist = subject.may_exist or not is_growing  # then the quotas count it already
+            checks.append((replace(subject, may_exist=may_exist), state))
+
+        # Whether an update fits into a quota also depends on the Pods that it replaces.
+        stored = self._stored if self._changed and limits[QUOTA] else []
+        for subject in stored:
+            checks.append((replace(subject, may_exist=True), state))
+
+        is_recorded_by_house_review = self._review.kind in (POD, CLAIM) and self._evaluation.has_house_rules
+        all_verdicts = await self._evaluation.verdicts(
+            checks,
+            required=count if needs_all else 0,
+            recorded=0 if is_recorded_by_house_review else count,
+        )
+
+        verdicts = all_verdicts[:count]
+        replaced = list(zip(stored, all_verdicts[count:], strict=True))
+        await add_room(self._evaluation, [(subject, state) for subject in created], verdicts, replaced)
+        return list(zip(created, verdicts, strict=True))
+
+    async def _confirm_rejections(self, rejected: Sequence[Subject], limits: Limits) -> tuple[list[Text], list[Text]]:
+        """Return the rejections that are certain even in an empty namespace, and the doubts about others."""
+        empty_namespace = state_of(as_if_empty(limits), self._review.namespace)
+        without_quotas = state_of({**limits, QUOTA: {}}, self._review.namespace)
         denials: list[Text] = []
         doubts: list[Text] = []
         for subject in rejected:
-            state = without_quotas if empty.gap_for(subject) else empty
-            stored = [old for old in self._stored if (old.kind, old.name) == (subject.kind, subject.name)]
-            requests = [evaluation.request((each, state), orders=each is subject) for each in (subject, *stored)]
-            responses = list(filter(None, await evaluation.responses(requests, len(requests), len(requests))))
-            verdict = responses[0].verdict
-            if not findings_of(verdict) or any(is_step_towards_fix(old.verdict, verdict) for old in responses[1:]):
+            # If something that the subject depends on is unknown, the rejection by a quota can be wrong.
+            state = without_quotas if empty_namespace.gap_for(subject) else empty_namespace
+            response, *stored_responses = await self._evaluate_with_stored(subject, state)
+            verdict = response.verdict
+
+            rejections = findings_of(verdict)
+            if not rejections:
                 continue
-            if all(doubt_about(finding, subject, verdict, limits) for finding in findings_of(verdict)):
-                if names := list(other_mutators(subject, limits)):
-                    log_event(
-                        "workload excused",
-                        logging.WARNING,
-                        requestId=self._review.uid,
-                        mutators=names,
-                        message=_EXCUSED,
-                    )
+            if any(is_step_towards_fix(stored.verdict, verdict) for stored in stored_responses):
                 continue
-            if doubt := await self._way_out(subject, responses[0]):
-                doubts.append(Text(title_of(subject), doubt))
+            if all(doubt_about(finding, subject, verdict, limits) for finding in rejections):
+                self._log_excusing_mutators(subject, limits)
+                continue
+
+            if way_out := await self._find_way_out(subject, response):
+                doubts.append(Text(title_of(subject), way_out))
             else:
-                denials += _texts([(subject, verdict)], limits)
+                denials += _describe_findings([(subject, verdict)], limits)
         return denials, doubts
 
-    async def _way_out(self, subject: Subject, response: pb.EvaluateResponse) -> str:
+    async def _evaluate_with_stored(self, subject: Subject, state: ClusterState) -> list[pb.EvaluateResponse]:
+        """Return the response about a subject, followed by that about its version before the update, if any."""
+        requests = [self._evaluation.request((subject, state), orders=True)]
+        for stored in self._stored:
+            if stored.kind == subject.kind and stored.name == subject.name:
+                requests.append(self._evaluation.request((stored, state)))
+
+        responses = await self._evaluation.responses(requests, count=len(requests), required=len(requests))
+        return [response for response in responses if response is not None]
+
+    def _log_excusing_mutators(self, subject: Subject, limits: Limits) -> None:
+        if names := list(other_mutators(subject, limits)):
+            log_event("workload excused", logging.WARNING, requestId=self._review.uid, mutators=names, message=_EXCUSED)
+
+    async def _find_way_out(self, subject: Subject, response: pb.EvaluateResponse) -> str:
         """Return how a controller may get a Pod or claim that the rules reject; "" if it cannot."""
         if any(outcome.allowed for outcome in response.orders.outcomes):
             return "a different order of the LimitRanges admits them, and the order is random"
+
+        # A claim with a fixed name is not created again if it exists.
         if subject.kind != CLAIM or RANDOM in subject.name:
             return ""
         try:
@@ -136,31 +199,57 @@ class WorkloadReview:
         return f"claim {subject.name} exists, and stays as it is" if claim else ""
 
 
-def _created(review: Review, value: dict[str, Any]) -> list[Subject]:
-    """Return the Pod that the object of a review creates, and the claims."""
-    subjects = islice(subjects_of(Subject(review.kind, value, "", review.namespace)), _MAX_SUBJECTS + 1)
-    is_new = review.old is None  # but it has a uid
-    return [replace(subject, may_exist=subject.may_exist and not is_new) for subject in subjects]
+def _subjects_created_by(review: Review, value: dict[str, Any]) -> list[Subject]:
+    """Return the Pod and the claims that the new or the old object of a review creates."""
+    workload = Subject(review.kind, value, "", review.namespace)
+    subjects = islice(subjects_of(workload), _MAX_SUBJECTS + 1)  # one more shows that there are too many
+    is_update = review.old is not None  # a new object already has a uid, which makes it look like a stored one
+    return [replace(subject, may_exist=subject.may_exist and is_update) for subject in subjects]
 
 
 def _is_wanted(subject: Subject) -> bool:
     """Whether a workload has replicas and is not suspended. A new DaemonSet has not counted its nodes yet."""
     owner = subject.owner
-    return owner is not None and owner.kind != POD and (owner.wanted > 0 or owner.kind == "DaemonSet")
+    if owner is None or owner.kind == POD:
+        return False
+    return owner.wanted > 0 or owner.kind == "DaemonSet"
 
 
-def _texts(evaluated: Templates, limits: Limits) -> Iterator[Text]:
-    """Yield the rejections, the doubts about them, and then the warnings."""
+def _describe_findings(evaluated: Templates, limits: Limits) -> list[Text]:
+    return [*_describe_rejections(evaluated, limits), *_describe_warnings(evaluated, limits)]
+
+
+def _describe_rejections(evaluated: Templates, limits: Limits) -> list[Text]:
+    """Return the rejections of what a workload creates, followed by the doubts about them."""
+    rejections = []
     doubts = []
     for subject, verdict in evaluated:
+        if verdict is None or not subject.owner:
+            continue
         for finding in findings_of(verdict):
-            if verdict is not None and subject.owner:
-                doubt = doubt_about(finding, subject, verdict, limits)
-                doubts += [Text(title_of(subject), doubt)] if doubt else []
-                yield rejection_text(subject, finding, is_certain=not doubt)
-    yield from doubts
+            doubt = doubt_about(finding, subject, verdict, limits)
+            rejections.append(rejection_text(subject, finding, is_certain=not doubt))
+            if doubt:
+                doubts.append(Text(title_of(subject), doubt))
+    return rejections + doubts
+
+
+def _describe_warnings(evaluated: Templates, limits: Limits) -> Iterator[Text]:
     for subject, verdict in evaluated:
         for finding in findings_of(verdict, pb.SEVERITY_WARNING):
-            is_settled = finding.name == ASSUMED.finding and MUTATORS in limits  # it is known who gets house defaults
-            if not is_settled and (subject.owner or not finding.rule.house):
-                yield warning_text(subject, finding)
+            if finding.name == ASSUMED.finding and MUTATORS in limits:
+                continue  # it is known who gets house defaults
+            if finding.rule.house and not subject.owner:
+                continue  # HouseReview reports those about the reviewed object itself
+            yield warning_text(subject, finding)
+
+
+def _describe_gaps(evaluated: Templates, state: ClusterState) -> Iterator[Text]:
+    """Yield the reason for each Pod or claim of a workload that is not fully checked."""
+    for subject, verdict in evaluated:
+        if verdict is None:
+            reason = "there was an error or no time"
+        else:
+            reason = outcome_of(verdict).reason or state.gap_for(subject)  # a gap can also make a rejection wrong
+        if reason and subject.owner:
+            yield gap_text(subject, reason)
