@@ -32,6 +32,7 @@ _MAX_AT_ONCE: Final = 20
 _TOO_SLOW: Final = "it took too long"
 
 Check = tuple[Subject, ClusterState]
+"""A Pod or claim, and the state of the cluster to evaluate it in."""
 
 
 class NoAnswerError(Exception):
@@ -56,8 +57,10 @@ class NoAnswerError(Exception):
     @classmethod
     def of(cls, status: status_pb2.Status) -> "NoAnswerError":
         """Return the error for the status of a call."""
-        error, invalid = cls(status.message, reason_of(status)), error_details_pb2.BadRequest()
+        error = cls(status.message, reason_of(status))
         error.is_about_request = error.reason in ("INVALID_REQUEST", "ANSWER_TOO_LARGE", "NOT_SUPPORTED")
+
+        invalid = error_details_pb2.BadRequest()
         if any(detail.Unpack(invalid) for detail in status.details):
             error.fields = tuple(violation.field for violation in invalid.field_violations)
             error.reason = invalid.field_violations[0].reason
@@ -65,15 +68,17 @@ class NoAnswerError(Exception):
 
     @classmethod
     def because_of(cls, error: "TimeoutError | ClusterError | NoAnswerError") -> "NoAnswerError":
-        """Return the error for one that ended a review."""
+        """Convert the error that ended a review."""
         if isinstance(error, NoAnswerError):
             return error
-        return cls(str(error), "CLUSTER_NOT_READ") if isinstance(error, ClusterError) else cls(_TOO_SLOW, "TOO_SLOW")
+        if isinstance(error, ClusterError):
+            return cls(str(error), "CLUSTER_NOT_READ")
+        return cls(_TOO_SLOW, "TOO_SLOW")
 
 
 @dataclass(frozen=True, slots=True)
 class Evaluation:
-    """A review, its Kubernetes version, and the time of the event loop after which nothing more is checked."""
+    """Builds and sends the requests of one review. ``end`` is its deadline, on the clock of the event loop."""
 
     review: Review
     calls: Calls
@@ -98,16 +103,17 @@ class Evaluation:
             request = self.own_request(inputs, facets)
             request.without_house_values = self.has_house_rules  # it has all that it will get
             return request
+
         if subject.kind != POD:
             del inputs["owner"]
-        wanted = pb.EvaluateRequest(
+        options = pb.EvaluateRequest(
             kubernetes=self.kubernetes,
             facets=["values", *facets],
             user=controller_user(subject),
             orders=orders,
             without_house_values=self.has_house_rules and not self._may_get_house_values(subject),
         )
-        return request_with(inputs, wanted)
+        return request_with(inputs, options)
 
     def _may_get_house_values(self, subject: Subject) -> bool:
         """Whether podlaw's mutating webhook selects a Pod or claim, or that is unknown."""
@@ -122,19 +128,21 @@ class Evaluation:
     ) -> list[pb.Verdict | None]:
         """Return the verdict for each check, None where there is no time or an error.
 
-        So many of the first checks are ``required`` to have one, and so many are ``recorded`` for the decision log.
+        The first ``required`` checks must get a verdict. The first ``recorded`` checks go to the decision log.
         """
-        first = [self.request(check, facets) for check in checks[:recorded]]
-        requests = chain(first, (self.request(check, facets) for check in checks[recorded:]))
+        recorded_requests = [self.request(check, facets) for check in checks[:recorded]]
+        other_requests = (self.request(check, facets) for check in checks[recorded:])  # lazy: a thread may build them
         try:
-            responses = await self.responses(requests, len(checks), required)
+            responses = await self.responses(chain(recorded_requests, other_requests), len(checks), required)
         except NoAnswerError as error:
-            if not (facets and any(name.startswith("facets[") for name in error.fields)):
-                raise
-            return await self.verdicts(checks, (), required=required, recorded=recorded)  # rules that know no quotas
-        if first:
-            self._recorded.clear()  # the limits have changed since
-        for request, response in zip(first, responses, strict=False):
+            is_facet_unknown = any(name.startswith("facets[") for name in error.fields)
+            if facets and is_facet_unknown:  # these rules know no quotas
+                return await self.verdicts(checks, facets=(), required=required, recorded=recorded)
+            raise
+
+        if recorded_requests:
+            self._recorded.clear()  # any earlier ones rest on limits that have changed since
+        for request, response in zip(recorded_requests, responses, strict=False):
             if response:
                 self.record(request, response)
         return [response.verdict if response else None for response in responses]
@@ -153,10 +161,10 @@ class Evaluation:
         if not count:
             return []
 
-        def serialized() -> bytes:
+        def serialize() -> bytes:
             return pb.BatchEvaluateRequest(requests=requests).SerializeToString()
 
-        data = await asyncio.to_thread(serialized) if count > _MAX_AT_ONCE else serialized()
+        data = await asyncio.to_thread(serialize) if count > _MAX_AT_ONCE else serialize()
         seconds = min(SECONDS, self.end - asyncio.get_running_loop().time())
 
         async def receive() -> bytes:
@@ -166,6 +174,7 @@ class Evaluation:
         answer = await self.calls.answer("BatchEvaluate", caller, self.review.uid, seconds, receive)
         if answer.status:
             raise NoAnswerError.of(status_pb2.Status.FromString(answer.status))
+
         results = pb.BatchEvaluateResponse.FromString(answer.data).results
         responses = [result.response if result.HasField("response") else None for result in results]
         if not any(responses) or not all(responses[:required]):
@@ -181,5 +190,6 @@ class Evaluation:
         if not self._recorded:
             return None
         requests, results = zip(*self._recorded, strict=True)
-        batch = pb.BatchEvaluateRequest(requests=requests), pb.BatchEvaluateResponse(results=results)
-        return batch[0].SerializeToString(), batch[1].SerializeToString()
+        request = pb.BatchEvaluateRequest(requests=requests)
+        response = pb.BatchEvaluateResponse(results=results)
+        return request.SerializeToString(), response.SerializeToString()

@@ -11,7 +11,7 @@ from podlaw.webhook.modes import DENY
 LARGE_BYTES: Final = 128 * 1024
 """A larger object can take all the time or memory by itself; most have a few thousand bytes."""
 
-_OF_SIZE: Final = ("TOO_SLOW", "WORKER_LOST")
+_MAY_BE_CAUSED_BY_SIZE: Final = ("TOO_SLOW", "WORKER_LOST")
 
 
 def without_answer(review: Review, error: NoAnswerError, mode: str, *, has_house_rules: bool) -> AdmissionResponse:
@@ -21,8 +21,11 @@ def without_answer(review: Review, error: NoAnswerError, mode: str, *, has_house
         return allowed if error.is_about_request else replace(allowed, warnings=())
     if review.only_scales or (review.kind in LIMITING and not has_house_rules):
         return allowed  # no answer could have denied it
-    size = review.size // (1 if review.old is None else 2)
-    is_too_large = size > LARGE_BYTES and error.reason in _OF_SIZE
+
+    size = review.size
+    if review.old is not None:  # the review of an update has two objects
+        size //= 2
+    is_too_large = size > LARGE_BYTES and error.reason in _MAY_BE_CAUSED_BY_SIZE
     if has_house_rules and (error.is_about_request or is_too_large):
         why = str(error)
         if not error.is_about_request:

@@ -23,18 +23,26 @@ class Record:
         self, metrics: Metrics, every: int, decisions: Callable[[Call], None] | None, *, is_mutating: bool
     ) -> None:
         """Of the reviews without a finding, only every N-th gets a line."""
-        self._metrics, self._every, self._decisions = metrics, every, decisions
+        self._metrics = metrics
+        self._every = every
+        self._decisions = decisions
         self._event = "mutation" if is_mutating else "review"
-        about = "Mutating reviews by result." if is_mutating else "Reviews by result."
-        self._results = Counter(f"podlaw_{self._event}s", about, ("result",), registry=metrics.registry)
+
+        description = "Mutating reviews by result." if is_mutating else "Reviews by result."
+        self._results = Counter(f"podlaw_{self._event}s", description, ("result",), registry=metrics.registry)
         for result in ("admitted", "patched" if is_mutating else "warned", *_NOTABLE):
-            self._results.labels(result)
-        self._plain = 0
+            self._results.labels(result)  # so that the series exists from the start
+        self._plain_reviews = 0
 
     def add(self, review: Review, answer: AdmissionResponse, seconds: float) -> None:
-        """Record an answer. The line has names, and no other text of the object."""
+        """Record the answer to a review, which took ``seconds``."""
         self._results.labels(answer.result).inc()
         self._metrics.count_findings(answer.names)
+        self._log_decision(review, answer, seconds)
+        self._log_line(review, answer, seconds)
+
+    def _log_decision(self, review: Review, answer: AdmissionResponse, seconds: float) -> None:
+        """Pass the evaluations behind an answer to the decision log, as if they were one batch call."""
         if self._decisions and answer.decided:
             request, response = answer.decided
             call = Call(
@@ -49,11 +57,15 @@ class Record:
                 response=response,
             )
             self._decisions(call)
+
+    def _log_line(self, review: Review, answer: AdmissionResponse, seconds: float) -> None:
+        """Write the line of a review. It has names, and no other text of the object."""
         is_notable = answer.result in _NOTABLE
         if not (is_notable or answer.names):
-            self._plain += 1
-            if self._plain % self._every:
+            self._plain_reviews += 1
+            if self._plain_reviews % self._every:
                 return
+
         fields = {
             "requestId": review.uid,
             "operation": review.operation,
@@ -66,6 +78,6 @@ class Record:
             "findings": [*dict.fromkeys(answer.names)][:_MAX_NAMES],
             "milliseconds": round(seconds * 1000, 3),
         }
-        more = {"reason": answer.reason, "failed": bool(answer.error), "dryRun": review.is_dry_run}
-        fields |= {name: value for name, value in more.items() if value}
+        optional = {"reason": answer.reason, "failed": bool(answer.error), "dryRun": review.is_dry_run}
+        fields |= {name: value for name, value in optional.items() if value}
         log_soon(self._event, logging.WARNING if is_notable else logging.INFO, fields)

@@ -59,25 +59,32 @@ def gap_text(subject: Subject, reason: str) -> Text:
 
 def response_with(texts: Iterable[Text], *, is_denied: bool = False) -> AdmissionResponse:
     """Return texts as warnings, or as a denial."""
-    distinct = list({text[:2]: text for text in texts}.values())
-    whole = tuple(f"{heading}: {text}" for heading, text, _ in distinct)
+    by_wording = {(text.heading, text.text): text for text in texts}
+    distinct = list(by_wording.values())
+
+    full_texts = tuple(f"{heading}: {text}" for heading, text, _ in distinct)
     is_checked = not any(isinstance(text.heading, _Gap) for text in distinct)
     names = tuple(text.name for text in distinct if text.name)
-    denial = _denial(whole) if is_denied else ""
-    return AdmissionResponse(tuple(_lines(distinct)), whole, denial, is_checked, names=names)
+    denial = _join_denial(full_texts) if is_denied else ""
+    return AdmissionResponse(tuple(_warning_lines(distinct)), full_texts, denial, is_checked, names=names)
 
 
-def _lines(texts: Iterable[Text]) -> Iterator[str]:
+def _warning_lines(texts: Iterable[Text]) -> Iterator[str]:
     """Yield a line for each text. Long ones share a heading, as the API server removes repeated warnings."""
     groups: dict[str, list[str]] = {}
     for heading, text, _ in texts:
         groups.setdefault(heading, []).append(text)
+
     for heading, group in groups.items():
         lines = [f"{heading}: {text}" for text in group]
-        yield from lines if max(map(len, lines)) <= _MAX_LINE else (Heading(f"{heading}:"), *group)
+        if all(len(line) <= _MAX_LINE for line in lines):
+            yield from lines
+        else:
+            yield Heading(f"{heading}:")
+            yield from group
 
 
-def _denial(texts: tuple[str, ...]) -> str:
+def _join_denial(texts: tuple[str, ...]) -> str:
     """Join the texts that fit, leaving room for a notice."""
     denial = texts[0]
     for shown, text in enumerate(texts[1:], 1):
