@@ -21,10 +21,13 @@ MAX_RECORD: Final = 64 * 1024 * 1024
 """How large a record can be, in bytes."""
 
 _PART: Final = 16 * 1024 * 1024
+"""About how large a part is."""
 _HEAD: Final = 64 * 1024
+"""How much of the start of a file is read to tell its format."""
 _TAIL: Final = 256 * 1024
 """How much of the end of a block is searched for the end of a record."""
 
+# The separators of records: in JSON Lines, in YAML, and in a file that cannot be split.
 _LINES: Final = b"\n"
 _DOCUMENTS: Final = rb"\n(?=---)"
 _NOTHING: Final = b"(?!)"
@@ -78,15 +81,22 @@ def parts(file: str, cluster: str = "") -> Iterator[tuple[Part, bytes]]:
     :raises OSError: if the file cannot be read.
     :raises RecordError: if it is damaged, or a record is too large.
     """
-    with _opened(file) as stream:
-        separator, begin = _form(stream.read(_HEAD))
-    with _opened(file) as stream:
-        is_whole = bool(_compression(file)) or not stream.seekable()
+    with _open_as_utf8(file) as stream:
+        separator, begin = _detect_format(stream.read(_HEAD))
+
+    with _open_as_utf8(file) as stream:
+        can_seek = not _compression(file) and stream.seekable()
         line = stream.read(begin).count(b"\n") + 1
-        whole = Part(file, begin, 0, line, separator, cluster)
-        for data in _blocks(stream, re.compile(separator)):
-            yield whole if is_whole else whole._replace(begin=begin, size=len(data), line=line), data
-            begin, line = begin + len(data) + 1, line + data.count(b"\n") + 1
+        whole_file = Part(file, begin, 0, line, separator, cluster)
+
+        for block in _read_blocks(stream, re.compile(separator)):
+            if can_seek:
+                yield whole_file._replace(begin=begin, size=len(block), line=line), block
+            else:
+                yield whole_file, block
+            # The line break after a block belongs to no block.
+            begin += len(block) + 1
+            line += block.count(b"\n") + 1
 
 
 def records(part: Part) -> Iterator[Record]:
@@ -95,26 +105,36 @@ def records(part: Part) -> Iterator[Record]:
     :raises OSError: if the file cannot be read.
     :raises RecordError: if it is damaged, or a record is too large.
     """
-    separator, line = re.compile(part.separator), part.line
-    with _opened(part.file) as stream:
-        if part.size:
-            stream.seek(part.begin)
-        else:
-            stream.read(part.begin)
-        for data in [stream.read(part.size)] if part.size else _blocks(stream, separator):
-            for piece in separator.split(data):
-                is_head = part.is_list and piece[-4:].rstrip().endswith(b"[")  # the beginning of another list
-                if piece and not piece.isspace() and not is_head:
+    separator = re.compile(part.separator)
+    line = part.line
+    with _open_as_utf8(part.file) as stream:
+        for block in _read_part(stream, part, separator):
+            for piece in separator.split(block):
+                starts_another_list = part.is_list and piece[-4:].rstrip().endswith(b"[")
+                if piece and not piece.isspace() and not starts_another_list:
                     yield Record(piece, line)
                 line += piece.count(b"\n") + 1
 
 
-def _blocks(stream: IO[bytes], separator: re.Pattern[bytes]) -> Iterator[bytes]:
+def _read_part(stream: IO[bytes], part: Part, separator: re.Pattern[bytes]) -> Iterator[bytes]:
+    """Yield the text of a part: at once, or in blocks if the part is a whole file."""
+    if part.size:
+        stream.seek(part.begin)
+        yield stream.read(part.size)
+    else:
+        stream.read(part.begin)
+        yield from _read_blocks(stream, separator)
+
+
+def _read_blocks(stream: IO[bytes], separator: re.Pattern[bytes]) -> Iterator[bytes]:
     """Yield the rest of a file in blocks of whole records, without the line break between two blocks."""
     data = b""
     while more := stream.read(_PART):
         data += more
-        end = separator.search(data, max(len(data) - _TAIL, 0)) if len(more) == _PART else None
+        end = None
+        if len(more) == _PART:  # otherwise, the file ends here
+            end = separator.search(data, max(len(data) - _TAIL, 0))
+
         if end:
             yield data[: end.start()]
             data = data[end.end() :]
@@ -124,17 +144,22 @@ def _blocks(stream: IO[bytes], separator: re.Pattern[bytes]) -> Iterator[bytes]:
         yield data
 
 
-def _form(head: bytes) -> tuple[bytes, int]:
+def _detect_format(head: bytes) -> tuple[bytes, int]:
     """Return the pattern between the records of a file that begins like this, and where the first record begins."""
-    indented = _INDENTED.match(head, len(BOM_UTF8) if head.startswith(BOM_UTF8) else 0)
-    if indented is not None:
-        return rb"\n(?=\{|\xef\xbb\xbf|" + indented[2] + rb"\{)", indented.end()  # another object or list can follow
-    text = head.lstrip(b"\xef\xbb\xbf \t\r\n")
-    if not text.startswith(b"{") or b"\n---" in text:
+    start = len(BOM_UTF8) if head.startswith(BOM_UTF8) else 0
+    if kubectl_list := _INDENTED.match(head, start):
+        # A record ends before the next item, or before another object or list that follows this list.
+        item_indentation = kubectl_list[2]
+        return rb"\n(?=\{|\xef\xbb\xbf|" + item_indentation + rb"\{)", kubectl_list.end()
+
+    text = head.lstrip(BOM_UTF8 + b" \t\r\n")
+    is_yaml = not text.startswith(b"{") or b"\n---" in text
+    if is_yaml:
         return _DOCUMENTS, 0
+
     *lines, _ = text.split(b"\n", 2)  # the last one may be cut off
     if lines and (lines[0].strip() == b"{" or not any(map(_is_json_object, lines))):
-        return _NOTHING, 0
+        return _NOTHING, 0  # one object that spans several lines
     return _LINES, 0
 
 
@@ -146,33 +171,39 @@ def _is_json_object(line: bytes) -> bool:
 
 
 def _compression(file: str) -> str:
-    """Return how the name of a compressed file ends, or should: standard input, for example, has no name."""
+    """Return ".gz", ".zst" or "". The content counts too, because standard input has no name."""
     with open(file, "rb") as stream:  # noqa: PTH123 - a text
         head = stream.read(max(map(len, COMPRESSED.values())))
-    return next((suffix for suffix, mark in COMPRESSED.items() if file.endswith(suffix) or head.startswith(mark)), "")
+    for suffix, magic_number in COMPRESSED.items():
+        if file.endswith(suffix) or head.startswith(magic_number):
+            return suffix
+    return ""
 
 
 @contextmanager
-def _opened(file: str) -> Iterator[IO[bytes]]:
+def _open_as_utf8(file: str) -> Iterator[IO[bytes]]:
     """Open a file; it is decompressed and converted to UTF-8 while it is read."""
-    opened: Callable[..., Any] = open
-    damage: tuple[type[Exception], ...] = ()
+    open_file: Callable[..., Any] = open
+    damage_errors: tuple[type[Exception], ...] = ()
     compression = _compression(file)
     if compression == ".gz":
-        opened, damage = gzip.open, (EOFError, zlib.error)
+        open_file = gzip.open
+        damage_errors = (EOFError, zlib.error)
     elif compression == ".zst":
-        zstd = _zstd()
-        opened, damage = zstd.open, (EOFError, zstd.ZstdError)
-    with opened(file, "rb") as stream:
+        zstd = _import_zstd()
+        open_file = zstd.open
+        damage_errors = (EOFError, zstd.ZstdError)
+
+    with open_file(file, "rb") as stream:
         try:
             head = stream.read(_HEAD)
             stream.seek(0)
             yield transcoded(stream, head, _PART) if needs_transcoding(head) else stream
-        except damage as error:
+        except damage_errors as error:
             raise RecordError(f"is damaged: {error}") from None
 
 
-def _zstd() -> Any:
+def _import_zstd() -> Any:
     """Return Python's module for Zstandard: it is a package of its own before Python 3.14."""
     for name in ("compression.zstd", "backports.zstd"):
         try:

@@ -27,7 +27,7 @@ JSON: Final = json.JSONDecoder(parse_float=number, parse_constant=constant)
 _GENERATED_TOKEN: Final = re.compile(rb"kube-api-access-[bcdfghjklmnpqrstvwxz2456789]{5}(?![\w.-])")
 """A name that Kubernetes made up, from these characters; the Pod that replaces a stored one gets another."""
 _ANY_TOKEN: Final = f"kube-api-access-{RANDOM}".encode()
-_MADE: Final = ("uid", "resourceVersion", "creationTimestamp", "managedFields", "generation")
+_SERVER_METADATA: Final = ("uid", "resourceVersion", "creationTimestamp", "managedFields", "generation")
 """What the API server adds to the metadata of an object."""
 
 _INPUTS: Final = {"pod": POD, "persistentVolumeClaim": CLAIM}
@@ -38,6 +38,7 @@ _ORDINAL: Final = re.compile(r"-\d+$")
 
 TOO_DEEP: Final = "is nested too deeply"
 
+_NO_NEW_OBJECT: Final = "entry of a decision log that is not about a new object"
 _FINISHED: Final = "finished Pod"
 _IDLE: Final = "{} that needs no Pods"
 
@@ -82,9 +83,9 @@ def decoded(record: Record, part: Part, duplicates: list[DuplicateKey] | None = 
     data = _GENERATED_TOKEN.sub(_ANY_TOKEN, record.data)
     if part.is_json:
         try:
-            yield from _plain_json(data, part, duplicates)
+            yield from _decode_json(data, part, duplicates)
         except ManifestError as error:
-            documents = _as_yaml(data, error)
+            documents = _retry_as_yaml(data, error)
         else:
             return
     else:
@@ -95,7 +96,7 @@ def decoded(record: Record, part: Part, duplicates: list[DuplicateKey] | None = 
         yield document.value
 
 
-def _as_yaml(data: bytes, error: ManifestError) -> Iterable[Document]:
+def _retry_as_yaml(data: bytes, error: ManifestError) -> Iterable[Document]:
     """Return the documents of a record that only looks like one object in JSON; else raise its error."""
     try:
         return list(decode_all(data, _LIMITS))
@@ -103,7 +104,8 @@ def _as_yaml(data: bytes, error: ManifestError) -> Iterable[Document]:
         raise error from None
 
 
-def _plain_json(data: bytes, part: Part, duplicates: list[DuplicateKey] | None) -> Iterator[Any]:
+def _decode_json(data: bytes, part: Part, duplicates: list[DuplicateKey] | None) -> Iterator[Any]:
+    """Yield the one object of a record in JSON, and an empty List if it ends an incomplete one."""
     try:
         text = data.decode("utf-8-sig", "replace").strip()
         value, end = JSON.raw_decode(text)
@@ -111,20 +113,34 @@ def _plain_json(data: bytes, part: Part, duplicates: list[DuplicateKey] | None) 
         raise ManifestError(f"is not JSON: {error}") from None
     except RecursionError:
         raise ManifestError(TOO_DEEP) from None
-    if text[end : end + 1] not in ("", ",", "\n", "\r") or (not part.is_list and "{" in text[end:]):
+
+    ends_properly = text[end : end + 1] in ("", ",", "\n", "\r")
+    if not ends_properly or (not part.is_list and "{" in text[end:]):
         raise ManifestError("holds more than one object in a line")
-    yield without_surrogates(value) if "\\ud" in text or "\\uD" in text else value
-    if duplicates is not None and '"uid"' not in text and '"expect"' not in text:
+    may_have_surrogates = "\\ud" in text or "\\uD" in text
+    yield without_surrogates(value) if may_have_surrogates else value
+
+    if duplicates is not None and not _is_written_by_program(text):
         with suppress(ManifestError):  # the careful decoder has lower limits
-            duplicates += (key for document in decode_all(text[:end].encode(), _LIMITS) for key in document.duplicates)
-    if part.is_list and (token := _CONTINUE.search(text, end)):  # the end of the list follows its last item
-        yield {"kind": "List", "items": [], "metadata": {"continue": token[1]}}
+            for document in decode_all(text[:end].encode(), _LIMITS):
+                duplicates += document.duplicates
+
+    if part.is_list:
+        token = _CONTINUE.search(text, end)  # the end of the list follows its last item
+        if token:
+            yield {"kind": "List", "items": [], "metadata": {"continue": token[1]}}
+
+
+def _is_written_by_program(text: str) -> bool:
+    """Whether JSON comes from an API server or a decision log."""
+    return '"uid"' in text or '"expect"' in text
 
 
 def objects_in(record: Record, part: Part) -> Iterator[tuple[Any, str]]:
     """Yield the objects of a record with their kinds, up to an error: counting the part has reported that."""
     with suppress(ManifestError):
-        yield from (item for document in decoded(record, part) for item in items(document))
+        for document in decoded(record, part):
+            yield from items(document)
 
 
 def items(value: Any, kind: str = "") -> Iterator[tuple[Any, str]]:
@@ -143,17 +159,15 @@ def found(value: Any, kind: str, kinds: Kinds | None = None) -> Iterator[Found |
     if not isinstance(value, dict):
         yield Left("is not an object", is_error=True)
     elif kind == POD and value.get("apiVersion", "v1") == "v1" and not _has_variables(value):
-        pod = _pod(value)
+        pod = _replacement_for(value)
         yield pod
-        volumes = at(value, ("spec", "volumes"))
-        has_claims = isinstance(volumes, list) and any("ephemeral" in one for one in volumes if isinstance(one, dict))
-        if has_claims and isinstance(pod, Found):
+        if isinstance(pod, Found) and _has_ephemeral_volumes(value):
             for claim in ephemeral_claims(Subject(POD, pod.value, "", pod.namespace)):
                 yield pod._replace(kind=CLAIM, value=claim.value)
     elif "input" in value and "expect" in value:
-        yield _logged(value["input"])
+        yield _from_log_entry(value["input"])
     else:
-        yield from _others(value, kind, kinds)
+        yield from _from_manifest(value, kind, kinds)
 
 
 def idle_reasons(kinds: Kinds) -> set[str]:
@@ -161,14 +175,22 @@ def idle_reasons(kinds: Kinds) -> set[str]:
     return {_FINISHED, *map(_IDLE.format, (TEMPLATE, *(name for _, name in kinds.by_group)))}
 
 
+def _has_ephemeral_volumes(pod: dict[str, Any]) -> bool:
+    volumes = at(pod, ("spec", "volumes"))
+    if not isinstance(volumes, list):
+        return False
+    return any(isinstance(volume, dict) and "ephemeral" in volume for volume in volumes)
+
+
 def _has_variables(pod: dict[str, Any]) -> bool:
+    """Whether a Pod has placeholders such as ``${NAME}``. A stored Pod has none."""
     if "status" in pod and text_at(pod, "metadata", "uid"):
         return False
     subject = Subject(POD, pod, "", "")
     return known_part(subject, shipped_kinds().variable_roles).subject is not subject
 
 
-def _pod(pod: dict[str, Any]) -> Found | Left:
+def _replacement_for(pod: dict[str, Any]) -> Found | Left:
     """Return the Pod that replaces a stored one: it gets another name, and a node later."""
     metadata = pod.get("metadata")
     if not isinstance(metadata, dict):
@@ -178,86 +200,86 @@ def _pod(pod: dict[str, Any]) -> Found | Left:
         return Left(_FINISHED)
     if not isinstance(namespace, str):
         return Left("has a namespace that is not a text", is_error=True)
-    new = {name: value for name, value in metadata.items() if name not in _MADE}
+
+    new_metadata = {name: value for name, value in metadata.items() if name not in _SERVER_METADATA}
     if prefix := text_at(metadata, "generateName"):
-        new["name"] = generated_name(prefix)
+        new_metadata["name"] = generated_name(prefix)
     spec = pod.get("spec")
     if isinstance(spec, dict):
         spec = {name: value for name, value in spec.items() if name != "nodeName"}
-    return Found(
-        POD,
-        {"metadata": new, "spec": spec},
-        namespace,
-        _workload(pod, POD, namespace),
-        is_replacement=bool(metadata.get("uid")),
-    )
+
+    replacement = {"metadata": new_metadata, "spec": spec}
+    workload = _workload_title(pod, POD, namespace)
+    return Found(POD, replacement, namespace, workload, is_replacement=bool(metadata.get("uid")))
 
 
-def _logged(given: Any) -> Found | Left:
+def _from_log_entry(inputs: Any) -> Found | Left:
     """Return the object that a decision log contains, with its own surroundings."""
-    subject = next((name for name in _INPUTS if name in given), "") if isinstance(given, dict) else ""
-    if not subject or given.get("operation", "CREATE") != "CREATE":
-        return Left("entry of a decision log that is not about a new object")
-    kind, value = _INPUTS[subject], given[subject]
+    if not isinstance(inputs, dict) or inputs.get("operation", "CREATE") != "CREATE":
+        return Left(_NO_NEW_OBJECT)
+    subject_input = next((name for name in _INPUTS if name in inputs), "")
+    if not subject_input:
+        return Left(_NO_NEW_OBJECT)
+
+    kind = _INPUTS[subject_input]
+    value = inputs[subject_input]
     namespace = text_at(value, "metadata", "namespace") or "default"
-    beside = {name: one for name, one in given.items() if name not in ("operation", subject)}
-    return Found(kind, value, namespace, _workload(value, kind, namespace), beside=beside)
+    beside = {name: inputs[name] for name in inputs if name not in ("operation", subject_input)}
+    return Found(kind, value, namespace, _workload_title(value, kind, namespace), beside=beside)
 
 
-def _workload(value: Any, kind: str, namespace: str) -> str:
-    """Return the title of the workload that an object belongs to; an object of its own is one."""
+def _workload_title(value: Any, kind: str, namespace: str) -> str:
+    """Return the title of the workload that an object belongs to; without one, its own title."""
     workload = workload_name(value, kind)
     return f"{workload.kind} {namespace}/{workload.name}"
 
 
-def _others(value: dict[str, Any], kind: str, kinds: Kinds | None) -> Iterator[Found | Left]:
+def _from_manifest(value: dict[str, Any], kind: str, kinds: Kinds | None) -> Iterator[Found | Left]:
     """Yield the Pods and claims of a workload, or a claim."""
     owners = at(value, ("metadata", "ownerReferences"))
     if isinstance(owners, list) and any(_covers(owner, value) for owner in owners):
         yield Left(f"{kind} of a workload")  # what owns it says what will be created
         return
+
     reader = Reader("", kinds=kinds)
     reader.add(value, Place(Source("", b"", is_live=True), 1, ()), kind)
-    yield from (Left(name) for name in reader.documents.skipped.elements())
-    yield from (Left(str(error), is_error=True) for error in reader.documents.errors)
-    yield from (Left(notice.text, notice.title, is_unchecked=True) for notice in reader.documents.unchecked)
-    yield from (Left(notice.text, notice.title, warning=notice.name) for notice in reader.documents.warnings)
-    for subject in reader.documents.subjects:
+    documents = reader.documents
+
+    yield from (Left(name) for name in documents.skipped.elements())
+    yield from (Left(str(error), is_error=True) for error in documents.errors)
+    yield from (Left(notice.text, notice.title, is_unchecked=True) for notice in documents.unchecked)
+    yield from (Left(notice.text, notice.title, warning=notice.name) for notice in documents.warnings)
+
+    for subject in documents.subjects:
         if subject.kind in LIMITING:
             continue
         if subject.error:
             yield Left(subject.error, subject.title, is_error=True)
-            continue
-        owner = subject.owner
-        count = 1 if owner is None else owner.wanted
-        if subject.unknown_resources:
+        elif subject.unknown_resources:
             yield Left(subject.unchecked, subject.title, is_unchecked=True)
-        elif count:
-            beside = {"owner": owner.manifest} if owner else {}
-            made = owner is not None
-            yield Found(
-                subject.kind,
-                subject.value,
-                subject.namespace,
-                _title(subject),
-                count,
-                made,
-                beside,
-                unchecked=subject.unchecked,
-            )
+        elif subject.owner is None or subject.owner.wanted:
+            yield _from_subject(subject)
         elif subject.kind == POD:
             yield Left(_IDLE.format(kind))
 
 
+def _from_subject(subject: Subject) -> Found:
+    created = Found(subject.kind, subject.value, subject.namespace, _shared_title(subject), unchecked=subject.unchecked)
+    owner = subject.owner
+    if owner is None:
+        return created
+    return created._replace(replicas=owner.wanted, is_planned=True, beside={"owner": owner.manifest})
+
+
 def _covers(owner: Any, value: dict[str, Any]) -> bool:
     """Whether an owner says what will be created: a workload, or a Pod for the claims of its ephemeral volumes."""
-    kind, name = text_at(owner, "kind"), text_at(value, "metadata", "name")
-    return shipped_kinds().is_built_in_workload(owner) or (
-        kind == POD and name.startswith(f"{text_at(owner, 'name')}-")
-    )
+    if shipped_kinds().is_built_in_workload(owner):
+        return True
+    claim_prefix = f"{text_at(owner, 'name')}-"
+    return text_at(owner, "kind") == POD and text_at(value, "metadata", "name").startswith(claim_prefix)
 
 
-def _title(subject: Subject) -> str:
+def _shared_title(subject: Subject) -> str:
     """Return the title that replicas share; the claims of a StatefulSet have one, too, whether they exist or not."""
     if subject.owner is not None and "ephemeral" in subject.path:
         return f"{subject.owner.kind} {subject.namespace}/{subject.owner.name}"

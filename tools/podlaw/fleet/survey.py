@@ -47,55 +47,76 @@ def survey(files: Iterable[tuple[str, str]], limits: Iterable[Subject] = ()) -> 
 
     ``limits`` also apply to the files that are from no cluster, unless these have objects with the same names.
     """
-    found = Survey()
+    result = Survey()
     readers: dict[str, Reader] = {}
     for file, cluster in dict.fromkeys(files):
         reader = readers.setdefault(cluster, Reader(""))
         try:
-            searched = [(part, _matters(text, part)) for part, text in parts(file, cluster)]
-            found.parts += dict.fromkeys(part for part, _ in searched)
-            for part in dict.fromkeys(part for part, has_some in searched if has_some):
-                _read(part, reader)
+            _survey_file(result, file, cluster, reader)
         except OSError as error:
-            found.errors.append(f"{file}: {error.strerror or error}")
-    for subject in limits if "" in readers else ():
-        readers[""].documents.state.add_stored(subject)
+            result.errors.append(f"{file}: {error.strerror or error}")
+
+    if "" in readers:
+        for subject in limits:
+            readers[""].documents.state.add_stored(subject)
+
     for cluster, reader in readers.items():
-        _add(found, cluster, reader)
-    return found
+        _add_cluster(result, cluster, reader)
+    return result
+
+
+def _survey_file(result: Survey, file: str, cluster: str, reader: Reader) -> None:
+    """Note the parts of a file, and decode only those that may have surrounding objects."""
+    is_relevant: dict[Part, bool] = {}
+    for part, text in parts(file, cluster):
+        # A compressed file is one part, which comes once for each of its blocks.
+        is_relevant[part] = is_relevant.get(part) or _matters(text, part)
+
+    result.parts.extend(is_relevant)
+    for part, needs_reading in is_relevant.items():
+        if needs_reading:
+            _read_surroundings(part, reader)
 
 
 def _matters(text: bytes, part: Part) -> bool:
-    """Whether a text may have surrounding objects or gaps; the gaps of clusters and units are known already."""
-    return any(pattern.search(text) for pattern in (_SURROUNDING, *(() if part.cluster else _GAPS)))
+    """Whether a text may have surrounding objects or gaps."""
+    if _SURROUNDING.search(text):
+        return True
+    if part.cluster:  # the gaps of clusters and units are known already
+        return False
+    return any(pattern.search(text) for pattern in _GAPS)
 
 
-def _read(part: Part, reader: Reader) -> None:
+def _read_surroundings(part: Part, reader: Reader) -> None:
     """Read the surrounding objects in a part; the audit reports the records that cannot be decoded."""
     source = Source(part.file, b"", is_live=bool(part.cluster))
     for record in records(part):
-        if _matters(record.data, part):
-            try:
-                for value in decoded(record, part):
-                    if at(value, ("expect",)) is None:  # an entry of a decision log has its own surroundings
-                        reader.add(value, Origin(source, record.line, ()), "")
-            except ManifestError:
-                reader.documents.state.add_gap(LIMIT_RANGE, AFTER_ERROR)
+        if not _matters(record.data, part):
+            continue
+        try:
+            for value in decoded(record, part):
+                if at(value, ("expect",)) is None:  # an entry of a decision log has its own surroundings
+                    reader.add(value, Origin(source, record.line, ()), "")
+        except ManifestError:
+            reader.documents.state.add_gap(LIMIT_RANGE, AFTER_ERROR)
 
 
-def _add(found: Survey, cluster: str, reader: Reader) -> None:
+def _add_cluster(result: Survey, cluster: str, reader: Reader) -> None:
+    """Add the surrounding objects and the gaps that were found for one cluster."""
     documents = reader.documents
     for namespace in documents.limit_ranges | documents.quotas:
-        found.around[cluster, namespace] = {
-            "limitRanges": [one.value for one in documents.limit_ranges.get(namespace, ())],
-            "resourceQuotas": [without_usage(one.value) for one in documents.quotas.get(namespace, ())],
+        result.around[cluster, namespace] = {
+            "limitRanges": [subject.value for subject in documents.limit_ranges.get(namespace, ())],
+            "resourceQuotas": [without_usage(quota.value) for quota in documents.quotas.get(namespace, ())],
         }
+
     for (kind, name), value in documents.surroundings.items():
         if kind == "Namespace":
-            found.around.setdefault((cluster, name), {})["namespace"] = value
+            result.around.setdefault((cluster, name), {})["namespace"] = value
         elif kind == "PriorityClass":
-            found.classes[cluster, name] = value
+            result.classes[cluster, name] = value
         else:
-            found.other_classes.setdefault((cluster, kind), []).append(value)
-    found.gaps |= {(cluster, *key): reason for key, reason in documents.state.gaps.items()}
-    found.incomplete += (notice for notice in documents.unchecked if notice.name == PAGE)
+            result.other_classes.setdefault((cluster, kind), []).append(value)
+
+    result.gaps |= {(cluster, *key): reason for key, reason in documents.state.gaps.items()}
+    result.incomplete += (notice for notice in documents.unchecked if notice.name == PAGE)
