@@ -11,6 +11,7 @@ from typing import Any, Final, NamedTuple
 
 import re2
 
+from podlaw.answers.answer import Answer, Ask
 from podlaw.answers.local_client import LocalClient
 from podlaw.answers.namespaces import APPLY
 from podlaw.answers.pipeline import namespaces_of, single_answers
@@ -49,63 +50,84 @@ class SortedObjects(NamedTuple):
     custom_owners: tuple[str, ...]
 
 
-def namespace_tally(question: Question, objects: SortedObjects, processes: int) -> Tally:
-    """Return the findings about all namespaces; of two sides, those that only the second has."""
-    files = list(objects.files.items())
-    shares = [share for start in range(processes) if (share := files[start::processes])]
-    count = partial(_count, question)
-    return sum(ProcessPool(len(shares)).map(count, shares) if len(shares) > 1 else map(count, shares), Counter())
+def sort_objects(parts: Iterable[Part], folder: Path, rules: Path, *, with_running: bool = False) -> SortedObjects:
+    """Write the objects of each namespace to a file, in order."""
+    policy = Policy.load(rules)
+    kinds = kinds_of(policy)
+    files: dict[Place, Path] = {}
+    custom_owners = set()
+    writer = _ObjectWriter()
+
+    for part in parts:
+        for value, kind in _read_members(part, with_running=with_running):
+            place = part.cluster, text_at(value, "metadata", "namespace") or "default"
+            file = folder / hashlib.sha256(ascii(place).encode()).hexdigest()
+            if kind != POD or with_running or has_namespace_rules(policy):
+                files[place] = file
+            if _is_custom_workload(value, kind, kinds):
+                custom_owners.add(text_at(value, "metadata", "uid"))
+            writer.append(file, value, kind)
+
+    writer.flush()
+    return SortedObjects(files, tuple(sorted(custom_owners - {""})))
 
 
-def _members(part: Part, *, with_running: bool) -> Iterator[tuple[dict[str, Any], str]]:
+def _read_members(part: Part, *, with_running: bool) -> Iterator[tuple[dict[str, Any], str]]:
     """Yield the objects of a part; running Pods only on request, since the usage of a quota stands for them."""
     for record in records(part):
-        is_owned = not with_running and b"ownerReferences" in record.data
-        if is_owned and _POD.search(record.data) and not _LIST.search(record.data):
+        if not with_running and _looks_like_owned_pod(record.data):
             continue  # most records are such Pods, and decoding takes far longer
+
         for value, kind in objects_in(record, part):
-            is_covered = not with_running and _is_running(value, kind)
-            if kind and isinstance(value, dict) and kind not in SURROUNDINGS and not is_covered:
-                yield {key: inner for key, inner in value.items() if key not in ("data", "stringData")}, kind
+            if not kind or not isinstance(value, dict) or kind in SURROUNDINGS:
+                continue
+            if with_running or not _is_running(value, kind):
+                yield _without_data(value), kind
+
+
+def _looks_like_owned_pod(text: bytes) -> bool:
+    return b"ownerReferences" in text and bool(_POD.search(text)) and not _LIST.search(text)
+
+
+def _without_data(value: dict[str, Any]) -> dict[str, Any]:
+    """Return an object without the content of a ConfigMap or Secret."""
+    return {key: inner for key, inner in value.items() if key not in ("data", "stringData")}
 
 
 def _is_running(value: Any, kind: str) -> bool:
     return kind == POD and any(at(value, ("metadata", key)) for key in ("uid", "ownerReferences"))
 
 
-def sort_objects(parts: Iterable[Part], folder: Path, rules: Path, *, with_running: bool = False) -> SortedObjects:
-    """Write the objects of each namespace to a file, in order."""
-    policy = Policy.load(rules)
-    kinds, owners = kinds_of(policy), set()
-    files: dict[Place, Path] = {}
-    waiting: dict[Path, list[bytes]] = defaultdict(list)
-    members = (
-        (part.cluster, value, kind) for part in parts for value, kind in _members(part, with_running=with_running)
-    )
-    for number, (cluster, value, kind) in enumerate(members, 1):
-        place = cluster, text_at(value, "metadata", "namespace") or "default"
-        file = folder / hashlib.sha256(ascii(place).encode()).hexdigest()
-        if kind != POD or with_running or has_namespace_rules(policy):
-            files[place] = file
-        entry = kinds.find(kind, value)
-        if entry and not entry.is_built_in and any(isinstance(item, Found) for item in found(value, kind, kinds)):
-            owners.add(text_at(value, "metadata", "uid"))
-        with suppress(RecursionError):  # counting the part has reported it
-            waiting[file].append(pickle.dumps((value, kind)))
-        if number % _BUFFERED == 0:
-            _flush(waiting)
-    _flush(waiting)
-    return SortedObjects(files, tuple(sorted(owners - {""})))
+def _is_custom_workload(value: Any, kind: str, kinds: Kinds) -> bool:
+    """Whether an object is a custom resource that creates Pods or claims."""
+    entry = kinds.find(kind, value)
+    if not entry or entry.is_built_in:
+        return False
+    return any(isinstance(created, Found) for created in found(value, kind, kinds))
 
 
-def _flush(waiting: dict[Path, list[bytes]]) -> None:
-    for file, objects in waiting.items():
-        with file.open("ab") as stream:
-            stream.writelines(objects)
-    waiting.clear()
+class _ObjectWriter:
+    """Appends objects to many files in batches, with only one file open at a time."""
+
+    def __init__(self) -> None:
+        self._waiting: dict[Path, list[bytes]] = defaultdict(list)
+        self._count = 0
+
+    def append(self, file: Path, value: dict[str, Any], kind: str) -> None:
+        with suppress(RecursionError):  # counting the part reports it
+            self._waiting[file].append(pickle.dumps((value, kind)))
+        self._count += 1
+        if self._count % _BUFFERED == 0:
+            self.flush()
+
+    def flush(self) -> None:
+        for file, objects in self._waiting.items():
+            with file.open("ab") as stream:
+                stream.writelines(objects)
+        self._waiting.clear()
 
 
-def _loaded(file: Path) -> _Objects:
+def _load_objects(file: Path) -> _Objects:
     objects: _Objects = []
     with file.open("rb") as stream:
         while stream.peek(1):
@@ -113,82 +135,144 @@ def _loaded(file: Path) -> _Objects:
     return objects
 
 
-def _count(question: Question, files: Sequence[tuple[Place, Path]]) -> Tally:
-    policies, states = {side.rules: Policy.load(side.rules) for side in question.sides}, question.states()
+def namespace_tally(question: Question, objects: SortedObjects, processes: int) -> Tally:
+    """Return the findings about all namespaces; of two sides, those that only the second has."""
+    files = list(objects.files.items())
+    process_count = min(processes, len(files))
+    shares = [files[start::process_count] for start in range(process_count)]
+
+    count_share = partial(_count_namespaces, question)
+    if process_count > 1:
+        return sum(ProcessPool(process_count).map(count_share, shares), Counter())
+    return sum(map(count_share, shares), Counter())
+
+
+def _count_namespaces(question: Question, files: Sequence[tuple[Place, Path]]) -> Tally:
+    """Return the tally of the namespaces that one process checks."""
+    policies = {side.rules: Policy.load(side.rules) for side in question.sides}
+    states = question.states()
     kinds = kinds_of(policies[question.sides[-1].rules])
+
     tally: Tally = Counter()
     for (cluster, namespace), file in files:
-        objects, sides = _loaded(file), []
+        objects = _load_objects(file)
+        facts_by_side = []
         for side in question.sides:
-            documents = _documents(objects, states[cluster], namespace, side, kinds)
+            documents = _build_documents(objects, states[cluster], namespace, side, kinds)
             documents.ignored = dict.fromkeys(question.ignored, "")
             version = side.kubernetes or question.versions.get(cluster, "")
             wanted = pb.EvaluateRequest(kubernetes=version, time=question.time)
-            running = [value for value, kind in objects if side.limit_ranges and _is_running(value, kind)]
-            sides.append(list(_facts(documents, running, wanted, policies[side.rules], cluster)))
-        known = {_identity(fact) for facts in sides[:-1] for fact in facts if fact[0] != "unchecked"}
-        tally.update(fact for fact in sides[-1] if _identity(fact) not in known)
+
+            running = []
+            if side.limit_ranges:  # only new defaults change what the replacements of these Pods take
+                running = [value for value, kind in objects if _is_running(value, kind)]
+            facts_by_side.append(_check_namespace(documents, running, wanted, policies[side.rules], cluster))
+        tally.update(_new_on_last_side(facts_by_side))
     return tally
 
 
-def _documents(objects: _Objects, cluster: ClusterState, namespace: str, side: Side, kinds: Kinds) -> Documents:
+def _build_documents(objects: _Objects, cluster: ClusterState, namespace: str, side: Side, kinds: Kinds) -> Documents:
     """Return the objects of a namespace with what surrounds them on one side."""
-    reader, source = Reader(namespace, kinds=kinds), Source("", b"")
+    reader = Reader(namespace, kinds=kinds)
+    source = Source("", b"")
     for number, (value, kind) in enumerate(objects):
         if not _is_running(value, kind):
             reader.add(value, Origin(source, number, (number,)), kind)
+
     documents = reader.documents
     documents.limit_ranges.clear()  # they are validated, but those of the side apply
     documents.surroundings = cluster.surroundings
+
     for kind in LIMITING:
-        limits = {limit.name: limit.value for limit in cluster.limits_in(namespace, kind)}
-        own = {limit.name for limit in documents.state.limits_in(namespace, kind)}
-        for name, value in (limits | side.ranges_in(namespace) if kind == LIMIT_RANGE else limits).items():
-            if name not in own:
+        in_force = {limit.name: limit.value for limit in cluster.limits_in(namespace, kind)}
+        if kind == LIMIT_RANGE:
+            in_force |= side.ranges_in(namespace)
+        already_read = {limit.name for limit in documents.state.limits_in(namespace, kind)}
+        for name, value in in_force.items():
+            if name not in already_read:
                 documents.state.add_stored(Subject(kind, value, "", namespace))
     return documents
 
 
-def _facts(
+def _check_namespace(
     documents: Documents, running: Sequence[Any], wanted: pb.EvaluateRequest, policy: Policy, cluster: str
-) -> Iterator[Fact]:
+) -> list[Fact]:
+    """Return the facts about the LimitRanges and quotas of a namespace, and about its objects taken together."""
     ask = LocalClient(policy, errors=(EvaluationFault, RequestError, UnsupportedRequest)).ask
     if documents.quotas:
         preview_replacements(documents, running, cluster, wanted, ask)
-    claims = (subject for subject in documents.subjects if subject.kind == CLAIM and not subject.owner)
-    is_needed = documents.quotas or has_namespace_rules(policy)
-    if not is_needed and all(text_at(claim.value, "metadata", "uid") for claim in claims):
+    if not _needs_single_objects(documents, policy):
         documents.subjects = [subject for subject in documents.subjects if subject.owner or subject.kind in LIMITING]
-    singles, within = list(single_answers(documents, wanted, ask)), f" in {cluster}" if cluster else ""
-    for answer in singles:
-        if answer.refused and answer.subject.kind in LIMITING:
-            yield from _rejections(
-                answer.refusals, LimitTitle(answer.title + within), answer.subject.namespace + within
-            )
-        elif answer.subject.kind in LIMITING:
-            yield from (("warning", answer.title + within, labelled(finding)) for finding in answer.warnings)
-    for member in namespaces_of(singles, documents, ask).checked():
-        title, namespace = member.subject.title + within, member.subject.namespace + within
-        title = LimitTitle(title) if member.subject.kind in LIMITING else title
-        is_reported = any(singles[position].refused or singles[position].errors for position in member.positions)
-        if member.gap and not is_reported:
-            yield "unchecked", title, member.gap
+
+    answers = list(single_answers(documents, wanted, ask))
+    in_cluster = f" in {cluster}" if cluster else ""
+    return [*_facts_about_limits(answers, in_cluster), *_facts_about_members(answers, documents, ask, in_cluster)]
+
+
+def _needs_single_objects(documents: Documents, policy: Policy) -> bool:
+    """Whether Pods and claims without a workload can matter for the namespace as a whole."""
+    if documents.quotas or has_namespace_rules(policy):
+        return True
+    claims = (subject for subject in documents.subjects if subject.kind == CLAIM and not subject.owner)
+    return any(not text_at(claim.value, "metadata", "uid") for claim in claims)
+
+
+def _facts_about_limits(answers: Sequence[Answer], in_cluster: str) -> Iterator[Fact]:
+    """Yield what is wrong with the LimitRanges and ResourceQuotas themselves."""
+    for answer in answers:
+        if answer.subject.kind not in LIMITING:
+            continue
+        title = answer.title + in_cluster
+        if answer.refused:
+            yield from _rejection_facts(answer.refusals, LimitTitle(title), answer.subject.namespace + in_cluster)
+        else:
+            for finding in answer.warnings:
+                yield "warning", title, labelled(finding)
+
+
+def _facts_about_members(answers: Sequence[Answer], documents: Documents, ask: Ask, in_cluster: str) -> Iterator[Fact]:
+    """Yield what the rules about whole namespaces find for each object."""
+    for member in namespaces_of(answers, documents, ask).checked():
+        namespace = member.subject.namespace + in_cluster
+        title = member.subject.title + in_cluster
+        if member.subject.kind in LIMITING:
+            title = LimitTitle(title)
+
         rejections = rejections_among(member.findings)
-        yield from _rejections((f for f in rejections if f.rule.house or not is_reported), title, namespace)
+        fails_alone = any(answers[position].refused or answers[position].errors for position in member.positions)
+        if fails_alone:  # the tally has that already
+            rejections = [finding for finding in rejections if finding.rule.house]
+        elif member.gap:
+            yield "unchecked", title, member.gap
+        yield from _rejection_facts(rejections, title, namespace)
+
         for finding in member.findings:
             if finding.severity == pb.SEVERITY_WARNING and finding.name not in documents.ignored:
                 yield "warned", PLANNED, title, finding.name, labelled(finding), namespace
 
 
-def _rejections(findings: Iterable[pb.Finding], title: str, namespace: str) -> Iterator[Fact]:
+def _rejection_facts(findings: Iterable[pb.Finding], title: str, namespace: str) -> Iterator[Fact]:
     for number, finding in enumerate(findings):
+        kind = "also refused" if number else "refused"
         is_about_workload = finding.stage == APPLY and not isinstance(title, LimitTitle)
-        what = ObjectTitle(title) if is_about_workload else title
-        yield "also refused" if number else "refused", PLANNED, what, finding.name, labelled(finding), namespace
+        rejected = ObjectTitle(title) if is_about_workload else title
+        yield kind, PLANNED, rejected, finding.name, labelled(finding), namespace
+
+
+def _new_on_last_side(facts_by_side: Sequence[list[Fact]]) -> list[Fact]:
+    """Return the facts that only the last side has, and all that it could not check."""
+    *earlier_sides, last_side = facts_by_side
+    known: set[Fact] = set()
+    for facts in earlier_sides:
+        known.update(_identity(fact) for fact in facts if fact[0] != "unchecked")
+    return [fact for fact in last_side if _identity(fact) not in known]
 
 
 def _identity(fact: Fact) -> Fact:
     """Return a fact without its text, in which amounts differ from side to side."""
-    if fact[0] == "warning":
+    kind = fact[0]
+    if kind == "warning":
         return fact[:-1]
-    return ("refused" if fact[0] == "also refused" else fact[0], *fact[1:4])
+    if kind == "also refused":
+        kind = "refused"
+    return kind, *fact[1:4]  # the source, the workload and the rule

@@ -29,14 +29,14 @@ from podlaw.messages.request_builder import state_with
 from podlaw.v1 import policy_pb2 as pb
 
 SUMMARY: Final = FILE
-"""The limits of the statistics of a node."""
+"""How large the summary of a node can be."""
 
 _GROUPS: Final = 64
 """Into how many files Pods are sorted, so that only the Pods of some nodes are in memory at once."""
 
 _QUESTIONS: Final = ("localStorageReport", "ranking")
 _NEAR: Final = 0.9
-"""From which part of a limit on a Pod is near it."""
+"""The share of a limit from which a Pod counts as near it."""
 
 Node = tuple[str, str]
 """A cluster and the name of a node."""
@@ -54,80 +54,149 @@ def node_tally(
     ``summaries`` are files with what the kubelet of each node answers at ``/stats/summary``. ``folder`` is for
     temporary files. ``configs`` are the settings of kubelets.
     """
+    policy = Policy.load(question.sides[-1].rules)
+    manifests = _sort_pods(parts, summaries, folder)
+
     tally: Tally = Counter()
-    side = question.sides[-1]
-    policy = Policy.load(side.rules)
-    nodes = _sort(parts, summaries, folder)
-    for file in sorted(folder.glob("*.pods")):
-        pods: dict[Node, list[Any]] = defaultdict(list)
-        for line in file.read_bytes().splitlines():
-            held = JSON.decode(line.decode())
-            pods[held["cluster"], held["pod"]["spec"]["nodeName"]].append(held["pod"])
-        for node, own in pods.items():
-            inputs = {"nodePods": own, "summary": decode_file(summaries[node].read_bytes(), SUMMARY)}
-            inputs |= {key: of[node] for key, of in (("kubeletConfig", configs), ("node", nodes)) if of and node in of}
-            of_cluster = question.versions.get(node[0], "")  # for files, podlaw.yaml names it
-            version = side.kubernetes or ("" if node[0] else of_cluster) or kubelet_version(nodes.get(node))
-            version, _ = nearest_version(version or of_cluster, policy.minors)
-            files = {} if summaries[node].is_relative_to(folder) else {"summary": str(summaries[node])}
-            tally.update(_facts(node, inputs, InputNames(files), policy, version))
+    for node, pods in _read_sorted_pods(folder):
+        summary_file = summaries[node]
+        inputs = {"nodePods": pods, "summary": decode_file(summary_file.read_bytes(), SUMMARY)}
+        if configs and node in configs:
+            inputs["kubeletConfig"] = configs[node]
+        if node in manifests:
+            inputs["node"] = manifests[node]
+
+        version, _ = nearest_version(_choose_version(question, node, manifests.get(node)), policy.minors)
+        is_temporary = summary_file.is_relative_to(folder)
+        sources = InputNames() if is_temporary else InputNames({"summary": str(summary_file)})
+        tally.update(_check_node(node, inputs, sources, policy, version))
     return tally
 
 
-def _sort(parts: Iterable[Part], summaries: Container[Node], folder: Path) -> dict[Node, Any]:
-    """Write the Pods of these nodes to files, all Pods of a node to the same one; return the Nodes."""
-    nodes = {}
+def _choose_version(question: Question, node: Node, manifest: Any) -> str:
+    """Return the Kubernetes version for a node: the one that the user named, or else that of its kubelet."""
+    if named := question.sides[-1].kubernetes:
+        return named
+
+    cluster, _ = node
+    cluster_version = question.versions.get(cluster, "")
+    if cluster:
+        return kubelet_version(manifest) or cluster_version
+    return cluster_version or kubelet_version(manifest)  # for files, podlaw.yaml names it
+
+
+def _sort_pods(parts: Iterable[Part], wanted: Container[Node], folder: Path) -> dict[Node, Any]:
+    """Write the Pods of some nodes to files, all Pods of a node to the same one; return the Nodes."""
+    manifests = {}
+    files: dict[int, IO[bytes]] = {}
     with ExitStack() as stack:
-        files: dict[int, IO[bytes]] = {}
-        objects = ((part.cluster, *one) for part in parts for held in records(part) for one in objects_in(held, part))
-        for cluster, value, kind in objects:
-            if kind == "Node" and (node := (cluster, text_at(value, "metadata", "name"))) in summaries:
-                nodes[node] = value
-            elif kind == POD and (node := (cluster, text_at(value, "spec", "nodeName"))) in summaries:
-                group = crc32(node[1].encode()) % _GROUPS
-                if group not in files:
-                    files[group] = stack.enter_context((folder / f"{group}.pods").open("wb"))
-                files[group].write(encode({"cluster": cluster, "pod": value}) + b"\n")
-    return nodes
+        for node, value, kind in _read_nodes_and_pods(parts):
+            if node not in wanted:
+                continue
+            if kind != POD:
+                manifests[node] = value
+                continue
+
+            cluster, name = node
+            group = crc32(name.encode()) % _GROUPS
+            if group not in files:
+                files[group] = stack.enter_context((folder / f"{group}.pods").open("wb"))
+            files[group].write(encode({"cluster": cluster, "pod": value}) + b"\n")
+    return manifests
 
 
-def _facts(node: Node, inputs: Mapping[str, Any], sources: InputNames, policy: Policy, version: str) -> Iterator[Fact]:
-    name = f"{node[1]}{f' in {node[0]}' if node[0] else ''}"
+def _read_nodes_and_pods(parts: Iterable[Part]) -> Iterator[tuple[Node, Any, str]]:
+    """Yield each Node and Pod as the node that it belongs to, its manifest and its kind."""
+    for part in parts:
+        for record in records(part):
+            for value, kind in objects_in(record, part):
+                if kind == "Node":
+                    yield (part.cluster, text_at(value, "metadata", "name")), value, kind
+                elif kind == POD:
+                    yield (part.cluster, text_at(value, "spec", "nodeName")), value, kind
+
+
+def _read_sorted_pods(folder: Path) -> Iterator[tuple[Node, list[Any]]]:
+    """Yield each node with its Pods, from the files of :func:`_sort_pods`."""
+    for file in sorted(folder.glob("*.pods")):
+        pods: dict[Node, list[Any]] = defaultdict(list)
+        for line in file.read_bytes().splitlines():
+            entry = JSON.decode(line.decode())
+            pod = entry["pod"]
+            pods[entry["cluster"], pod["spec"]["nodeName"]].append(pod)
+        yield from pods.items()
+
+
+def _check_node(
+    node: Node, inputs: Mapping[str, Any], sources: InputNames, policy: Policy, version: str
+) -> Iterator[Fact]:
+    """Yield the facts about one node: what is wrong with its input, and which Pods are at risk."""
+    cluster, name = node
+    title = f"{name} in {cluster}" if cluster else name
     try:
         response = evaluate(pb.EvaluateRequest(kubernetes=version, node=state_with(inputs)), policy)
     except RequestError as error:
-        yield "failed", name, "Node", str(error)
+        yield "failed", title, "Node", str(error)
         return
+
     report = response.node_report
-    errors = sources.errors(report.findings)
-    unusable = {finding.field for finding in report.findings if finding.name == UNUSABLE}
-    warnings = [labelled(finding) for finding in report.findings if finding.name != UNUSABLE]
-    if failures := {one.refused for one in response.answers if one.refused and one.question in _QUESTIONS}:
-        yield from (("failed", name, "Node", text) for text in errors.values() or failures)
-    else:
-        warnings += errors.values()
-    warnings += (f"Pod {pod.object.name}: {labelled(finding)}" for pod in report.pods for finding in pod.findings)
-    if not receiver(policy):
+    if not receiver(policy):  # old copies of the rules give only single answers
         report = report_from(build_overview(inputs, response.answers, version))
-    gaps = (gap for pod in report.pods for gap in pod.unknown if gap.part == "ranks" and gap.input not in unusable)
-    warnings += map(sources.cause, gaps)
-    yield from (("warning", name, text) for text in dict.fromkeys(warnings))
-    names = {f"nodePods[{index}]": pod for index, pod in enumerate(names_in_rules(inputs["nodePods"]))}
+    yield from _input_problems(title, response, report, sources)
+    yield from _pods_at_risk(title, report, inputs["nodePods"])
+
+
+def _input_problems(
+    title: str, response: pb.EvaluateResponse, report: pb.NodeReport, sources: InputNames
+) -> Iterator[Fact]:
+    """Yield failures and warnings. An error in the input is a failure if it leaves a question of the audit open."""
+    findings = response.node_report.findings
+    errors = sources.errors(findings).values()
+    warnings = [labelled(finding) for finding in findings if finding.name != UNUSABLE]
+
+    failures = {answer.refused for answer in response.answers if answer.refused and answer.question in _QUESTIONS}
+    if failures:
+        for text in errors or failures:
+            yield "failed", title, "Node", text
+    else:
+        warnings += errors
+
+    for pod in response.node_report.pods:
+        warnings += [f"Pod {pod.object.name}: {labelled(finding)}" for finding in pod.findings]
+
+    unusable = {finding.field for finding in findings if finding.name == UNUSABLE}
+    for pod in report.pods:
+        warnings += [sources.cause(gap) for gap in pod.unknown if gap.part == "ranks" and gap.input not in unusable]
+
+    for text in dict.fromkeys(warnings):
+        yield "warning", title, text
+
+
+def _pods_at_risk(title: str, report: pb.NodeReport, pods: list[Any]) -> Iterator[Fact]:
+    """Yield the Pods that are over or near a storage limit, and those that are evicted first."""
+    names = {f"nodePods[{index}]": name for index, name in enumerate(names_in_rules(pods))}
     for pod in report.pods:
         for check in pod.storage.checks:
-            if check.is_over or parse(check.used).exact >= parse(check.limit).exact * _NEAR:
-                yield "over" if check.is_over else "near", name, names[pod.about], check.part, check.used, check.limit
-    for about, signals in _first_to_go(report).items():
-        yield "first", name, names[about], ", ".join(signals)
+            if check.is_over:
+                yield "over", title, names[pod.about], check.part, check.used, check.limit
+            elif parse(check.used).exact >= parse(check.limit).exact * _NEAR:
+                yield "near", title, names[pod.about], check.part, check.used, check.limit
+
+    for place, signals in _first_to_go(report).items():
+        yield "first", title, names[place], ", ".join(signals)
 
 
 def _first_to_go(report: pb.NodeReport) -> dict[str, list[str]]:
     """Return the signals for which a Pod is evicted first, by its place in the request."""
     orders = defaultdict(list)
     for pod in report.pods:
-        for rank in () if pod.eviction.is_protected else pod.ranks:
+        if pod.eviction.is_protected:
+            continue
+        for rank in pod.ranks:
             orders[rank.signal].append((rank.rank, pod.about))
+
     signals = defaultdict(list)
     for signal, order in orders.items():
-        signals[min(order)[1]].append(signal)
+        _, first_pod = min(order)
+        signals[first_pod].append(signal)
     return signals

@@ -35,11 +35,14 @@ def preview_replacements(
     subjects: dict[tuple[str, bytes], Subject] = {}
     copies: Counter[tuple[str, bytes]] = Counter()
     for pod in pods:
-        for new in (item for item in found(pod, POD) if isinstance(item, Found) and item.kind == POD):
+        for new in found(pod, POD):
+            if not isinstance(new, Found) or new.kind != POD:
+                continue
             key = new.workload, _amounts(new.value)
             copies[key] += 1
             if key not in subjects:
                 subjects[key] = _subject(new, text_at(pod, "metadata", "name"), place, wanted.kubernetes)
+
     answers = single_answers(replace(unit, subjects=list(subjects.values())), wanted, ask)
     replacements = [Replacement(key[0], answer, copies[key]) for key, answer in zip(subjects, answers, strict=True)]
     for replacement in replacements:
@@ -48,7 +51,8 @@ def preview_replacements(
 
 
 def _add_usage(replacement: Replacement, unit: Documents) -> None:
-    subject, verdict = replacement.answer.subject, replacement.answer.verdict
+    subject = replacement.answer.subject
+    verdict = replacement.answer.verdict
     for key, amount in evaluated_template(subject, verdict or pb.Verdict()).quota_usage.items():
         quota, _, resource = key.partition("/")
         usage = unit.state.used_by_replacements.setdefault((subject.namespace, quota), {})
@@ -58,7 +62,8 @@ def _add_usage(replacement: Replacement, unit: Documents) -> None:
 
 def _subject(new: Found, name: str, place: str, kubernetes: str) -> Subject:
     """Return a replacement without what admission added. It takes the place of the old Pod in the quotas."""
-    value, policy = changed(new.value, ("metadata", "name"), name), shipped_policy()
+    value = changed(new.value, ("metadata", "name"), name)
+    policy = shipped_policy()
     if policy is not None:
         value = without_defaults(value, policy, kubernetes)
     if text_at(value, "spec", "runtimeClassName"):
@@ -67,5 +72,5 @@ def _subject(new: Found, name: str, place: str, kubernetes: str) -> Subject:
 
 
 def _amounts(pod: Any) -> bytes:
-    """Return what tells the Pods of one workload apart for limits."""
+    """Return the requests and limits of a Pod as a key: replicas that share them are evaluated once."""
     return encode([at(holder, ("resources",)) for holder in (pod.get("spec"), *containers(pod).values())])
