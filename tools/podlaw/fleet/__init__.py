@@ -1,1 +1,10 @@
-"""Answers one question about every Pod of a fleet, and counts the answers."""
+"""Answers one question about every Pod of a fleet, and counts the answers: the work behind ``podlaw audit``.
+
+``_audit`` in :mod:`podlaw.cli.commands.audit` tells the story. The input can be larger than the memory, so it is read
+several times:
+
+1. :mod:`.survey` splits the files into parts, and collects the LimitRanges, quotas and classes.
+2. :mod:`.counting` evaluates the objects of each part, in any order and any process, and tallies the results.
+3. :mod:`.namespaces` and :mod:`.nodes` add what takes all objects of a namespace or node together.
+4. :mod:`.summary` groups the tally for the report.
+"""

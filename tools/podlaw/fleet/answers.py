@@ -1,7 +1,7 @@
 """Answers the question of an audit about one object after the other."""
 
 import hashlib
-from collections.abc import Container, Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
@@ -15,6 +15,7 @@ from podlaw.fleet.question import Question, Side
 from podlaw.manifests.creators import creator_of
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
 from podlaw.manifests.kinds import kinds_of
+from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.findings import labelled
 from podlaw.messages.outcome import is_own, outcome_of
@@ -52,8 +53,19 @@ class SideResult(NamedTuple):
     """The warnings of house rules, such as those on trial, each with its rule."""
 
 
+class _Call(NamedTuple):
+    """The rules of one side, and the request for them."""
+
+    policy: Policy
+    request: Request
+
+
 class Answers:
-    """Answers with rules that are loaded once, and remembers the answers about equal objects."""
+    """Evaluates objects on all sides of a question.
+
+    Most Pods of a fleet are replicas, so results are remembered under two keys: the whole object, which is cheap to
+    compute, and what the rules read of it, which more objects share.
+    """
 
     def __init__(self, question: Question) -> None:
         """Load the rules.
@@ -72,90 +84,123 @@ class Answers:
 
     def about(self, found: Found, cluster: str) -> tuple[SideResult, ...]:
         """Return the answer of each side about an object."""
-        same = _digest(
-            (cluster, found.namespace, found.kind, found.value, found.beside, found.is_replacement, found.unchecked)
-        )
-        known = self._known.get(same)
-        if known is None:
-            try:
-                return self._keep(same, self._about(found, cluster))
-            except RecursionError:
-                return (SideResult(error=TOO_DEEP),) * len(self._question.sides)
-        self.hits += 1
-        return known
+        whole_object = (found.namespace, found.kind, found.value, found.beside, found.is_replacement, found.unchecked)
+        key = _digest((cluster, *whole_object))
+        if key in self._known:
+            self.hits += 1
+            return self._known[key]
 
-    def _about(self, found: Found, cluster: str) -> tuple[SideResult, ...]:
-        """Return the answers about an object unless they are known for one that the rules cannot tell apart."""
+        try:
+            return self._remember(key, self._answer_new_object(found, cluster))
+        except RecursionError:
+            return self._error_on_all_sides(TOO_DEEP)
+
+    def _answer_new_object(self, found: Found, cluster: str) -> tuple[SideResult, ...]:
+        """Evaluate an object, unless the results are known for one that the rules cannot tell apart from it."""
         state = self._states[cluster]
         subject = Subject(found.kind, found.value, "", found.namespace, unchecked=found.unchecked)
-        given = state.inputs_for(subject)
-        around: dict[str, Any] = {
-            "time": self._question.time,
-            **{name: given.pop(name) for name in _OF_NAMESPACE if name in given},
-        }
-        if found.is_replacement and "runtimeClass" in given:
-            given[_POD] = changed(given[_POD], ("spec", "overhead"), None)
-        if state.user and (creator := creator_of(subject, text_at(found.beside, "owner", "kind"))):
-            given["user"] = creator
-        given |= found.beside
+        namespace_inputs, object_inputs = self._gather_inputs(found, subject, state)
         gap = state.gap_for(replace(subject, may_exist=found.is_replacement))
-        place = cluster, found.namespace
-        version = self._question.versions.get(cluster, "")
-        versions = [(side.rules, side.kubernetes or version) for side in self._question.sides]
-        given = dict.fromkeys(around) | given  # the rules that need these apply, but the place stands for their values
+
+        # The rules that need the inputs of the namespace apply, but in the key, its name stands for their values.
+        inputs = dict.fromkeys(namespace_inputs) | object_inputs
+        cluster_version = self._question.versions.get(cluster, "")
+        rules_and_versions = [(side.rules, side.kubernetes or cluster_version) for side in self._question.sides]
+        relevant = {}
         try:
-            read = {one: self.policies[one[0]].relevant(Request(given, one[1])) for one in dict.fromkeys(versions)}
+            for rules, version in dict.fromkeys(rules_and_versions):
+                relevant[rules, version] = self.policies[rules].relevant(Request(inputs, version))
         except RequestError as error:
-            return (SideResult(error=str(error)),) * len(self._question.sides)
-        key = _digest((place, gap, [one.key for one in read.values()]))
-        known = self._known.get(key)
-        if known is not None:
+            return self._error_on_all_sides(str(error))
+
+        key = _digest(((cluster, found.namespace), gap, [part.key for part in relevant.values()]))
+        if key in self._known:
             self.hits += 1
-            return known
-        requests = [Request(around | _with_values(read[version].inputs), version[1]) for version in versions]
-        try:
-            answers = self._answers(requests, found.namespace)
-        except (EvaluationFault, RequestError, UnsupportedRequest) as error:
-            answers = (SideResult(error=str(error)),) * len(requests)
-        return self._keep(key, tuple(answer._replace(gap=answer.gap or gap) for answer in answers) if gap else answers)
+            return self._known[key]
 
-    def _answers(self, requests: Iterable[Request], namespace: str) -> tuple[SideResult, ...]:
-        """Return the answer of each side to its request; a trace is slow, so it is made only to find a cause."""
-        calls = [
-            (self.policies[side.rules], self._request(side, request, namespace))
-            for side, request in zip(self._question.sides, requests, strict=True)
+        requests = [
+            Request(namespace_inputs | _without_placeholders(relevant[rules, version].inputs), version)
+            for rules, version in rules_and_versions
         ]
-        verdicts = [(policy.evaluate(request), policy) for policy, request in calls]
-        answers = tuple(
-            _answer_of(verdict, policy, self._question.ignored, is_compared=len(calls) > 1)
-            for verdict, policy in verdicts
-        )
-        old, new = answers[0], answers[-1]
-        is_upgrade = len({verdict.kubernetes for verdict, _ in verdicts}) > 1
-        if old == new or (not is_upgrade and any(rule for rule, _ in old.others ^ new.others)):
-            return answers
-        before, *_, after = (policy.evaluate(replace(request, trace=True)) for policy, request in calls)
-        cause = compare(before, after).cause
-        return *answers[:-1], new._replace(cause=cause.finding if cause else "")
+        try:
+            results = self._evaluate(requests, found.namespace)
+        except (EvaluationFault, RequestError, UnsupportedRequest) as error:
+            results = self._error_on_all_sides(str(error))
+        if gap:
+            results = tuple(result._replace(gap=result.gap or gap) for result in results)
+        return self._remember(key, results)
 
-    def _keep(self, key: bytes, answers: tuple[SideResult, ...]) -> tuple[SideResult, ...]:
-        if len(self._known) >= _MOST_REMEMBERED:
-            self._known.clear()
-        self._known[key] = answers
-        return answers
+    def _gather_inputs(
+        self, found: Found, subject: Subject, state: ClusterState
+    ) -> tuple[dict[str, Any], dict[str, Any]]:
+        """Return the inputs that all objects of the namespace share, and those of this object."""
+        object_inputs = state.inputs_for(subject)
+        namespace_inputs: dict[str, Any] = {"time": self._question.time}
+        for name in _OF_NAMESPACE:
+            if name in object_inputs:
+                namespace_inputs[name] = object_inputs.pop(name)
 
-    def _request(self, side: Side, request: Request, namespace: str) -> Request:
+        if found.is_replacement and "runtimeClass" in object_inputs:  # the new Pod gets its overhead from the class
+            object_inputs[_POD] = changed(object_inputs[_POD], ("spec", "overhead"), None)
+        if state.user:
+            creator = creator_of(subject, text_at(found.beside, "owner", "kind"))
+            if creator:
+                object_inputs["user"] = creator
+        object_inputs |= found.beside
+        return namespace_inputs, object_inputs
+
+    def _evaluate(self, requests: Iterable[Request], namespace: str) -> tuple[SideResult, ...]:
+        """Return the result of each side for its request."""
+        sides = zip(self._question.sides, requests, strict=True)
+        calls = [self._prepare_call(side, request, namespace) for side, request in sides]
+        verdicts = [call.policy.evaluate(call.request) for call in calls]
+        results = [
+            _summarize(verdict, call.policy, self._question.ignored, is_compared=len(calls) > 1)
+            for verdict, call in zip(verdicts, calls, strict=True)
+        ]
+
+        is_upgrade = len({verdict.kubernetes for verdict in verdicts}) > 1
+        if _lacks_cause(results[0], results[-1], is_upgrade=is_upgrade):
+            results[-1] = results[-1]._replace(cause=_trace_cause(calls))
+        return tuple(results)
+
+    def _prepare_call(self, side: Side, request: Request, namespace: str) -> _Call:
+        """Add the LimitRanges that a side proposes, and take the old defaults out of the Pod."""
         policy = self.policies[side.rules]
         inputs = dict(request.inputs)
-        if new := side.ranges_in(namespace):
-            stored = {text_at(one, "metadata", "name"): one for one in inputs.get(_LIMIT_RANGES, ())}
-            inputs[_LIMIT_RANGES] = list((stored | new).values())
+        if proposed := side.ranges_in(namespace):
+            stored = {text_at(value, "metadata", "name"): value for value in inputs.get(_LIMIT_RANGES, ())}
+            inputs[_LIMIT_RANGES] = list((stored | proposed).values())
         if _POD in inputs:
             inputs[_POD] = without_defaults(inputs[_POD], policy, request.kubernetes)
-        return replace(request, inputs=inputs)
+        return _Call(policy, replace(request, inputs=inputs))
+
+    def _error_on_all_sides(self, error: str) -> tuple[SideResult, ...]:
+        return (SideResult(error=error),) * len(self._question.sides)
+
+    def _remember(self, key: bytes, results: tuple[SideResult, ...]) -> tuple[SideResult, ...]:
+        if len(self._known) >= _MOST_REMEMBERED:
+            self._known.clear()
+        self._known[key] = results
+        return results
 
 
-def _with_values(inputs: Mapping[str, Any]) -> dict[str, Any]:
+def _lacks_cause(old: SideResult, new: SideResult, *, is_upgrade: bool) -> bool:
+    """Whether two results differ, and only a trace can tell which rule is the cause."""
+    if old == new:
+        return False
+    names_a_rule = any(rule for rule, _ in old.others ^ new.others)
+    return is_upgrade or not names_a_rule
+
+
+def _trace_cause(calls: Sequence[_Call]) -> str:
+    """Return the rule that makes two sides differ. This repeats both calls with a trace, which is slow."""
+    traced = [call.policy.evaluate(replace(call.request, trace=True)) for call in calls]
+    cause = compare(traced[0], traced[-1]).cause
+    return cause.finding if cause else ""
+
+
+def _without_placeholders(inputs: Mapping[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in inputs.items() if value is not None}
 
 
@@ -169,32 +214,42 @@ def without_defaults(pod: Any, policy: Policy, kubernetes: str) -> Any:
         return pod
     annotation = policy.outline.fact_schema.kinds[POD].fields.get("annotation")
     if annotation is not None and not at(pod, annotation.path):
-        return pod
-    asked = Request({_POD: pod}, kubernetes, question=_DEFAULTS)
-    defaults: Any = policy.evaluate(asked).conclusions.get(_DEFAULTS, {})
+        return pod  # LimitRanger lists what it has added in this annotation
+
+    request = Request({_POD: pod}, kubernetes, question=_DEFAULTS)
+    defaults: Any = policy.evaluate(request).conclusions.get(_DEFAULTS, {})
     for path, resources in defaults.items():
         for resource in resources:
             pod = changed(pod, (*steps_of(path), resource), None)
     return pod
 
 
-def _answer_of(verdict: Verdict, policy: Policy, ignored: Container[str], *, is_compared: bool) -> SideResult:
-    silent = {warning.name for warning in verdict.warnings if warning.name in ignored}
-    first = next(iter(verdict.refusals), None)
+def _summarize(verdict: Verdict, policy: Policy, ignored: Container[str], *, is_compared: bool) -> SideResult:
+    """Reduce a verdict to what an audit counts."""
+    rejections = [(finding.name, labelled(finding)) for finding in verdict.refusals]
     declared = policy.outline.fact_schema.conclusions
-    requests = verdict.conclusions.get(_RESERVED)
-    reserved = {"pods": "1", **requests} if isinstance(requests, Mapping) else {}
-    shown = () if is_compared else (warning for warning in verdict.warnings if warning.name not in silent)
-    warnings = [warning for warning in shown if is_own(warning.name, warning.root)]
-    return SideResult(
-        refusal=() if first is None else (first.name, labelled(first)),
-        further=tuple(dict.fromkeys((refusal.name, labelled(refusal)) for refusal in list(verdict.refusals)[1:])),
+    result = SideResult(
+        refusal=rejections[0] if rejections else (),
+        further=tuple(dict.fromkeys(rejections[1:])),
         classes={name: str(value) for name, value in verdict.conclusions.items() if declared[name].words},
-        reserved=tuple((name, parse(text).milli) for name, text in reserved.items()),
-        others=frozenset(entry for entry in noticeable(verdict) if entry[0] not in silent)
-        if is_compared
-        else frozenset(),
+        reserved=_reserved_amounts(verdict),
         gap=outcome_of(verdict).reason,
-        warnings=tuple(map(labelled, warnings)),
-        house_warnings=tuple(dict.fromkeys((one.name, labelled(one)) for one in warnings if one.rule.house)),
     )
+
+    silenced = {warning.name for warning in verdict.warnings if warning.name in ignored}
+    if is_compared:  # warnings then count only where they differ
+        others = frozenset((rule, text) for rule, text in noticeable(verdict) if rule not in silenced)
+        return result._replace(others=others)
+
+    shown = [warning for warning in verdict.warnings if warning.name not in silenced]
+    about_object = [warning for warning in shown if is_own(warning.name, warning.root)]
+    of_house = [(warning.name, labelled(warning)) for warning in about_object if warning.rule.house]
+    return result._replace(warnings=tuple(map(labelled, about_object)), house_warnings=tuple(dict.fromkeys(of_house)))
+
+
+def _reserved_amounts(verdict: Verdict) -> tuple[tuple[str, int], ...]:
+    requests = verdict.conclusions.get(_RESERVED)
+    if not isinstance(requests, Mapping):
+        return ()
+    amounts = {"pods": "1", **requests}
+    return tuple((resource, parse(amount).milli) for resource, amount in amounts.items())

@@ -76,7 +76,7 @@ class _Counting:
         self.tally: Tally = Counter()
         self._part = part
         self._answers = answers
-        self._within = f" in {part.cluster}" if part.cluster else ""
+        self._in_cluster = f" in {part.cluster}" if part.cluster else ""
         self._groups: Counter[_Group] = Counter()
         self._known: dict[int, tuple[SideResult, ...]] = {}
 
@@ -85,24 +85,33 @@ class _Counting:
         place = f"{self._part.file}:{record.line}"
         duplicates: list[DuplicateKey] = []
         try:
-            for value, kind in (one for held in decoded(record, self._part, duplicates) for one in items(held)):
-                for one in self._created(value, kind):
-                    if isinstance(one, Found):
-                        self._add_object(one, place)
-                    elif one.warning:
-                        self._warn(one.warning, place, f"{one.title}: {one.reason}")
-                    elif one.is_unchecked:
-                        self.tally["unchecked", one.title + self._within, one.reason] += 1
-                    elif one.is_error:
-                        self.tally["failed", place, one.title, one.reason] += 1
-                    else:
-                        self.tally["left", one.reason] += 1
+            for document in decoded(record, self._part, duplicates):
+                self._add_document(document, place)
         except ManifestError as error:
             self.tally["failed", place, "", str(error)] += 1
+
         for key in duplicates:
             self._warn(DUPLICATE_KEY, f"{self._part.file}:{record.line + key.line - 1}", str(key))
 
-    def _created(self, value: Any, kind: str) -> Iterable[Found | Left]:
+    def _add_document(self, document: Any, place: str) -> None:
+        for value, kind in items(document):
+            for created in self._find_created(value, kind):
+                if isinstance(created, Found):
+                    self._add_object(created, place)
+                else:
+                    self._add_unanswered(created, place)
+
+    def _add_unanswered(self, left: Left, place: str) -> None:
+        if left.warning:
+            self._warn(left.warning, place, f"{left.title}: {left.reason}")
+        elif left.is_unchecked:
+            self.tally["unchecked", left.title + self._in_cluster, left.reason] += 1
+        elif left.is_error:
+            self.tally["failed", place, left.title, left.reason] += 1
+        else:
+            self.tally["left", left.reason] += 1
+
+    def _find_created(self, value: Any, kind: str) -> Iterable[Found | Left]:
         """Return what an object creates, unless a custom workload of the input stands for it."""
         owners = None if kind in KINDS else at(value, ("metadata", "ownerReferences"))
         if isinstance(owners, list) and any(text_at(owner, "uid") in self._answers.custom_owners for owner in owners):
@@ -113,16 +122,18 @@ class _Counting:
         if name not in self._answers.ignored:
             self.tally["warning", place, text] += 1
 
-    def _add_object(self, one: Found, place: str) -> None:
-        answers = self._answers.about(one, self._part.cluster)
+    def _add_object(self, created: Found, place: str) -> None:
+        answers = self._answers.about(created, self._part.cluster)
         error = next((answer.error for answer in answers if answer.error), "")
         if error:
-            self.tally["failed", place, one.workload + self._within, error] += 1
+            self.tally["failed", place, created.workload + self._in_cluster, error] += 1
             return
+
         self._known[id(answers)] = answers
-        source = PLANNED if one.is_planned else RUNNING
-        workload, namespace = one.workload + self._within, one.namespace + self._within
-        self._groups[_Group(one.kind, source, namespace, workload, id(answers))] += one.replicas
+        source = PLANNED if created.is_planned else RUNNING
+        workload = created.workload + self._in_cluster
+        namespace = created.namespace + self._in_cluster
+        self._groups[_Group(created.kind, source, namespace, workload, id(answers))] += created.replicas
 
     def total(self) -> Tally:
         """Return all facts that count anything."""
@@ -143,26 +154,49 @@ def _warnings(group: _Group, answer: SideResult) -> Iterator[Fact]:
 
 def _facts(group: _Group, answers: tuple[SideResult, ...]) -> Iterator[tuple[Fact, int]]:
     """Yield the facts about one object of a group, each with its amount."""
-    _, source, namespace, workload, _ = group
-    old, new = answers[0], answers[-1]
+    old = answers[0]
+    new = answers[-1]
     yield ("answered", group.kind), 1
     if new.gap and not new.refusal:
-        yield ("unchecked", workload, new.gap), 1
-    yield from ((fact, 1) for fact in _warnings(group, new))
+        yield ("unchecked", group.workload, new.gap), 1
+    for fact in _warnings(group, new):
+        yield fact, 1
+
     for side, answer in enumerate(answers):
-        yield from ((("reserved", source, namespace, name, str(side)), amount) for name, amount in answer.reserved)
-    if new is old or bool(old.refusal) != bool(new.refusal):
-        if rejection := new.refusal or old.refusal:
-            rule, reason = rejection
-            yield ("refused" if new.refusal else "admitted", source, workload, new.cause or rule, reason, namespace), 1
-        yield from ((("also refused", source, workload, *further, namespace), 1) for further in new.further)
-        return
+        for resource, amount in answer.reserved:
+            yield ("reserved", group.source, group.namespace, resource, str(side)), amount
+
+    has_one_side = new is old
+    if has_one_side or bool(old.refusal) != bool(new.refusal):
+        facts = _admission_facts(group, old, new)
+    else:
+        facts = _other_changes(group, old, new)
+    for fact in facts:
+        yield fact, 1
+
+
+def _admission_facts(group: _Group, old: SideResult, new: SideResult) -> Iterator[Fact]:
+    """Yield why an object is rejected, or which rejection has gone."""
+    if rejection := new.refusal or old.refusal:
+        rule, reason = rejection
+        kind = "refused" if new.refusal else "admitted"
+        yield kind, group.source, group.workload, new.cause or rule, reason, group.namespace
+    for rule, reason in new.further:
+        yield "also refused", group.source, group.workload, rule, reason, group.namespace
+
+
+def _other_changes(group: _Group, old: SideResult, new: SideResult) -> Iterator[Fact]:
+    """Yield what differs for an object that both sides admit, or both reject."""
     if new.refusal:
-        yield ("refused before", workload), 1
+        yield "refused before", group.workload
     for name in old.classes.keys() & new.classes.keys():
         if old.classes[name] != new.classes[name]:
-            yield ("class", old.classes[name], new.classes[name]), 1
+            yield "class", old.classes[name], new.classes[name]
+
     lost, added = exclusive(old.others, new.others)
-    if different := [*sorted(added), *sorted((rule, f"no longer {text}") for rule, text in lost)]:
-        rule, text = min(different, key=lambda change: not change[0])  # first what rules say
-        yield ("changed", source, workload, new.cause or rule, text, namespace), 1
+    changes = sorted(added) + sorted((rule, f"no longer {text}") for rule, text in lost)
+    if changes:
+        # One change stands for all, preferably one that names its rule.
+        with_rule = [(rule, text) for rule, text in changes if rule]
+        rule, text = (with_rule or changes)[0]
+        yield "changed", group.source, group.workload, new.cause or rule, text, group.namespace

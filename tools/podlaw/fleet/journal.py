@@ -4,7 +4,7 @@ import hashlib
 import json
 import os
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from importlib import import_module
 from io import FileIO
@@ -18,7 +18,7 @@ from podlaw.fleet.files import Part
 from podlaw.fleet.question import Question
 
 _SUFFIX: Final = ".jsonl"
-_MOST: Final = 32
+_MAX_JOURNALS: Final = 32
 """How many journals are kept of audits that were cut off."""
 
 
@@ -26,7 +26,7 @@ class Journal:
     """The tallies of the parts that are done: a line of JSON for each, after one with the time of the audit."""
 
     def __init__(self, file: Path, time: str) -> None:
-        """Read what is there; without anything, ``time`` is that of the audit.
+        """Open and lock a journal. One that exists keeps its time, and a new one gets ``time``.
 
         :raises OSError: if the file cannot be written, or another audit writes it.
         """
@@ -36,10 +36,12 @@ class Journal:
         self.tallies: dict[tuple[str, int], Tally] = {}
         """The known tallies, by the file and the beginning of their parts."""
         self._path = file
+
         file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         flags = os.O_RDWR | os.O_CREAT | os.O_NOFOLLOW
         self._stream = FileIO(os.open(file, flags, 0o600), "r+")
         lockf(self._stream, LOCK_EX | LOCK_NB)
+
         end = self._read()
         self._stream.seek(end)
         self._stream.truncate()
@@ -50,13 +52,15 @@ class Journal:
         """Read all lines up to the first that is incomplete or damaged, and return where that begins."""
         end = 0
         for line in self._stream.readall().splitlines(keepends=True):
+            if not line.endswith(b"\n"):
+                break
             try:
-                held = json.loads(line if line.endswith(b"\n") else b"")
+                entry = json.loads(line)
                 if end:
-                    file, begin, facts = held
+                    file, begin, facts = entry
                     self.tallies[file, begin] = Counter({tuple(fact): count for fact, count in facts})
                 else:
-                    self.time = str(held)
+                    self.time = str(entry)
             except (TypeError, ValueError):
                 break
             end += len(line)
@@ -66,9 +70,9 @@ class Journal:
         """Add the tally of a part."""
         self._write([part.file, part.begin, list(tally.items())])
 
-    def _write(self, held: object) -> None:
+    def _write(self, entry: object) -> None:
         with suppress(OSError):  # without space, the audit itself goes on
-            self._stream.write(json.dumps(held).encode() + b"\n")
+            self._stream.write(json.dumps(entry).encode() + b"\n")
 
     def close(self, *, is_complete: bool) -> None:
         """Close the file; after a complete audit it is not needed any more."""
@@ -86,8 +90,19 @@ def journal_of(question: Question, parts: Sequence[Part], temporary: Path) -> Jo
     files = {part.file: Path(part.file).resolve() for part in parts}
     if folder is None or any(file.is_relative_to(temporary.resolve()) for file in files.values()):
         return None
-    stats = {file: file.stat() for file in files.values()}
-    asked = (
+
+    name = _fingerprint(question, parts, files.values())
+    with suppress(OSError):
+        journal = Journal(folder / "audits" / f"{name}{_SUFFIX}", question.time)
+        remove_oldest(folder / "audits", _SUFFIX, _MAX_JOURNALS)
+        return journal
+    return None
+
+
+def _fingerprint(question: Question, parts: Sequence[Part], files: Iterable[Path]) -> str:
+    """Return a digest of what the tallies depend on: the code, the rules, the question and the files."""
+    stats = {file: file.stat() for file in files}
+    dependencies = (
         [
             code_digest(Path(import_module(f"podlaw.{name}").__path__[0]))
             for name in ("analysis", "engine", "fleet", "manifests")
@@ -96,11 +111,6 @@ def journal_of(question: Question, parts: Sequence[Part], temporary: Path) -> Jo
         [question.around, question.classes, question.versions, question.other_classes, question.gaps, question.ignored],
         [question.user, question.namespaces],
         [tuple(part) for part in parts],
-        [(str(file), one.st_ino, one.st_size, one.st_mtime_ns, one.st_ctime_ns) for file, one in stats.items()],
+        [(str(file), stat.st_ino, stat.st_size, stat.st_mtime_ns, stat.st_ctime_ns) for file, stat in stats.items()],
     )
-    name = hashlib.sha256(repr(asked).encode()).hexdigest()
-    with suppress(OSError):
-        journal = Journal(folder / "audits" / f"{name}{_SUFFIX}", question.time)
-        remove_oldest(folder / "audits", _SUFFIX, _MOST)
-        return journal
-    return None
+    return hashlib.sha256(repr(dependencies).encode()).hexdigest()

@@ -18,7 +18,8 @@ class RayAddressError(ConnectionError):
 
 def check_address(address: str) -> None:
     """Raise :class:`RayAddressError` for an address of another kind, or one where nothing listens."""
-    address = os.environ.get("RAY_ADDRESS") or address if address == "auto" else address
+    if address == "auto":
+        address = os.environ.get("RAY_ADDRESS") or "auto"
     if address in ("auto", "local"):
         return
     if address.startswith("ray://"):

@@ -5,7 +5,6 @@ import json
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from itertools import chain
 from typing import Any, Final
 
 from podlaw.fleet.counting import RUNNING, Fact, Tally
@@ -44,7 +43,7 @@ class Finding:
 
 
 def facts(tally: Tally, kind: str) -> list[Fact]:
-    """Return all facts of a kind without it, sorted."""
+    """Return the fields of all facts of a kind, sorted."""
     return sorted(fact[1:] for fact in tally if fact[0] == kind)
 
 
@@ -64,16 +63,27 @@ def findings(tally: Tally, kind: str) -> list[Finding]:
 
     A workload has as many Pods as run, or as it wants if those are more.
     """
-    found: dict[str, dict[str, list[Finding]]] = {}
+    by_workload: dict[str, dict[str, list[Finding]]] = {}
     for (what, *fact), count in tally.items():
         if what in (kind, f"also {kind}"):
             source, workload, rule, reason, *namespace = fact
             finding = Finding(workload, rule, reason, count, "".join(namespace), is_further=what != kind)
-            found.setdefault(workload, {}).setdefault(source, []).append(finding)
-    largest = (max(sources.items(), key=_size)[1] for sources in found.values())
-    return sorted(
-        chain.from_iterable(largest), key=lambda one: (-one.count, one.workload, one.is_further, one.rule, one.reason)
-    )
+            by_workload.setdefault(workload, {}).setdefault(source, []).append(finding)
+
+    counted: list[Finding] = []
+    for by_source in by_workload.values():
+        counted += _of_larger_source(by_source)
+    return sorted(counted, key=_largest_first)
+
+
+def _of_larger_source(by_source: dict[str, list[Finding]]) -> list[Finding]:
+    """Return the findings about the running Pods of a workload, or about its planned ones if those are more."""
+    larger = max(by_source, key=lambda source: (pod_count(by_source[source]), source == RUNNING))
+    return by_source[larger]
+
+
+def _largest_first(finding: Finding) -> tuple[int, str, bool, str, str]:
+    return -finding.count, finding.workload, finding.is_further, finding.rule, finding.reason
 
 
 def pod_count(found: Iterable[Finding]) -> int:
@@ -81,22 +91,17 @@ def pod_count(found: Iterable[Finding]) -> int:
     return sum(finding.count for finding in found if not finding.is_further)
 
 
-def _size(source: tuple[str, list[Finding]]) -> tuple[int, bool]:
-    name, own = source
-    return pod_count(own), name == RUNNING
-
-
 def reserved(tally: Tally, side: int) -> dict[str, Counter[str]]:
     """Return what the Pods of each namespace request in total, by resource, in thousandths.
 
-    Pods count that run; in a namespace without any, those that its workloads want.
+    Running Pods count. In a namespace without any, the Pods that its workloads want count instead.
     """
-    found: dict[str, dict[str, Counter[str]]] = {}
+    totals: dict[str, dict[str, Counter[str]]] = {}
     for (what, *fact), count in tally.items():
         if what == "reserved" and fact[-1] == str(side):
             source, namespace, resource, _ = fact
-            found.setdefault(namespace, {}).setdefault(source, Counter())[resource] += count
-    return {name: sources.get(RUNNING) or next(iter(sources.values())) for name, sources in found.items()}
+            totals.setdefault(namespace, {}).setdefault(source, Counter())[resource] += count
+    return {name: sources.get(RUNNING) or next(iter(sources.values())) for name, sources in totals.items()}
 
 
 def digest(tally: Tally) -> str:
