@@ -6,10 +6,10 @@ from typing import Any, Final, Protocol
 from podlaw.engine.errors import FieldViolation
 from podlaw.engine.runtime.kept import CachedObject
 
-_OF_JSON: Final = 12
-_OF_DERIVED: Final = 4
+# Estimates of the memory that an object takes. The factors are bytes of memory for each byte that was sent.
+_JSON_FACTOR: Final = 12
+_DERIVED_FACTOR: Final = 4
 _OVERHEAD: Final = 1024
-"""An object takes about so many bytes for each byte that was sent, as JSON and again for each derived value."""
 
 
 class Store(Protocol):
@@ -30,7 +30,11 @@ class NodeObjects:
         self._lent: dict[bytes, CachedObject] = {}
 
     def get(self, keys: Sequence[bytes], decode: Callable[[int], Any], errors: list[FieldViolation]) -> list[Any]:
-        """Return the objects for the bytes that were sent; ``decode`` takes an index. One with errors is not kept."""
+        """Return the object for each key. If one is not cached, ``decode`` is called with the index of its key.
+
+        Once the request has ``errors``, newly decoded objects are not cached: a later call must report them again.
+        """
+
         values: list[Any] = self._store.take_objects(keys) if self._store else [None] * len(keys)
         for index, value in enumerate(values):
             if value is None:
@@ -43,10 +47,15 @@ class NodeObjects:
     def give_back(self) -> None:
         """Return all objects to the store."""
         if self._store:
-            self._store.keep_objects([(key, value, _size(value, len(key))) for key, value in self._lent.items()])
+            self._store.keep_objects(
+                [(key, value, _estimate_size(value, len(key))) for key, value in self._lent.items()]
+            )
 
 
-def _size(value: CachedObject, sent: int) -> int:
+def _estimate_size(value: CachedObject, sent_bytes: int) -> int:
+    """Return about how many bytes an object takes, with everything that was derived from it."""
+    size = _OVERHEAD + sent_bytes * _JSON_FACTOR + len(value.derived) * (_OVERHEAD + sent_bytes * _DERIVED_FACTOR)
     revision = value.derived.get("revision")
-    own = _OVERHEAD + sent * _OF_JSON + len(value.derived) * (_OVERHEAD + sent * _OF_DERIVED)
-    return own + (_size(revision, sent) if revision is not None else 0)
+    if revision is not None:
+        size += _estimate_size(revision, sent_bytes)
+    return size

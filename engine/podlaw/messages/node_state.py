@@ -21,7 +21,10 @@ MAX_PODS: Final = 10_000
 MAX_RESOURCES: Final = 100
 MAX_TEXT: Final = 253
 
-_TEXTS: Final = ("signal", "at")
+# The cache key of an object is a prefix and the bytes that were sent. A valid Pod must not be found as a Node.
+_NODE_PREFIX: Final = b"N"
+_POD_PREFIX: Final = b"P"
+_CONFIGURATION_PREFIX: Final = b"C"
 
 
 def node_inputs(
@@ -33,80 +36,129 @@ def node_inputs(
 ) -> dict[str, Any]:
     """Return the inputs in the state, and add errors with the paths of their fields.
 
-    ``remembered`` names the state that one sync cycle passes to the next. ``pod`` is that of the request.
+    ``remembered`` names the state that one sync cycle passes to the next. ``kept`` is the cache of decoded objects,
+    and ``pod`` is the Pod of the request.
     """
-    inputs = _objects(state, errors, kept)
+    inputs = _read_objects(state, errors, kept)
     if state.metrics:
-        inputs |= _metrics(state, inputs, pod, errors)
+        inputs |= _read_metrics(state, inputs, pod, errors)
+    inputs |= _read_options(state)
+    inputs |= _read_assumed_usage(state, errors)
+    inputs |= _read_memories(state, remembered, errors)
+    return inputs
+
+
+def _read_options(state: pb.NodeState) -> dict[str, Any]:
+    """Return the inputs that need no decoding."""
+    inputs: dict[str, Any] = {}
     if state.HasField("disk_info"):
         inputs["diskInfo"] = {
             "hasDedicatedImageFs": state.disk_info.has_dedicated_image_fs,
             "hasDedicatedContainerFs": state.disk_info.has_dedicated_container_fs,
         }
-    inputs |= {name: getattr(state, name) for name in _TEXTS if getattr(state, name)}
+    if state.signal:
+        inputs["signal"] = state.signal
+    if state.at:
+        inputs["at"] = state.at
     if state.fill_in:
         inputs["fillIn"] = True
     if state.unbound_pods and state.pods:
         inputs["unboundPods"] = state.unbound_pods
     if state.only_pod:
         inputs["onlyPod"] = True
-    return inputs | _assumed_usage(state, errors) | _memories(state, remembered, errors)
-
-
-def _objects(state: pb.NodeState, errors: list[FieldViolation], kept: NodeObjects | None) -> dict[str, Any]:
-    """Return the Node, its Pods, and the documents of its kubelet. A summary is too short-lived to be kept."""
-
-    def decoded(kind: bytes, sent: list[bytes], decode: Callable[[int], Any]) -> list[Any]:
-        return kept.get([kind + data for data in sent], decode, errors) if kept else [*map(decode, range(len(sent)))]
-
-    inputs: dict[str, Any] = {}
-    if state.HasField("node"):
-        sent = [state.node.SerializeToString()]
-        (inputs["node"],) = decoded(b"N", sent, lambda _: read(state.node, "node.node", "Node", errors))
-    if len(state.pods) > MAX_PODS:
-        errors.append(FieldViolation("node.pods", f"has {len(state.pods)} Pods; the maximum is {MAX_PODS}", TOO_MANY))
-    else:
-        pods = state.pods[:]  # a slice is faster to loop over
-        sent = [pod.SerializeToString() for pod in pods]
-        inputs["nodePods"] = decoded(b"P", sent, lambda index: _pod(pods[index], f"node.pods[{index}]", errors))
-    for name, data in (("summary", state.summary), ("summaryAfterReclaim", state.summary_after_reclaim)):
-        if data:
-            summary = _document(data, f"node.{name}", errors, SUMMARY)
-            inputs[name] = CachedObject(summary) if kept else summary
-    if settings := state.kubelet_config:
-        document = partial(_document, settings, "node.kubeletConfig", errors, CONFIGURATION)
-        (inputs["kubeletConfig"],) = decoded(b"C", [settings.encode()], lambda _: configuration(document()))
     return inputs
 
 
-def _metrics(state: pb.NodeState, inputs: dict[str, Any], pod: Any, errors: list[FieldViolation]) -> dict[str, Any]:
-    """Return the metrics of the Node and its Pods among the inputs, and the summary that stands for them."""
+def _read_objects(state: pb.NodeState, errors: list[FieldViolation], cache: NodeObjects | None) -> dict[str, Any]:
+    """Return the Node, its Pods, and the documents of its kubelet."""
+    inputs: dict[str, Any] = {}
+    if state.HasField("node"):
+        key = _NODE_PREFIX + state.node.SerializeToString()
+        read_node = partial(read, state.node, "node.node", "Node", errors)
+        inputs["node"] = _get_or_read(key, read_node, errors, cache)
+
+    if len(state.pods) > MAX_PODS:
+        errors.append(FieldViolation("node.pods", f"has {len(state.pods)} Pods; the maximum is {MAX_PODS}", TOO_MANY))
+    else:
+        inputs["nodePods"] = _read_pods(state, errors, cache)
+
+    # A summary is too short-lived for the cache. Only the questions of this call share what they derive from it.
+    for name, text in (("summary", state.summary), ("summaryAfterReclaim", state.summary_after_reclaim)):
+        if text:
+            summary = _read_document(text, f"node.{name}", errors, SUMMARY)
+            inputs[name] = CachedObject(summary) if cache else summary
+
+    if text := state.kubelet_config:
+        key = _CONFIGURATION_PREFIX + text.encode()
+        inputs["kubeletConfig"] = _get_or_read(key, partial(_read_configuration, text, errors), errors, cache)
+    return inputs
+
+
+def _get_or_read(
+    key: bytes, read_object: Callable[[], Any], errors: list[FieldViolation], cache: NodeObjects | None
+) -> Any:
+    """Return one object from the cache, or read it if it is not there."""
+    if cache is None:
+        return read_object()
+    return cache.get([key], lambda _index: read_object(), errors)[0]
+
+
+def _read_pods(state: pb.NodeState, errors: list[FieldViolation], cache: NodeObjects | None) -> list[Any]:
+    """Return the Pods on the node, decoding only those that are not cached."""
+    pods = state.pods[:]  # a slice is faster to loop over
+
+    def read_pod_at(index: int) -> Any:
+        return _read_pod(pods[index], f"node.pods[{index}]", errors)
+
+    if cache is None:
+        return [read_pod_at(index) for index in range(len(pods))]
+    keys = [_POD_PREFIX + pod.SerializeToString() for pod in pods]
+    return cache.get(keys, read_pod_at, errors)
+
+
+def _read_pod(sent: pb.KubernetesObject, path: str, errors: list[FieldViolation]) -> Any:
+    errors_before = len(errors)
+    pod = read(sent, path, "Pod", errors)
+    # Without this check, any other document would count as a Pod that needs no room.
+    if len(errors) == errors_before and pod.keys().isdisjoint(("kind", "metadata", "spec", "status")):
+        errors.append(FieldViolation(path, "is not a Pod: it has no kind, metadata or spec", INVALID))
+    return pod
+
+
+def _read_configuration(text: str, errors: list[FieldViolation]) -> Any:
+    return configuration(_read_document(text, "node.kubeletConfig", errors, CONFIGURATION))
+
+
+def _read_metrics(
+    state: pb.NodeState, inputs: dict[str, Any], pod: Any, errors: list[FieldViolation]
+) -> dict[str, Any]:
+    """Convert documents of the metrics API to inputs. ``inputs`` must already have the Node and its Pods."""
     if state.summary:
         errors.append(FieldViolation("node.metrics", "takes the place of node.summary: send only one", INVALID))
     elif len(state.metrics) > MAX_PODS:
         text = f"has {len(state.metrics)} texts; the maximum is {MAX_PODS}"
         errors.append(FieldViolation("node.metrics", text, TOO_MANY))
         return {}
-    count, texts = len(errors), {f"node.metrics[{index}]": text for index, text in enumerate(state.metrics)}
-    documents = {path: _document(text, path, errors) for path, text in texts.items()}
-    if len(errors) > count:
+
+    errors_before = len(errors)
+    documents = {}
+    for index, text in enumerate(state.metrics):
+        path = f"node.metrics[{index}]"
+        documents[path] = _read_document(text, path, errors)
+    if len(errors) > errors_before:
         return {}
-    node, pods = inputs.get("node"), inputs.get("nodePods", ())
+
+    node = inputs.get("node")
+    pods = inputs.get("nodePods", ())
     # Metrics name no node, so those with the name of an unbound Pod may come from another one.
-    is_bound = (name := text_at(pod, "spec", "nodeName")) and name == text_at(node, "metadata", "name")
-    return metrics_inputs(documents, node, [pod, *pods] if is_bound else pods, errors)
+    bound_to = text_at(pod, "spec", "nodeName")
+    if bound_to and bound_to == text_at(node, "metadata", "name"):
+        pods = [pod, *pods]
+    return metrics_inputs(documents, node, pods, errors)
 
 
-def _pod(sent: pb.KubernetesObject, path: str, errors: list[FieldViolation]) -> Any:
-    """Return a Pod on the node. Any other document would count as a Pod that needs no room."""
-    count, value = len(errors), read(sent, path, "Pod", errors)
-    if len(errors) == count and value.keys().isdisjoint(("kind", "metadata", "spec", "status")):
-        errors.append(FieldViolation(path, "is not a Pod: it has no kind, metadata or spec", INVALID))
-    return value
-
-
-def _assumed_usage(state: pb.NodeState, errors: list[FieldViolation]) -> dict[str, Any]:
-    """Return the assumed usage. If the Pod is alone on the node, that is all the statistics that it needs."""
+def _read_assumed_usage(state: pb.NodeState, errors: list[FieldViolation]) -> dict[str, Any]:
+    """Return the inputs for the usage that the caller assumes for the Pod of the request."""
     if not state.assumed_usage:
         return {}
     if len(state.assumed_usage) > MAX_RESOURCES:
@@ -114,29 +166,39 @@ def _assumed_usage(state: pb.NodeState, errors: list[FieldViolation]) -> dict[st
         errors.append(FieldViolation("node.assumedUsage", text, TOO_MANY))
     elif any(len(text) > MAX_TEXT for entry in state.assumed_usage.items() for text in entry):
         errors.append(FieldViolation("node.assumedUsage", f"has a text of more than {MAX_TEXT} characters", TOO_LONG))
-    usage: dict[str, Any] = {"assumedUsage": dict(sorted(state.assumed_usage.items()))}
-    return usage if state.summary or state.metrics or state.pods else usage | {"summary": {}}
+
+    inputs: dict[str, Any] = {"assumedUsage": dict(sorted(state.assumed_usage.items()))}
+    if not (state.summary or state.metrics or state.pods):
+        # The Pod is alone on the node, so its assumed usage is all the statistics that it needs.
+        inputs["summary"] = {}
+    return inputs
 
 
-def _document(data: str, path: str, errors: list[FieldViolation], kind: str = "") -> Any:
+def _read_document(data: str, path: str, errors: list[FieldViolation], kind: str = "") -> Any:
+    """Decode a document, and check that it is of the expected ``kind``, if there is one."""
+    limits = FILE if kind == SUMMARY else REQUEST  # a summary grows with its node
     try:
-        value = decode(data.encode(), (FILE if kind == SUMMARY else REQUEST).size)  # it grows with the node
+        document = decode(data.encode(), limits.size)
     except ManifestError as error:
         errors.append(FieldViolation(path, str(error), error.reason))
         return {}
-    if kind and (text := why_not(value, kind)):
-        errors.append(FieldViolation(path, text, INVALID))
-    return value
+
+    problem = why_not(document, kind) if kind else ""
+    if problem:
+        errors.append(FieldViolation(path, problem, INVALID))
+    return document
 
 
-def _memories(state: pb.NodeState, remembered: Collection[str], errors: list[FieldViolation]) -> dict[str, Any]:
+def _read_memories(state: pb.NodeState, remembered: Collection[str], errors: list[FieldViolation]) -> dict[str, Any]:
     """Return the state of the previous sync cycle; each value is the JSON of a conclusion."""
-    found: dict[str, Any] = {}
+    memories: dict[str, Any] = {}
     for name in sorted(state.memories):
         path = f"node.memories[{name[:60]}]"
         if name in remembered:
-            found[name] = _document(f'{{"held":{state.memories[name]}}}', path, errors).get("held")
+            # The decoder reads only objects, but a conclusion can be any JSON value.
+            wrapped = f'{{"held":{state.memories[name]}}}'
+            memories[name] = _read_document(wrapped, path, errors).get("held")
         else:
             text = f"is unknown; expected one of {', '.join(sorted(remembered))}"
             errors.append(FieldViolation(path, text, INVALID))
-    return found
+    return memories
