@@ -1,6 +1,14 @@
 """Caches responses, so that equal requests are evaluated once.
 
-Requests are equal if the rules cannot tell them apart: those about the replicas of a workload are, for example.
+Requests are equal if the rules cannot tell them apart. Two replicas of a workload differ in their names, and in the
+name of the *token volume* that Kubernetes adds to each Pod. Both names are replaced by *stand-ins*:
+
+    web-1 with kube-api-access-7xk2p  ->  qzxjq with JQXZ-JQXZ-JQXZ-JQXZ-Q
+    web-2 with kube-api-access-m94tz  ->  qzxjq with JQXZ-JQXZ-JQXZ-JQXZ-Q
+
+The rules evaluate the Pod on the right once, and each replica gets that response with its own names put back.
+A mistake here gives a Pod the answer for another, so in case of doubt a name stays in the key.
+``engine/cache_key/`` decides which fields matter to the rules.
 """
 
 import hashlib
@@ -26,11 +34,17 @@ from podlaw.v1 import policy_pb2 as pb
 _OVERHEAD: Final = 256
 """How many bytes a response takes besides its own, at most."""
 
-_ANY_VOLUME: Final = "JQXZ-JQXZ-JQXZ-JQXZ-Q"
-"""Stands for the name of the volume with the token in keys and responses; it is as long."""
+_VOLUME_STAND_IN: Final = "JQXZ-JQXZ-JQXZ-JQXZ-Q"
+"""Replaces the name of the token volume in keys and cached responses, and has the same length."""
+
+_PREFIX_LENGTH: Final = 4
+"""A text that contains this much of the start of a stand-in could be mistaken for it."""
+
+_Entry = tuple[Any, int]
+"""A serialized response or an object of a node, and about how many bytes it takes."""
 
 _NO_ENTRY: Final = None, 0
-_SIZE: Final = itemgetter(1)
+_size_of_entry: Final = itemgetter(1)
 
 _SPEC: Final = ("pod", "spec")
 _MOUNTS: Final = (*_SPEC, "containers", "volumeMounts", "name")
@@ -41,7 +55,7 @@ _SAMPLE: Final = 50
 
 
 class ResponseCache:
-    """The responses and the objects of nodes that were used last, up to a number of bytes; threads may share it."""
+    """A thread-safe LRU cache for responses and for the objects of nodes, which share one budget of bytes."""
 
     def __init__(self, max_bytes: int) -> None:
         self.counts = 0, 0
@@ -50,14 +64,15 @@ class ResponseCache:
         self.size_of_nodes = 0
         """The part of the size that the objects of nodes take."""
         self._max_bytes = max_bytes
-        self._entries: OrderedDict[Hashable, tuple[Any, int]] = OrderedDict()
+        self._entries: OrderedDict[Hashable, _Entry] = OrderedDict()
+        """Least recently used first. The key of an object is wrapped in a tuple, so it never equals a response's."""
         self._lock = threading.Lock()
 
     def take_objects(self, keys: Iterable[bytes]) -> list[CachedObject | None]:
         """Remove objects of a node, and return them; None for those that are not there."""
         with self._lock:
             entries = [self._entries.pop((key,), _NO_ENTRY) for key in keys]
-            self._count(-sum(map(_SIZE, entries)), is_of_node=True)
+            self._adjust_size(-sum(map(_size_of_entry, entries)), is_of_node=True)
         return [value for value, _ in entries]
 
     def keep_objects(self, objects: Iterable[tuple[bytes, CachedObject, int]]) -> None:
@@ -76,55 +91,70 @@ class ResponseCache:
 
         ``evaluate`` is called if the response is not known, with a request that contains only what the key covers.
         """
-        relevant, token, covered = _relevant(message, request, policy)
-        key = hashlib.sha256(covered).digest()
-        serialized = self._find(key)
+        relevant, token_volume, key = _reduce_request(message, request, policy)
+        digest = hashlib.sha256(key).digest()
+        serialized = self._find_response(digest)
         if serialized is None:
             inputs = relevant.inputs
-            for place in _places_of_volume(inputs, token.decode()) if token else ():
-                inputs = changed(inputs, place, _ANY_VOLUME)
+            if token_volume:
+                for path in _find_volume_paths(inputs, token_volume.decode()):
+                    inputs = changed(inputs, path, _VOLUME_STAND_IN)
             serialized = evaluate(replace(request, inputs=inputs)).SerializeToString()
-            self._keep(key, serialized)
-        # Names are as long as their stand-ins, so all lengths in the response stay right.
-        stand_in, name = relevant.stand_in.encode(), relevant.name.encode()
-        if token:
-            serialized = token.join([piece.replace(stand_in, name) for piece in serialized.split(_ANY_VOLUME.encode())])
+            self._keep_response(digest, serialized)
+
+        # Names are as long as their stand-ins, so they can be put back without breaking protobuf's length prefixes.
+        stand_in = relevant.stand_in.encode()
+        name = relevant.name.encode()
+        if token_volume:
+            # With two calls of replace(), the second could change a name that the first has put back.
+            pieces = serialized.split(_VOLUME_STAND_IN.encode())
+            serialized = token_volume.join([piece.replace(stand_in, name) for piece in pieces])
         else:
             serialized = serialized.replace(stand_in, name)
         response = pb.EvaluateResponse.FromString(serialized)
+
+        # The rules saw a reduced Pod, but the caller expects the whole one with their changes.
         if relevant.inputs is not request.inputs and response.verdict.HasField("pod"):
             pod = response.verdict.pod
-            after = decode(pod.manifest or pod.text.encode())
-            pod.CopyFrom(encode_like(pod, relevant.restored("pod", request.inputs["pod"], after)))
+            reduced_pod = decode(pod.manifest or pod.text.encode())
+            whole_pod = relevant.restored("pod", request.inputs["pod"], reduced_pod)
+            pod.CopyFrom(encode_like(pod, whole_pod))
         return response
 
-    def _find(self, key: bytes) -> bytes | None:
+    def _find_response(self, key: bytes) -> bytes | None:
         with self._lock:
             if key not in self._entries:
                 return None
             self._entries.move_to_end(key)
-            self.counts = self.counts[0] + 1, self.counts[1]
+            hits, misses = self.counts
+            self.counts = hits + 1, misses
             data: bytes = self._entries[key][0]
             return data
 
-    def _keep(self, key: bytes, data: bytes) -> None:
+    def _keep_response(self, key: bytes, data: bytes) -> None:
         with self._lock:
-            self.counts = self.counts[0], self.counts[1] + 1
+            hits, misses = self.counts
+            self.counts = hits, misses + 1
             self._add({key: (data, len(data) + _OVERHEAD)}, is_of_node=False)
 
-    def _add(self, entries: Mapping[Hashable, tuple[Any, int]], *, is_of_node: bool) -> None:
-        cached, added = self._entries, 0
+    def _add(self, entries: Mapping[Hashable, _Entry], *, is_of_node: bool) -> None:
+        """Add the entries that are new, and drop the oldest until the rest fit. The caller holds the lock."""
+        added_bytes = 0
         for key, entry in entries.items():
-            if entry[1] <= self._max_bytes and cached.setdefault(key, entry) is entry:
-                added += entry[1]
-        self._count(added, is_of_node=is_of_node)
-        while self.size > self._max_bytes:
-            value, size = cached.popitem(last=False)[1]
-            self._count(-size, is_of_node=type(value) is CachedObject)
+            _, size = entry
+            # Another thread may have added the key meanwhile; its entry then stays.
+            if size <= self._max_bytes and self._entries.setdefault(key, entry) is entry:
+                added_bytes += size
+        self._adjust_size(added_bytes, is_of_node=is_of_node)
 
-    def _count(self, size: int, *, is_of_node: bool) -> None:
-        self.size += size
-        self.size_of_nodes += size if is_of_node else 0
+        while self.size > self._max_bytes:
+            _, (value, size) = self._entries.popitem(last=False)
+            self._adjust_size(-size, is_of_node=type(value) is CachedObject)
+
+    def _adjust_size(self, difference: int, *, is_of_node: bool) -> None:
+        self.size += difference
+        if is_of_node:
+            self.size_of_nodes += difference
 
 
 class AdaptiveResponseCache(ResponseCache):
@@ -143,73 +173,122 @@ class AdaptiveResponseCache(ResponseCache):
         """Return the response; requests that take many evaluations are always looked up."""
         hits, misses = self.counts
         self._credit -= 1
-        if -_SAMPLE < self._credit < 0 and not (message.advice or message.orders):
+        is_between_samples = -_SAMPLE < self._credit < 0
+        if is_between_samples and not (message.advice or message.orders):
             response = evaluate(request)
             self.counts = hits, misses + 1
             return response
+
         response = super().response(message, request, policy, evaluate)
-        self._credit = min(max(self._credit, 0) + (self.counts[0] - hits) * _SAMPLE, _MAX_CREDIT)
+        self._credit = max(self._credit, 0)
+        was_hit = self.counts[0] > hits
+        if was_hit:
+            self._credit = min(self._credit + _SAMPLE, _MAX_CREDIT)
         return response
 
 
-def _relevant(message: pb.EvaluateRequest, request: Request, policy: Policy) -> tuple[Relevant, bytes, bytes]:
-    """Return what a response depends on, the token volume that gets a stand-in, and the key with all settings."""
-    settings = _settings(message, policy)
+def _reduce_request(message: pb.EvaluateRequest, request: Request, policy: Policy) -> tuple[Relevant, bytes, bytes]:
+    """Return the inputs to evaluate, the name of the token volume if it gets a stand-in, and the cache key."""
+    settings = _collect_settings(message, policy)
     facets = settings.get("facets", ())
-    can_restore_pod = settings.get("pod") in ("manifest", "text") and "advice_verdicts" not in settings
+
+    # Objects in the response must be whole. We can restore only the Pod of the main verdict, and no typed one.
     wants_object = wanted(facets)("object")
-    if can_restore_pod or not wants_object:
-        relevant = reduce_lone_pod(policy, request) if ON_NODE in facets else policy.relevant(request)
-        if "advice" in settings:
-            from podlaw.analysis.fixes.preferences import SURROUNDINGS
+    can_restore_pod = settings.get("pod") in ("manifest", "text") and "advice_verdicts" not in settings
+    if wants_object and not can_restore_pod:
+        return _keep_whole_request(message, request, settings)
 
-            whole = {name: request.inputs[name] for name in SURROUNDINGS if name in request.inputs}
-            relevant = relevant._replace(inputs={**relevant.inputs, **whole}, key={**relevant.key, **whole})
-        covered = encode_key((settings, relevant.key))
-        if token := _token(relevant, covered):
-            covered = covered.replace(token, _ANY_VOLUME.encode())
-        stand_in = relevant.stand_in.encode()
-        is_distinct = not stand_in or covered.count(stand_in[:4]) == stand_in.count(stand_in[:4])
-        needs_escapes = wants_object and len(encode(relevant.name)) != len(encode(relevant.stand_in))
-        if is_distinct and not needs_escapes:
-            return relevant, token, covered
-    forms = [limit_range.WhichOneof("form") for limit_range in message.limit_ranges[:]]  # they may be returned
-    return Relevant(request.inputs, request.inputs), b"", encode_key((settings, forms, request.inputs))
+    relevant = reduce_lone_pod(policy, request) if ON_NODE in facets else policy.relevant(request)
+    if "advice" in settings:
+        relevant = _add_advice_inputs(relevant, request)
+    key = encode_key((settings, relevant.key))
+    token_volume = _find_replaceable_volume(relevant, key)
+    if token_volume:
+        key = key.replace(token_volume, _VOLUME_STAND_IN.encode())
+
+    # If another text of the request looks like the stand-in, the Pod's name would be put there too.
+    stand_in = relevant.stand_in.encode()
+    prefix = stand_in[:_PREFIX_LENGTH]
+    is_ambiguous = stand_in and key.count(prefix) != stand_in.count(prefix)
+    # A name that JSON escapes cannot be pasted into the returned Pod.
+    needs_escapes = wants_object and len(encode(relevant.name)) != len(encode(relevant.stand_in))
+    if is_ambiguous or needs_escapes:
+        return _keep_whole_request(message, request, settings)
+    return relevant, token_volume, key
 
 
-def _token(relevant: Relevant, covered: bytes) -> bytes:
-    """Return the name of the volume with the token, if the compiler found that rules only show it; else nothing."""
-    found = TOKEN.search(covered)
-    if found is None or _ANY_VOLUME[:4].encode() in covered:
+def _keep_whole_request(
+    message: pb.EvaluateRequest, request: Request, settings: Mapping[str, Any]
+) -> tuple[Relevant, bytes, bytes]:
+    """Return the result of :func:`_reduce_request` for a request that shares its response only with identical ones."""
+    # The response may return the LimitRanges, each in the form in which it was sent.
+    forms = [limit_range.WhichOneof("form") for limit_range in message.limit_ranges[:]]
+    key = encode_key((settings, forms, request.inputs))
+    return Relevant(request.inputs, request.inputs), b"", key
+
+
+def _add_advice_inputs(relevant: Relevant, request: Request) -> Relevant:
+    """Undo the reduction of the inputs of which advice reads more than admission does."""
+    from podlaw.analysis.fixes.preferences import SURROUNDINGS
+
+    whole = {name: request.inputs[name] for name in SURROUNDINGS if name in request.inputs}
+    return relevant._replace(inputs={**relevant.inputs, **whole}, key={**relevant.key, **whole})
+
+
+def _find_replaceable_volume(relevant: Relevant, key: bytes) -> bytes:
+    """Return the name of the token volume if a stand-in for it cannot change the answer; else ``b""``."""
+    match = TOKEN.search(key)
+    if match is None:
         return b""
-    places = _places_of_volume(relevant.inputs, found[0].decode())
-    if covered.count(found[0]) != len(places):  # rules could compare it with that other place
-        return b""
-    paths = dict.fromkeys([place[:3] + place[4::2] for place in places])  # without the indices
-    return found[0] if relevant.is_only_shown(*paths, _MOUNTS) else b""
+    if _VOLUME_STAND_IN[:_PREFIX_LENGTH].encode() in key:
+        return b""  # another text looks like the stand-in
+
+    name = match[0]
+    paths = _find_volume_paths(relevant.inputs, name.decode())
+    if key.count(name) != len(paths):
+        return b""  # the name also occurs elsewhere, and rules could compare the two
+
+    # The compiler knows fields without list indices, which are steps 3 and 5 of a path:
+    # pod.spec.containers[0].volumeMounts[1].name becomes pod.spec.containers.volumeMounts.name.
+    fields = dict.fromkeys([path[:3] + path[4::2] for path in paths])
+    # Rules compare volumes with mounts, which is harmless if both are renamed. So mounts count even if there are none.
+    return name if relevant.is_only_shown(*fields, _MOUNTS) else b""
 
 
-def _places_of_volume(inputs: Mapping[str, Any], name: str) -> list[Steps]:
-    """Return the places where a Pod names a volume: in the list of volumes, and in the mounts of containers."""
+def _find_volume_paths(inputs: Mapping[str, Any], name: str) -> list[Steps]:
+    """Return the paths at which a Pod names a volume: in its volumes, and in the mounts of all kinds of containers.
+
+    The Pod has not been validated yet, so any field can have the wrong type.
+    """
     spec = at(inputs, _SPEC)
-    places: list[Steps] = []
-    for field, items in spec.items() if type(spec) is dict else ():
-        for index, item in enumerate(items if type(items) is list else ()):
+    if type(spec) is not dict:
+        return []
+
+    paths: list[Steps] = []
+    for field, items in spec.items():
+        if type(items) is not list:
+            continue
+        for index, item in enumerate(items):
             if type(item) is not dict:
                 continue
             if field == "volumes" and item.get("name") == name:
-                places.append((*_SPEC, field, index, "name"))
-            for number, mount in enumerate(mounts if type(mounts := item.get("volumeMounts")) is list else ()):
+                paths.append((*_SPEC, field, index, "name"))
+
+            mounts = item.get("volumeMounts")
+            if type(mounts) is not list:
+                continue
+            for mount_index, mount in enumerate(mounts):
                 if type(mount) is dict and mount.get("name") == name:
-                    places.append((*_SPEC, field, index, "volumeMounts", number, "name"))
-    return places
+                    paths.append((*_SPEC, field, index, "volumeMounts", mount_index, "name"))
+    return paths
 
 
-def _settings(message: pb.EvaluateRequest, policy: Policy) -> dict[str, Any]:
-    """Return the digest of the rules, the fields of a message that do not become inputs, and the form of its object."""
+def _collect_settings(message: pb.EvaluateRequest, policy: Policy) -> dict[str, Any]:
+    """Return what a response depends on besides the inputs: the rules, the options, and the form of the object."""
     settings: dict[str, Any] = {"rules digest": policy.digest}
     for field, value in message.ListFields():
-        if (name := field.name) not in INPUT_FIELDS:
+        name = field.name
+        if name not in INPUT_FIELDS:
             settings[name] = value[:] if field.is_repeated else value
         elif name in OBJECTS:
             settings[name] = value.WhichOneof("form")
