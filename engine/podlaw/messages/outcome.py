@@ -21,7 +21,8 @@ class Outcome(NamedTuple):
     reason: str = ""
 
 
-_ADMITTED, _REJECTED = Outcome(pb.ADMISSION_ADMITTED), Outcome(pb.ADMISSION_REJECTED)
+_ADMITTED: Final = Outcome(pb.ADMISSION_ADMITTED)
+_REJECTED: Final = Outcome(pb.ADMISSION_REJECTED)
 
 
 def is_rejected(verdict: pb.Verdict | Verdict) -> bool:
@@ -55,8 +56,12 @@ def findings_of(
     verdict: pb.Verdict | None, severity: "pb.Severity" = pb.SEVERITY_REFUSED, *, is_limit: bool = False
 ) -> list[pb.Finding]:
     """Return the findings of a severity that are about the object itself, which may be a LimitRange or quota."""
-    found = (finding for finding in (verdict or pb.Verdict()).findings if finding.severity == severity)
-    return [finding for finding in found if is_own(finding.name, "" if is_limit else finding.root)]
+    if verdict is None:
+        return []
+    findings = [finding for finding in verdict.findings if finding.severity == severity]
+    if is_limit:
+        return [finding for finding in findings if finding.name != NOT_CHECKED]
+    return [finding for finding in findings if is_own(finding.name, finding.root)]
 
 
 def has_room(pod: pb.PodOnNode) -> bool:
@@ -65,16 +70,22 @@ def has_room(pod: pb.PodOnNode) -> bool:
 
 
 def doubt_on_node(pod: pb.PodOnNode, *, has_assumed_usage: bool) -> pb.Unknown | None:
-    """Return why a Pod has neither a yes nor a no for its fit, or for the eviction that an assumed usage asks about."""
+    """Return why it is unknown whether a Pod fits, or whether its assumed usage gets it evicted; None if known."""
     if pod.fit.fits == pb.DECISION_NO or pod.eviction.evicted == pb.DECISION_YES:
         return None
-    parts: tuple[str, ...] = ()
     if not has_room(pod):
-        parts = ("fit",)
-    elif has_assumed_usage and pod.eviction.evicted != pb.DECISION_NO and not unasked_doubt(pod):
-        parts = _OF_EVICTION
-    unexplained = pb.Unknown(part=parts[0], input="node", reason="does not decide it") if parts else None
-    return next((gap for gap in pod.unknown if gap.part in parts), unexplained)
+        return _first_gap(pod, ("fit",))
+    if has_assumed_usage and pod.eviction.evicted != pb.DECISION_NO and not unasked_doubt(pod):
+        return _first_gap(pod, _OF_EVICTION)
+    return None
+
+
+def _first_gap(pod: pb.PodOnNode, parts: tuple[str, ...]) -> pb.Unknown:
+    """Return why one of these parts is unknown, or a general reason if the rules give none."""
+    for gap in pod.unknown:
+        if gap.part in parts:
+            return gap
+    return pb.Unknown(part=parts[0], input="node", reason="does not decide it")
 
 
 def cause_of(gap: pb.Unknown) -> str:
@@ -93,7 +104,8 @@ def unasked_doubt(pod: pb.PodOnNode, cause: Callable[[pb.Unknown], str] = cause_
 
 def doubt_finding(gap: pb.Unknown, pod: pb.PodOnNode, cause: Callable[[pb.Unknown], str] = cause_of) -> pb.Finding:
     """Return the warning about an open question on a node."""
-    text = f"{'whether the Pod fits' if gap.part == 'fit' else 'eviction'} is not checked: {cause(gap)}"
+    question = "whether the Pod fits" if gap.part == "fit" else "eviction"
+    text = f"{question} is not checked: {cause(gap)}"
     return pb.Finding(
         name=NOT_CHECKED_ON_NODE,
         severity=pb.SEVERITY_WARNING,

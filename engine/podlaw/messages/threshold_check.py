@@ -20,43 +20,58 @@ _UNKNOWN: Final = "these rules change the eviction order; set an assumed usage t
 def check_thresholds(
     pods: Iterable[pb.PodOnNode], policy: Policy, placed: PlacedPod, kubernetes: str, is_cancelled: IsCancelled
 ) -> None:
-    """Mark thresholds as unknown unless the order changes there; ``pods`` are messages about the Pod of the request."""
-    if (part := _changed_rules(policy)) is None:
+    """Rank the Pod at usages around each threshold, and mark the threshold as unknown if a ranking contradicts it.
+
+    All ``pods`` are messages about the Pod of the request.
+    """
+    node_rules = _changed_rules(policy)
+    if node_rules is None:
         return
-    minor, question = minor_of(part.outline, kubernetes), question_of(part.outline, "ranking")
+    minor = minor_of(node_rules.outline, kubernetes)
+    question = question_of(node_rules.outline, "ranking")
 
     @cache
-    def goes_first(signal: str, resource: str, usage: int) -> str:
-        given = {**placed.inputs, "signal": signal, "assumedUsage": {resource: str(min(usage, _HUGE))}}
-        request = Request(inputs_for(part, question, minor, given) if question else given, minor, question="ranking")
-        return str(part.evaluate(request, is_cancelled).conclusions.get("evicted"))
+    def first_victim(signal: str, resource: str, usage: int) -> str:
+        assumed = {**placed.inputs, "signal": signal, "assumedUsage": {resource: str(min(usage, _HUGE))}}
+        inputs = inputs_for(node_rules, question, minor, assumed) if question else assumed
+        verdict = node_rules.evaluate(Request(inputs, minor, question="ranking"), is_cancelled)
+        return str(verdict.conclusions.get("evicted"))
 
     for pod in pods:
         names = pod.object.name, f"{pod.object.namespace}/{pod.object.name}"
         for threshold in pod.usage_thresholds:
-            if any(
-                (goes_first(threshold.signal, threshold.resource, usage) in names) != is_first
-                for usage, is_first in _claims(threshold)
-            ):
-                threshold.can_be_first, threshold.reason = pb.DECISION_UNKNOWN, _UNKNOWN
-                threshold.ClearField("first_from")
+            for usage, should_be_first in _claims(threshold):
+                is_first = first_victim(threshold.signal, threshold.resource, usage) in names
+                if is_first != should_be_first:
+                    threshold.can_be_first = pb.DECISION_UNKNOWN
+                    threshold.reason = _UNKNOWN
+                    threshold.ClearField("first_from")
+                    break
 
 
 def _claims(threshold: pb.UsageThreshold) -> list[tuple[int, bool]]:
-    """Return usages, each with whether the Pod is then the first to go. Just below the threshold, it may tie."""
+    """Return what a threshold implies: usages, each with whether the Pod is then the first to be evicted."""
+    if threshold.can_be_first == pb.DECISION_NO:
+        return [(0, False), (_HUGE, False)]
     if threshold.can_be_first != pb.DECISION_YES:
-        return [(0, False), (_HUGE, False)] if threshold.can_be_first == pb.DECISION_NO else []
-    least = threshold.first_from
-    return [(least, True), (_HUGE, True), *([(least - 2, False)] if least > 1 else [])]
+        return []
+
+    claims = [(threshold.first_from, True), (_HUGE, True)]
+    if threshold.first_from > 1:
+        claims.append((threshold.first_from - 2, False))  # at one below the threshold, the Pod may tie with another
+    return claims
 
 
 @lru_cache(16)
 def _changed_rules(policy: Policy) -> Policy | None:
     """Return the rules about nodes if they are not the shipped ones."""
-    if (own := receiver(policy)) is None:
+    handover = receiver(policy)
+    if handover is None:
         return None
-    part = own[0]
+    node_rules = handover[0]
     if not policy.rules.simulations:
-        return part if part.outline.has_house_rules else None
-    shipped = tuple(entry["digest"] for entry in recorded().values())
-    return None if all(summary.digest.startswith(shipped) for summary in part.describe()) else part
+        return node_rules if node_rules.outline.has_house_rules else None
+
+    shipped_digests = tuple(entry["digest"] for entry in recorded().values())
+    is_shipped = all(rule_set.digest.startswith(shipped_digests) for rule_set in node_rules.describe())
+    return None if is_shipped else node_rules
