@@ -30,7 +30,7 @@ def labelled(finding: pb.Finding | Finding) -> str:
 
 
 def beside_table(finding: pb.Finding) -> str:
-    """Return the same for a screen that also shows the table of the finding."""
+    """Return the summary of a finding for a screen that also shows its table, without what the table repeats."""
     short = finding.explanation.more.get("besideTable")
     return labelled(pb.Finding(summary=short, rule=finding.rule) if short else finding)
 
@@ -42,41 +42,60 @@ def contradiction(finding: pb.Finding) -> str:
 
 def name_objects(response: pb.EvaluateResponse, inputs: Mapping[str, Any]) -> None:
     """Add to each finding the name of the object that it is about."""
-    objects: dict[str, ObjectName] = {}
     findings = response.verdict.findings[:]  # a slice is faster to loop over
     for answer in response.answers[:]:
         findings += answer.verdict.findings
-    for outcome in response.orders.outcomes if response.HasField("orders") else ():
-        findings += outcome.findings
+    if response.HasField("orders"):
+        for outcome in response.orders.outcomes:
+            findings += outcome.findings
+
+    names: dict[str, ObjectName] = {}
     for finding in findings:
-        if (root := finding.root) not in objects:
-            objects[root] = _object(root, inputs)
-        named = finding.object
-        named.kind, named.namespace, named.name = objects[root]
+        root = finding.root
+        if root not in names:
+            names[root] = _name_object_at(root, inputs)
+        reference = finding.object
+        reference.kind, reference.namespace, reference.name = names[root]
 
 
 def add_changes(findings: Sequence[pb.Finding], fix: "Fix") -> None:
     """Add the changes of a fix to the findings that they solve; without changes, say why there is no fix."""
-    refused = rejections_among(findings)
-    own = {(_holder(one.explanation.at), one.explanation.resource): one for one in reversed(refused)}
+    rejections = rejections_among(findings)
+    first_rejections: dict[tuple[str, str], pb.Finding] = {}
+    for finding in rejections:
+        first_rejections.setdefault((_owner_path(finding.explanation.at), finding.explanation.resource), finding)
+
     for change in fix.changes:
-        message = pb.Change(path=change.path, before=change.before, after=change.after)
-        resource = change.path.partition(".resources.")[2].partition("[")[2].removesuffix("]")
-        own.get((_holder(change.path), resource), refused[0]).changes.append(message)
-    # Without changes, there is a contradiction or else a lone cause, which is the first that Kubernetes reports.
-    reported = [finding for finding in refused if finding.reported] if len(fix.conflict) == 1 else []
-    carrier = ([finding for finding in refused if finding.changes] or reported or refused)[0]
+        amount_path = change.path.partition(".resources.")[2]  # such as limits[cpu]
+        resource = amount_path.partition("[")[2].removesuffix("]")
+        rejection = first_rejections.get((_owner_path(change.path), resource), rejections[0])
+        rejection.changes.append(pb.Change(path=change.path, before=change.before, after=change.after))
+
+    carrier = _choose_note_carrier(rejections, fix)
     add_notes(carrier, fix)
     if not fix.changes:
         carrier.no_fix = "; ".join(dict.fromkeys(finding.summary for finding in fix.conflict))
 
 
-def _holder(path: str) -> str:
+def _choose_note_carrier(rejections: Sequence[pb.Finding], fix: "Fix") -> pb.Finding:
+    """Return the rejection that gets the notes about the fix as a whole."""
+    for finding in rejections:
+        if finding.changes:
+            return finding
+    # Without changes, there is a contradiction or else a lone cause, which is the first that Kubernetes reports.
+    if len(fix.conflict) == 1:
+        for finding in rejections:
+            if finding.reported:
+                return finding
+    return rejections[0]
+
+
+def _owner_path(path: str) -> str:
     """Return the path of the container or Pod whose amount is at a path."""
     return path.partition(".resources.")[0]
 
 
-def _object(root: str, inputs: Mapping[str, Any]) -> ObjectName:
+def _name_object_at(root: str, inputs: Mapping[str, Any]) -> ObjectName:
     """Return the name of the object at ``root``; without ``root``, of the object that the request is about."""
     root = root or next((name for name in _KINDS if name in inputs), "")
     name, _, number = root.removesuffix("]").partition("[")
@@ -97,7 +116,9 @@ def finding_message(finding: Finding, into: pb.Finding | None = None) -> pb.Find
     """Return the message of a finding, still without the name of its object; ``into`` is an empty one to fill."""
     message = pb.Finding() if into is None else into
     message.MergeFromString(
-        _recurring(finding.rule, finding.severity, finding.type, finding.stage, finding.reported, finding.root)
+        _serialize_shared_fields(
+            finding.rule, finding.severity, finding.type, finding.stage, finding.reported, finding.root
+        )
     )
     message.summary, message.message, message.field = finding.summary, finding.message, finding.field
     explanation(finding.explanation, message.explanation)
@@ -113,7 +134,9 @@ def finding_message(finding: Finding, into: pb.Finding | None = None) -> pb.Find
 
 
 @lru_cache(1024)
-def _recurring(rule: RuleReference, severity: str, type_: str, stage: str, reported: bool, root: str) -> bytes:  # noqa: PLR0913, PLR0917
+def _serialize_shared_fields(  # noqa: PLR0913, PLR0917
+    rule: RuleReference, severity: str, type_: str, stage: str, reported: bool, root: str
+) -> bytes:
     """Return the fields that the findings of a rule share; parsing them is faster than setting them."""
     return pb.Finding(
         name=rule.finding,
@@ -131,13 +154,13 @@ def comparisons(found: Iterable[Comparison]) -> list[pb.Comparison]:
     """Return the messages of comparisons."""
     return [
         pb.Comparison(
-            left=one.left,
-            operator=one.operator,
-            right=one.right,
-            left_value=one.left_value,
-            right_value=one.right_value,
+            left=comparison.left,
+            operator=comparison.operator,
+            right=comparison.right,
+            left_value=comparison.left_value,
+            right_value=comparison.right_value,
         )
-        for one in found
+        for comparison in found
     ]
 
 

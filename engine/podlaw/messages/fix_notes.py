@@ -1,4 +1,9 @@
-"""What people must know before they apply a fix: its risks, an alternative, and the quota that it needs."""
+"""What people must know before they apply a fix: its risks, an alternative, and the quota that it needs.
+
+These notes travel in ``Explanation.more`` of a finding: :func:`add_notes` writes them, and :func:`fix_advice` turns
+them into lines for the screen. The *changes* edit the rejected object. The *alternative* is what to do instead if
+they are risky, such as raising the maximum of a LimitRange.
+"""
 
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Final, NamedTuple
@@ -8,20 +13,22 @@ from podlaw.v1 import policy_pb2 as pb
 if TYPE_CHECKING:
     from podlaw.analysis.fixes import Fix
 
+# The keys of the notes.
 QUOTA_NEEDED: Final = "quotaNeeded"
 ALTERNATIVE_QUOTA_NEEDED: Final = "alternativeQuotaNeeded"
 CONTRADICTION: Final = "contradiction"
 RISK: Final = "risk"
-"""The keys of the notes in ``Explanation.more``."""
-TABLE: Final = "Table"
-IN_TABLE: Final = "InTable"
-BESIDE_TABLE: Final = "BesideTable"
-"""After the key of a note about a quota: its table, the words that the table repeats, and the note without them."""
-QUOTA: Final = "Quota"
-"""The label of that note."""
 _CAUSE: Final = "houseValues"
 _ALTERNATIVE: Final = "alternative"
 _ALTERNATIVE_RISK: Final = "alternativeRisk"
+
+# A note about a quota can have a table. The keys of its parts have these suffixes, as in `quotaNeededTable`.
+TABLE: Final = "Table"
+IN_TABLE: Final = "InTable"  # the words of the note that the table repeats
+BESIDE_TABLE: Final = "BesideTable"  # the note without those words
+
+QUOTA: Final = "Quota"
+"""The label of a line of advice about a quota."""
 
 
 class Advice(NamedTuple):
@@ -39,9 +46,13 @@ class Advice(NamedTuple):
 
 def add_notes(finding: pb.Finding, fix: "Fix") -> None:
     """Add the notes on a fix to a finding."""
+    contradiction = ""
+    if len(fix.conflict) > 1:
+        contradiction = "; ".join(requirement.summary for requirement in fix.conflict)
+
     notes = {
         _CAUSE: "; ".join(fix.causes),
-        CONTRADICTION: "; ".join(one.summary for one in fix.conflict) if len(fix.conflict) > 1 else "",
+        CONTRADICTION: contradiction,
         RISK: "; ".join(fix.risks),
         _ALTERNATIVE: ", and ".join(fix.alternatives),
         _ALTERNATIVE_RISK: "; ".join(fix.alternative_risks),
@@ -60,7 +71,10 @@ def set_alternative(finding: pb.Finding, texts: Iterable[str]) -> None:
 
 def alternative_of(findings: Iterable[pb.Finding]) -> str:
     """Return what to do instead of risky changes; "" if nothing helps."""
-    return next(filter(None, (finding.explanation.more.get(_ALTERNATIVE) for finding in findings)), "")
+    for finding in findings:
+        if alternative := finding.explanation.more.get(_ALTERNATIVE):
+            return alternative
+    return ""
 
 
 def is_risky(findings: Iterable[pb.Finding]) -> bool:
@@ -74,24 +88,34 @@ def fix_lines(changes: str, findings: Iterable[pb.Finding]) -> list[str]:
 
 
 def fix_advice(changes: str, findings: Iterable[pb.Finding]) -> list[Advice]:
-    """Return the lines of advice, given the text of the changes. No cut or large raise is called the fix."""
+    """Return the lines of advice, given the text of the changes. Only a harmless step is labelled "Fix"."""
     notes = {key: text for finding in findings for key, text in finding.explanation.more.items()}
-    is_harmless = _ALTERNATIVE_RISK not in notes
-    label = "Fix"
-    if _ALTERNATIVE in notes:
-        label = "Risky alternative"
-    elif RISK in notes:
-        label = "Risky change"
     lines = (
         Advice("Cause", notes.get(_CAUSE, "")),
-        Advice("Fix" if is_harmless else "Risky change", notes.get(_ALTERNATIVE, ""), is_fix=is_harmless),
+        _alternative_advice(notes),
         Advice("Risk", notes.get(_ALTERNATIVE_RISK, "")),
         _quota_advice(notes, ALTERNATIVE_QUOTA_NEEDED),
-        Advice(label, changes, is_fix=_ALTERNATIVE not in notes and RISK not in notes),
+        _changes_advice(notes, changes),
         Advice("Risk", notes.get(RISK, "")),
         _quota_advice(notes, QUOTA_NEEDED),
     )
     return [line for line in lines if line.text]
+
+
+def _alternative_advice(notes: Mapping[str, str]) -> Advice:
+    text = notes.get(_ALTERNATIVE, "")
+    if _ALTERNATIVE_RISK in notes:
+        return Advice("Risky change", text)
+    return Advice("Fix", text, is_fix=True)
+
+
+def _changes_advice(notes: Mapping[str, str], changes: str) -> Advice:
+    if _ALTERNATIVE in notes:
+        # The alternative is shown first, so for the reader the changes are the second choice.
+        return Advice("Risky alternative", changes)
+    if RISK in notes:
+        return Advice("Risky change", changes)
+    return Advice("Fix", changes, is_fix=True)
 
 
 def _quota_advice(notes: Mapping[str, str], key: str) -> Advice:
@@ -101,7 +125,12 @@ def _quota_advice(notes: Mapping[str, str], key: str) -> Advice:
 
 
 def own_changes(finding: pb.Finding, findings: Sequence[pb.Finding]) -> Sequence[pb.Finding]:
-    """Return the findings whose changes are shown with this one. Risky changes all stand beside their risk."""
+    """Return the findings whose changes are shown under this one.
+
+    Usually each shows its own. Risky changes are all shown together, under the finding that names the risk.
+    """
     if is_risky([finding]):
         return findings
-    return [] if finding.changes and is_risky(findings) else [finding]
+    if finding.changes and is_risky(findings):
+        return []
+    return [finding]
