@@ -23,19 +23,21 @@ def misspelt_limits(inputs: Mapping[str, Any]) -> str:
     """Return why the object of a request is not checked; "" if its limits are spelt correctly."""
     for name, kind in _INPUTS:
         for value in inputs.get(name, ()):
-            if id(value) not in _correct and (reason := _reason(kind, value)):
+            if id(value) not in _correct and (reason := _find_misspelling(kind, value)):
                 return reason
     return ""
 
 
-def _reason(kind: str, value: Any) -> str:
+def _find_misspelling(kind: str, value: Any) -> str:
     if not value:
         return f"a {kind} of the request is empty"
+
     entry = shipped_kinds().built_in.get(kind)
     title = f"{kind} {text_at(value, 'metadata', 'name')}".strip()
     limits = {key: inner for key, inner in value.items() if key not in ("metadata", "status")}
     if entry and (gap := misspelt_limit(title, "", islice(misspellings(entry, limits), 1))):
         return f"{gap.reason}; {ADVICE}" if is_from_to_dict(value) else gap.reason
+
     if len(_correct) >= _MAX_CACHED:
         _correct.clear()
     if len(encode(value)) <= _MAX_SIZE:

@@ -29,19 +29,26 @@ def is_from_to_dict(value: Mapping[str, Any]) -> bool:
 
 
 def snake_case_field(inputs: Mapping[str, Any], policy: Policy, *, is_on_node: bool) -> UnreadField | None:
-    """Return the first such field. The rules about nodes count only if they are asked."""
+    """Return the first field that rules would read if it were in camel case, such as ``init_containers``."""
     if not _SNAKE_KEY.search(encode(inputs)):
         return None
-    for part in filter(None, (policy, policy.parts.get("node") if is_on_node else None)):
-        schema = part.outline.fact_schema
-        for name in filter(inputs.__contains__, schema.inputs):
-            if unread := next(_search(schema, inputs[name], (name,), (), schema.inputs[name].type), None):
+
+    schemas = [policy.outline.fact_schema]
+    if is_on_node and "node" in policy.parts:
+        schemas.append(policy.parts["node"].outline.fact_schema)
+    for schema in schemas:
+        for name, declared in schema.inputs.items():
+            if name not in inputs:
+                continue
+            unread_fields = _search(schema, inputs[name], (name,), (), declared.type)
+            if unread := next(unread_fields, None):
                 return unread
     return None
 
 
 def snake_case_on_node(inputs: Mapping[str, Any], policy: Policy) -> UnreadField | None:
-    """Do the same for the Node and its Pods. There are many Pods, and a converted one shows it in its spec."""
+    """Return the first field in snake case that rules miss in the Node or its Pods."""
+    # There are many Pods, so search only those with an underscore in a key of their spec. None keeps the indices right.
     pods = [
         pod if type(spec := pod.get("spec")) is dict and "_" in "".join(spec) else None for pod in inputs["nodePods"]
     ]
@@ -49,16 +56,24 @@ def snake_case_on_node(inputs: Mapping[str, Any], policy: Policy) -> UnreadField
 
 
 def _search(schema: FactSchema, value: Any, path: Steps, rest: tuple[str, ...], type_: Type) -> Iterator[UnreadField]:
-    """Search the ``rest`` of the way from a value to a fact, and then the fields of that fact."""
-    if not rest and type_.of and isinstance(value, list):
+    """Yield the unread fields in a value at ``path``. The keys in ``rest`` lead from it to a fact of ``type_``."""
+    if rest:
+        if isinstance(value, dict):
+            name = rest[0]
+            if not name.islower():  # a single word is the same in snake case
+                yield from _find_snake_spellings(value, path, name)
+            yield from _search(schema, value.get(name), (*path, name), rest[1:], type_)
+    elif type_.of and isinstance(value, list):
         for index, item in enumerate(value):
             yield from _search(schema, item, (*path, index), (), type_.of)
-    elif not rest and type_.kind and isinstance(value, dict):
+    elif type_.kind and isinstance(value, dict):
         for field in schema.kinds[type_.name].fields.values():
-            yield from _search(schema, value, path, field.path, field.type) if field.path else ()
-    elif rest and isinstance(value, dict):
-        name = rest[0]
-        for key in () if name.islower() else value:
-            if "_" in key and key.replace("_", "") == name.lower() and value[key] not in (None, "", []):
-                yield UnreadField(path_text((*path, key)), f"is not read, because Kubernetes calls it {name}; {ADVICE}")
-        yield from _search(schema, value.get(name), (*path, name), rest[1:], type_)
+            if field.path:
+                yield from _search(schema, value, path, field.path, field.type)
+
+
+def _find_snake_spellings(fields: Mapping[str, Any], path: Steps, name: str) -> Iterator[UnreadField]:
+    """Yield the fields that spell ``name`` with underscores, unless they are empty."""
+    for key, value in fields.items():
+        if "_" in key and key.replace("_", "") == name.lower() and value not in (None, "", []):
+            yield UnreadField(path_text((*path, key)), f"is not read, because Kubernetes calls it {name}; {ADVICE}")

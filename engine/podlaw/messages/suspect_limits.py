@@ -18,11 +18,18 @@ def suspect_limits(inputs: Mapping[str, Any]) -> Iterator[pb.Finding]:
     subject = inputs.get("pod") or inputs.get("persistentVolumeClaim")
     if not subject:
         return
-    own = text_at(subject, "metadata", "namespace") or text_at(inputs, "namespace", "metadata", "name")
-    for index, limit_range in enumerate(inputs.get("limitRanges", ()) if own else ()):
-        if (other := text_at(limit_range, "metadata", "namespace")) not in ("", own):
-            text = f"is in namespace {other}, but was applied to an object in {own}: send the LimitRanges of {own}"
-            yield _warning(OTHER_NAMESPACE, f"limitRanges[{index}]", "LimitRange", limit_range, text)
+
+    namespace = text_at(subject, "metadata", "namespace") or text_at(inputs, "namespace", "metadata", "name")
+    if namespace:
+        for index, limit_range in enumerate(inputs.get("limitRanges", ())):
+            range_namespace = text_at(limit_range, "metadata", "namespace")
+            if range_namespace not in ("", namespace):
+                text = (
+                    f"is in namespace {range_namespace}, but was applied to an object in {namespace}: "
+                    f"send the LimitRanges of {namespace}"
+                )
+                yield _warning(OTHER_NAMESPACE, f"limitRanges[{index}]", "LimitRange", limit_range, text)
+
     for index, quota in enumerate(inputs.get("resourceQuotas", ())):
         if not at(quota, ("status", "hard")) and at(quota, ("spec", "hard")):
             text = "has no status.hard, so it limits nothing: send it as the cluster has it, with its status"

@@ -1,4 +1,8 @@
-"""Leaves an object unchecked if a rule uses a field that its typed message cannot carry."""
+"""Leaves an object unchecked if a rule uses a field that its typed message cannot carry.
+
+The messages of ``podlaw.core.v1`` have only some of Kubernetes' fields. A house rule that reads another one would
+always find it empty, and could give a wrong answer. Such a pair of a rule and a field is a *gap*.
+"""
 
 from collections.abc import Iterator
 from typing import Any, Final, NamedTuple
@@ -44,26 +48,40 @@ class _Gap(NamedTuple):
     """None for a rule about the node, which runs with every operation."""
 
 
-_gaps: Final[WeakKeyDictionary[Policy, list[_Gap]]] = WeakKeyDictionary()
+_gaps_by_policy: Final[WeakKeyDictionary[Policy, list[_Gap]]] = WeakKeyDictionary()
 
 
 def check_typed_objects(message: pb.EvaluateRequest, request: Request, policy: Policy, verdict: pb.Verdict) -> None:
     """Mark a verdict as not checked if it may differ from that of the text. Rejections by other rules stand."""
-    if (known := _gaps.get(policy)) is None:
-        known = _gaps[policy] = list(_find_gaps(policy))
-    gaps = known and [gap for gap in known if _applies(gap, message, request)]
-    if not gaps:
+    possible_gaps = _gaps_by_policy.get(policy)
+    if possible_gaps is None:
+        possible_gaps = _gaps_by_policy[policy] = list(_find_gaps(policy))
+    if not possible_gaps:
         return
-    of_admission = [gap for gap in gaps if gap.operations is not None]
-    rejections = rejections_among(verdict.findings)
-    other_rules = {finding.name for finding in rejections} - {gap.rule for gap in of_admission}
-    if other_rules and not any(gap.affects_others for gap in of_admission):
-        return
-    for finding in rejections:
+
+    gaps = [gap for gap in possible_gaps if _applies(gap, message, request)]
+    if gaps and not _is_rejected_anyway(verdict, gaps):
+        _mark_not_checked(verdict, _describe(gaps[0]))
+
+
+def _is_rejected_anyway(verdict: pb.Verdict, gaps: list[_Gap]) -> bool:
+    """Whether a rule rejects the object no matter what the missing fields contain."""
+    admission_gaps = [gap for gap in gaps if gap.operations is not None]
+    if any(gap.affects_others for gap in admission_gaps):
+        return False
+    unreliable_rules = {gap.rule for gap in admission_gaps}
+    return any(finding.name not in unreliable_rules for finding in rejections_among(verdict.findings))
+
+
+def _mark_not_checked(verdict: pb.Verdict, reason: str) -> None:
+    """Withdraw all rejections, and add the warning that makes the outcome "not checked"."""
+    for finding in rejections_among(verdict.findings):
         verdict.findings.remove(finding)
-    verdict.allowed, verdict.stage, verdict.code, verdict.digest = True, "", 0, ""
-    text = _describe(gaps[0])
-    verdict.findings.add(name=NOT_CHECKED, severity=pb.SEVERITY_WARNING, summary=text, message=text)
+    verdict.allowed = True
+    verdict.stage = ""
+    verdict.code = 0
+    verdict.digest = ""
+    verdict.findings.add(name=NOT_CHECKED, severity=pb.SEVERITY_WARNING, summary=reason, message=reason)
 
 
 def _describe(gap: _Gap) -> str:
@@ -73,18 +91,23 @@ def _describe(gap: _Gap) -> str:
 
 
 def _applies(gap: _Gap, message: pb.EvaluateRequest, request: Request) -> bool:
-    sent = {
+    """Whether the rule of a gap runs for this request, and gets an object that lacks the field."""
+    node_pods = message.node.pods[:]
+    if gap.operations is None:
+        rule_runs = "nodePods" in request.inputs
+        node_pods = [message.pod, *node_pods]  # the rules about the node see the new Pod among the others
+    else:
+        operation = f"{request.operation}/{request.subresource}".rstrip("/")
+        rule_runs = operation in gap.operations
+
+    objects_by_input = {
         "pod": [message.pod],
         "persistentVolumeClaim": [message.persistent_volume_claim],
         "limitRanges": message.limit_ranges[:],
         "node": [message.node.node],
-        "nodePods": [message.pod, *message.node.pods] if gap.operations is None else message.node.pods[:],
+        "nodePods": node_pods,
     }
-    if gap.operations is None:
-        is_run = "nodePods" in request.inputs
-    else:
-        is_run = f"{request.operation}/{request.subresource}".rstrip("/") in gap.operations
-    return is_run and any(_lacks(one, gap.path) for one in sent[gap.input])
+    return rule_runs and any(_lacks(sent, gap.path) for sent in objects_by_input[gap.input])
 
 
 def _lacks(sent: pb.KubernetesObject, path: str) -> bool:
@@ -94,15 +117,23 @@ def _lacks(sent: pb.KubernetesObject, path: str) -> bool:
 
 
 def _find_gaps(policy: Policy) -> Iterator[_Gap]:
-    for part in filter(None, (policy, policy.parts.get("node"))):
-        for name in MESSAGES:
-            paths = lost_fields(part.outline.fact_schema, name)
-            for rule in rules_using(part, frozenset(paths)) if paths else ():
-                # Most rules of admission read the fields of one Pod, not those of its neighbours.
-                if part is not policy or name != "nodePods" or name in rule.words:
-                    operations = rule.operations if part is policy else None
-                    for fact in sorted(rule.words & paths.keys()):
-                        yield _Gap(name, paths[fact], rule.finding, rule.affects_others, operations)
+    yield from _find_gaps_in(policy, is_admission=True)
+    if node_policy := policy.parts.get("node"):
+        yield from _find_gaps_in(node_policy, is_admission=False)
+
+
+def _find_gaps_in(policy: Policy, *, is_admission: bool) -> Iterator[_Gap]:
+    for input_name in MESSAGES:
+        lost_paths = lost_fields(policy.outline.fact_schema, input_name)
+        if not lost_paths:
+            continue
+        for rule in rules_using(policy, frozenset(lost_paths)):
+            # Most rules of admission read the fields of one Pod, not those of its neighbours.
+            if is_admission and input_name == "nodePods" and input_name not in rule.words:
+                continue
+            operations = rule.operations if is_admission else None
+            for fact in sorted(rule.words & lost_paths.keys()):
+                yield _Gap(input_name, lost_paths[fact], rule.finding, rule.affects_others, operations)
 
 
 def lost_fields(schema: FactSchema, name: str) -> dict[str, str]:
@@ -110,17 +141,21 @@ def lost_fields(schema: FactSchema, name: str) -> dict[str, str]:
     if name not in schema.inputs:
         return {}
     type_ = schema.inputs[name].type
-    return dict(_walk(schema, (type_.of or type_).name, MESSAGES[name].DESCRIPTOR, ()))
+    return dict(_find_lost_facts(schema, (type_.of or type_).name, MESSAGES[name].DESCRIPTOR, ()))
 
 
-def _walk(schema: FactSchema, kind: str, descriptor: Any, start: tuple[str, ...]) -> Iterator[tuple[str, str]]:
+def _find_lost_facts(
+    schema: FactSchema, kind: str, descriptor: Any, prefix: tuple[str, ...]
+) -> Iterator[tuple[str, str]]:
+    """Compare a kind of fact with its message, and yield the name and path of each fact that the message lacks."""
     for fact in filter(_is_sent, schema.kinds[kind].fields.values()):
-        field, element = field_at(descriptor, fact.path), fact.type.of or fact.type
-        inner = field and message_in(field)
-        path = ".".join(start + fact.path)
-        if inner and element.kind:
-            yield from _walk(schema, element.name, inner, start + fact.path)
-        elif inner or not field:
+        element_type = fact.type.of or fact.type
+        field = field_at(descriptor, fact.path)
+        nested_message = field and message_in(field)
+        path = ".".join(prefix + fact.path)
+        if nested_message and element_type.kind:
+            yield from _find_lost_facts(schema, element_type.name, nested_message, prefix + fact.path)
+        elif nested_message or not field:
             # A message has only some of the fields, so it cannot be read as a whole.
             yield fact.name, path
         elif path == _NOMINATION and fact.name != _SHIPPED_NOMINATION:
@@ -129,4 +164,7 @@ def _walk(schema: FactSchema, kind: str, descriptor: Any, start: tuple[str, ...]
 
 def _is_sent(fact: Field) -> bool:
     """Whether a fact comes from the caller."""
-    return fact.path[:1] not in ((), ("podlaw",)) and not ("names" in fact.reading and fact.name in _SHIPPED_NAMES)
+    if not fact.path or fact.path[0] == "podlaw":
+        return False
+    lists_field_names = "names" in fact.reading and fact.name in _SHIPPED_NAMES
+    return not lists_field_names

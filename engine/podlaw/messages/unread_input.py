@@ -20,9 +20,13 @@ NOT_READ: Final = "node-state/not-read"
 def check_objects(inputs: Mapping[str, Any], policy: Policy, response: pb.EvaluateResponse) -> None:
     """Leave the object unchecked if the rules miss a part of it or of its limits. A rejection stands."""
     is_on_node = "nodePods" in inputs
-    if unread := snake_case_field(admission_inputs(inputs) if is_on_node else inputs, policy, is_on_node=is_on_node):
+    objects = admission_inputs(inputs) if is_on_node else inputs
+    if unread := snake_case_field(objects, policy, is_on_node=is_on_node):
         _withdraw_assurances(response, unread)
-    text = f"{proto_path(unread.path)} {unread.reason}" if unread else misspelt_limits(inputs)
+        text = f"{proto_path(unread.path)} {unread.reason}"
+    else:
+        text = misspelt_limits(inputs)
+
     if text and not is_rejected(response.verdict):
         response.verdict.findings.add(name=NOT_CHECKED, severity=pb.SEVERITY_WARNING, summary=text, message=text)
 
@@ -38,7 +42,7 @@ def check_node_state(inputs: Mapping[str, Any], policy: Policy, response: pb.Eva
 
 
 def _withdraw_assurances(response: pb.EvaluateResponse, unread: UnreadField) -> None:
-    """Say of no Pod that it fits or stays."""
+    """Turn each "fits" and "is not evicted" into "unknown", because the unread field could change it."""
     for pod in (response.verdict.on_node, *response.node_report.pods):
         if has_room(pod):
             pod.fit.fits = pb.DECISION_UNKNOWN
@@ -50,12 +54,14 @@ def _withdraw_assurances(response: pb.EvaluateResponse, unread: UnreadField) -> 
 
 
 def _warn(response: pb.EvaluateResponse, unread: UnreadField) -> None:
-    field, verdict = proto_path(unread.path), response.verdict
+    field = proto_path(unread.path)
     text = f"{field} {unread.reason}"
     finding = pb.Finding(
         name=NOT_READ, severity=pb.SEVERITY_WARNING, root="node", field=field, summary=text, message=text
     )
     if response.HasField("node_report"):
         response.node_report.findings.append(finding)
-    if response.HasField("verdict"):
-        (verdict.on_node if verdict.HasField("on_node") else verdict).findings.append(finding)
+    if response.verdict.HasField("on_node"):
+        response.verdict.on_node.findings.append(finding)
+    elif response.HasField("verdict"):
+        response.verdict.findings.append(finding)
