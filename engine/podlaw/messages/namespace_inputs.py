@@ -19,14 +19,15 @@ def namespace_inputs(message: pb.EvaluateRequest, errors: list[FieldViolation]) 
         text = f"holds {len(message.objects)} objects; at most {MAX_OBJECTS} are taken"
         errors.append(FieldViolation("objects", text, TOO_MANY))
         return {}
-    objects = [_object(sent, f"objects[{number}]", errors) for number, sent in enumerate(message.objects)]
+    objects = [_read_object(sent, f"objects[{number}]", errors) for number, sent in enumerate(message.objects)]
     return {"objects": objects, "nodeCount": message.node_count or None}
 
 
 def policy_for_question(policy: Policy, question: str) -> Policy:
     """Return the policy for a question: a copy of the rules without ``namespace/`` uses the shipped folder."""
-    is_lacking = question == QUESTION and question not in policy.outline.questions()
-    return (shipped_policy() or policy) if is_lacking else policy
+    if question == QUESTION and question not in policy.outline.questions():
+        return shipped_policy() or policy
+    return policy
 
 
 def has_namespace_rules(policy: Policy) -> bool:
@@ -35,21 +36,28 @@ def has_namespace_rules(policy: Policy) -> bool:
     return part is not None and part.has_house_rules
 
 
-def _object(sent: pb.NamespaceObject, path: str, errors: list[FieldViolation]) -> dict[str, Any]:
-    """Return an object for the rules. Fields of a custom resource can have any type, so they are under its kind."""
-    value = read(sent.object, path, "", errors)
-    is_custom = "." in text_at(value, "apiVersion")
-    return {
-        **value,
-        **({"spec": None, "status": None} if is_custom else {}),
-        "byKind": {text_at(value, "kind"): value},
-        "templates": [_template(item, f"{path}.templates[{n}]", errors) for n, item in enumerate(sent.templates)],
-        "unknownUsage": sent.unknown_usage,
-        "stored": _object(sent.stored, f"{path}.stored", errors) if sent.HasField("stored") else None,
-    }
+def _read_object(sent: pb.NamespaceObject, path: str, errors: list[FieldViolation]) -> dict[str, Any]:
+    """Return the manifest of an object, extended by what the request says about it."""
+    manifest = read(sent.object, path, "", errors)
+    fields = dict(manifest)
+
+    # The fields of a custom resource can have any type, so rules find them only under its kind.
+    is_custom = "." in text_at(manifest, "apiVersion")
+    if is_custom:
+        fields["spec"] = fields["status"] = None
+    fields["byKind"] = {text_at(manifest, "kind"): manifest}
+
+    fields["templates"] = [
+        _read_template(template, f"{path}.templates[{index}]", errors) for index, template in enumerate(sent.templates)
+    ]
+    fields["unknownUsage"] = sent.unknown_usage
+    fields["stored"] = _read_object(sent.stored, f"{path}.stored", errors) if sent.HasField("stored") else None
+    return fields
 
 
-def _template(sent: pb.EvaluatedTemplate, path: str, errors: list[FieldViolation]) -> dict[str, Any]:
+def _read_template(sent: pb.EvaluatedTemplate, path: str, errors: list[FieldViolation]) -> dict[str, Any]:
+    """Return a Pod or claim that an object creates, with the results of its admission."""
+
     return {
         "object": read(sent.object, f"{path}.object", "", errors),
         "copies": sent.copies,

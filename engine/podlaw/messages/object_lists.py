@@ -37,7 +37,7 @@ def list_items(value: bytes | msgspec.Raw, kind: str) -> list[msgspec.Raw]:
 
 
 def expand_lists(request: pb.EvaluateRequest) -> bool:
-    """Change the request, and return whether it had a list.
+    """Replace each list in a request by its items, and return whether there was one.
 
     :raises RequestError: for a list that is incomplete or of another kind.
     """
@@ -47,7 +47,7 @@ def expand_lists(request: pb.EvaluateRequest) -> bool:
 
 
 def expand_pods(state: pb.NodeState) -> bool:
-    """Do the same for the state of a node."""
+    """Replace each list among the Pods of a node by its items, and return whether there was one."""
     return _expand(state.pods, "node.pods", LIST_KINDS["pods"])
 
 
@@ -57,13 +57,13 @@ def _expand(objects: Any, path: str, kind: str) -> bool:
         return False
     expanded: list[pb.KubernetesObject] = []
     for index, (sent, listing) in enumerate(zip(objects, lists, strict=True)):
-        expanded += _items(listing, f"{path}[{index}]", kind) if listing else [sent]
+        expanded += _unpack_list(listing, f"{path}[{index}]", kind) if listing else [sent]
     del objects[:]
     objects.extend(expanded)
     return True
 
 
-def _items(listing: bytes, path: str, kind: str) -> list[pb.KubernetesObject]:
+def _unpack_list(listing: bytes, path: str, kind: str) -> list[pb.KubernetesObject]:
     try:
         items = [pb.KubernetesObject(manifest=bytes(item)) for item in list_items(listing, kind)]
     except ValueError as error:
@@ -81,6 +81,7 @@ def _as_list(sent: pb.KubernetesObject) -> bytes:
     try:
         return data if "items" in _MEMBERS.decode(data) else b""
     except (msgspec.DecodeError, RecursionError, UnicodeDecodeError):
+        # It is not plain JSON, but it may be YAML.
         try:
             value = decode(data)
         except ManifestError:

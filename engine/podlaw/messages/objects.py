@@ -25,7 +25,7 @@ _KINDS: Final = {
 
 _USE_MANIFESTS: Final = "for a Deployment, another workload or a list, call EvaluateManifests"
 
-_SMALL: Final = 4096
+_MAX_CACHED_BYTES: Final = 4096
 
 _VERSIONS: Final = {"PriorityClass": "scheduling.k8s.io/v1", "RuntimeClass": "node.k8s.io/v1"}
 
@@ -33,13 +33,18 @@ _VERSIONS: Final = {"PriorityClass": "scheduling.k8s.io/v1", "RuntimeClass": "no
 def read_limit(sent: pb.KubernetesObject, path: str, kind: str, errors: list[FieldViolation]) -> Any:
     """Return an object that limits a namespace; like :func:`read`, but equal manifests are decoded once."""
     data = sent.manifest or sent.text.encode()
-    return (0 < len(data) <= _SMALL and _valid_limit(data, kind)) or read(sent, path, kind, errors)
+    if 0 < len(data) <= _MAX_CACHED_BYTES:
+        limit = _read_cached_limit(data, kind)
+        if limit:
+            return limit
+    return read(sent, path, kind, errors)
 
 
 @lru_cache(256)
-def _valid_limit(data: bytes, kind: str) -> Any:
+def _read_cached_limit(data: bytes, kind: str) -> Any:
+    """Return a decoded object; None if it has errors, which the caller must report with their paths."""
     errors: list[FieldViolation] = []
-    value = _checked(data, "", kind, errors, decode)
+    value = _read_manifest(data, "", kind, errors, decode)
     return None if errors else value
 
 
@@ -61,7 +66,7 @@ def read(
             return {}
         case "manifest" | "text":
             data = sent.manifest if form == "manifest" else sent.text.encode()
-            return _checked(data, path, kind, errors, decode)
+            return _read_manifest(data, path, kind, errors, decode)
         case _ if _KINDS[form] != kind:
             errors.append(FieldViolation(path, f"is a {_KINDS[form]} instead of a {kind}", INVALID))
             return {}
@@ -69,37 +74,43 @@ def read(
             return typed.to_json(getattr(sent, form))
 
 
-def _checked(
+def _read_manifest(
     manifest: bytes, path: str, kind: str, errors: list[FieldViolation], decode: Callable[[bytes], Any]
 ) -> Any:
+    """Decode YAML or JSON, and check its ``kind`` and ``apiVersion`` if it has them."""
     try:
-        value = _decoded(manifest, decode)
+        value = _decode_any_depth(manifest, decode)
     except ManifestError as error:
         errors.append(FieldViolation(path, str(error), error.reason))
         return {}
-    if kind and "items" in value and "kind" not in value:
+    if not kind:
+        return value
+
+    if "items" in value and "kind" not in value:
         errors.append(FieldViolation(path, f"is a list where a {kind} is wanted", INVALID))
-    for key, wanted in (("kind", kind), ("apiVersion", _VERSIONS.get(kind, "v1"))) if kind else ():
-        found = value.get(key, wanted)
-        if found != wanted:
-            text = f"is {str(found)[:60]!r} where {wanted!r} is wanted"
-            if found is None and is_from_to_dict(value):
-                text += f"; {ADVICE}"
-            elif (path, key) == ("pod", "kind") and found not in _KINDS.values():
-                errors.append(FieldViolation("pod.kind", f"{text}; {_USE_MANIFESTS}", INVALID))
-                break
-            errors.append(FieldViolation(f"{path}.{key}", text, INVALID))
+    for key, expected in (("kind", kind), ("apiVersion", _VERSIONS.get(kind, "v1"))):
+        actual = value.get(key, expected)
+        if actual == expected:
+            continue
+        text = f"is {str(actual)[:60]!r} where {expected!r} is wanted"
+        if actual is None and is_from_to_dict(value):
+            text += f"; {ADVICE}"
+        elif path == "pod" and key == "kind" and actual not in _KINDS.values():
+            errors.append(FieldViolation("pod.kind", f"{text}; {_USE_MANIFESTS}", INVALID))
+            break  # an error about the workload's apiVersion would add nothing
+        errors.append(FieldViolation(f"{path}.{key}", text, INVALID))
     return value
 
 
-def _decoded(manifest: bytes, decode: Callable[[bytes], Any]) -> Any:
+def _decode_any_depth(manifest: bytes, decode: Callable[[bytes], Any]) -> Any:
     """Decode a manifest. A Kubernetes object in JSON can be nested to any depth, as a cluster can have stored it."""
     try:
         return decode(manifest)
     except ManifestError as error:
         if error.reason == TOO_DEEP and manifest.lstrip().startswith(b"{"):
             with suppress(ManifestError):
-                if "spec" in (value := decode_deep(manifest)):
+                value = decode_deep(manifest)
+                if "spec" in value:
                     return value
         raise
 

@@ -27,7 +27,7 @@ def user_input(user: pb.User | None) -> dict[str, Any] | None:
 
 
 def request_with(inputs: Mapping[str, Any], wanted: pb.EvaluateRequest) -> pb.EvaluateRequest:
-    """Return a request with the result of ``ClusterState.inputs_for``; ``wanted`` has everything else."""
+    """Return a copy of the request ``wanted``, filled with the objects that ``ClusterState.inputs_for`` returns."""
     request = pb.EvaluateRequest()
     request.CopyFrom(wanted)
     request.time = request.time or now()
@@ -37,8 +37,11 @@ def request_with(inputs: Mapping[str, Any], wanted: pb.EvaluateRequest) -> pb.Ev
             target.CopyFrom(pb.User(**value))
         elif isinstance(value, list):
             target.extend(pb.KubernetesObject(manifest=encode(item)) for item in value)
+        elif name in _KINDS:
+            target.manifest = encode({"kind": _KINDS[name], **value})
         else:
-            target.manifest = encode({"kind": _KINDS[name], **value} if name in _KINDS else value)
+            target.manifest = encode(value)
+
     if _KINDS.keys() & inputs.keys():
         request.orders = wanted.orders and len(request.limit_ranges) > 1
     return request
@@ -57,8 +60,10 @@ def state_with(inputs: Mapping[str, Any]) -> pb.NodeState:
         elif name == "diskInfo":
             state.disk_info.has_dedicated_image_fs = value.get("hasDedicatedImageFs", False)
             state.disk_info.has_dedicated_container_fs = value.get("hasDedicatedContainerFs", False)
+        elif name in _PLAIN_INPUTS:
+            setattr(state, _STATE_FIELDS[name], value)
         elif name in _STATE_FIELDS:
-            setattr(state, _STATE_FIELDS[name], value if name in _PLAIN_INPUTS else encode(value).decode())
+            setattr(state, _STATE_FIELDS[name], encode(value).decode())
         else:
             state.memories[name] = encode(value).decode()
     return state

@@ -38,37 +38,41 @@ def to_json(message: Message) -> dict[str, Any]:
     Fields that are not set are left out. So are empty texts and zeros, unless Kubernetes distinguishes them from absent
     values.
     """
-    found: dict[str, Any] = {}
+    fields: dict[str, Any] = {}
     for field, value in message.ListFields():
         if field.full_name in EMBEDDED:
-            inner = to_json(value)
-            if UNKNOWN in inner:
-                inner[_unknown_of(field)] = inner.pop(UNKNOWN)
-            found.update(inner)
-        elif (read := _reader(field)(value)) is not None:
-            found[field.json_name] = read
+            embedded = to_json(value)
+            if UNKNOWN in embedded:
+                embedded[_unknown_key(field)] = embedded.pop(UNKNOWN)
+            fields.update(embedded)
+        elif (converted := _get_reader(field)(value)) is not None:
+            fields[field.json_name] = converted
     if len(UnknownFieldSet(message)):
-        found[UNKNOWN] = _unknown(message)
-    return found
+        fields[UNKNOWN] = _serialize_unknown(message)
+    return fields
 
 
 def without_unknown(operations: list[dict[str, Any]]) -> list[dict[str, Any]]:
     """Return the operations of a JSON Patch, except those on unknown fields, which have no JSON."""
-    return [_known(one) for one in operations if not one["path"].rpartition("/")[2].startswith(UNKNOWN)]
+    return [
+        _strip_unknown(operation)
+        for operation in operations
+        if not operation["path"].rpartition("/")[2].startswith(UNKNOWN)
+    ]
 
 
-def _known(value: Any) -> Any:
+def _strip_unknown(value: Any) -> Any:
     if isinstance(value, dict):
-        return {name: _known(inner) for name, inner in value.items() if not name.startswith(UNKNOWN)}
-    return [_known(inner) for inner in value] if isinstance(value, list) else value
+        return {name: _strip_unknown(inner) for name, inner in value.items() if not name.startswith(UNKNOWN)}
+    return [_strip_unknown(inner) for inner in value] if isinstance(value, list) else value
 
 
-def _unknown_of(field: FieldDescriptor) -> str:
+def _unknown_key(field: FieldDescriptor) -> str:
     """Return the key for the unknown fields of an embedded message."""
     return f"{UNKNOWN} {field.name}"
 
 
-def _unknown(message: Message) -> str:
+def _serialize_unknown(message: Message) -> str:
     """Return the unknown fields of a message as hexadecimal bytes."""
     rest = type(message)()
     rest.CopyFrom(message)
@@ -77,51 +81,53 @@ def _unknown(message: Message) -> str:
     return rest.SerializeToString().hex()
 
 
-def _reader(field: FieldDescriptor) -> Reader:
-    known = _READERS.get(field.full_name)
-    if known is None:
-        known = _READERS[field.full_name] = _made(field)
-    return known
+def _get_reader(field: FieldDescriptor) -> Reader:
+    """Return the function that converts the value of a field to JSON. It is built on first use."""
+    reader = _READERS.get(field.full_name)
+    if reader is None:
+        reader = _READERS[field.full_name] = _build_reader(field)
+    return reader
 
 
 _READERS: Final[dict[str, Reader]] = {}
 
 
-def _made(field: FieldDescriptor) -> Reader:
+def _build_reader(field: FieldDescriptor) -> Reader:
     if _is_map(field):
-        of_entry = _single(_entry(field))
-        return lambda value: {key: of_entry(value[key]) for key in sorted(value)}
-    of_one = _single(field)
+        read_entry = _build_item_reader(_map_value_field(field))
+        return lambda value: {key: read_entry(value[key]) for key in sorted(value)}
+    read_item = _build_item_reader(field)
     if field.is_repeated:
-        return lambda value: [of_one(item) for item in value]
-    return of_one
+        return lambda value: [read_item(item) for item in value]
+    return read_item
 
 
-def _single(field: FieldDescriptor) -> Reader:
+def _build_item_reader(field: FieldDescriptor) -> Reader:
     match field.message_type.full_name if field.message_type is not None else "":
         case "":
             return lambda value: value
         case name if name == _QUANTITY:
             return lambda value: value.string or _ZERO
         case name if name == _TIME:
-            return lambda value: _moment(value.seconds) if value.ListFields() else None  # Go writes an unset time so
+            # Go writes an unset time as an empty message.
+            return lambda value: _format_time(value.seconds) if value.ListFields() else None
         case _:
             return to_json
 
 
-def _moment(seconds: int) -> str:
+def _format_time(seconds: int) -> str:
     try:
         return datetime.datetime.fromtimestamp(seconds, datetime.UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
     except (ValueError, OverflowError, OSError):
         return str(seconds)
 
 
-def _entry(field: Any) -> Any:
+def _map_value_field(field: Any) -> Any:
     """Return the value field of a map."""
-    return _inner(field)[1]
+    return _nested_fields(field)[1]
 
 
-def _inner(field: Any) -> list[Any]:
+def _nested_fields(field: Any) -> list[Any]:
     """Return the fields of the message type of a field."""
     return list(field.message_type.fields) if field.message_type is not None else []
 
@@ -140,8 +146,8 @@ def field_at(descriptor: Any, path: tuple[str, ...]) -> Any:
     """Return the field that holds the value at a path of JSON; None if the message has no such field."""
     for field in descriptor.fields:
         if field.full_name in EMBEDDED:
-            if found := field_at(field.message_type, path):
-                return found
+            if embedded_field := field_at(field.message_type, path):
+                return embedded_field
         elif field.json_name == path[0]:
             return field_at(field.message_type, path[1:]) if path[1:] and message_in(field) else field
     return None
@@ -162,26 +168,28 @@ def write(message: Message, value: dict[str, Any]) -> None:
 
 
 def _write_embedded(message: Message, field: Any, value: dict[str, Any]) -> None:
-    held = {inner.json_name: value[inner.json_name] for inner in _inner(field) if inner.json_name in value}
-    if _unknown_of(field) in value:
-        held[UNKNOWN] = value[_unknown_of(field)]
-    if held:
-        write(getattr(message, field.name), held)
+    embedded = {
+        nested.json_name: value[nested.json_name] for nested in _nested_fields(field) if nested.json_name in value
+    }
+    if _unknown_key(field) in value:
+        embedded[UNKNOWN] = value[_unknown_key(field)]
+    if embedded:
+        write(getattr(message, field.name), embedded)
 
 
 def _write_field(message: Message, field: Any, value: Any) -> None:
-    held = getattr(message, field.name)
+    target = getattr(message, field.name)
     if _is_map(field):
-        _write_map(held, _entry(field), value)
+        _write_map(target, _map_value_field(field), value)
     elif field.is_repeated and field.message_type is None:
-        held.extend(value)
+        target.extend(value)
     elif field.is_repeated:
-        for inner in value:
-            _write_message(held.add(), inner)
+        for item in value:
+            _write_message(target.add(), item)
     elif field.message_type is None:
         setattr(message, field.name, value)
     else:
-        _write_message(held, value)
+        _write_message(target, value)
 
 
 def _write_map(entries: Any, field: Any, value: dict[str, Any]) -> None:
@@ -197,14 +205,14 @@ def _write_message(message: Any, value: Any) -> None:
         case name if name == _QUANTITY:
             message.string = _ZERO if value is None else str(value)
         case name if name == _TIME:
-            message.seconds = _seconds(value)
+            message.seconds = _parse_time(value)
         case _:
             message.SetInParent()
             write(message, value or {})
 
 
-def _seconds(text: str) -> int:
-    """Return the seconds of a time, as written by :func:`_moment`."""
+def _parse_time(text: str) -> int:
+    """Return the seconds of a time, as written by :func:`_format_time`."""
     try:
         return int(text)
     except ValueError:
