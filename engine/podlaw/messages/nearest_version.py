@@ -17,10 +17,13 @@ _MINOR: Final = re.compile(r"v?(\d{1,4})\.(\d{1,4})")
 
 def nearest_version(version: str, minors: Sequence[str]) -> tuple[str, str]:
     """Return the version to evaluate with, and a notice if it is not that of the cluster."""
-    own, known = _number(version), {_number(minor): minor for minor in minors}
-    if not own or not known or own in known:
+    wanted = _number(version)
+    covered = {_number(minor): minor for minor in minors}
+    if not wanted or not covered or wanted in covered:
         return version, ""
-    nearest = known[min(known, key=lambda number: (abs(number - own), number))]
+
+    nearest_number = min(covered, key=lambda number: (abs(number - wanted), number))  # a tie goes to the older one
+    nearest = covered[nearest_number]
     return nearest, f"the rules do not cover Kubernetes {version}: answers are for {nearest}, and may differ"
 
 
@@ -52,5 +55,6 @@ def add_notice(response: pb.EvaluateResponse, notice: str) -> None:
 
 
 def _number(version: str) -> int:
+    """Return a number that orders minor versions, such as 10035 for 1.35; 0 for a text that is no version."""
     match = _MINOR.match(version)
     return int(match[1]) * 10_000 + int(match[2]) if match else 0

@@ -24,26 +24,26 @@ def control_plane_version(kubelet: str) -> str:
 
 
 def on_control_plane(request: Request, policy: Policy) -> Request:
-    """Give a request with the version of a kubelet that of the control plane, unless the kubelet alone answers it."""
+    """Replace the kubelet's version in a request by that of the control plane, unless only the kubelet is asked."""
     version = control_plane_version(request.kubernetes)
     if version == request.kubernetes or version not in policy.minors or request.operation not in policy.operations:
         return request
     if request.question:
-        is_asked = any(question.name == request.question for question in policy.outline.policy.questions)
+        asks_control_plane = any(question.name == request.question for question in policy.outline.policy.questions)
     else:
-        is_asked = not request.inputs.keys().isdisjoint(_OBJECTS)
-    return replace(request, kubernetes=version) if is_asked else request
+        asks_control_plane = not request.inputs.keys().isdisjoint(_OBJECTS)
+    return replace(request, kubernetes=version) if asks_control_plane else request
 
 
 def version_warnings(
     policy: Policy, request: Request, verdict: Verdict, kubelet: str, is_cancelled: Callable[[], bool] | None
 ) -> Iterator[pb.Finding]:
     """Yield a warning if an API server of the kubelet's version gives another outcome."""
-    other = outcome_of(policy.evaluate(replace(request, kubernetes=kubelet), is_cancelled)).outcome
-    if other != outcome_of(verdict).outcome:
+    older_outcome = outcome_of(policy.evaluate(replace(request, kubernetes=kubelet), is_cancelled)).outcome
+    if older_outcome != outcome_of(verdict).outcome:
         text = (
             f"this outcome is for Kubernetes {request.kubernetes}; the kubelet is older, "
-            f"and an API server of {kubelet} {_VERBS.get(other, 'may reject')} the object: "
+            f"and an API server of {kubelet} {_VERBS.get(older_outcome, 'may reject')} the object: "
             "set `kubernetes` or --kubernetes to the version of your API server"
         )
         yield pb.Finding(

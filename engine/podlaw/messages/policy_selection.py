@@ -21,14 +21,19 @@ def select_policy(policies: Sequence[Policy], wanted: str) -> Policy:
         return default
     bounds = wanted if len(wanted) <= _MAX_TEXT else ""
     matches = [policy for policy in policies if wanted == policy.digest or is_in_range(policy.version, bounds)]
-    successors = [
-        policy for policy in policies if any(is_in_range(old, bounds) for old in policy.outline.policy.also_serves)
-    ]
+    successors = [policy for policy in policies if _also_serves(policy, bounds)]
+
     if default in matches or default in successors:
-        matches = [one for one in matches if one is default or default.rules.simulations or not one.rules.simulations]
+        if not default.rules.simulations:
+            matches = [policy for policy in matches if not policy.rules.simulations]
         matches = matches or [default]
     if not matches and not successors:
         served = "; ".join(f"version {policy.version}, digest {policy.digest}" for policy in policies)
         message = f"{wanted[:_MAX_TEXT]!r} is not served; served is {served}"
         raise RequestError([FieldViolation("policy", message, INVALID)])
     return max(matches or successors, key=lambda policy: version_number(policy.version))
+
+
+def _also_serves(policy: Policy, bounds: str) -> bool:
+    """Whether a policy answers in place of an earlier version in a range."""
+    return any(is_in_range(version, bounds) for version in policy.outline.policy.also_serves)
