@@ -29,7 +29,9 @@ def policy_message(policy: Policy) -> pb.PolicyDescription:
         internal_facets=internal_facets(policy),
         house_inputs=house_inputs(policy),
         rule_sets=[
-            pb.RuleSetDescription(name=one.name, version=one.version, about=one.about, rules=one.rules)
-            for one in policy.describe()
+            pb.RuleSetDescription(
+                name=rule_set.name, version=rule_set.version, about=rule_set.about, rules=rule_set.rules
+            )
+            for rule_set in policy.describe()
         ],
     )

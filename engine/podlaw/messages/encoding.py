@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Iterable
-from typing import TypeVar
+from typing import Any, TypeVar
 
 from google.protobuf.message import Message
 
@@ -60,11 +60,16 @@ def encode(message: Message, request: bytes, *, is_short: bool = False) -> bytes
 
     fields = json_format.MessageToDict(message, always_print_fields_with_no_presence=True)
     if is_short:
-        verdict = fields.get("response", fields)["verdict"]
-        for part in (verdict, *verdict["findings"]):
-            for name in [name for name, value in part.items() if value in ("", []) and name != "findings"]:
-                del part[name]
+        response = fields.get("response", fields)  # the result of a batch wraps it
+        _drop_empty_fields(response["verdict"])
     return json.dumps(fields, ensure_ascii=False).encode()
+
+
+def _drop_empty_fields(verdict: dict[str, Any]) -> None:
+    for fields in (verdict, *verdict["findings"]):
+        empty = [name for name, value in fields.items() if value in ("", []) and name != "findings"]
+        for name in empty:
+            del fields[name]
 
 
 def encode_result(result: pb.BatchResult, request: bytes) -> bytes:
@@ -84,5 +89,8 @@ def encode_response(response: pb.EvaluateResponse, request: bytes, *, is_short: 
 
 
 def join_results(results: Iterable[bytes], request: bytes) -> bytes:
-    """Return the response to a batch; in protobuf's wire format, several of them, joined, are one with all results."""
-    return b'{"results": [%s]}' % b", ".join(results) if isinstance(request, Json) else b"".join(results)
+    """Return the response to a batch from its encoded results."""
+    if isinstance(request, Json):
+        return b'{"results": [%s]}' % b", ".join(results)
+    # Each result is a batch of one, and protobuf reads concatenated messages as one with all their items.
+    return b"".join(results)

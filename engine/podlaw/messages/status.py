@@ -100,9 +100,9 @@ def _status(code: int, message: str, reason: str) -> status_pb2.Status:
 def _busy() -> status_pb2.Status:
     message = "too many evaluations are running or queued; retry later"
     status = _status(code_pb2.RESOURCE_EXHAUSTED, message, "BUSY")
-    again = error_details_pb2.RetryInfo()
-    again.retry_delay.seconds = 1
-    status.details.add().Pack(again)
+    retry = error_details_pb2.RetryInfo()
+    retry.retry_delay.seconds = 1
+    status.details.add().Pack(retry)
     return status
 
 
@@ -122,9 +122,9 @@ def _bad_request(error: RequestError) -> status_pb2.Status:
             reason=violation.reason or INVALID,
         )
         if detail.ByteSize() > MAX_DETAIL_BYTES:
-            left = len(error.violations) - count
+            omitted = len(error.violations) - count
             detail.field_violations[-1].field = ""
-            detail.field_violations[-1].description = f"and {left} more"
+            detail.field_violations[-1].description = f"and {omitted} more"
             break
     status.details.add().Pack(detail)
     return status

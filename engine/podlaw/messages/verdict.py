@@ -30,28 +30,28 @@ _CONCLUSIONS = {field.json_name: field for field in pb.Conclusions.DESCRIPTOR.fi
 def verdict_message(verdict: Verdict, asked_message: pb.EvaluateRequest, into: pb.Verdict | None = None) -> pb.Verdict:
     """Return the message with the parts of the verdict that the request asks for; ``into`` is an empty one to fill."""
     wants = wanted(asked_message.facets[:])
-    message = _decision(verdict, wants, into)
+    message = _decision_message(verdict, wants, into)
     message.order.extend(next(iter(verdict.order.values()), ()))
     if wants("values"):
         _add_values(message, verdict.values)
         if verdict.removed:
             message.removed.extend(_add_values(pb.Verdict(), verdict.removed).values)
     if verdict.checks:
-        message.checks.extend(map(_check, verdict.checks))
+        message.checks.extend(map(_check_message, verdict.checks))
     if verdict.trace and asked_message.trace == pb.TRACE_LEVEL_FIRINGS:
-        message.trace.extend(map(_firing, verdict.trace))
-    _give_back(message, verdict, asked_message, wants)
+        message.trace.extend(map(_firing_message, verdict.trace))
+    _add_objects(message, verdict, asked_message, wants)
     return message
 
 
 def answer_message(answer: "QuestionResult", asked_message: pb.EvaluateRequest) -> pb.Answer:
     """Return the message with the answer to one question about a node."""
     refused = str(to_proto_fields(RequestError(list(answer.refused)))) if answer.refused else ""
-    verdict = None if answer.verdict is None else _decision(answer.verdict, wanted(asked_message.facets))
+    verdict = None if answer.verdict is None else _decision_message(answer.verdict, wanted(asked_message.facets))
     return pb.Answer(question=answer.question, about=answer.about, refused=refused, verdict=verdict)
 
 
-def _decision(verdict: Verdict, wants: Wanted, into: pb.Verdict | None = None) -> pb.Verdict:
+def _decision_message(verdict: Verdict, wants: Wanted, into: pb.Verdict | None = None) -> pb.Verdict:
     """Return the message with findings and conclusions."""
     message = pb.Verdict() if into is None else into
     message.allowed, message.stage, message.code = verdict.allowed, verdict.stage, verdict.code
@@ -62,29 +62,30 @@ def _decision(verdict: Verdict, wants: Wanted, into: pb.Verdict | None = None) -
     if len(verdict.findings) > MAX_FINDINGS:
         message.findings_left_out = len(verdict.findings) - MAX_FINDINGS
     for name in filter(wants, verdict.conclusions):
-        _conclude(message.conclusions, name, verdict.conclusions[name])
+        _set_conclusion(message.conclusions, name, verdict.conclusions[name])
     if not verdict.decision_only:
         message.digest = digest(verdict)
     return message
 
 
 def _add_values(message: pb.Verdict, values: Iterable[Value]) -> pb.Verdict:
+    """Add amounts with their origins to a message, and return it. Very long paths bypass the cache."""
     add = message.values.add
     for path, subject, side, resource, value, origin in values:
         entry = add()
-        recurring = _recurring if len(path) <= _MAX_CACHED_PATH else _recurring.__wrapped__
-        entry.MergeFromString(recurring(path, side, resource, origin.kind, origin.rule))
+        serialize = _serialize_shared_fields if len(path) <= _MAX_CACHED_PATH else _serialize_shared_fields.__wrapped__
+        entry.MergeFromString(serialize(path, side, resource, origin.kind, origin.rule))
         entry.subject, entry.value = subject, value
         if origin.source:
-            own = entry.origin
-            own.source, own.source_name = origin.source, origin.source_name
+            origin_message = entry.origin
+            origin_message.source, origin_message.source_name = origin.source, origin.source_name
             if origin.earlier:
-                _set_origin(own.earlier, origin.earlier)
+                _set_origin(origin_message.earlier, origin.earlier)
     return message
 
 
 @lru_cache(2048)
-def _recurring(path: str, side: str, resource: str, kind: str, rule: RuleReference | None) -> bytes:
+def _serialize_shared_fields(path: str, side: str, resource: str, kind: str, rule: RuleReference | None) -> bytes:
     """Return the fields of a value that recur from Pod to Pod; parsing them is faster than setting them."""
     message = pb.Value(path=path, list=side, resource=resource)
     _set_origin(message.origin, Origin(kind, rule=rule))
@@ -106,11 +107,11 @@ def orders_message(orders: Orders) -> pb.Orders:
         tried=orders.tried,
         possible=min(orders.possible, MAX_COUNT),
         depends=orders.depends,
-        outcomes=map(_outcome, orders.outcomes),
+        outcomes=map(_outcome_message, orders.outcomes),
     )
 
 
-def _outcome(outcome: OrderResult) -> pb.Outcome:
+def _outcome_message(outcome: OrderResult) -> pb.Outcome:
     return pb.Outcome(
         order=outcome.order,
         allowed=outcome.verdict.allowed,
@@ -118,13 +119,13 @@ def _outcome(outcome: OrderResult) -> pb.Outcome:
         findings=map(finding_message, outcome.refusals[:MAX_FINDINGS]),
         findings_left_out=max(0, len(outcome.refusals) - MAX_FINDINGS),
         values=_add_values(pb.Verdict(), outcome.verdict.values).values,
-        conclusions=_conclusions(outcome.verdict.conclusions),
+        conclusions=_conclusions_message(outcome.verdict.conclusions),
         other_first=outcome.first,
         orders=outcome.orders,
     )
 
 
-def _give_back(message: pb.Verdict, verdict: Verdict, asked_message: pb.EvaluateRequest, wants: Wanted) -> None:
+def _add_objects(message: pb.Verdict, verdict: Verdict, asked_message: pb.EvaluateRequest, wants: Wanted) -> None:
     """Add the objects as the policy changed them, and the JSON Patch."""
     for name in OBJECTS:
         if not asked_message.HasField(name):
@@ -141,29 +142,37 @@ def _give_back(message: pb.Verdict, verdict: Verdict, asked_message: pb.Evaluate
 
 
 def _uncopied(by_input: Mapping[str, Any], name: str) -> Any:
+    """Return an object or patch only to read it, without the copy that an ordinary lookup makes."""
     return by_input.uncopied(name) if isinstance(by_input, Objects | Patches) else by_input[name]
 
 
 def conclusions_json(message: pb.Conclusions) -> dict[str, Any]:
     """Return the conclusions in a message as JSON values, by their names in the rules."""
-    fields = {field.json_name: value for field, value in message.ListFields() if field.name != "more"}
-    typed = {name: value if isinstance(value, str) else dict(sorted(value.items())) for name, value in fields.items()}
-    return typed | {name: json.loads(message.more[name].json) for name in sorted(message.more)}
+    conclusions: dict[str, Any] = {}
+    for field, value in message.ListFields():
+        if isinstance(value, str):
+            conclusions[field.json_name] = value
+        elif field.name != "more":
+            conclusions[field.json_name] = dict(sorted(value.items()))
+    for name in sorted(message.more):
+        conclusions[name] = json.loads(message.more[name].json)
+    return conclusions
 
 
-def _conclusions(conclusions: Mapping[str, Any]) -> pb.Conclusions | None:
+def _conclusions_message(conclusions: Mapping[str, Any]) -> pb.Conclusions | None:
     if not conclusions:
         return None
     message = pb.Conclusions()
     for name, value in conclusions.items():
-        _conclude(message, name, value)
+        _set_conclusion(message, name, value)
     return message
 
 
-def _conclude(message: pb.Conclusions, name: str, value: Any) -> None:
+def _set_conclusion(message: pb.Conclusions, name: str, value: Any) -> None:
+    """Put a conclusion into the field of its name if that has the right type, and otherwise into ``more``."""
     field = _CONCLUSIONS.get(name)
     if field is None or not isinstance(value, str if field.message_type is None else (dict, Mapping)):
-        _other(message.more[name], value)
+        _set_other_conclusion(message.more[name], value)
     elif isinstance(value, str):
         setattr(message, field.name, value)
     else:
@@ -173,7 +182,7 @@ def _conclude(message: pb.Conclusions, name: str, value: Any) -> None:
             entries[key] = text
 
 
-def _other(entry: pb.OtherConclusion, value: Any) -> None:
+def _set_other_conclusion(entry: pb.OtherConclusion, value: Any) -> None:
     """Fill in a conclusion that has no field of its own: as JSON, and as text, texts or entries if possible."""
     text = shown(value)
     entry.json = encode(value).decode()
@@ -185,7 +194,7 @@ def _other(entry: pb.OtherConclusion, value: Any) -> None:
         entry.items.extend(text)
 
 
-def _firing(firing: Firing) -> pb.Firing:
+def _firing_message(firing: Firing) -> pb.Firing:
     return pb.Firing(
         stage=firing.stage,
         rule=rule_message(firing.rule),
@@ -197,7 +206,7 @@ def _firing(firing: Firing) -> pb.Firing:
     )
 
 
-def _check(check: Check) -> pb.Check:
+def _check_message(check: Check) -> pb.Check:
     return pb.Check(
         stage=check.stage,
         rule=rule_message(check.rule),

@@ -40,34 +40,33 @@ class _Decision(msgspec.Struct, rename="camel", gc=False):
 
 def canonical(verdict: Verdict) -> bytes:
     """Return the decision as canonical JSON in UTF-8: keys sorted by code points, no white space."""
-    conclusions, findings = {}, []
+    conclusions = {}
     for name, value in verdict.conclusions.items():
-        if value or value not in _EMPTY:
+        if value or value not in _EMPTY:  # 0 and false count
             conclusions[name] = shown(value)
+
+    findings = []
     for finding in verdict.findings[:MAX_FINDINGS]:
-        name = finding.rule.finding
-        findings.append((name, finding.severity, finding.field, finding.message))
-    values = dict(map(_PATH_AND_VALUE, verdict.values))
-    minor, rules = verdict.kubernetes, verdict.policy_digest
-    return _encode(
-        _Decision(
-            verdict.allowed,
-            verdict.code,
-            conclusions,
-            findings,
-            kubernetes=minor,
-            policy_digest=rules,
-            stage=verdict.stage,
-            values=values,
-        )
+        findings.append((finding.rule.finding, finding.severity, finding.field, finding.message))
+
+    decision = _Decision(
+        verdict.allowed,
+        verdict.code,
+        conclusions,
+        findings,
+        kubernetes=verdict.kubernetes,
+        policy_digest=verdict.policy_digest,
+        stage=verdict.stage,
+        values=dict(map(_PATH_AND_VALUE, verdict.values)),
     )
+    return _encode(decision)
 
 
 def shown(value: Any) -> Any:
     """Return a conclusion as text, texts, or texts by name: numbers are decimal, booleans ``true`` or ``false``."""
     if type(value) is str:
         return value
-    if type(value) is dict:
+    if type(value) is dict:  # the same result as for any Mapping below, without a call for each entry
         texts = {**value}
         for name, inner in value.items():
             if type(inner) is not str:
