@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
-from typing import Final
+from typing import Final, NamedTuple
 
 from podlaw.answers.namespaces import Member
 from podlaw.messages.findings import beside_table
@@ -13,39 +13,64 @@ _MAX_OTHERS: Final = 5
 """The most findings about other objects in one note."""
 
 
-def note_quota_needs(
-    fixes: Mapping[int, tuple[str, pb.Finding, str]], before: Iterable[Member], after: Iterable[Member]
-) -> None:
+class FixNote(NamedTuple):
+    """Where the note about a fix goes: under ``key`` in the first ``finding`` with changes."""
+
+    namespace: str
+    finding: pb.Finding
+    key: str
+
+
+class _Need(NamedTuple):
+    """A finding that asks for more quota. ``prefix`` names its object, unless that is the fixed one."""
+
+    finding: pb.Finding
+    prefix: str = ""
+
+
+def note_quota_needs(fixes: Mapping[int, FixNote], before: Iterable[Member], after: Iterable[Member]) -> None:
     """Write the notes, given the objects with findings before and after the fixes.
 
-    ``fixes`` has the namespace, the first finding with changes and the key of its note, by the position of the subject.
-    What the fixes do to other objects is noted with the first one of the namespace.
+    ``fixes`` are keyed by the position of their subject. What they do to other objects is noted with the first fix of
+    the namespace.
     """
-    known = {_need(member, finding) for member in before for finding in member.findings}
-    firsts = {namespace: position for position, (namespace, *_) in reversed(list(fixes.items()))}
-    own: dict[int, list[tuple[str, pb.Finding]]] = defaultdict(list)
-    others: dict[int | None, dict[str, tuple[str, pb.Finding]]] = defaultdict(dict)
+    earlier_needs = {_identify_need(member, finding) for member in before for finding in member.findings}
+    needs_by_fix: dict[int, list[_Need]] = defaultdict(list)
+    other_needs: dict[str, dict[str, _Need]] = defaultdict(dict)  # by namespace, and each summary only once
     for member in after:
         subject = member.subject
-        position = next((position for position in member.positions if position in fixes), None)
-        for need in (finding for finding in member.findings if finding.explanation.at_least):
-            if position is not None:
-                own[position].append(("", need))
-            elif _need(member, need) not in known:
-                about = f"for {subject.kind} {subject.name}, "
-                others[firsts.get(subject.namespace)].setdefault(need.summary, (about, need))
-    for position, (_, finding, key) in fixes.items():
-        if needs := own[position] or list(others[position].values())[:_MAX_OTHERS]:
-            change = "risky change" if key == QUOTA_NEEDED and is_risky([finding]) else "fix"
-            notes, first = finding.explanation.more, needs[0][1].explanation.more
-            notes[key] = f"after the {change}, {'; '.join(about + need.summary for about, need in needs)}"
-            if "table" in first:
-                notes.update({key + TABLE: first["table"], key + IN_TABLE: first.get("inTable", "")})
-                texts = (about + beside_table(need) for about, need in needs)
-                notes[key + BESIDE_TABLE] = f"after the {change}, {'; '.join(texts)}"
+        fixed_positions = [position for position in member.positions if position in fixes]
+        for finding in member.findings:
+            if not finding.explanation.at_least:
+                continue
+            if fixed_positions:
+                needs_by_fix[fixed_positions[0]].append(_Need(finding))
+            elif _identify_need(member, finding) not in earlier_needs:
+                need = _Need(finding, prefix=f"for {subject.kind} {subject.name}, ")
+                other_needs[subject.namespace].setdefault(finding.summary, need)
+
+    for position, note in fixes.items():
+        of_others = other_needs.pop(note.namespace, {})
+        needs = needs_by_fix[position] or list(of_others.values())[:_MAX_OTHERS]
+        if needs:
+            _write_note(note, needs)
 
 
-def _need(member: Member, finding: pb.Finding) -> tuple[str | None, ...]:
+def _write_note(note: FixNote, needs: list[_Need]) -> None:
+    change = "risky change" if note.key == QUOTA_NEEDED and is_risky([note.finding]) else "fix"
+    notes = note.finding.explanation.more
+    summaries = "; ".join(need.prefix + need.finding.summary for need in needs)
+    notes[note.key] = f"after the {change}, {summaries}"
+
+    first_details = needs[0].finding.explanation.more
+    if "table" in first_details:
+        notes[note.key + TABLE] = first_details["table"]
+        notes[note.key + IN_TABLE] = first_details.get("inTable", "")
+        short_summaries = "; ".join(need.prefix + beside_table(need.finding) for need in needs)
+        notes[note.key + BESIDE_TABLE] = f"after the {change}, {short_summaries}"
+
+
+def _identify_need(member: Member, finding: pb.Finding) -> tuple[str | None, ...]:
     """Return which object lacks how much of which quota."""
     about = finding.explanation
     amounts = about.at_least, about.more.get("forUpdates"), about.more.get("table")

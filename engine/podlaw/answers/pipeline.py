@@ -1,4 +1,12 @@
-"""Evaluates a set of manifests: each object alone, then on nodes, then with its namespace."""
+"""Evaluates a set of manifests: each object alone, then on nodes, then with its namespace.
+
+A *subject* is something that admission checks, such as the Pod of a Deployment. A *unit* is a set of manifests that
+are applied together, such as one overlay. :func:`answers` chains three steps:
+
+1. :func:`single_answers` asks about each subject as if it came alone. Its results are called *singles*.
+2. ``with_nodes`` places the Pods on nodes.
+3. :func:`with_namespaces` adds what depends on all objects of a namespace, such as room in its quotas.
+"""
 
 from collections import Counter
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
@@ -7,11 +15,11 @@ from itertools import chain, islice
 from typing import Final
 
 from podlaw.answers.answer import AFTER_ERROR, Answer, Ask, RefusedQuestion
-from podlaw.answers.fix_quota import drop_repeated_need, note_quota_needs
+from podlaw.answers.fix_quota import FixNote, drop_repeated_need, note_quota_needs
 from podlaw.answers.namespaces import Member, Namespaces
 from podlaw.answers.node_files import first_node
 from podlaw.answers.placement import with_nodes
-from podlaw.answers.scopes import scopes
+from podlaw.answers.scopes import Scope, scopes
 from podlaw.engine import FieldViolation, RequestError
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.subjects import POD, Subject
@@ -27,12 +35,13 @@ _ABOUT_QUOTAS: Final = {"quotaRoom", "quotaAmounts"}
 
 def answer_about(subject: Subject, findings: Iterable[pb.Finding], documents: Documents) -> Answer:
     """Return the answer about an object that has findings but no evaluation of its own, such as a Service."""
-    quotas, gap = documents.quotas_of(subject), _gap(subject, documents)
+    quotas = documents.quotas_of(subject)
+    gap = _why_not_checked(subject, documents)
     answer = Answer(subject, [], pb.Verdict(allowed=True), quotas=quotas, gap=gap, unit=documents.unit)
     return answer.with_findings(findings)
 
 
-def _gap(subject: Subject, documents: Documents) -> str:
+def _why_not_checked(subject: Subject, documents: Documents) -> str:
     return documents.state.gap_for(subject) or (AFTER_ERROR if documents.errors else "")
 
 
@@ -48,16 +57,19 @@ def answers(  # noqa: PLR0913 - the first four were released
 ) -> Iterator[Answer]:
     """Yield the answers for all subjects, in order; in each unit, those for other objects with findings follow.
 
-    ``wanted`` is a request without objects; ``ask`` returns the response to one, or raises :class:`RefusedQuestion`.
-    ``later`` are questions about each Pod after its admission, which replaces the Pods of their nodes. A rejected Pod
-    is first changed as its findings propose; without changes, there are no answers.
-    Pods are placed on ``node``, whose ``report`` is filled in, or on the Nodes among the objects.
-    The answers for single objects pass through ``observe`` first.
+    :param wanted: a request without objects, whose options apply to every subject.
+    :param ask: returns the response to a request, or raises :class:`RefusedQuestion`.
+    :param later: questions to ask about each admitted Pod, as the only Pod on the question's node. A rejected Pod is
+        first changed as its findings propose; if they propose nothing, it is skipped.
+    :param node: the node to place the Pods on, unless there are Nodes among the objects.
+    :param report: is filled with the report on ``node``.
+    :param observe: sees the answers for single objects, and passes them on to the later steps.
     """
     if node is not None and node.assumed_usage:
         _check_assumed_usage(node, ask)
     singles = observe(single_answers(documents, wanted, ask, later, node))
-    return with_namespaces(with_nodes(singles, documents, ask, node, report, wanted), documents, ask)
+    placed = with_nodes(singles, documents, ask, node, report, wanted)
+    return with_namespaces(placed, documents, ask)
 
 
 def _check_assumed_usage(node: pb.NodeState, ask: Ask) -> None:
@@ -76,13 +88,18 @@ def single_answers(
     node: pb.NodeState | None = None,
 ) -> Iterator[Answer]:
     """Yield the answer for each subject as if it came alone; the arguments are those of :func:`answers`."""
-    for part in documents.parts:
-        kubelet = "" if wanted.kubernetes else kubelet_version(first_node(part, node))
-        version = control_plane_version(kubelet)
-        questions = [
-            one if version == kubelet or one.question == "fit" else _for_version(one, kubelet) for one in later
-        ]
-        yield from _unit_answers(part, _for_version(wanted, version), ask, questions)
+    for unit in documents.parts:
+        kubelet = "" if wanted.kubernetes else kubelet_version(first_node(unit, node))
+        control_plane = control_plane_version(kubelet)
+
+        # An older kubelet answers its questions by its own version. The fit is for the scheduler to decide.
+        questions = []
+        for question in later:
+            if kubelet == control_plane or question.question == "fit":
+                questions.append(question)
+            else:
+                questions.append(_for_version(question, kubelet))
+        yield from _answer_unit(unit, _for_version(wanted, control_plane), ask, questions)
 
 
 def _for_version(wanted: pb.EvaluateRequest, version: str) -> pb.EvaluateRequest:
@@ -95,37 +112,59 @@ def _for_version(wanted: pb.EvaluateRequest, version: str) -> pb.EvaluateRequest
 def with_namespaces(singles: Iterable[Answer], documents: Documents, ask: Ask, node_count: int = 0) -> Iterator[Answer]:
     """Yield the result of :func:`single_answers` with the findings about each namespace as a whole."""
     remaining = iter(list(singles))
-    by_unit = [list(islice(remaining, len(part.subjects))) for part in documents.parts]
-    results = {id(part): list(own) for part, own in zip(documents.parts, by_unit, strict=True)}
-    used: dict[int, str] = {}  # the kinds of the objects that reading has counted as skipped
+    singles_by_unit = [list(islice(remaining, len(unit.subjects))) for unit in documents.parts]
+    # Findings go into copies of these lists, so that each scope starts from the singles.
+    results = {id(unit): list(singles_by_unit[number]) for number, unit in enumerate(documents.parts)}
+
+    # Reading has counted all objects without a subject as skipped, but some of them are used here.
+    used_objects: dict[int, Subject] = {}
     for scope in scopes(documents):
-        own = [by_unit[unit][position] for unit, position in scope.positions]
-        namespaces = namespaces_of(own, scope.documents, ask, node_count)
+        scope_singles = [singles_by_unit[number][position] for number, position in scope.positions]
+        namespaces = namespaces_of(scope_singles, scope.documents, ask, node_count)
         members = list(namespaces.checked())
-        used.update((id(subject), subject.kind) for subject in namespaces.autoscalers)
-        _check_fixes(own, members, scope.documents, ask, node_count)
+        used_objects.update((id(subject), subject) for subject in namespaces.autoscalers)
+        _check_fixes(scope_singles, members, scope.documents, ask, node_count)
+
         for member in members:
-            places = [scope.positions[position] for position in member.positions]
-            unit = documents.parts[places[0][0]] if places else scope.unit_of(member.subject)
-            if _add_member(member, [position for _, position in places], results[id(unit)], unit):
-                used[id(member.subject)] = member.subject.kind
-    documents.skipped -= Counter(used.values())
+            unit, positions = _locate_member(member, scope, documents)
+            has_new_answer = _add_member(member, positions, results[id(unit)], unit)
+            if has_new_answer:
+                used_objects[id(member.subject)] = member.subject
+
+    documents.skipped -= Counter(subject.kind for subject in used_objects.values())
     yield from chain.from_iterable(results.values())
 
 
+def _locate_member(member: Member, scope: Scope, documents: Documents) -> tuple[Documents, list[int]]:
+    """Return the unit of an object, and the positions of the object's subjects in that unit."""
+    if not member.positions:
+        return scope.unit_of(member.subject), []
+    places = [scope.positions[position] for position in member.positions]
+    unit_number, _ = places[0]
+    return documents.parts[unit_number], [position for _, position in places]
+
+
 def _add_member(member: Member, positions: list[int], results: list[Answer], unit: Documents) -> bool:
-    """Add what its namespace means for an object to the answers of its unit; return whether it had no answer yet."""
-    findings = list(_without(pb.Verdict(findings=member.findings), unit.ignored).findings)
+    """Add an object's findings and gap to the ``results`` of its unit; return whether that took a new answer."""
+    findings = list(_drop_ignored(pb.Verdict(findings=member.findings), unit.ignored).findings)
     if not findings and not member.gap:
         return False
-    others = range(len(unit.subjects), len(results))
-    positions = positions or [at for at in others if results[at].subject is member.subject]
-    if is_new := not positions:
+
+    # An object without subjects, such as a Service, has an answer only if an earlier scope has appended one.
+    if not positions:
+        appended = range(len(unit.subjects), len(results))
+        positions = [position for position in appended if results[position].subject is member.subject]
+    is_new = not positions
+    if is_new:
         positions = [len(results)]
         results.append(answer_about(member.subject, (), unit))
-    at = next((position for position in positions if results[position].refused), positions[0])
-    drop_repeated_need(results[at].findings, member)
-    results[at] = results[at].with_findings(finding for finding in findings if finding not in results[at].findings)
+
+    # The findings go to one answer, preferably a rejected one. The gap goes to all.
+    rejected = (position for position in positions if results[position].refused)
+    chosen = next(rejected, positions[0])
+    answer = results[chosen]
+    drop_repeated_need(answer.findings, member)
+    results[chosen] = answer.with_findings(finding for finding in findings if finding not in answer.findings)
     for position in positions:
         results[position] = replace(results[position], gap=results[position].gap or member.gap)
     return is_new
@@ -133,28 +172,42 @@ def _add_member(member: Member, positions: list[int], results: list[Answer], uni
 
 def _check_fixes(singles: Sequence[Answer], members: list[Member], unit: Documents, ask: Ask, node_count: int) -> None:
     """Check the namespaces again with the fixes applied, and note with each fix the quota that it needs."""
-    fixable = {
-        position: finding
-        for position, answer in enumerate(singles)
-        if answer.quotas and answer.after_changes is not None
-        for finding in islice((finding for finding in answer.findings if finding.changes), 1)
-    }
+    fixable = _find_fixes_under_quotas(singles)
+    if not fixable:
+        return
 
-    def check(noted: Mapping[int, str]) -> None:
-        """Write these notes, by position. Objects without one get their changes, too."""
+    def write_notes(note_keys: Mapping[int, str]) -> None:
+        """Apply all fixes, and write a note for each of these positions. Its key says which variant is applied."""
         fixed = list(singles)
         for position in fixable:
-            answer, is_uncut = singles[position], noted.get(position) == ALTERNATIVE_QUOTA_NEEDED
-            fixed[position] = answer.counted_as(answer.without_cuts if is_uncut else answer.after_changes)
-        fixes = {at: (singles[at].subject.namespace, fixable[at], key) for at, key in noted.items()}
-        after = namespaces_of(fixed, unit, ask, node_count).checked({name for name, *_ in fixes.values()})
-        note_quota_needs(fixes, members, after)
+            answer = singles[position]
+            takes_alternative = note_keys.get(position) == ALTERNATIVE_QUOTA_NEEDED
+            fixed[position] = answer.counted_as(answer.without_cuts if takes_alternative else answer.after_changes)
 
-    cuts = [position for position in fixable if singles[position].without_cuts is not None]
-    if fixable:
-        check(dict.fromkeys(fixable, QUOTA_NEEDED) | dict.fromkeys(cuts, ALTERNATIVE_QUOTA_NEEDED))
-    if cuts:
-        check(dict.fromkeys(cuts, QUOTA_NEEDED))
+        notes = {
+            position: FixNote(singles[position].subject.namespace, fixable[position], key)
+            for position, key in note_keys.items()
+        }
+        affected = {note.namespace for note in notes.values()}
+        members_after = namespaces_of(fixed, unit, ask, node_count).checked(affected)
+        note_quota_needs(notes, members, members_after)
+
+    # A fix that cuts amounts can have an alternative without cuts. Each variant gets its own round and note.
+    with_alternative = [position for position in fixable if singles[position].without_cuts is not None]
+    write_notes(dict.fromkeys(fixable, QUOTA_NEEDED) | dict.fromkeys(with_alternative, ALTERNATIVE_QUOTA_NEEDED))
+    if with_alternative:
+        write_notes(dict.fromkeys(with_alternative, QUOTA_NEEDED))
+
+
+def _find_fixes_under_quotas(singles: Sequence[Answer]) -> dict[int, pb.Finding]:
+    """Return, by position, the first finding with changes of each subject that has both a fix and a quota."""
+    fixable: dict[int, pb.Finding] = {}
+    for position, answer in enumerate(singles):
+        if answer.quotas and answer.after_changes is not None:
+            for finding in answer.findings:
+                if finding.changes:
+                    fixable.setdefault(position, finding)
+    return fixable
 
 
 def namespaces_of(singles: Iterable[Answer], unit: Documents, ask: Ask, node_count: int = 0) -> Namespaces:
@@ -170,76 +223,94 @@ def namespaces_of(singles: Iterable[Answer], unit: Documents, ask: Ask, node_cou
     return Namespaces(unit.state, evaluated, evaluate, node_count, unit.ignored)
 
 
-def _unit_answers(
+def _answer_unit(
     documents: Documents, wanted: pb.EvaluateRequest, ask: Ask, later: Sequence[pb.EvaluateRequest]
 ) -> Iterator[Answer]:
-    with_verdicts = pb.EvaluateRequest(advice_verdicts=wanted.advice)
-    with_verdicts.MergeFrom(wanted)
+    # Only quotas and later questions need the verdict that a fix leads to.
+    with_fixed_verdicts = pb.EvaluateRequest(advice_verdicts=wanted.advice)
+    with_fixed_verdicts.MergeFrom(wanted)
+
     for subject in documents.subjects:
-        limit_ranges, quotas = documents.around(subject), documents.quotas_of(subject)
+        limit_ranges = documents.around(subject)
+        quotas = documents.quotas_of(subject)
         if subject.error:
             yield Answer(subject, limit_ranges, None, [("", subject.error)], unit=documents.unit)
             continue
+
+        options = with_fixed_verdicts if quotas or later else wanted
         try:
-            answered = _answered(subject, with_verdicts if quotas or later else wanted, documents, ask)
+            response = _ask_admission(subject, options, documents, ask)
         except RefusedQuestion as refused:
-            yield Answer(subject, limit_ranges, None, list(_errors(refused, limit_ranges, quotas)), unit=documents.unit)
+            errors = list(_locate_errors(refused, limit_ranges, quotas))
+            yield Answer(subject, limit_ranges, None, errors, unit=documents.unit)
             continue
+
         if subject.unknown_resources:
-            _drop_uncertain(answered, subject.unknown_resources)
-        orders = answered.orders if answered.HasField("orders") else None
-        gap = answered.reason or _gap(subject, documents)
-        verdict = _without(answered.verdict, documents.ignored)
-        fixed = answered.after_changes if answered.HasField("after_changes") else None
-        uncut = answered.without_cuts if answered.HasField("without_cuts") else None
-        admitted = fixed if fixed is not None and is_rejected(verdict) else verdict
-        runs = subject.kind == POD and not is_rejected(admitted)
-        asked = [_later(admitted, question, ask) for question in later if runs]
+            _drop_uncertain(response, subject.unknown_resources)
         yield Answer(
             subject,
             limit_ranges,
-            verdict,
-            errors=[],
-            orders=orders,
+            verdict=_drop_ignored(response.verdict, documents.ignored),
+            orders=response.orders if response.HasField("orders") else None,
             quotas=quotas,
-            later=asked,
-            gap=gap,
+            gap=response.reason or _why_not_checked(subject, documents),
+            later=_ask_later_questions(subject, response, later, ask),
             unit=documents.unit,
-            after_changes=fixed,
-            without_cuts=uncut,
+            after_changes=response.after_changes if response.HasField("after_changes") else None,
+            without_cuts=response.without_cuts if response.HasField("without_cuts") else None,
         )
 
 
 def _drop_uncertain(response: pb.EvaluateResponse, unknown_resources: Iterable[str]) -> None:
     """Keep only rejections about other resources: to the rules, an unknown amount looked like a missing one."""
-    verdict, uncertain = response.verdict, {"", *unknown_resources}
+    verdict = response.verdict
+    uncertain = {"", *unknown_resources}  # a rejection that names no resource may be about any
+    rejections = rejections_among(verdict.findings)
+    certain = [finding for finding in rejections if finding.explanation.resource not in uncertain]
+
     has_namespace_rules = verdict.has_namespace_rules
-    certain = [one for one in rejections_among(verdict.findings) if one.explanation.resource not in uncertain]
     if any(finding.reported for finding in certain):
         del verdict.findings[:]
         verdict.findings.extend(certain)
     elif not is_rejected(verdict):
         del verdict.findings[:]
     else:
+        # The rejection may be due to the unknown amounts alone, so it is withdrawn.
         response.ClearField("orders")
         verdict.CopyFrom(pb.Verdict(allowed=True, kubernetes=verdict.kubernetes, pod=verdict.pod))
-    response.verdict.has_namespace_rules = has_namespace_rules
+    verdict.has_namespace_rules = has_namespace_rules
 
 
-def _answered(subject: Subject, wanted: pb.EvaluateRequest, documents: Documents, ask: Ask) -> pb.EvaluateResponse:
-    """Return the answer about a subject; one that exists already does not need room in the ResourceQuotas again."""
-    state = documents.state
-    answered = ask(request_with(state.inputs_for(replace(subject, may_exist=False)), wanted))
-    if not is_rejected(answered.verdict) or not subject.may_exist or not documents.quotas_of(subject):
-        return answered
-    alone = ask(request_with(state.inputs_for(subject), wanted))
-    left = answered.verdict.conclusions.more
-    for name in _ABOUT_QUOTAS & set(left):  # they say how many more there could be
-        alone.verdict.conclusions.more[name].CopyFrom(left[name])
-    return alone
+def _ask_admission(subject: Subject, wanted: pb.EvaluateRequest, documents: Documents, ask: Ask) -> pb.EvaluateResponse:
+    """Return the response to the question whether a subject is admitted."""
+    new_subject = replace(subject, may_exist=False)
+    as_new = ask(request_with(documents.state.inputs_for(new_subject), wanted))
+    if not is_rejected(as_new.verdict) or not subject.may_exist or not documents.quotas_of(subject):
+        return as_new
+
+    # An object that exists already does not need room in the ResourceQuotas again.
+    as_existing = ask(request_with(documents.state.inputs_for(subject), wanted))
+    conclusions = as_new.verdict.conclusions.more
+    for name in _ABOUT_QUOTAS & set(conclusions):  # they say how many more there could be
+        as_existing.verdict.conclusions.more[name].CopyFrom(conclusions[name])
+    return as_existing
 
 
-def _later(verdict: pb.Verdict, question: pb.EvaluateRequest, ask: Ask) -> pb.Answer:
+def _ask_later_questions(
+    subject: Subject, response: pb.EvaluateResponse, questions: Sequence[pb.EvaluateRequest], ask: Ask
+) -> list[pb.Answer]:
+    """Ask about the Pod that would run: the admitted one, or else the one that its fix leads to."""
+    if not questions or subject.kind != POD:
+        return []
+    verdict = response.verdict
+    if is_rejected(verdict) and response.HasField("after_changes"):
+        verdict = response.after_changes
+    if is_rejected(verdict):
+        return []
+    return [_ask_later_question(verdict, question, ask) for question in questions]
+
+
+def _ask_later_question(verdict: pb.Verdict, question: pb.EvaluateRequest, ask: Ask) -> pb.Answer:
     """Return the answer to a question about a Pod after its admission, without the Pod."""
     request = pb.EvaluateRequest(kubernetes=verdict.kubernetes, pod=verdict.pod)
     request.MergeFrom(question)
@@ -254,18 +325,24 @@ def _later(verdict: pb.Verdict, question: pb.EvaluateRequest, ask: Ask) -> pb.An
     return pb.Answer(question=question.question, verdict=answer)
 
 
-def _without(verdict: pb.Verdict, ignored: Container[str]) -> pb.Verdict:
+def _drop_ignored(verdict: pb.Verdict, ignored: Container[str]) -> pb.Verdict:
     """Remove the warnings with ignored names from a verdict, and return it."""
-    kept = [one for one in verdict.findings if one.severity != pb.SEVERITY_WARNING or one.name not in ignored]
+    kept = [
+        finding
+        for finding in verdict.findings
+        if finding.severity != pb.SEVERITY_WARNING or finding.name not in ignored
+    ]
     del verdict.findings[:]
     verdict.findings.extend(kept)
     return verdict
 
 
-def _errors(refused: RefusedQuestion, limit_ranges: list[Subject], quotas: list[Subject]) -> Iterator[tuple[str, str]]:
+def _locate_errors(
+    refused: RefusedQuestion, limit_ranges: list[Subject], quotas: list[Subject]
+) -> Iterator[tuple[str, str]]:
     """Yield the field and the text of each error; errors in a LimitRange or ResourceQuota also name its file."""
-    around = (("limitRanges", limit_ranges), ("resourceQuotas", quotas))
-    places = {f"{name}[{at}]": one.place for name, objects in around for at, one in enumerate(objects)}
+    places = {f"limitRanges[{index}]": limit_range.place for index, limit_range in enumerate(limit_ranges)}
+    places |= {f"resourceQuotas[{index}]": quota.place for index, quota in enumerate(quotas)}
     for field, text in refused.errors:
         place = places.get(field.partition(".")[0])
         yield field, f"{text} [{place}]" if place else text

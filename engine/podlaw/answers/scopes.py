@@ -1,4 +1,9 @@
-"""Divides the input into what is checked together: each unit, and each namespace that several units share."""
+"""Divides the input into what is checked together: each unit, and each namespace that several units share.
+
+A *unit* is a set of manifests that are applied together, such as one chart. If two charts deploy to the namespace
+``shop``, they compete for its quota. So there are three *scopes*: each chart without ``shop``, and ``shop`` with the
+objects of both.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator
@@ -21,52 +26,74 @@ class Scope(NamedTuple):
 
     def unit_of(self, subject: Subject) -> Documents:
         """Return the unit that has an object; the first one for a quota that applies to all."""
-        having = (unit for unit in self.units if any(other is subject for other in unit.state.objects))
-        return next(having, self.units[0]) if len(self.units) > 1 else self.units[0]
+        if len(self.units) > 1:
+            for unit in self.units:
+                if any(other is subject for other in unit.state.objects):
+                    return unit
+        return self.units[0]
 
 
 def scopes(documents: Documents) -> Iterator[Scope]:
     """Yield the scopes. A unit that shares a namespace with several variants of another is in a scope with each."""
-    numbers = {id(unit): number for number, unit in enumerate(documents.parts)}
-    shared: dict[int, set[str]] = defaultdict(set)
+    yield from _unit_scopes(documents)
+    yield from _shared_scopes(documents)
+
+
+def _unit_scopes(documents: Documents) -> Iterator[Scope]:
+    """Yield each unit without the namespaces that it shares."""
+    shared_by_unit: dict[int, set[str]] = defaultdict(set)
     for namespace in documents.shared_namespaces:
         for unit in namespace.units:
-            shared[id(unit)].add(namespace.name)
+            shared_by_unit[id(unit)].add(namespace.name)
+
     for number, unit in enumerate(documents.parts):
-        names = shared[id(unit)]
-        positions = [(number, at) for at, subject in enumerate(unit.subjects) if subject.namespace not in names]
-        yield Scope(_without(unit, names) if names else unit, [unit], positions)
+        shared = shared_by_unit[id(unit)]
+        positions = [(number, index) for index, subject in enumerate(unit.subjects) if subject.namespace not in shared]
+        unshared_part = _exclude_namespaces(unit, shared) if shared else unit
+        yield Scope(unshared_part, [unit], positions)
+
+
+def _shared_scopes(documents: Documents) -> Iterator[Scope]:
+    """Yield each shared namespace with the objects of all its units."""
+    unit_numbers = {id(unit): number for number, unit in enumerate(documents.parts)}
     for namespace in documents.shared_namespaces:
-        positions = [
-            (numbers[id(unit)], at)
-            for unit in namespace.units
-            for at, subject in enumerate(unit.subjects)
-            if subject.namespace == namespace.name
-        ]
-        yield Scope(_joined(namespace), namespace.units, positions)
+        positions = []
+        for unit in namespace.units:
+            for index, subject in enumerate(unit.subjects):
+                if subject.namespace == namespace.name:
+                    positions.append((unit_numbers[id(unit)], index))
+        yield Scope(_join_units(namespace), namespace.units, positions)
 
 
-def _without(unit: Documents, namespaces: Collection[str]) -> Documents:
+def _exclude_namespaces(unit: Documents, namespaces: Collection[str]) -> Documents:
     objects = [subject for subject in unit.state.objects if subject.namespace not in namespaces]
     subjects = [subject for subject in unit.subjects if subject.namespace not in namespaces]
     return replace(unit, subjects=subjects, _state=replace(unit.state, objects=objects))
 
 
-def _joined(namespace: SharedNamespace) -> Documents:
-    """Return the objects of all units in a namespace. Those that were evaluated without a quota are not counted."""
+def _join_units(namespace: SharedNamespace) -> Documents:
+    """Return what all units have in a namespace, and their Nodes, as if they were one unit."""
     name, units = namespace
     joined = Documents(ignored=units[0].ignored, unit=", ".join(unit.unit for unit in units))
     state = joined.state
     for unit in units:
         joined.subjects += (subject for subject in unit.subjects if subject.namespace == name)
-        state.objects += (s for s in unit.state.objects if s.namespace == name or s.kind == "Node")
+        state.objects += (item for item in unit.state.objects if item.namespace == name or item.kind == "Node")
         state.unknown_users[name] += unit.state.unknown_users.get(name, ())
         state.gaps |= unit.state.gaps
         joined.surroundings |= unit.surroundings
-        for limit in (limit for kind in LIMITING for limit in unit.state.limits_in(name, kind)):
-            state.add_stored(limit)
+        for kind in LIMITING:
+            for limit in unit.state.limits_in(name, kind):
+                state.add_stored(limit)
+
+    # A unit that lacks one of the quotas was evaluated without it, so what its objects use of that quota is unknown.
     for unit in units:
         if len(unit.state.limits_in(name, QUOTA)) < len(state.limits_in(name, QUOTA)):
-            keys = {subject.object_key for subject in unit.subjects if subject.kind not in LIMITING}
-            state.unknown_users[name] += (s for s in unit.state.objects if s.namespace == name and s.object_key in keys)
+            state.unknown_users[name] += _quota_users(unit, name)
     return joined
+
+
+def _quota_users(unit: Documents, namespace: str) -> list[Subject]:
+    """Return the objects of a unit in a namespace that are Pods or claims, or create them."""
+    keys = {subject.object_key for subject in unit.subjects if subject.kind not in LIMITING}
+    return [item for item in unit.state.objects if item.namespace == namespace and item.object_key in keys]
