@@ -15,19 +15,26 @@ from podlaw.v1 import policy_pb2 as pb
 
 AMOUNTS: Final = "quotaAmounts"
 
+_MAX_INT32: Final = 2**31 - 1
 _SENT: Final = ("apiVersion", "metadata", "spec", "status")
-_APPLIED: Final = "kubectl.kubernetes.io/last-applied-configuration"
+_LAST_APPLIED: Final = "kubectl.kubernetes.io/last-applied-configuration"
 
 
 def evaluated_template(subject: Subject, verdict: pb.Verdict, alone: pb.Verdict | None = None) -> pb.EvaluatedTemplate:
     """Return a Pod or claim with its verdict; ``alone`` is its verdict without LimitRanges."""
-    rejections, conclusions = rejections_among(verdict.findings), verdict.conclusions
+    rejections = rejections_among(verdict.findings)
+    conclusions = verdict.conclusions
     amounts = json.loads(conclusions.more[AMOUNTS].json) if AMOUNTS in conclusions.more else ()
-    manifest = (verdict.pod if subject.kind == POD else verdict.persistent_volume_claim).manifest
+
+    returned = verdict.pod if subject.kind == POD else verdict.persistent_volume_claim
+    manifest = returned.manifest
     is_readable = manifest and all(finding.rule.file for finding in rejections)
+    if not is_readable:
+        manifest = encode({"kind": subject.kind})
+
     return pb.EvaluatedTemplate(
-        object=pb.KubernetesObject(manifest=manifest if is_readable else encode({"kind": subject.kind})),
-        copies=1 if subject.owner is None else min(subject.owner.wanted, 2**31 - 1),
+        object=pb.KubernetesObject(manifest=manifest),
+        copies=1 if subject.owner is None else min(subject.owner.wanted, _MAX_INT32),
         pod_requests=conclusions.pod_requests,
         pod_limits=conclusions.pod_limits,
         quota_usage={f"{amount['quota']}/{amount['resource']}": amount["requested"] for amount in amounts},
@@ -42,15 +49,19 @@ def namespace_object(
 ) -> pb.NamespaceObject:
     """Return an object of any kind without its data, so that no Secret is sent to a server."""
     kept = with_marked_placeholders({key: value[key] for key in _SENT if key in value})
-    if isinstance(metadata := kept.get("metadata"), dict):
-        kept["metadata"] = {key: _trimmed(inner) for key, inner in _trimmed(metadata).items()}
+    metadata = kept.get("metadata")
+    if isinstance(metadata, dict):
+        kept["metadata"] = {key: _trim_metadata(inner) for key, inner in _trim_metadata(metadata).items()}
     return pb.NamespaceObject(object=pb.KubernetesObject(manifest=encode({"kind": kind, **kept})), templates=templates)
 
 
-def _trimmed(value: Any) -> Any:
+def _trim_metadata(value: Any) -> Any:
+    """Drop nulls, ``managedFields``, and the annotation in which kubectl repeats the whole object with its data."""
     if not isinstance(value, dict):
         return value
-    return {key: inner for key, inner in value.items() if inner is not None and key not in (_APPLIED, "managedFields")}
+    return {
+        key: inner for key, inner in value.items() if inner is not None and key not in (_LAST_APPLIED, "managedFields")
+    }
 
 
 def namespace_request(
@@ -62,9 +73,12 @@ def namespace_request(
         request.objects.append(namespace_object(NAMESPACE, state.surroundings[NAMESPACE, namespace]))
     for limit_range in state.limits_in(namespace, LIMIT_RANGE):
         request.limit_ranges.add(manifest=encode(limit_range.value))
+
+    # The rules read two figures of our own from the status of a quota.
     for quota in state.limits_in(namespace, QUOTA):
-        usage = state.used_by_replacements.get((namespace, quota.name))
-        value = changed(quota.value, ("status", "usedByReplacements"), usage) if usage else quota.value
+        value = quota.value
+        if usage := state.used_by_replacements.get((namespace, quota.name)):
+            value = changed(value, ("status", "usedByReplacements"), usage)
         if finished := state.finished_pods.get(namespace):
             value = changed(value, ("status", "finishedPods"), finished)
         request.resource_quotas.add(manifest=encode(value))

@@ -29,26 +29,37 @@ class NamespaceNeeds:
 
 def quota_needs(unit: Documents, kubernetes: str, ask: Ask, nodes: int) -> tuple[list[NamespaceNeeds], list[Answer]]:
     """Return what the namespaces of a unit need, and the answers under the ResourceQuotas that provide it."""
-    wanted = pb.EvaluateRequest(kubernetes=kubernetes)
-    namespaces = namespaces_of(single_answers(unit, wanted, ask), unit, ask, nodes)
-    results, raised = [], dict(unit.quotas)
+    options = pb.EvaluateRequest(kubernetes=kubernetes)
+    namespaces = namespaces_of(single_answers(unit, options, ask), unit, ask, nodes)
+
+    results = []
+    raised_quotas = dict(unit.quotas)
     for name in namespaces.names:
-        if needs := namespaces.check(name):
-            new = Subject(QUOTA, {"metadata": {"name": NEW_NAME}}, "", name)
-            quotas = {quota.name: quota for quota in unit.state.limits_in(name, QUOTA)} or {"": new}
-            manifests = {key: _raised(quota, name, key, needs) for key, quota in quotas.items()}
-            raised[name] = [replace(quota, value=without_usage(manifests[key])) for key, quota in quotas.items()]
-            results.append(NamespaceNeeds(name, unit.unit, needs, list(manifests.values())))
-    after = replace(unit, quotas=raised)
-    return results, list(with_namespaces(single_answers(after, wanted, ask), after, ask, nodes))
+        needs = namespaces.check(name)
+        if not needs:
+            continue
+        quotas = {quota.name: quota for quota in unit.state.limits_in(name, QUOTA)}
+        if not quotas:  # the needs then name the quota ""
+            quotas[""] = Subject(QUOTA, {"metadata": {"name": NEW_NAME}}, "", name)
+        manifests = {key: _raise_quota(quota, name, key, needs) for key, quota in quotas.items()}
+        raised_quotas[name] = [replace(quota, value=without_usage(manifests[key])) for key, quota in quotas.items()]
+        results.append(NamespaceNeeds(name, unit.unit, needs, list(manifests.values())))
+
+    # Evaluate everything again, to show what more quota does not solve.
+    raised_unit = replace(unit, quotas=raised_quotas)
+    singles = single_answers(raised_unit, options, ask)
+    return results, list(with_namespaces(singles, raised_unit, ask, nodes))
 
 
-def _raised(quota: Subject, namespace: str, key: str, needs: list[dict[str, str]]) -> dict[str, Any]:
+def _raise_quota(quota: Subject, namespace: str, key: str, needs: list[dict[str, str]]) -> dict[str, Any]:
     """Return a ResourceQuota in which the limits that are too low are raised; none is lowered."""
     amounts = {need["resource"]: need.get("raiseTo", need.get("hard")) for need in needs if need["quota"] == key}
     hard = {resource: amount for resource, amount in amounts.items() if amount is not None}
-    kept = {name: value for name in ("labels", "annotations") if (value := at(quota.value, ("metadata", name)))}
-    metadata = {"name": quota.name, "namespace": namespace, **kept}
+
+    metadata = {"name": quota.name, "namespace": namespace}
+    for name in ("labels", "annotations"):
+        if value := at(quota.value, ("metadata", name)):
+            metadata[name] = value
     spec = {**(quota.value.get("spec") or {}), "hard": hard}
     return {"apiVersion": "v1", "kind": QUOTA, "metadata": metadata, "spec": spec}
 
@@ -56,6 +67,7 @@ def _raised(quota: Subject, namespace: str, key: str, needs: list[dict[str, str]
 def caveats(answer: Answer) -> Iterator[Notice]:
     """Yield what more quota does not solve for an object, and what the amounts leave out."""
     texts = [f"still rejected: {finding.summary}" for finding in answer.refusals[:1]]
-    texts += [f"not checked: {answer.reason}"] if answer.reason else []
+    if answer.reason:
+        texts.append(f"not checked: {answer.reason}")
     texts += [finding.summary for finding in answer.warnings if finding.stage == CONTROLLERS]
     return (Notice(answer.title, text, answer.subject.place, unit=answer.unit) for text in texts)

@@ -12,9 +12,11 @@ from podlaw.messages.topics import TOPIC
 from podlaw.v1 import policy_pb2 as pb
 
 _SMALLEST: Final = "smallestPods"
-_LOWER_BOUND: Final = ". A lower maxAllowed helps, too"
 _LARGEST: Final = "largestPods"
 """The conclusions of the rules about namespaces."""
+
+_LOWER_MAXIMUM_HINT: Final = ". A lower maxAllowed helps, too"
+
 TOO_LARGE: Final = "vertical-autoscalers/above-maximum"
 TOO_SMALL: Final = "vertical-autoscalers/below-minimum"
 
@@ -29,12 +31,14 @@ class Resize:
     scaler: str
     amounts: list[dict[str, str]]
 
-    def applied(self, subject: Subject, verdict: pb.Verdict) -> Subject:
+    def apply(self, subject: Subject, verdict: pb.Verdict) -> Subject:
         """Return the Pod with these amounts. The autoscaler sees it after the defaults of LimitRanges."""
         value: Any = subject.value
         paths = {name: path for path, name in container_names(value).items()}
-        for default in (default for default in verdict.values if default.subject):
-            value = changed(value, steps_of(default.path), default.value)
+        for default in verdict.values:
+            if default.subject:
+                value = changed(value, steps_of(default.path), default.value)
+
         for amount in self.amounts:
             for side in ("request", "limit"):
                 steps = (*steps_of(paths[amount["container"]]), "resources", f"{side}s", amount["resource"])
@@ -47,17 +51,18 @@ class Resize:
         It scales a Pod into the bounds of LimitRanges for whole Pods, as far as its policy allows. So such a bound only
         counts if even the smallest Pod is above it, or the largest below it. Quotas are judged with all replicas.
         """
-        known = {(one.name, one.explanation.at) for one in rejections_among((before or pb.Verdict()).findings)}
+        earlier = rejections_among(before.findings) if before is not None else []
+        known = {(finding.name, finding.explanation.at) for finding in earlier}
         for finding in rejections_among(verdict.findings):
             about = finding.explanation
             if (finding.name, about.at) in known:
                 continue
-            passed = about.at_most if self.is_largest else about.at_least
-            is_avoided = about.limit_range and passed == about.bound and not about.at.startswith("spec")
+            avoidable_bound = about.at_most if self.is_largest else about.at_least
+            is_avoided = about.limit_range and avoidable_bound == about.bound and not about.at.startswith("spec")
             if not is_avoided and (about.limit_range or finding.field or finding.rule.house):
                 yield finding
 
-    def rejected(self, rejection: pb.Finding) -> pb.Finding:
+    def warn_of_rejection(self, rejection: pb.Finding) -> pb.Finding:
         """Return the warning about a rejection of the Pod."""
         is_too_large = (
             bool(rejection.explanation.at_most) and rejection.explanation.at_most == rejection.explanation.bound
@@ -65,15 +70,15 @@ class Resize:
         text = f"its new Pods are rejected: {rejection.summary}. Change minAllowed, maxAllowed or controlledValues"
         return self._warning(TOO_LARGE if is_too_large else TOO_SMALL, text, rejection.explanation.resource)
 
-    def short(self, shortage: pb.Finding) -> pb.Finding:
+    def warn_of_shortage(self, shortage: pb.Finding) -> pb.Finding:
         """Return the warning about a finding that the namespace gets with this Pod."""
-        warning = self._warning(TOO_LARGE, shortage.summary + _LOWER_BOUND, "")
+        warning = self._warning(TOO_LARGE, shortage.summary + _LOWER_MAXIMUM_HINT, "")
         warning.stage = shortage.stage
         warning.explanation.CopyFrom(shortage.explanation)
         for key in ("shortage", TOPIC):  # today's replicas have room
             warning.explanation.more.pop(key, None)
         if beside_table := shortage.explanation.more.get("besideTable"):
-            warning.explanation.more["besideTable"] = self._at_bound(beside_table + _LOWER_BOUND)
+            warning.explanation.more["besideTable"] = self._at_bound(beside_table + _LOWER_MAXIMUM_HINT)
         return warning
 
     def _at_bound(self, text: str) -> str:
