@@ -11,6 +11,11 @@ from podlaw.messages.outcome import UNUSABLE
 from podlaw.v1 import policy_pb2 as pb
 
 _PATH: Final = re.compile(r"node\.(?P<part>(?P<name>\w+)(?:\[\d+\])?)(?:\[(?P<key>.*)\]|\.?(?P<rest>.*))")
+"""Splits ``node.pods[2].spec`` into the part ``pods[2]``, its name ``pods``, and the rest ``spec``.
+
+An entry of a map, such as ``node.assumedUsage[memory]``, has a key instead of a rest.
+"""
+
 _OPTIONS: Final = {"signal": "--signal", "assumedUsage": "--assumed-usage", "diskInfo": "--layout", "at": "--steps: at"}
 _NOUNS: Final = {
     "node": "the Node",
@@ -24,43 +29,60 @@ _NOUNS: Final = {
 
 @dataclass(frozen=True, slots=True)
 class InputNames:
-    """The ``files`` that the parts of a ``NodeState`` came from, and ``steps`` that supply the others.
+    """Knows where the parts of a ``NodeState`` came from, such as ``summary`` or ``pods[2]``.
 
-    Both are by the name of the part, such as ``summary`` or ``pods[2]``.
+    ``files`` has the file of each part that was supplied. ``steps`` tells users how to supply a missing part.
     """
 
     files: Mapping[str, str] = field(default_factory=dict)
     steps: Mapping[str, str] = field(default_factory=dict)
 
     def text(self, path: str, problem: str) -> str:
-        """Return the problem of a field of the request."""
-        found = _PATH.fullmatch(path)
-        if found is None:
+        """Describe a problem with a field of the request in the user's terms, with a next step if there is one."""
+        match = _PATH.fullmatch(path)
+        if match is None:
             return f"{path}: {problem}"
-        part, rest = found["part"], found["key"] or found["rest"]
-        rest = "the field `node`" if rest == "node" else rest
-        noun, step = _NOUNS.get(found["name"], part), "" if part in self.files else self.steps.get(part, "")
-        if label := self.files.get(part) or _OPTIONS.get(part):
-            text = f"{label}: {rest} {problem}" if rest else f"{label}: {problem}"
-        elif rest:
-            text = f"{noun} is missing" if step else f"in {noun}, {rest} {problem}"
+
+        part = match["part"]
+        inner_field = match["key"] or match["rest"]
+        if inner_field == "node":
+            inner_field = "the field `node`"  # not to be mistaken for the Node
+        origin = self.files.get(part) or _OPTIONS.get(part)
+        noun = _NOUNS.get(match["name"], part)
+        next_step = "" if part in self.files else self.steps.get(part, "")
+
+        if origin and inner_field:
+            text = f"{origin}: {inner_field} {problem}"
+        elif origin:
+            text = f"{origin}: {problem}"
+        elif inner_field and next_step:  # the whole part was not supplied, so do not blame one of its fields
+            text = f"{noun} is missing"
+        elif inner_field:
+            text = f"in {noun}, {inner_field} {problem}"
         else:
             text = f"{noun} {problem}"
-        return f"{text}; {step}" if step else text
+        return f"{text}; {next_step}" if next_step else text
 
     def cause(self, gap: pb.Unknown) -> str:
         """Return why a question is open."""
-        return self.text(gap.input, gap.reason) if _PATH.fullmatch(gap.input) else f"{gap.input} {gap.reason}"
+        if _PATH.fullmatch(gap.input):
+            return self.text(gap.input, gap.reason)
+        return f"{gap.input} {gap.reason}"
 
     def errors(self, findings: Iterable[pb.Finding]) -> dict[str, str]:
         """Return the errors among findings by their paths. The same field of all items of a list counts once."""
-        alike: dict[str, dict[str, str]] = defaultdict(dict)
+        by_pattern: dict[str, dict[str, str]] = defaultdict(dict)
         for finding in findings:
             if finding.name == UNUSABLE:
-                alike[re.sub(r"\[\d+\]", "[]", finding.field)].setdefault(finding.field, finding.message)
+                pattern = re.sub(r"\[\d+\]", "[]", finding.field)
+                by_pattern[pattern].setdefault(finding.field, finding.message)
+
         texts = {}
-        for shape, problems in alike.items():
-            (path, problem), *others = problems.items()
-            if not is_below(shape, alike):  # otherwise it follows from the error of its parent
-                texts[path] = self.text(path, problem) + (f" (and {len(others)} more)" if others else "")
+        for pattern, problems in by_pattern.items():
+            if is_below(pattern, by_pattern):
+                continue  # it follows from the error of its parent
+            first_path, *other_paths = problems
+            texts[first_path] = self.text(first_path, problems[first_path])
+            if other_paths:
+                texts[first_path] += f" (and {len(other_paths)} more)"
         return texts

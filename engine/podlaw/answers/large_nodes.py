@@ -1,4 +1,7 @@
-"""Answers about the Pods that are on a node from one report, where a request for each would carry all the others."""
+"""Answers for the Pods of a large node from one report.
+
+A request about one Pod carries all its neighbours, so asking about each would take quadratic time.
+"""
 
 from collections.abc import Callable, Hashable
 from copy import deepcopy
@@ -21,27 +24,29 @@ class Residents:
     """The Pods of one node."""
 
     def __init__(self, report: pb.NodeReport) -> None:
-        """Start with no answer about a fit."""
         self._findings = report.findings
         self._pods = {(pod.object.namespace, pod.object.name): pod for pod in report.pods}
-        self._asked: dict[Hashable, pb.PodOnNode] = {}
+        self._answers_by_group: dict[Hashable, pb.PodOnNode] = {}
 
     def on_node(self, identity: tuple[str, str], ask: Callable[[], pb.PodOnNode], value: Any = None) -> pb.PodOnNode:
         """Return what happens to the Pod ``value``; ``ask`` evaluates it beside all others.
 
         The report lacks the fit. A Pod and its neighbours add up to the same for each Pod of a node, so the fit does
-        not depend on the amounts that it requests, and one answer serves for all Pods of a kind.
+        not depend on the amounts that it requests, and one answer serves for all similar Pods.
         """
         reported = self._pods.get(identity)
         if reported is None or not reported.qos.qos_class:
             return ask()
-        kind = _kind_of(reported, value)
-        if kind not in self._asked:
-            asked = ask()
-            self._asked[kind] = deepcopy(asked)
-            return asked
+
+        group = _fit_group(reported, value)
+        if group not in self._answers_by_group:
+            answer = ask()
+            self._answers_by_group[group] = deepcopy(answer)
+            return answer
+
+        # Make the entry of the report look like the answer to a request about this Pod.
         pod = deepcopy(reported)
-        _copy_fit(self._asked[kind], pod)
+        _copy_fit(self._answers_by_group[group], pod)
         pod.about = "pod"
         for finding in pod.findings:
             finding.root = "pod"
@@ -51,7 +56,7 @@ class Residents:
         return pod
 
 
-def _kind_of(pod: pb.PodOnNode, value: Any) -> Hashable:
+def _fit_group(pod: pb.PodOnNode, value: Any) -> Hashable:
     """Return what Pods must share to have the same fit, apart from its amounts."""
     resources = frozenset(name for name, amount in pod.requests.items() if parse(amount).sign)
     fields = tuple(str(at(value, path)) for path in _FIELDS_OF_FIT)
@@ -59,13 +64,18 @@ def _kind_of(pod: pb.PodOnNode, value: Any) -> Hashable:
 
 
 def _copy_fit(source: pb.PodOnNode, pod: pb.PodOnNode) -> None:
-    """Give a Pod the fit of another one of its kind, with its own amounts."""
+    """Give a Pod the fit of another one of its group, with its own amounts."""
     pod.fit.CopyFrom(source.fit)
-    for row in (row for row in pod.fit.resources if row.resource in pod.requests):
-        more = parse(pod.requests[row.resource]).subtract(parse(row.requested))
-        if more.sign:
+    for row in pod.fit.resources:
+        if row.resource not in pod.requests:
+            continue
+        # The total is the same, so if this Pod requests more than the other, its neighbours use that much less.
+        difference = parse(pod.requests[row.resource]).subtract(parse(row.requested))
+        if difference.sign:
             row.requested = pod.requests[row.resource]
-            row.used, row.free = parse(row.used).subtract(more).canonical, parse(row.free).add(more).canonical
+            row.used = parse(row.used).subtract(difference).canonical
+            row.free = parse(row.free).add(difference).canonical
+
     pod.unknown.extend(gap for gap in source.unknown if gap.part == "fit")
     for finding in source.findings:
         if topic_of(finding) == FindingTopic.FIT and pod.fit != source.fit:  # it names the other Pod's amounts

@@ -49,23 +49,40 @@ def first_node(unit: Documents, state: pb.NodeState | None) -> Any:
 
 
 def node_files(unit: Documents) -> NodeFiles:
-    """Return the files about nodes. A summary that was only found in a folder counts if its Node is there, too."""
+    """Return the files about nodes in a unit, with remarks about those that are not used."""
     objects = unit.state.objects
     nodes = [node for node in objects if node.kind == _NODE and is_of(node.value, ("",))]
-    names = {node.name for node in nodes}
-    summaries: dict[str, Subject] = {}
-    remarks = []
-    for summary in (subject for subject in objects if subject.kind == SUMMARY and "apiVersion" not in subject.value):
-        name = text_at(summary.value, "node", "nodeName")
-        if name not in names and summary.source is not None and summary.source.is_discovered:
-            continue
-        if len(names) == 1 and not name:
-            (name,) = names
-        if names and name not in names:
-            remarks.append(f"The summary in {summary.place} is not used: Node {name!r} is not among the files.")
-        elif (first := summaries.setdefault(name if names else "", summary)) is not summary:
-            remarks.append(f"The summary in {summary.place} is not used: the one in {first.place} comes first.")
-    configurations = [subject for subject in objects if subject.kind == CONFIGURATION and (summaries or nodes)]
+    summaries, remarks = _match_summaries(objects, {node.name for node in nodes})
+
+    configurations = []
+    if summaries or nodes:
+        configurations = [subject for subject in objects if subject.kind == CONFIGURATION]
     if len(configurations) > 1:
         remarks.append(f"Of {len(configurations)} kubelet configurations, {configurations[0].place} is used.")
-    return NodeFiles(nodes, summaries, next(iter(configurations), None), remarks)
+    return NodeFiles(nodes, summaries, configurations[0] if configurations else None, remarks)
+
+
+def _match_summaries(objects: list[Subject], node_names: set[str]) -> tuple[dict[str, Subject], list[str]]:
+    """Return the first summary of each Node, and remarks about the other summaries."""
+    candidates = [subject for subject in objects if subject.kind == SUMMARY and "apiVersion" not in subject.value]
+    summaries: dict[str, Subject] = {}
+    remarks = []
+    for summary in candidates:
+        name = text_at(summary.value, "node", "nodeName")
+        # A summary that was only found in a folder counts if its Node is there, too.
+        is_discovered = summary.source is not None and summary.source.is_discovered
+        if is_discovered and name not in node_names:
+            continue
+
+        if not node_names:
+            name = ""
+        elif not name and len(node_names) == 1:
+            (name,) = node_names
+        elif name not in node_names:
+            remarks.append(f"The summary in {summary.place} is not used: Node {name!r} is not among the files.")
+            continue
+
+        first = summaries.setdefault(name, summary)
+        if first is not summary:
+            remarks.append(f"The summary in {summary.place} is not used: the one in {first.place} comes first.")
+    return summaries, remarks
