@@ -24,7 +24,6 @@ class RefusedQuestion(Exception):
     """A request that got an error status instead of a verdict."""
 
     def __init__(self, status: "status_pb2.Status") -> None:
-        """Take the status."""
         super().__init__(status.message)
         self.status = status
 
@@ -35,8 +34,9 @@ class RefusedQuestion(Exception):
 
         errors: list[tuple[str, str]] = []
         for detail in self.status.details:
-            if detail.Unpack(found := error_details_pb2.BadRequest()):
-                errors += ((violation.field, violation.description) for violation in found.field_violations)
+            bad_request = error_details_pb2.BadRequest()
+            if detail.Unpack(bad_request):
+                errors += ((violation.field, violation.description) for violation in bad_request.field_violations)
         return errors or [("", self.status.message)]
 
 
@@ -86,7 +86,9 @@ class Answer:
     @property
     def reason(self) -> str:
         """Why the object is not checked; "" if it is."""
-        return "" if self.outcome is Outcome.REJECTED else "; ".join(self.error_texts) or self.gap
+        if self.outcome is Outcome.REJECTED:
+            return ""
+        return "; ".join(self.error_texts) or self.gap
 
     def with_findings(self, findings: Iterable[pb.Finding]) -> "Answer":
         """Return the answer with more findings; a rejection among them rejects the object. An error stays one."""
@@ -156,6 +158,7 @@ def error_text(path: str, text: str) -> str:
 def with_changes(subject: Subject, findings: Iterable[pb.Finding]) -> Subject:
     """Return a subject with the changes that findings propose, or the same subject if there are none."""
     value = subject.value
-    for change in (change for finding in findings for change in finding.changes):
-        value = changed(value, steps_of(change.path), change.after or None)
+    for finding in findings:
+        for change in finding.changes:
+            value = changed(value, steps_of(change.path), change.after or None)
     return subject if value is subject.value else replace(subject, value=value)

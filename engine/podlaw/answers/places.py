@@ -39,25 +39,28 @@ def finding_fields(answer: Answer) -> Iterator[Field]:
 
 def quota_of(answer: Answer, finding: pb.Finding) -> Subject | None:
     """Return the ResourceQuota that a finding asks to raise, if there is one."""
-    named = (quota for quota in answer.quotas if quota.name == finding.explanation.subject)
     is_of_namespace = finding.stage in (APPLY, CONTROLLERS)
-    return next(named, None) if is_of_namespace and finding.explanation.at_least else None
+    if not is_of_namespace or not finding.explanation.at_least:
+        return None
+    return next((quota for quota in answer.quotas if quota.name == finding.explanation.subject), None)
 
 
 def quota_places(answer: Answer, findings: Iterable[pb.Finding]) -> list[pb.Place]:
     """Return the places of the amounts of ResourceQuotas that findings ask to raise."""
-    fields = [
-        (quota, (*_QUOTA_AMOUNTS, finding.explanation.resource), pb.Place())
-        for finding in findings
-        if (quota := quota_of(answer, finding))
-    ]
+    fields: list[Field] = []
+    for finding in findings:
+        if quota := quota_of(answer, finding):
+            path = (*_QUOTA_AMOUNTS, finding.explanation.resource)
+            fields.append((quota, path, pb.Place()))
     fill_places(fields)
     return [place for _, _, place in fields if place.file]
 
 
 def origin_fields(answer: Answer) -> Iterator[Field]:
     """Yield the field that each value comes from: its own, or one of a LimitRange."""
-    for value in answer.verdict.values if answer.verdict is not None else ():
+    if answer.verdict is None:
+        return
+    for value in answer.verdict.values:
         source = value.origin.source or value.path
         yield subject_at(answer, source), steps_of(_ROOT.sub("", source, count=1)), value.origin.place
 
@@ -68,23 +71,31 @@ def fill_places(fields: Iterable[Field]) -> None:
     for subject, steps, place in fields:
         if subject.source is not None:
             by_source[subject.source].append(((*subject.path, *steps), place))
-    for source, found in by_source.items():
-        places = {} if source.origin else locate(source.data, [path for path, _ in found], FILE)
-        for path, place in found:
-            name, line, column = source.origin(path) if source.origin else (source.label, *places[path].key)
+
+    # Each file is parsed once for all its fields, unless it has an `origin` that knows their places.
+    for source, source_fields in by_source.items():
+        positions = {} if source.origin else locate(source.data, [path for path, _ in source_fields], FILE)
+        for path, place in source_fields:
+            if source.origin:
+                name, line, column = source.origin(path)
+            else:
+                name = source.label
+                line, column = positions[path].key
             file = name.encode("utf-8", "backslashreplace").decode()  # a file name can be any bytes
             place.CopyFrom(pb.Place(file=file, line=line, column=column))
 
 
 def subject_at(answer: Answer, path: str) -> Subject:
     """Return the object that a path leads to: the subject of the answer, or a LimitRange or ResourceQuota."""
-    found = _ROOT.match(path)
-    if found and found["range"]:
-        return answer.limit_ranges[int(found["range"])]
-    return answer.quotas[int(found["quota"])] if found and found["quota"] else answer.subject
+    root = _ROOT.match(path)
+    if root and root["range"]:
+        return answer.limit_ranges[int(root["range"])]
+    if root and root["quota"]:
+        return answer.quotas[int(root["quota"])]
+    return answer.subject
 
 
 def _field(finding: pb.Finding) -> str:
     """Return the field to change, else the one that Kubernetes names; "" if there is none."""
     paths = (finding.explanation.at, finding.field)
-    return next((one for one in paths if one.startswith(("spec", "metadata"))), "")
+    return next((path for path in paths if path.startswith(("spec", "metadata"))), "")

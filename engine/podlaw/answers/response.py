@@ -7,7 +7,7 @@ from podlaw.answers.answer import Answer
 from podlaw.answers.local_client import LocalClient
 from podlaw.answers.outcomes import input_warnings, overall_outcome
 from podlaw.answers.pipeline import answers
-from podlaw.answers.places import fill_places, finding_fields, origin_fields
+from podlaw.answers.places import Field, fill_places, finding_fields, origin_fields
 from podlaw.answers.versions import OtherVersion
 from podlaw.engine import FieldViolation, Policy, RequestError, UnsupportedRequest
 from podlaw.engine.questions import minor_of
@@ -37,22 +37,31 @@ def evaluate_manifests(
     kubernetes, notice = version_for(request, policy.minors)
     minor_of(policy.outline, kubernetes)  # an unknown version is one error, not one for each object
     _check_other_version(request.compare_with, policy)
-    documents = _read(request, policy)
+
+    documents = _read_files(request, policy)
     expand_pods(request.node)
     if notice:
         documents.warnings.append(Notice("kubernetes", notice, name=NEAREST_VERSION))
-    wanted = pb.EvaluateRequest(
+
+    options = pb.EvaluateRequest(
         kubernetes=kubernetes, trace=request.trace, advice=request.advice, orders=request.orders
     )
-    later = [pb.EvaluateRequest(question=question, node=request.node) for question in request.questions]
-    state, report = request.node if request.HasField("node") else None, pb.NodeReport()
-    other = OtherVersion(documents, wanted, ask, request.compare_with)
-    found = list(answers(documents, other.request, ask, later, node=state, report=report, observe=other.compare))
-    response = manifests_message(found, documents)
+    questions = [pb.EvaluateRequest(question=question, node=request.node) for question in request.questions]
+    node = request.node if request.HasField("node") else None
+    report = pb.NodeReport()
+    other_version = OtherVersion(documents, options, ask, request.compare_with)
+    results = list(
+        answers(
+            documents, other_version.request, ask, questions, node=node, report=report, observe=other_version.compare
+        )
+    )
+
+    response = manifests_message(results, documents)
     if request.node.summary or request.node.metrics or report.pods:
         response.node_report.CopyFrom(report)
-    _add_edits(found, response.objects)
-    for message, comparison in zip(response.objects, other.comparisons, strict=False):  # the subjects come first
+    _add_edits(results, response.objects)
+    # Only subjects are compared, and they come before the other objects.
+    for message, comparison in zip(response.objects, other_version.comparisons, strict=False):
         message.comparison.CopyFrom(comparison)
     return response
 
@@ -65,103 +74,121 @@ def _check_other_version(version: str, policy: Policy) -> None:
         raise RequestError([FieldViolation("compareWith", violation.description, violation.reason)]) from None
 
 
-def _read(request: pb.EvaluateManifestsRequest, policy: Policy) -> Documents:
+def _read_files(request: pb.EvaluateManifestsRequest, policy: Policy) -> Documents:
     reader = Reader(request.namespace, REQUEST, kinds_of(policy))
     for file in request.files:
         reader.source(Source(file.name, file.text.encode()))
-    _check("files", len(reader.documents.subjects), MAX_OBJECTS, "objects to evaluate")
-    _check("questions", len(request.questions), MAX_QUESTIONS, "questions")
+    _check_count("files", len(reader.documents.subjects), MAX_OBJECTS, "objects to evaluate")
+    _check_count("questions", len(request.questions), MAX_QUESTIONS, "questions")
     reader.documents.state.user = user_input(request.user)
     return reader.documents
 
 
-def _check(field: str, count: int, most: int, what: str) -> None:
+def _check_count(field: str, count: int, maximum: int, noun: str) -> None:
     """Raise :class:`~podlaw.engine.RequestError` if a field holds too many of something."""
-    if count > most:
-        raise RequestError([FieldViolation(field, f"holds {count} {what}; the maximum is {most}", TOO_MANY)])
+    if count > maximum:
+        raise RequestError([FieldViolation(field, f"holds {count} {noun}; the maximum is {maximum}", TOO_MANY)])
 
 
 def manifests_message(found: Sequence[Answer], documents: Documents) -> pb.EvaluateManifestsResponse:
     """Return the message with all answers, and the places of fields in the files."""
-    objects = [_object(answer) for answer in found]
-    fill_places(
-        field
-        for answer, message in zip(found, objects, strict=True)
-        for field in ((answer.subject, (), message.place), *finding_fields(answer), *origin_fields(answer))
-    )
+    objects = [_object_message(answer) for answer in found]
+    fields: list[Field] = []
+    for answer, message in zip(found, objects, strict=True):
+        fields.append((answer.subject, (), message.place))
+        fields += finding_fields(answer)
+        fields += origin_fields(answer)
+    fill_places(fields)
+
+    # The places were written into the verdicts of the answers, so those can only be copied now.
     for answer, message in zip(found, objects, strict=True):
         if answer.verdict is not None:
             message.verdict.CopyFrom(answer.verdict)
-            _as_text(message.verdict)
+            _convert_objects_to_text(message.verdict)
+
     return pb.EvaluateManifestsResponse(
         objects=objects,
-        errors=map(_valid, documents.errors),
+        errors=map(_valid_unicode, documents.errors),
         skipped=documents.skipped,
         notes=documents.notes,
         outcome=f"ADMISSION_{overall_outcome(found, documents).name}",
-        not_checked=map(_notice, documents.unchecked),
-        warnings=map(_notice, input_warnings(documents)),
+        not_checked=map(_notice_message, documents.unchecked),
+        warnings=map(_notice_message, input_warnings(documents)),
         suggested_namespaces=documents.suggested_namespaces,
     )
 
 
-def _notice(notice: Notice) -> pb.Notice:
-    place = pb.Place(file=_valid(notice.file), line=notice.line, column=notice.column)
-    return pb.Notice(title=_valid(notice.label), text=_valid(notice.text), place=place, name=notice.name)
+def _notice_message(notice: Notice) -> pb.Notice:
+    place = pb.Place(file=_valid_unicode(notice.file), line=notice.line, column=notice.column)
+    return pb.Notice(
+        title=_valid_unicode(notice.label), text=_valid_unicode(notice.text), place=place, name=notice.name
+    )
 
 
-def _valid(text: str) -> str:
+def _valid_unicode(text: str) -> str:
     """Return a text as valid Unicode: a file name can be any bytes."""
     return text.encode("utf-8", "backslashreplace").decode()
 
 
-def _object(answer: Answer) -> pb.ObjectAnswer:
+def _object_message(answer: Answer) -> pb.ObjectAnswer:
     return pb.ObjectAnswer(
-        title=_valid(answer.label),
+        title=_valid_unicode(answer.label),
         outcome=f"ADMISSION_{answer.outcome.name}",
-        reason=_valid(answer.reason),
+        reason=_valid_unicode(answer.reason),
         kind=answer.subject.kind,
-        errors=map(_valid, answer.error_texts),
+        errors=map(_valid_unicode, answer.error_texts),
         orders=answer.orders,
         answers=answer.later,
         shortages=answer.shortages,
-        own_findings=_own_findings(answer),
+        own_findings=_own_finding_indices(answer),
     )
 
 
-def _own_findings(answer: Answer) -> list[int]:
-    """Return the places of the findings about the object. A Node without a name is only the page's assumption."""
-    has_node, warnings = answer.verdict is None or answer.verdict.on_node.node_name, answer.warnings
-    return [
-        index
-        for index, finding in enumerate(answer.findings)
-        if (has_node or finding.stage != "fit") and (finding.severity == pb.SEVERITY_REFUSED or finding in warnings)
-    ]
+def _own_finding_indices(answer: Answer) -> list[int]:
+    """Return the indices of the rejections, and of the warnings that are about the object itself."""
+    if answer.verdict is None:
+        return []
+
+    # A Node without a name is only the web page's assumption, so it is no fault of a Pod not to fit there.
+    has_real_node = bool(answer.verdict.on_node.node_name)
+    warnings = answer.warnings
+    indices = []
+    for index, finding in enumerate(answer.findings):
+        if finding.stage == "fit" and not has_real_node:
+            continue
+        if finding.severity == pb.SEVERITY_REFUSED or finding in warnings:
+            indices.append(index)
+    return indices
 
 
-def _as_text(verdict: pb.Verdict) -> None:
-    """Return the objects as text, as they were sent."""
-    for name in OBJECTS:
-        if verdict.HasField(name):
-            one = getattr(verdict, name)
-            one.text = one.manifest.decode()
-    for one in verdict.limit_ranges:
-        one.text = one.manifest.decode()
+def _convert_objects_to_text(verdict: pb.Verdict) -> None:
+    """Give the objects of a verdict the form ``text``, in which the caller sent its files."""
+    objects = [getattr(verdict, name) for name in OBJECTS if verdict.HasField(name)]
+    for message in (*objects, *verdict.limit_ranges):
+        message.text = message.manifest.decode()
 
 
-def _add_edits(found: Sequence[Answer], objects: Sequence[pb.ObjectAnswer]) -> None:
-    """Add to each object the edits that make its changes; the objects of a file are changed together."""
+def _add_edits(results: Sequence[Answer], objects: Sequence[pb.ObjectAnswer]) -> None:
+    """Add to each object the text edits that make its changes; the objects of a file are changed together."""
     by_source: dict[Source, list[tuple[Changes, pb.ObjectAnswer]]] = {}
-    for answer, message in zip(found, objects, strict=True):
-        subject = answer.subject
-        changes = {
-            (*subject.path, *steps_of(change.path)): change.after for one in answer.findings for change in one.changes
-        }
-        if changes and subject.source is not None:
-            by_source.setdefault(subject.source, []).append((changes, message))
-    for source, changed in by_source.items():
-        made = edits(source.data, [changes for changes, _ in changed], REQUEST)
-        for (_, message), group in zip(changed, made, strict=True):
-            for edit in group:
+    for answer, message in zip(results, objects, strict=True):
+        changes = _collect_changes(answer)
+        if changes and answer.subject.source is not None:
+            by_source.setdefault(answer.subject.source, []).append((changes, message))
+
+    for source, changed_objects in by_source.items():
+        edits_by_object = edits(source.data, [changes for changes, _ in changed_objects], REQUEST)
+        for (_, message), object_edits in zip(changed_objects, edits_by_object, strict=True):
+            for edit in object_edits:
                 place = pb.Place(file=message.place.file, line=edit.line, column=edit.column)
                 message.edits.add(place=place, length=edit.length, text=edit.text)
+
+
+def _collect_changes(answer: Answer) -> Changes:
+    """Return the new values that an answer proposes, by their paths in the file."""
+    changes = {}
+    for finding in answer.findings:
+        for change in finding.changes:
+            path = (*answer.subject.path, *steps_of(change.path))
+            changes[path] = change.after
+    return changes

@@ -27,8 +27,10 @@ class OtherVersion:
     """
 
     def __init__(self, documents: Documents, wanted: pb.EvaluateRequest, ask: Ask, kubernetes: str) -> None:
-        self._others = single_answers(documents, comparable_request(kubernetes), ask)
-        self._kubernetes, self._trace = kubernetes, wanted.trace
+        self._other_answers = single_answers(documents, comparable_request(kubernetes), ask)
+        self._kubernetes = kubernetes
+        self._wanted_trace = wanted.trace
+
         self.request = pb.EvaluateRequest()
         self.request.CopyFrom(wanted)
         if kubernetes:
@@ -36,20 +38,20 @@ class OtherVersion:
         self.comparisons: list[pb.VersionComparison] = []
 
     def compare(self, singles: Iterable[Answer]) -> Iterator[Answer]:
-        """Yield the answers for single objects, with the trace that was wanted."""
+        """Record a comparison for each answer, and pass it on without the trace that only the comparison needed."""
         for answer in singles:
             if self._kubernetes:
-                self.comparisons.append(comparison_message(answer, next(self._others), self._kubernetes))
-                if answer.verdict is not None and self._trace < pb.TRACE_LEVEL_FIRINGS:
+                self.comparisons.append(comparison_message(answer, next(self._other_answers), self._kubernetes))
+                if answer.verdict is not None and self._wanted_trace < pb.TRACE_LEVEL_FIRINGS:
                     answer.verdict.ClearField("trace")
-                if answer.verdict is not None and self._trace < pb.TRACE_LEVEL_CHECKS:
+                if answer.verdict is not None and self._wanted_trace < pb.TRACE_LEVEL_CHECKS:
                     answer.verdict.ClearField("checks")
             yield answer
 
 
 def compare_messages(before: pb.Verdict, after: pb.Verdict) -> VerdictComparison:
     """Return how two verdicts differ, and why."""
-    return compare(_verdict(before), _verdict(after))
+    return compare(_read_verdict(before), _read_verdict(after))
 
 
 def comparison_message(before: Answer, after: Answer, kubernetes: str) -> pb.VersionComparison:
@@ -67,13 +69,13 @@ def comparison_message(before: Answer, after: Answer, kubernetes: str) -> pb.Ver
     )
 
 
-def _verdict(message: pb.Verdict) -> Verdict:
+def _read_verdict(message: pb.Verdict) -> Verdict:
     """Return the parts of a verdict that are compared; advice is not among them."""
     return Verdict(
         allowed=not is_rejected(message),
         stage=message.stage,
         code=message.code,
-        findings=tuple(_finding(finding) for finding in message.findings if finding.name != RANDOM_ORDER.finding),
+        findings=tuple(_read_finding(finding) for finding in message.findings if finding.name != RANDOM_ORDER.finding),
         values=tuple(
             Value(value.path, value.subject, value.list, value.resource, value.value, DECLARED)
             for value in message.values
@@ -86,7 +88,7 @@ def _verdict(message: pb.Verdict) -> Verdict:
         trace=tuple(
             Firing(
                 firing.stage,
-                rule=_rule(firing.rule),
+                rule=_read_rule(firing.rule),
                 bindings=firing.bindings,
                 effect=firing.effect,
                 comparisons=(),
@@ -99,13 +101,13 @@ def _verdict(message: pb.Verdict) -> Verdict:
     )
 
 
-def _finding(message: pb.Finding) -> Finding:
+def _read_finding(message: pb.Finding) -> Finding:
     severity = REFUSED if message.severity == pb.SEVERITY_REFUSED else WARNING
     texts = message.summary, message.stage, message.message, message.field, message.type
-    return Finding(severity, *texts, _rule(message.rule), {}, (), message.reported)
+    return Finding(severity, *texts, _read_rule(message.rule), {}, (), message.reported)
 
 
-def _rule(rule: pb.RuleReference) -> RuleReference:
+def _read_rule(rule: pb.RuleReference) -> RuleReference:
     return RuleReference(
         ruleset=rule.ruleset,
         version=rule.version,
