@@ -191,3 +191,10 @@ def test_such_a_file_is_an_error_only_beside_figures_of_the_node(podlaw, tmp_pat
         (tmp_path / name).write_text(json.dumps(value))
     ran = podlaw(*command.split())
     assert (ran.status, "eviction-hard" in ran.out + ran.err) == (status, True), ran.out + ran.err
+
+
+def test_another_document_is_not_taken_for_a_pod(policy):
+    request = pb.EvaluateRequest(node={"pods": [{"text": json.dumps(pod())}, {"text": json.dumps(SUMMARY)}]})
+    with pytest.raises(RequestError, match="is not a Pod") as raised:
+        evaluate(request, policy)
+    assert [violation.field for violation in raised.value.violations] == ["node.pods[1]"]
