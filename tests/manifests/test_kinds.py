@@ -118,6 +118,25 @@ def test_a_parameter_without_a_default_is_unknown():
     assert "${SIZE}" in openshift(SIZE="").unchecked[0].text
 
 
+def test_a_template_adds_its_labels_to_its_objects():
+    pod = manifest("v1", "Pod", **template()["spec"])
+    pod["metadata"]["labels"] = {"app": "shop"}
+    documents = read(manifest("template.openshift.io/v1", "Template") | {"objects": [pod], "labels": {"team": "blue"}})
+    assert documents.subjects[0].value["metadata"]["labels"] == {"app": "shop", "team": "blue"}
+
+
+def test_a_pod_with_a_variable_for_its_resources_is_not_checked():
+    documents = read(manifest("v1", "Pod", **template(resources="${RESOURCES}")["spec"]))
+    assert not documents.subjects
+    assert "${RESOURCES}" in documents.unchecked[0].text
+
+
+def test_a_limit_range_with_a_variable_for_its_type_is_not_applied():
+    documents = read(manifest("v1", "LimitRange", limits=[{"type": "${TYPE}", "max": {"cpu": "1"}}]))
+    assert documents.limit_ranges["default"][0].value["spec"] == {}
+    assert "has variables" in documents.state.gap_in("default")
+
+
 def test_parameters_cannot_fill_the_memory():
     assert "insert more than" in openshift(memory="${A}" * 10_000, A="x" * 10_000).errors[0]
 
