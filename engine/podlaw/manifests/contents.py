@@ -1,0 +1,177 @@
+"""The result of reading manifests: the objects to evaluate, what limits them, and what could not be read.
+
+A *unit* is what is deployed together, such as a chart. *Limits* are LimitRanges and ResourceQuotas.
+"""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from typing import Any, Final, NamedTuple
+
+from podlaw.manifests.gaps import EVERYWHERE, Gap, may_be_same
+from podlaw.manifests.names import counted
+from podlaw.manifests.notices import Notice
+from podlaw.manifests.state import ClusterState
+from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Subject
+from podlaw.manifests.variables import HAS_VARIABLES, VARIABLE
+
+# The keys of `Documents.skipped` that are nouns, not kinds.
+OTHER_FILE: Final = "other file"
+ASSERTION: Final = "test assertion"
+
+_MAX_NAMES: Final = 3
+
+
+class SharedNamespace(NamedTuple):
+    """Units that deploy distinct objects into a namespace with ResourceQuotas."""
+
+    name: str
+    units: list["Documents"]
+
+
+@dataclass(slots=True)
+class Documents:
+    """The content of manifests: objects to evaluate, LimitRanges and ResourceQuotas by namespace, and errors.
+
+    If the input has several units, each gets an instance, and one more sums them up in ``units``. That sum has no
+    :attr:`state`, so loop over :attr:`parts`, which works in both cases.
+    """
+
+    subjects: list[Subject] = field(default_factory=list)
+    limit_ranges: dict[str, list[Subject]] = field(default_factory=lambda: defaultdict(list))
+    quotas: dict[str, list[Subject]] = field(default_factory=lambda: defaultdict(list))
+    surroundings: dict[tuple[str, str], Any] = field(default_factory=dict)
+    skipped: Counter[str] = field(default_factory=Counter)
+    errors: list[str] = field(default_factory=list)
+    ignored: Mapping[str, str] = field(default_factory=dict)
+    remarks: list[str] = field(default_factory=list)
+    unchecked: list[Notice] = field(default_factory=list)
+    """What may create Pods, but has no subject to evaluate."""
+    warnings: list[Notice] = field(default_factory=list)
+    unit: str = ""
+    """The name of this unit, if the input has several."""
+    units: list["Documents"] = field(default_factory=list)
+    emptiness: str = ""
+    """Why there is nothing to evaluate."""
+    shared: set[str] = field(default_factory=set)
+    """The places of the limits that apply in other units or namespaces, too."""
+    _state: ClusterState = field(default_factory=ClusterState, repr=False)
+    gaps: list[Gap] = field(default_factory=list)
+    """The gaps that its own files cause."""
+    kubernetes: str = ""
+    """The version that options, settings or a cluster name; "" for the default."""
+    depends_on_version: bool = False
+    """Whether a chart was rendered: it may give other objects for another Kubernetes version."""
+    shared_namespaces: list[SharedNamespace] = field(default_factory=list, repr=False)
+    clusters: frozenset[str] = frozenset()
+    """The clusters that Argo CD or Flux deploys the unit to; none if that is unknown."""
+    commented_out: list[str] = field(default_factory=list)
+    """The named files that have only comments. They are an error only if there is nothing else to evaluate."""
+    has_guessed_namespace: bool = False
+    """Whether a Pod or claim is in the namespace ``default`` only because nothing names one."""
+
+    @property
+    def parts(self) -> list["Documents"]:
+        """The documents of each unit."""
+        return self.units or [self]
+
+    @property
+    def state(self) -> ClusterState:
+        """All objects that were read. It shares ``limit_ranges``, ``quotas`` and ``surroundings`` with this class."""
+        state = self._state
+        state.limit_ranges = self.limit_ranges
+        state.quotas = self.quotas
+        state.surroundings = self.surroundings
+        return state
+
+    @property
+    def notes(self) -> Iterator[str]:
+        """Yield each remark once, and one note about LimitRanges and ResourceQuotas that apply to no object."""
+        for remark, count in Counter(self.remarks).items():
+            yield remark if count == 1 else f"{remark} ({count} times)"
+
+        unused = self._find_certainly_unused_limits()
+        if len(unused) == 1 and not self.units:
+            yield self._describe_unused_limit(unused[0])
+        elif unused:
+            yield self._summarize_unused_limits(unused)
+
+    def _find_certainly_unused_limits(self) -> list[Subject]:
+        """Return the limits that stay unused, whatever replaces the variables in the names of namespaces."""
+        used = self.used_namespaces
+        if not used:  # the input is about the limits themselves
+            return []
+        variable_namespaces = [name for name in used if VARIABLE.search(name)]
+
+        def may_apply(limit: Subject) -> bool:
+            if VARIABLE.search(limit.namespace):
+                return True
+            return any(may_be_same(limit.namespace, name) for name in variable_namespaces)
+
+        return [limit for part in self.parts for limit in part.unused_limits if not may_apply(limit)]
+
+    def _describe_unused_limit(self, limit: Subject) -> str:
+        used = sorted(self.used_namespaces)
+        others = ", ".join(used) if len(used) <= _MAX_NAMES else f"{len(used)} others"
+        where = f"it is in namespace {limit.namespace}, the objects in {others}"
+
+        # A ResourceQuota can also count other objects, such as Services.
+        neighbours = (subject for subject in self.state.objects if subject.namespace == limit.namespace)
+        may_count_others = limit.kind == QUOTA and any(subject.kind not in LIMITING for subject in neighbours)
+        target = "no Pod or claim" if may_count_others else "nothing"
+        return f"{limit.kind} {limit.name} applies to {target}: {where}."
+
+    def _summarize_unused_limits(self, limits: list[Subject]) -> str:
+        namespaces = {limit.namespace for limit in limits}
+        where = f"namespace {limits[0].namespace}" if len(namespaces) == 1 else f"{len(namespaces)} namespaces"
+        scope = " of their unit" if self.units else ""
+        return f"The limits of {where} apply to no Pod or claim{scope}."
+
+    @property
+    def suggested_namespaces(self) -> list[str]:
+        """The namespaces that the user may have meant: they have limits, and the guessed ``default`` has none."""
+        names: set[str] = set()
+        for part in self.parts:
+            if not part.has_guessed_namespace:
+                continue
+            limited = {name for name, limit_ranges in part.limit_ranges.items() if limit_ranges}
+            limited |= {name for name, quotas in part.quotas.items() if quotas}
+            if limited.isdisjoint(("default", EVERYWHERE)):
+                names |= limited
+        return sorted(name for name in names if not VARIABLE.search(name))
+
+    @property
+    def used_namespaces(self) -> set[str]:
+        """The namespaces with Pods or claims."""
+        return {subject.namespace for subject in self.subjects if subject.kind not in LIMITING}
+
+    @property
+    def unused_limits(self) -> list[Subject]:
+        """The LimitRanges and ResourceQuotas in namespaces without Pods or claims."""
+        used = self.used_namespaces
+        limits = (subject for subject in self.subjects if subject.namespace not in used)
+        return [limit for limit in limits if limit.place not in self.shared]
+
+    @property
+    def has_variables(self) -> bool:
+        """Whether a Pod or claim was left out only because of its variables; such input is not empty."""
+        return any(notice.name == HAS_VARIABLES and notice.kind not in LIMITING for notice in self.unchecked)
+
+    @property
+    def skipped_kinds(self) -> str:
+        """The skipped kinds with their numbers, as text."""
+        texts = []
+        for kind, number in sorted(self.skipped.items()):
+            if kind in (OTHER_FILE, ASSERTION):
+                texts.append(counted(number, kind))
+            else:
+                texts.append(f"{number} {kind}")  # a kind is a name, which has no plural
+        return ", ".join(texts)
+
+    def around(self, subject: Subject) -> list[Subject]:
+        """Return the LimitRanges in the namespace of a subject; for a LimitRange, only itself."""
+        return self.state.limits_of(subject, LIMIT_RANGE)
+
+    def quotas_of(self, subject: Subject) -> list[Subject]:
+        """Return the ResourceQuotas in the namespace of a subject; for a ResourceQuota, only itself."""
+        return self.state.limits_of(subject, QUOTA)
