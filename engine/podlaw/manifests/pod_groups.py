@@ -1,16 +1,24 @@
-"""Follows the paths in the table of kinds to the Pod templates of a workload, and counts their Pods."""
+"""Follows the paths in the table of kinds to the Pod templates of a workload, and counts their Pods.
+
+Each entry under ``pods`` in that table describes a *group* of equal Pods. That of a Deployment is:
+
+    {template: spec.template, replicas: spec.replicas, existing: status.replicas}
+
+docs/manifests.md explains all keys.
+"""
 
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
-from podlaw.manifests.json_path import Steps, at, path_text, steps_of, text_at
+from podlaw.manifests.json_path import Steps, at, items_at, path_text, steps_of, text_at
 from podlaw.manifests.kinds import Kind, shipped_kinds
 from podlaw.manifests.subjects import POD, ShapeError, object_at, objects_at
 from podlaw.manifests.variables import ANY_VARIABLE, placeholder_in
 
 MAX_TEMPLATES: Final = 1000
+_ABSENT: Final = str(None)
 _WHOLE_NUMBER: Final = re.compile(r"(-?[0-9]{1,19})(?:\.0*)?")
 
 
@@ -23,12 +31,12 @@ class PodGroup:
     path: Steps = ()
 
     def keys(self, key: str) -> tuple[str, ...]:
-        """Return the steps of a path in the entry, () if it has none."""
-        return _keys(self.entry.get(key, ""))
+        """Return the path that the entry has under a key, such as ``("spec", "template")``; () if it has none."""
+        return _split_path(self.entry.get(key, ""))
 
     @property
     def name(self) -> str:
-        """What tells it from the other groups of its workload; "" for the only one."""
+        """The name of this group within its workload; "" if there are no others."""
         return text_at(self.value, *self.keys("nameFrom")) or self.entry.get("name") or path_text(self.path)
 
     def template(self) -> dict[str, Any]:
@@ -37,63 +45,89 @@ class PodGroup:
             template = object_at(self.value, *self.keys("template"))
         except ShapeError as error:
             raise ShapeError(f"{path_text(self.path)}.{error}".lstrip(".")) from None
+
         for key, defaults in self.entry.get("defaults", {}).items():
             if containers := objects_at(template, "spec", key):
-                template = template | {"spec": template["spec"] | {key: list(_filled(containers, defaults))}}
+                spec = template["spec"] | {key: list(_fill_defaults(containers, defaults))}
+                template = template | {"spec": spec}
         return template
 
     def number(self, key: str) -> int | None:
-        """Return the first whole number at the paths under a key; annotations have theirs as text."""
-        return next((int(match[1]) for text in self._texts(key) if (match := _WHOLE_NUMBER.fullmatch(text))), None)
+        """Return the count that a key such as ``replicas`` points to; of several, the first that is a whole number."""
+        for text in self._read_counts(key):
+            if match := _WHOLE_NUMBER.fullmatch(text):
+                return int(match[1])
+        return None
 
-    def _texts(self, key: str) -> list[str]:
-        paths = self.entry.get(key, ())
-        return [str(at(self.value, steps_of(path))) for path in ([paths] if isinstance(paths, str) else paths)]
+    def _read_counts(self, *keys: str) -> list[str]:
+        """Return the values that some keys point to. They come as text, because a count can be in an annotation."""
+        texts = []
+        for key in keys:
+            paths = self.entry.get(key, ())
+            if isinstance(paths, str):
+                paths = [paths]
+            for path in paths:
+                texts.append(str(at(self.value, steps_of(path))))
+        return texts
 
     @property
     def unknown_count(self) -> str:
         """Why the number of Pods is unknown, "" if it is known."""
-        texts = [text for key in ("replicas", "minReplicas", "podsPerReplica") for text in self._texts(key)]
+        texts = self._read_counts("replicas", "minReplicas", "podsPerReplica")
         if variable := ANY_VARIABLE.search(" ".join(texts)):
             return f"the number of Pods depends on the variable {variable[0][:100]}"
-        is_known = all(text == str(None) or _WHOLE_NUMBER.fullmatch(text) for text in texts)
+        is_known = all(text == _ABSENT or _WHOLE_NUMBER.fullmatch(text) for text in texts)
         return "" if is_known else "the number of Pods is not a whole number"
 
     @property
     def unchecked(self) -> str:
-        """Why the workload gets no tick: a placeholder in a count may be a slip. "" if it has none."""
-        keys = "replicas", "minReplicas", "maxReplicas", "podsPerReplica", "totalPods"
-        placeholder = placeholder_in(" ".join(text for key in keys for text in self._texts(key)))
-        return placeholder and f"{placeholder} is not a number: replace it"
+        """Why the workload does not count as admitted, or "". A placeholder in a count may have been forgotten."""
+        texts = self._read_counts("replicas", "minReplicas", "maxReplicas", "podsPerReplica", "totalPods")
+        if placeholder := placeholder_in(" ".join(texts)):
+            return f"{placeholder} is not a number: replace it"
+        return ""
 
     @property
     def replicas(self) -> int | None:
         """How many Pods the workload asks for, None if it names no number of replicas."""
-        count, least, most = map(self.number, ("replicas", "minReplicas", "maxReplicas"))
+        count = self.number("replicas")
         if count is None:
             count = self.entry.get("defaultReplicas")
-        if least:
-            count = max(count or 0, least)
+        if minimum := self.number("minReplicas"):
+            count = max(count or 0, minimum)
         if count is None:
             return None
-        return (count if most is None else min(count, most)) * self.pods_per_replica
+
+        maximum = self.number("maxReplicas")
+        if maximum is not None:
+            count = min(count, maximum)
+        return count * self.pods_per_replica
 
     @property
     def pods_per_replica(self) -> int:
         """How many Pods of one replica run at the same time."""
-        at_once, total = self.number("podsPerReplica"), self.number("totalPods")
-        count = 1 if at_once is None else at_once
-        return max(count if total is None else min(count, total - (self.number("finished") or 0)), 0)
+        count = self.number("podsPerReplica")
+        if count is None:
+            count = 1
+
+        # A Job runs no more Pods than still have to finish.
+        total = self.number("totalPods")
+        if total is not None:
+            finished = self.number("finished") or 0
+            count = min(count, total - finished)
+        return max(count, 0)
 
 
 def pod_groups(kind: Kind, workload: dict[str, Any]) -> list[PodGroup]:
     """Return the groups of Pods in a workload; raise :class:`ShapeError`."""
     groups: list[PodGroup] = []
     for entry in kind.entry["pods"]:
-        if path := _keys(entry.get("each", "")):
-            groups += (PodGroup(entry, item, (*path, index)) for index, item in enumerate(objects_at(workload, *path)))
+        if path := _split_path(entry.get("each", "")):
+            for index, item in enumerate(objects_at(workload, *path)):
+                groups.append(PodGroup(entry, item, (*path, index)))
         else:
             groups.append(PodGroup(entry, workload))
+
     if not 0 < len(groups) <= MAX_TEMPLATES:
         raise ShapeError(f"has {len(groups)} Pod templates; podlaw reads 1 to {MAX_TEMPLATES}")
     return groups
@@ -101,9 +135,8 @@ def pod_groups(kind: Kind, workload: dict[str, Any]) -> list[PodGroup]:
 
 def is_stopped(entry: Mapping[str, Any], value: Any) -> bool:
     """Whether a workload, or a group of its Pods, is suspended or has ended."""
-    return at(value, _keys(entry.get("suspend", ""))) is True or any(
-        true_condition(value, name) for name in entry.get("endConditions", ())
-    )
+    is_suspended = at(value, _split_path(entry.get("suspend", ""))) is True
+    return is_suspended or any(true_condition(value, name) for name in entry.get("endConditions", ()))
 
 
 def has_ended(pod: Any) -> bool:
@@ -113,23 +146,24 @@ def has_ended(pod: Any) -> bool:
 
 def true_condition(workload: Any, name: str) -> Any:
     """Return the condition of this type if it holds, else None."""
-    conditions = at(workload, ("status", "conditions"))
-    for condition in conditions if isinstance(conditions, list) else ():
+    for condition in items_at(workload, "status", "conditions"):
         if text_at(condition, "type") == name and text_at(condition, "status") == "True":
             return condition
     return None
 
 
-def _keys(path: str) -> tuple[str, ...]:
+def _split_path(path: str) -> tuple[str, ...]:
     return tuple(map(str, steps_of(path)))
 
 
-def _filled(containers: list[dict[str, Any]], defaults: Mapping[str, str]) -> Iterator[dict[str, Any]]:
+def _fill_defaults(containers: list[dict[str, Any]], defaults: Mapping[str, str]) -> Iterator[dict[str, Any]]:
     """Yield containers with defaults for their blank fields; among several, a default name gets a free number."""
     taken = {text_at(container, "name") for container in containers}
-    names = (name for index in range(len(containers)) if (name := f"{defaults.get('name')}-{index}") not in taken)
+    numbered_names = (f"{defaults.get('name')}-{index}" for index in range(len(containers)))
+    free_names = (name for name in numbered_names if name not in taken)
+
     for container in containers:
         added = {key: text for key, text in defaults.items() if not text_at(container, key).strip()}
         if "name" in added and len(containers) > 1:
-            added["name"] = next(names)
+            added["name"] = next(free_names)
         yield container | added
