@@ -13,7 +13,7 @@ _STEP: Final = re.compile(r"\[([^\]]*)\]|([^.\[\]]+)")
 def at(value: Any, steps: Steps, default: Any = None) -> Any:
     """Return the value at a path, ``default`` if there is none."""
     for step in steps:
-        if type(value) is dict or isinstance(value, Mapping):
+        if type(value) is dict or isinstance(value, Mapping):  # the first test is faster
             value = value.get(step, default)
             if value is default:
                 break
@@ -26,8 +26,8 @@ def at(value: Any, steps: Steps, default: Any = None) -> Any:
 
 def text_at(value: Any, *steps: str | int) -> str:
     """Return the text at a path, "" if there is none."""
-    found = at(value, steps)
-    return found if isinstance(found, str) else ""
+    text = at(value, steps)
+    return text if isinstance(text, str) else ""
 
 
 def items_at(value: Any, *path: str) -> list[Any]:
@@ -38,12 +38,19 @@ def items_at(value: Any, *path: str) -> list[Any]:
 
 def other_settings(value: Any, known: Collection[str], prefix: str = "") -> Iterator[str]:
     """Yield the dotted paths of the fields that are set, and are not at or below a known path; lists add no step."""
-    for item in value if isinstance(value, list) else [value]:
-        for key, inner in item.items() if isinstance(item, dict) else ():
+    items = value if isinstance(value, list) else [value]
+    for item in items:
+        if not isinstance(item, dict):
+            continue
+        for key, setting in item.items():
             path = f"{prefix}{key}"
-            if inner and path not in known:
-                is_parent = isinstance(inner, dict | list) and any(name.startswith(f"{path}.") for name in known)
-                yield from other_settings(inner, known, f"{path}.") if is_parent else [path[:100]]
+            if not setting or path in known:
+                continue
+            leads_to_known = isinstance(setting, dict | list) and any(name.startswith(f"{path}.") for name in known)
+            if leads_to_known:
+                yield from other_settings(setting, known, f"{path}.")
+            else:
+                yield path[:100]
 
 
 def changed(value: Any, steps: Steps, new: Any) -> Any:
@@ -51,14 +58,15 @@ def changed(value: Any, steps: Steps, new: Any) -> Any:
     step, *rest = steps
     if isinstance(step, int):
         return [*value[:step], changed(value[step], tuple(rest), new), *value[step + 1 :]]
-    held = dict(value or {})
+
+    copy = dict(value or {})
     if rest:
-        held[step] = changed(held.get(step), tuple(rest), new)
+        copy[step] = changed(copy.get(step), tuple(rest), new)
     elif new is None:
-        held.pop(step, None)
+        copy.pop(step, None)
     else:
-        held[step] = new
-    return held
+        copy[step] = new
+    return copy
 
 
 def path_text(steps: Steps) -> str:
@@ -68,9 +76,9 @@ def path_text(steps: Steps) -> str:
 
 def steps_of(path: str) -> Steps:
     """Return the steps of a path such as ``spec.containers[0]``."""
-    return tuple(int(index) if index.isdigit() else index or key for index, key in _STEP.findall(path))
+    return tuple(int(bracketed) if bracketed.isdigit() else bracketed or key for bracketed, key in _STEP.findall(path))
 
 
 def is_below(path: str, others: Collection[str]) -> bool:
     """Whether a dotted path leads through one of the others."""
-    return any(path[:end] in others for end, sign in enumerate(path) if sign == ".")
+    return any(path[:end] in others for end, character in enumerate(path) if character == ".")

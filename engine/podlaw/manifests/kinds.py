@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
-from functools import cache, lru_cache, reduce
+from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any
 
@@ -50,29 +50,38 @@ class Kinds:
     """Several tables as one; a later entry replaces one with the same group and kind."""
 
     def __init__(self, tables: Iterable[Mapping[str, Any]]) -> None:
-        """Take tables that match the schema."""
+        """The tables must match ``kinds.schema.json``."""
         self.tables = tuple(tables)
-        kinds = [Kind(entry["kind"], entry["apiVersions"], entry) for entry in self._joined("kinds")]
+
+        kinds = [Kind(entry["kind"], entry["apiVersions"], entry) for entry in self._join_lists("kinds")]
         self.by_group = {(group, kind.name): kind for kind in kinds for group in kind.groups}
         self.built_in = {kind.name: kind for kind in kinds if kind.is_built_in}
-        roles = (entry for table in self.tables for entry in table.get("variables", {}).items())
-        self.variable_roles: dict[str, str] = {key: role for role, keys in roles for key in keys}
-        types = (entry for table in self.tables for entry in table.get("types", {}).items())
-        self.field_types = _tree((path, name) for name, paths in types for path in paths)
-        self.classes: dict[str, Any] = {entry["kind"]: entry for entry in self._joined("classes")}
-        self._pod_fields = {steps_of(path) for path in self._joined("podFields")}
-        self._limit_fields = {steps_of(path) for path in self._joined("limitFields")}
-        self._create_limits = [entry for table in self.tables for entry in table.get("createLimits", {}).items()]
-        self._create_pods, self._harmless = set(self._joined("createPods")), set(self._joined("harmless"))
+        self.classes: dict[str, Any] = {entry["kind"]: entry for entry in self._join_lists("classes")}
 
-    def _joined(self, key: str) -> list[Any]:
-        return [entry for table in self.tables for entry in table.get(key, ())]
+        # The table lists keys under their role, and paths under their type. Look-ups go the other way.
+        self.variable_roles: dict[str, str] = {key: role for role, keys in self._join_maps("variables") for key in keys}
+        self.field_types = _build_tree((path, name) for name, paths in self._join_maps("types") for path in paths)
+
+        # What an object may do if its kind has no entry.
+        self._pod_fields = {steps_of(path) for path in self._join_lists("podFields")}
+        self._limit_fields = {steps_of(path) for path in self._join_lists("limitFields")}
+        self._create_limits = self._join_maps("createLimits")
+        self._create_pods = set(self._join_lists("createPods"))
+        self._harmless = set(self._join_lists("harmless"))
+
+    def _join_lists(self, section: str) -> list[Any]:
+        return [entry for table in self.tables for entry in table.get(section, ())]
+
+    def _join_maps(self, section: str) -> list[tuple[str, Any]]:
+        return [pair for table in self.tables for pair in table.get(section, {}).items()]
 
     def served_apis(self, minor: str) -> list[str]:
         """Return what a Kubernetes version serves by default, as ``batch/v1`` and ``batch/v1/CronJob``."""
-        added = (entry for table in self.tables for entry in table.get("apis", {}).items())
-        groups = (apis for since, apis in added if _numbers(since) <= _numbers(minor))
-        names = (f"{api}/{kind}".rstrip("/") for apis in groups for api in apis for kind in ("", *apis[api]))
+        names = []
+        for since, apis in self._join_maps("apis"):
+            if _parse_version(since) <= _parse_version(minor):
+                for api, kinds in apis.items():
+                    names += [f"{api}/{kind}".rstrip("/") for kind in ("", *kinds)]
         return list(dict.fromkeys(names))
 
     def find(self, name: str, value: Any) -> Kind | None:
@@ -81,7 +90,7 @@ class Kinds:
         return self.by_group.get((group_of(version), name)) if version else self.built_in.get(name)
 
     def is_built_in_workload(self, reference: Any) -> bool:
-        """Whether an owner is a workload of Kubernetes itself: others have a Job, too."""
+        """Whether an owner is a workload of Kubernetes itself. Its kind is not enough: other groups have a Job, too."""
         kind = self.find(text_at(reference, "kind"), reference)
         return kind is not None and kind.is_built_in and kind.is_workload
 
@@ -92,7 +101,7 @@ class Kinds:
     def seems_to_create_limits(self, name: str, value: Any) -> bool:
         """Whether an object tells a controller to create LimitRanges or ResourceQuotas."""
         keys = (key for pattern, key in self._create_limits if _matches(name, value, [pattern]))
-        texts = (str(inner[key]).lower() for key in keys for inner in _mappings(value) if key in inner)
+        texts = (str(mapping[key]).lower() for key in keys for mapping in _walk_mappings(value) if key in mapping)
         return any(kind.lower() in text for text in texts for kind in LIMITING)
 
     def seems_to_create_pods(self, name: str, value: Mapping[str, Any]) -> bool:
@@ -101,38 +110,50 @@ class Kinds:
             return False
         if _matches(name, value, self._create_pods):
             return True
-        return any(path[0] in inner and at(inner, path) for inner in _mappings(value) for path in self._pod_fields)
+
+        for mapping in _walk_mappings(value):
+            for path in self._pod_fields:
+                if path[0] in mapping and at(mapping, path):
+                    return True
+        return False
 
     def has_amounts(self, value: Any) -> bool:
         """Whether any data has an amount such as ``limits.cpu``, at any depth."""
         roles = self.variable_roles
-        lists = (inner[key] for inner in _mappings(value) for key in inner if roles.get(key) == "amounts")
-        return any(roles.get(name) == "independent" for one in lists if isinstance(one, dict) for name in one)
+        for mapping in _walk_mappings(value):
+            for key, resources in mapping.items():
+                is_resource_list = roles.get(key) == "amounts" and isinstance(resources, dict)
+                if is_resource_list and any(roles.get(name) == "independent" for name in resources):
+                    return True
+        return False
 
 
-def _tree(leaves: Iterable[tuple[str, str]]) -> dict[str, Any]:
-    """Return values under the steps of their paths; "" is the step to the items of a list."""
+def _build_tree(leaves: Iterable[tuple[str, str]]) -> dict[str, Any]:
+    """Nest values by their paths: ``("ports[].name", "string")`` gives ``{"ports": {"": {"name": "string"}}}``."""
     tree: dict[str, Any] = {}
     for path, leaf in leaves:
         *parents, last = path.replace("[]", ".").split(".")
-        reduce(lambda node, step: node.setdefault(step, {}), parents, tree)[last] = leaf
+        node = tree
+        for step in parents:
+            node = node.setdefault(step, {})
+        node[last] = leaf
     return tree
 
 
-def _numbers(version: str) -> list[int]:
+def _parse_version(version: str) -> list[int]:
     return list(map(int, version.split(".")))
 
 
-def _mappings(value: Any) -> Iterator[dict[str, Any]]:
+def _walk_mappings(value: Any) -> Iterator[dict[str, Any]]:
     """Yield an object and the mappings at any depth in it, apart from labels and the status."""
     pending = [value]
     while pending:
-        inner = pending.pop()
-        if isinstance(inner, list):
-            pending += inner
-        elif isinstance(inner, dict):
-            yield inner
-            pending += (inner[key] for key in inner.keys() - {"metadata", "status", "selector", "matchLabels"})
+        current = pending.pop()
+        if isinstance(current, list):
+            pending += current
+        elif isinstance(current, dict):
+            yield current
+            pending += (current[key] for key in current.keys() - {"metadata", "status", "selector", "matchLabels"})
 
 
 def _matches(name: str, value: Any, patterns: Iterable[str]) -> bool:
@@ -152,7 +173,7 @@ def shipped_kinds() -> Kinds:
 
 def kinds_of(policy: Policy) -> Kinds:
     """Return the shipped table with the entries of a policy, which need not have any."""
-    return _extended(policy.outline.kinds)
+    return _extend_shipped_kinds(policy.outline.kinds)
 
 
 def load_kinds(folder: Path) -> Kinds:
@@ -161,5 +182,5 @@ def load_kinds(folder: Path) -> Kinds:
 
 
 @lru_cache(maxsize=8)
-def _extended(tables: tuple[str, ...]) -> Kinds:
+def _extend_shipped_kinds(tables: tuple[str, ...]) -> Kinds:
     return Kinds((*shipped_kinds().tables, *map(json.loads, tables)))

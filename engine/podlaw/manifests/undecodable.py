@@ -13,6 +13,8 @@ from podlaw.manifests.variables import ANY_VARIABLE, VARIABLE
 
 WRONG_TYPE: Final = "manifest/wrong-type"
 _MAX_SHOWN: Final = 40
+_ITEMS: Final = ""
+"""The key under which ``Kinds.field_types`` has the type of a list's items."""
 
 
 class Undecodable(NamedTuple):
@@ -38,40 +40,50 @@ _TYPES: Final[dict[str, tuple[Callable[[Any], bool], str]]] = {
     "map of strings": (lambda value: isinstance(value, dict), "a mapping"),
     "list": (lambda value: isinstance(value, list), "a list"),
 }
+"""For each type in the table of kinds: a test, and its description in a message."""
 
 
 def undecodable(subject: Subject, kinds: Kinds) -> Iterator[Undecodable]:
-    """Yield the reasons for a built-in object. A variable may become a value of any type."""
-    version, kind = text_at(subject.value, "apiVersion"), kinds.find(subject.kind, subject.value)
-    if not (kind.is_built_in if kind else version == "v1"):
+    """Yield each reason why the API server cannot decode an object. Custom resources are not checked."""
+    version = text_at(subject.value, "apiVersion")
+    kind = kinds.find(subject.kind, subject.value)
+    is_built_in = kind.is_built_in if kind else version == "v1"
+    if not is_built_in:
         return
+
     if kind and (release := kind.entry.get("removed", {}).get(version)):
         text = f"{version} was removed in Kubernetes {release}. Use apiVersion: {kind.api_versions[0]}"
         yield Undecodable(API_VERSION, "apiVersion", text)
     else:
-        yield from _wrong_types(subject.value, kinds.field_types, ())
+        yield from _find_wrong_types(subject.value, kinds.field_types, ())
 
 
-def _wrong_types(value: Any, wanted: Any, path: Steps) -> Iterator[Undecodable]:
+def _find_wrong_types(value: Any, wanted: Any, path: Steps) -> Iterator[Undecodable]:
+    """Check a value against a node of ``Kinds.field_types``: the name of a type, or the nodes of its children."""
     variable = ANY_VARIABLE if wanted == "int32" else VARIABLE
     if value is None or (isinstance(value, str) and variable.search(value)):
-        return
-    name = wanted
+        return  # a variable may become a value of any type
+
+    type_name = wanted
     if not isinstance(wanted, str):
-        name = "list" if "" in wanted else "map of strings"
-    accepts, words = _TYPES[name]
+        type_name = "list" if _ITEMS in wanted else "map of strings"
+    accepts, description = _TYPES[type_name]
+
     if not accepts(value):
-        yield Undecodable(WRONG_TYPE, path_text(path), f"{path_text(path)[:200]} must be {words}, not {_shown(value)}")
+        field = path_text(path)
+        yield Undecodable(WRONG_TYPE, field, f"{field[:200]} must be {description}, not {_describe_value(value)}")
     elif isinstance(value, list):
         for index, item in enumerate(value):
-            yield from _wrong_types(item, wanted[""], (*path, index))
+            yield from _find_wrong_types(item, wanted[_ITEMS], (*path, index))
     elif isinstance(value, dict):
-        for key, inner in value.items():
-            if isinstance(wanted, str) or key in wanted:
-                yield from _wrong_types(inner, "string" if isinstance(wanted, str) else wanted[key], (*path, key))
+        for key, child in value.items():
+            if wanted == "map of strings":
+                yield from _find_wrong_types(child, "string", (*path, key))
+            elif key in wanted:
+                yield from _find_wrong_types(child, wanted[key], (*path, key))
 
 
-def _shown(value: Any) -> str:
+def _describe_value(value: Any) -> str:
     if isinstance(value, list | dict):
         return "a list" if isinstance(value, list) else "a mapping"
     text = encode(value).decode()[:_MAX_SHOWN]
