@@ -18,33 +18,39 @@ _PLACEHOLDER: Final = re.compile(f'"{_MARK}([0-9]{{1,9}})"'.encode())
 
 
 def split_deep(data: bytes, levels: int = REQUEST.depth) -> tuple[bytes, list[bytes]]:
-    """Return JSON with a text in the place of each value that is nested deeper than so many levels, and these values.
+    """Cut out the values that are nested deeper than ``levels``; return the JSON with placeholders, and those values.
 
     A rule that does read such a place finds a text instead of an object or list, which is an error.
     """
     if is_within(data, levels):
         return data, []
-    kept: list[bytes] = []
+
+    shallow: list[bytes] = []
     deep: list[bytes] = []
     depth = begin = 0
     for token in _BRACKETS.finditer(data):
         if token.lastindex == _OPENING:
             depth += 1
             if depth == levels + 1:
-                kept.append(data[begin : token.start()])
+                shallow.append(data[begin : token.start()])
                 begin = token.start()
         elif token.lastindex == _CLOSING:
             depth -= 1
             if depth == levels:
-                kept.append(f'"{_MARK}{len(deep)}"'.encode())
+                shallow.append(f'"{_MARK}{len(deep)}"'.encode())
                 deep.append(data[begin : token.end()])
                 begin = token.end()
-    return b"".join((*kept, data[begin:])), deep
+    return b"".join((*shallow, data[begin:])), deep
 
 
 def join_deep(data: bytes, deep: list[bytes]) -> bytes:
-    """Return a part of what :func:`split_deep` returned, with its deep values again."""
-    return _PLACEHOLDER.sub(lambda found: deep[int(found[1])] if int(found[1]) < len(deep) else found[0], data)
+    """Put the deep values back into the JSON from :func:`split_deep`, or into a part of it."""
+
+    def restore(placeholder: re.Match[bytes]) -> bytes:
+        index = int(placeholder[1])
+        return deep[index] if index < len(deep) else placeholder[0]
+
+    return _PLACEHOLDER.sub(restore, data)
 
 
 def decode_deep(data: bytes) -> dict[str, Any]:
@@ -55,11 +61,11 @@ def decode_deep(data: bytes) -> dict[str, Any]:
     shallow, deep = split_deep(data)
     raw = {f"{_MARK}{number}": msgspec.Raw(value) for number, value in enumerate(deep)}
 
-    def with_deep(value: Any) -> Any:
+    def restore(value: Any) -> Any:
         if isinstance(value, dict):
-            return {key: with_deep(inner) for key, inner in value.items()}
+            return {key: restore(inner) for key, inner in value.items()}
         if isinstance(value, list):
-            return list(map(with_deep, value))
+            return list(map(restore, value))
         return raw.get(value, value) if isinstance(value, str) else value
 
-    return dict(with_deep(decode(shallow)))
+    return dict(restore(decode(shallow)))

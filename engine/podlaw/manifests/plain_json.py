@@ -1,4 +1,12 @@
-"""Decodes and encodes ordinary JSON with msgspec; ``decoder`` handles everything that needs care, and all errors."""
+"""Decodes and encodes ordinary JSON with msgspec; ``decoder`` handles everything that needs care, and all errors.
+
+msgspec is much faster, but hides what podlaw must notice, such as a repeated key. The checks here find that with
+methods of ``bytes`` alone, since a loop in Python would lose the gain. They work on two extracts of the data:
+
+    data      {"a": [-1]}
+    outline   {"":[-]}      shows the depth
+    marks     {:[-          must be the same after decoding and encoding
+"""
 
 import re
 from typing import Any, Final
@@ -13,12 +21,12 @@ _encode: Final = msgspec.json.Encoder(decimal_format="number").encode
 _encode_roughly: Final = msgspec.json.Encoder(enc_hook=str).encode
 
 _NOT_IN_OUTLINE: Final = bytes(set(range(256)) - set(b':-{}[]"'))
-_NO_MARKS: Final = bytes(set(range(256)) - set(b":-{["))
-_BRACES: Final = bytes.maketrans(b"[]", b"{}")
+_NOT_MARKS: Final = bytes(set(range(256)) - set(b":-{["))
+_BRACKETS_TO_BRACES: Final = bytes.maketrans(b"[]", b"{}")
 _ESCAPED_MARK: Final = re.compile(rb"\\u00(?:3a|2d|[57]b)", re.IGNORECASE)
 _FOUR_DIGITS: Final = re.compile(rb"[0-9]{4}")
-_ZEROS: Final = bytes.maketrans(b"123456789", b"0" * 9)
-_LONG: Final = b"0" * (MAX_DIGITS // 4)
+_DIGITS_TO_ZEROS: Final = bytes.maketrans(b"123456789", b"0" * 9)
+_LONG_NUMBER: Final = b"0" * (MAX_DIGITS // 4)
 
 
 def decode(data: bytes, plain_size: int = decoder.REQUEST.size) -> dict[str, Any]:
@@ -26,28 +34,35 @@ def decode(data: bytes, plain_size: int = decoder.REQUEST.size) -> dict[str, Any
 
     ``plain_size`` can allow more bytes for plain JSON, which is quick to read.
     """
-    return (len(data) <= plain_size and _plain_object(data)) or decoder.decode(data)
+    if len(data) <= plain_size and (value := _decode_plain(data)):
+        return value
+    return decoder.decode(data)
 
 
-def _plain_object(data: bytes) -> dict[str, Any] | None:
+def _decode_plain(data: bytes) -> dict[str, Any] | None:
     """Return a JSON object in which nothing needs care, else None.
 
     Encoding it again shows what msgspec has dropped: a repeated key loses its colon, and `-0` its sign.
     """
-    limits = decoder.REQUEST
-    may_have_long_number = _FOUR_DIGITS.search(data[:: MAX_DIGITS // 4]) and _LONG in data.translate(_ZEROS)
-    if may_have_long_number or (b"\\" in data and _ESCAPED_MARK.search(data)):
+    sample = data[:: MAX_DIGITS // 4]  # a number that is too long leaves four digits in a row in here
+    if _FOUR_DIGITS.search(sample) and _LONG_NUMBER in data.translate(_DIGITS_TO_ZEROS):
         return None
+    if b"\\" in data and _ESCAPED_MARK.search(data):  # once decoded, it could make up for a lost mark
+        return None
+
+    max_depth = decoder.REQUEST.depth
     outline = _outline(data)
-    marks = outline.translate(None, _NO_MARKS)
-    if marks.count(b"{") + marks.count(b"[") > limits.depth and not _is_within(outline, limits.depth):
+    marks = outline.translate(None, _NOT_MARKS)
+    if marks.count(b"{") + marks.count(b"[") > max_depth and not _is_within(outline, max_depth):
         return None
+
     try:
         value = _decode(data)
     except (ValueError, msgspec.DecodeError):
         return None
-    again = _encode_roughly(value)
-    return value if again == data or again.translate(None, _NO_MARKS) == marks else None
+    encoded = _encode_roughly(value)
+    is_intact = encoded == data or encoded.translate(None, _NOT_MARKS) == marks
+    return value if is_intact else None
 
 
 def is_within(data: bytes, levels: int) -> bool:
@@ -63,13 +78,15 @@ def _outline(data: bytes) -> bytes:
 
 def _is_within(outline: bytes, levels: int) -> bool:
     """Whether the brackets outside of quotes are balanced, and nested to at most so many levels."""
-    braces = outline.translate(_BRACES, b":-")
-    if braces.count(b'""') * 2 == braces.count(b'"'):  # no text contains one
+    braces = outline.translate(_BRACKETS_TO_BRACES, b":-")
+    if braces.count(b'""') * 2 == braces.count(b'"'):  # no string contains a bracket
         braces = braces.translate(None, b'"')
     else:
-        braces = b"".join(braces.replace(b'""', b"").split(b'"')[::2])
+        braces = b"".join(braces.replace(b'""', b"").split(b'"')[::2])  # every other piece is inside a string
+
     while braces and levels:
-        braces, levels = braces.replace(b"{}", b""), levels - 1  # this removes the innermost level
+        braces = braces.replace(b"{}", b"")  # this removes the innermost level
+        levels -= 1
     return not braces
 
 

@@ -37,8 +37,12 @@ _CONSTANTS: Final[dict[str, tuple[str, Any]]] = {
 _INTEGER = re.compile(r"[-+]?(?:0[xX][0-9a-fA-F]+|0[bB][01]+|0[oO]?[0-7]+|0|[1-9][0-9]*)")
 _FLOAT = re.compile(r"[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?")
 _BASES: Final = {"x": 16, "b": 2, "o": 8}
-_LEAST, _MAX, _MAX_SIGNED = -(2**63), 2**64, 2**63
-_FIXED_FROM, _FIXED_BELOW = 1e-6, 1e21
+_INT64: Final = range(-(2**63), 2**63)
+_UINT64: Final = range(2**64)
+
+# Between these bounds, Go writes a float without an exponent.
+_FIXED_FROM: Final = 1e-6
+_FIXED_BELOW: Final = 1e21
 
 
 class Number(Decimal):
@@ -84,28 +88,28 @@ def plain(text: str) -> Resolved:
     if constant is not None:
         return Resolved(*constant)
     if text[0] in "+-0123456789":
-        return _integer_or_float(text)
+        return _resolve_number(text)
     if text[0] == "." and _FLOAT.fullmatch(text):
-        return _float(text, text)
+        return _resolve_float(text, text)
     return Resolved("str", text)
 
 
 def tagged(tag: str, text: str) -> Resolved:
     """Return the type and value of a scalar with a tag, given by its short name; an unknown tag gives a text."""
     if tag == "binary":
-        return Resolved("str", _binary(text))
-    if tag not in _FITS:
+        return Resolved("str", _decode_binary(text))
+    if tag not in _TYPES_BY_TAG:
         return Resolved("str", text)
-    found = plain(text)
-    if found.type not in _FITS[tag]:
+    resolved = plain(text)
+    if resolved.type not in _TYPES_BY_TAG[tag]:
         raise ValueError(f"`{text[:40]}` cannot be read as !!{tag}")
-    return found
+    return resolved
 
 
 def json_value(found: Resolved) -> Any:
     """Return the JSON value; raise ValueError for infinity and NaN."""
     if found.type == "float":
-        return number(_written(found.value))
+        return number(_format_like_go(found.value))
     return found.value
 
 
@@ -122,56 +126,62 @@ def key_text(found: Resolved) -> str:
             return str(found.value)
 
 
-def _integer_or_float(text: str) -> Resolved:
+def _resolve_number(text: str) -> Resolved:
     digits = text.replace("_", "")
     if len(digits) > MAX_DIGITS and _FLOAT.fullmatch(digits):
         raise ValueError(f"the number {text[:20]}... is too long")
+
     if _INTEGER.fullmatch(digits) and len(digits) <= MAX_DIGITS:
-        value = _integer(digits)
-        if _LEAST <= value < (_MAX if digits[0] not in "+-" else _MAX_SIGNED):
+        value = _parse_integer(digits)
+        allowed = _INT64 if digits[0] in "+-" else _UINT64
+        if value in allowed:
             return Resolved("int", value)
-    return _float(digits, text) if _FLOAT.fullmatch(digits) else Resolved("str", text)
+    return _resolve_float(digits, text) if _FLOAT.fullmatch(digits) else Resolved("str", text)
 
 
-def _integer(digits: str) -> int:
+def _parse_integer(digits: str) -> int:
     bare = digits.lstrip("+-")
     sign = -1 if digits[0] == "-" else 1
     base = _BASES.get(bare[1:2].lower())
     if base is not None:
         return sign * int(bare[2:], base)
-    return sign * int(bare, 8 if len(bare) > 1 and bare[0] == "0" else 10)
+    is_octal = len(bare) > 1 and bare[0] == "0"
+    return sign * int(bare, 8 if is_octal else 10)
 
 
-def _float(digits: str, text: str) -> Resolved:
+def _resolve_float(digits: str, text: str) -> Resolved:
     """Return the float, or the text if it exceeds 64 bits."""
     value = float(digits)
     return Resolved("float", value) if math.isfinite(value) else Resolved("str", text)
 
 
-def _written(value: float) -> str:
+def _format_like_go(value: float) -> str:
     """Return the literal that Go writes into JSON for a float: the shortest that gives the same float again."""
     if not math.isfinite(value):
         raise ValueError("infinity and what is not a number cannot be values of JSON")
+
     shortest = Decimal(repr(value))
     if value == 0 or _FIXED_FROM <= abs(value) < _FIXED_BELOW:
         text = f"{shortest:f}"
         return text.rstrip("0").rstrip(".") if "." in text else text
+
     sign, digits, exponent = shortest.normalize().as_tuple()
     assert isinstance(exponent, int)  # noqa: S101 - it is finite
     power = exponent + len(digits) - 1
-    tail = "".join(map(str, digits[1:]))
-    power_text = f"-{-power}" if power < 0 else f"+{power:02d}"
-    return f"{'-' if sign else ''}{digits[0]}{'.' if tail else ''}{tail}e{power_text}"
+    mantissa = f"-{digits[0]}" if sign else str(digits[0])
+    if len(digits) > 1:
+        mantissa += "." + "".join(map(str, digits[1:]))
+    return f"{mantissa}e{power:+d}"
 
 
-def _binary(text: str) -> str:
+def _decode_binary(text: str) -> str:
     try:
         return base64.b64decode("".join(text.split()), validate=True).decode("utf-8", "replace")
     except binascii.Error:
         raise ValueError("cannot be read as !!binary") from None
 
 
-_FITS: Final[dict[str, tuple[str, ...]]] = {
+_TYPES_BY_TAG: Final[dict[str, tuple[str, ...]]] = {
     "int": ("int",),
     "float": ("float", "int"),
     "bool": ("bool",),
