@@ -17,8 +17,10 @@ FileChanges = Mapping[tuple[FieldPath, FieldPath], str]
 """New texts by the path of their field and, if that is a text with YAML in it, the path in there."""
 
 _LINE_END: Final = re.compile(r"\r\n|\r|\n")
-_MARKS: Final = re.compile("\ufeff*")
+_BYTE_ORDER_MARKS: Final = re.compile("\ufeff*")
 _UTF_16: Final = {codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be"}
+_WHOLE_FILE: Final[FieldPath] = ()
+_ALIAS: Final = re.compile(r"[:\-\[,]\s*\*[\w-]")
 _UNUSUAL: Final = "the amount is written in a way that podlaw cannot change safely"
 
 
@@ -28,12 +30,12 @@ class RewriteError(Exception):
 
 def value_at(data: bytes, path: FieldPath, inner: FieldPath = ()) -> Any:
     """Return the value of a field of a file, or of YAML in one of its texts; raise :class:`ManifestError`."""
-    value = at(_values(data), path)
+    value = at(_decode_values(data), path)
     return value_at(str(value).encode(), inner) if inner else value
 
 
 @lru_cache(8)
-def _values(data: bytes) -> list[Any]:
+def _decode_values(data: bytes) -> list[Any]:
     return [document.value for document in decode_all(data, FILE)]
 
 
@@ -41,11 +43,16 @@ def rewritten(data: bytes, changes: FileChanges) -> bytes:
     """Return the content of a file with changes; raise :class:`RewriteError`."""
     by_text: dict[FieldPath, dict[FieldPath, str]] = defaultdict(dict)
     for (path, inner), new in changes.items():
-        by_text[path if inner else ()][inner or path] = new
+        if inner:
+            by_text[path][inner] = new
+        else:
+            by_text[_WHOLE_FILE][path] = new
+
     try:
-        found = {edit for path, group in by_text.items() for edit in _edits(data, path, group)}
-        result = _applied(data, found)
-        expected = applied(text_of(data, FILE), found)
+        text_edits = {edit for path, group in by_text.items() for edit in _find_edits(data, path, group)}
+        result = _apply_to_bytes(data, text_edits)
+        # The edits were computed for the decoded text. Check that they had the same effect on the bytes.
+        expected = applied(text_of(data, FILE), text_edits)
         if _LINE_END.split(text_of(result, FILE)) != _LINE_END.split(expected):
             raise RewriteError(_UNUSUAL)
     except (ManifestError, UnicodeError):
@@ -53,33 +60,44 @@ def rewritten(data: bytes, changes: FileChanges) -> bytes:
     return result
 
 
-def _edits(data: bytes, path: FieldPath, changes: Changes) -> list[Edit]:
+def _find_edits(data: bytes, path: FieldPath, changes: Changes) -> list[Edit]:
     """Return the edits of a whole file, or of the text at a path."""
     first_line = 1
-    if path:
-        if (block := literal_block(data, path, FILE)) is None:
+    if path != _WHOLE_FILE:
+        block = literal_block(data, path, FILE)
+        if block is None:
             raise RewriteError("it is in an inline patch that is not written as a block with `|`")
-        first_line, data = block[0], block[1].encode()
-    (found,) = edits(data, [changes], FILE)
-    if not found:
-        has_aliases = re.search(r"[:\-\[,]\s*\*[\w-]", text_of(data, FILE))
-        raise RewriteError("other fields would change, too, through a YAML alias" if has_aliases else _UNUSUAL)
-    return [edit._replace(line=edit.line + first_line - 1) for edit in found]
+        first_line, block_text = block
+        data = block_text.encode()
+
+    (text_edits,) = edits(data, [changes], FILE)
+    if text_edits:
+        return [edit._replace(line=edit.line + first_line - 1) for edit in text_edits]
+    if _ALIAS.search(text_of(data, FILE)):
+        raise RewriteError("other fields would change, too, through a YAML alias")
+    raise RewriteError(_UNUSUAL)
 
 
 def codec_of(data: bytes) -> tuple[str, str]:
     """Return the encoding and error handler with which a file is decoded and encoded again without loss."""
-    return (_UTF_16[data[:2]], "surrogatepass") if data[:2] in _UTF_16 else ("utf-8", "surrogateescape")
+    if encoding := _UTF_16.get(data[:2]):
+        return encoding, "surrogatepass"
+    return "utf-8", "surrogateescape"
 
 
-def _applied(data: bytes, found: Iterable[Edit]) -> bytes:
+def _apply_to_bytes(data: bytes, text_edits: Iterable[Edit]) -> bytes:
     """Make edits in the bytes. A new line ends as the one before it."""
     text = data.decode(*codec_of(data))
-    ends = list(_LINE_END.finditer(text))
-    starts = [0, *(end.end() for end in ends)]
-    for edit in sorted(found, reverse=True):
-        marks = _MARKS.match(text, starts[edit.line - 1])
-        index = (marks.end() if marks else starts[edit.line - 1]) + edit.column - 1
-        line_end = ends[max(edit.line - 2, 0)][0] if ends else "\n"
-        text = text[:index] + edit.text.replace("\n", line_end) + text[index + edit.length :]
+    line_ends = list(_LINE_END.finditer(text))
+    line_starts = [0, *(end.end() for end in line_ends)]
+
+    for edit in sorted(text_edits, reverse=True):  # from the end, so that earlier indexes stay valid
+        line_start = line_starts[edit.line - 1]
+        if marks := _BYTE_ORDER_MARKS.match(text, line_start):  # columns do not count them
+            line_start = marks.end()
+        index = line_start + edit.column - 1
+
+        previous_line = max(edit.line - 2, 0)
+        newline = line_ends[previous_line].group() if line_ends else "\n"
+        text = text[:index] + edit.text.replace("\n", newline) + text[index + edit.length :]
     return text.encode(*codec_of(data))
