@@ -12,6 +12,7 @@ RUNTIME_CLASS: Final = "RuntimeClass"
 STORAGE_CLASS: Final = "StorageClass"
 
 _NOT_YET_CREATED: Final = "9999"
+"""Sorts after every timestamp: a class that is only in a file will be the newest."""
 
 
 class ClassKind(NamedTuple):
@@ -31,20 +32,32 @@ CLASSES: Final = {
 
 
 def default_class(kind: str, classes: Mapping[str, Any]) -> str:
-    """Return the name of the default among classes by name, "" if there is none."""
-    entry = _entry(kind)
-    marks = entry.get("defaultIf", {}).items()
-    names = sorted(name for name in classes if any(at(classes[name], steps_of(path)) == mark for path, mark in marks))
+    """Return the name of the default class, "" if there is none. ``classes`` has all of one kind, by name."""
+    entry = _table_entry(kind)
+
+    def read(name: str, path: str) -> Any:
+        return at(classes[name], steps_of(path))
+
+    def is_default(name: str) -> bool:
+        return any(read(name, path) == mark for path, mark in entry.get("defaultIf", {}).items())
+
+    def value_of(name: str) -> int:
+        value = read(name, entry["lowest"])
+        return value if isinstance(value, int) else 0
+
+    def time_of(name: str) -> str:
+        return str(read(name, entry["latest"]) or _NOT_YET_CREATED)
+
+    # Several classes can claim to be the default. The table says which wins, and a tie goes to the first name.
+    candidates = sorted(filter(is_default, classes))
     if "lowest" in entry:
-        values = {name: at(classes[name], steps_of(entry["lowest"])) for name in names}
-        return min(names, key=lambda name: values[name] if isinstance(values[name], int) else 0, default="")
-    times = {name: str(at(classes[name], steps_of(entry["latest"])) or _NOT_YET_CREATED) for name in names}
-    return max(names, key=times.__getitem__, default="")
+        return min(candidates, key=value_of, default="")
+    return max(candidates, key=time_of, default="")
 
 
 def lacks_class(value: Any, kind: str) -> bool:
     """Whether a new Pod or claim gets the default class of a kind."""
-    entry = _entry(kind)
+    entry = _table_entry(kind)
     return (
         "defaultIf" in entry
         and all(at(value, steps_of(path)) is None for path in entry.get("whenAbsent", ()))
@@ -54,12 +67,12 @@ def lacks_class(value: Any, kind: str) -> bool:
 
 def depends_on(quota: Any, kind: str) -> bool:
     """Whether what a ResourceQuota counts can depend on the class of an object."""
-    for path, words in _entry(kind).get("quotaWords", {}).items():
+    for path, words in _table_entry(kind).get("quotaWords", {}).items():
         text = str(at(quota, steps_of(path)))
         if any(word in text for word in words):
             return True
     return False
 
 
-def _entry(kind: str) -> Any:
+def _table_entry(kind: str) -> Any:
     return shipped_kinds().classes.get(kind, {})

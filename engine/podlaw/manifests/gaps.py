@@ -24,12 +24,17 @@ class Gap(NamedTuple):
 
 def may_be_same(namespace: str, other: str) -> bool:
     """Whether two names can be equal once their variables are replaced: ``team-${N}`` cannot be ``shop``."""
+    # The pieces of text around the variables; `first` has no more variables than `second`.
     first, second = sorted((VARIABLE.split(namespace), VARIABLE.split(other)), key=len)
     if len(second) == 1:
         return namespace == other
-    is_open = len(first) > 1
-    same_start = first[0].startswith(second[0]) or (is_open and second[0].startswith(first[0]))
-    return same_start and (first[-1].endswith(second[-1]) or (is_open and second[-1].endswith(first[-1])))
+
+    starts_fit = first[0].startswith(second[0])
+    ends_fit = first[-1].endswith(second[-1])
+    if len(first) > 1:  # both have variables, so either may supply the longer piece
+        starts_fit = starts_fit or second[0].startswith(first[0])
+        ends_fit = ends_fit or second[-1].endswith(first[-1])
+    return starts_fit and ends_fit
 
 
 def is_incomplete(value: Any) -> bool:
@@ -40,10 +45,11 @@ def is_incomplete(value: Any) -> bool:
 def misspelt_limit(title: str, namespace: str, misspellings: Iterable[Misspelling]) -> Gap | None:
     """Return the gap that the misspellings of a LimitRange or ResourceQuota cause; those in its labels cause none."""
     gap = None
-    for path in (misspelling.path for misspelling in misspellings):
+    for misspelling in misspellings:
+        path = misspelling.path
         reason = f"{title} may not apply as intended: correct {path_text(path)[:100]}"
         if closest(str(path[-1]), ("namespace", "metadata"), 0.8):
-            return Gap(EVERYWHERE, reason)
+            return Gap(EVERYWHERE, reason)  # it may be meant for any namespace
         if path[0] not in ("metadata", "status"):
             gap = gap or Gap(namespace, reason)
     return gap

@@ -35,7 +35,7 @@ class Notice:
 
     def data(self) -> dict[str, Any]:
         """Return the notice as JSON and YAML output have it."""
-        return {one.name: getattr(self, one.name) for one in fields(self) if one.compare}
+        return {member.name: getattr(self, member.name) for member in fields(self) if member.compare}
 
     @property
     def place(self) -> str:

@@ -1,4 +1,8 @@
-"""What surrounds an object. Files, clusters, audits and the webhook fill it; every request is made from it."""
+"""The objects that an answer depends on: LimitRanges and ResourceQuotas (*limits*), Namespaces, and classes.
+
+Files, clusters, audits and the webhook fill a :class:`ClusterState`. For each object to evaluate, ``inputs_for`` then
+gives the inputs of the rules, and ``gap_for`` says whether something that could reject it is unknown.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
@@ -52,7 +56,7 @@ class ClusterState:
     gaps: dict[tuple[str, str], str] = field(default_factory=dict)
     previous: dict[tuple[str, str, str], Previous] = field(default_factory=dict)
     unknown_users: dict[str, list[Subject]] = field(default_factory=lambda: defaultdict(list))
-    _defaults: dict[str, str] = field(default_factory=dict, repr=False, compare=False)
+    _default_classes: dict[str, str] = field(default_factory=dict, repr=False, compare=False)
     _variable_namespaces: set[str] = field(default_factory=set, repr=False, compare=False)
     user: Mapping[str, Any] | None = None
     """Who applies the objects; None if that is not known. The Pods of workloads come from their controllers."""
@@ -66,39 +70,47 @@ class ClusterState:
         self.objects.append(subject)
         if is_surrounding(subject):
             self.surroundings[subject.kind, subject.name] = subject.value
-            self._defaults.clear()
+            self._default_classes.clear()
         elif subject.kind in LIMITING and is_of(subject.value, ("",)):
-            replaced = self.replaced_by(subject)
-            known = self._own_limits(subject.kind, subject.namespace)
-            added = _with_status(subject)
-            if replaced and not subject.value.get("status"):
-                added = _with_usage(added, at(replaced.value, ("status", "used")))
-            known[:] = [*(other for other in known if other is not replaced), added]
+            self._add_limit(subject)
+
+    def _add_limit(self, limit: Subject) -> None:
+        replaced = self.replaced_by(limit)
+        added = _with_status(limit)
+        if replaced and not limit.value.get("status"):  # applying a ResourceQuota again does not reset its usage
+            added = _with_usage(added, at(replaced.value, ("status", "used")))
+
+        limits = self._editable_limits(limit.kind, limit.namespace)
+        limits[:] = [other for other in limits if other is not replaced]
+        limits.append(added)
 
     def replaced_by(self, limit: Subject) -> Subject | None:
         """Return the earlier LimitRange or ResourceQuota of the same name: the one that is applied last counts."""
         name = text_at(limit.value, "metadata", "name")
-        known = self._limiting(limit.kind).get(limit.namespace, ()) if name and limit.kind in LIMITING else ()
-        return next((other for other in known if other.name == name), None)
+        if not name or limit.kind not in LIMITING:
+            return None
+        earlier = self._limits_by_namespace(limit.kind).get(limit.namespace, ())
+        return next((other for other in earlier if other.name == name), None)
 
     def add_stored(self, stored: Subject) -> None:
-        """Add what a cluster has around the objects. One of the same name replaces it, and takes over its usage."""
+        """Add an object of a cluster. If one of that name was added before, that one stays, and gets the usage."""
         if stored.kind not in LIMITING:
             self.surroundings.setdefault((stored.kind, stored.name), stored.value)
-            self._defaults.clear()
+            self._default_classes.clear()
             return
-        known = self._own_limits(stored.kind, stored.namespace)
-        if all(other.name != stored.name for other in known):
-            known.append(stored)
+
+        limits = self._editable_limits(stored.kind, stored.namespace)
+        if all(other.name != stored.name for other in limits):
+            limits.append(stored)
         elif (used := at(stored.value, ("status", "used"))) is not None:
-            known[:] = [_with_usage(other, used) if other.name == stored.name else other for other in known]
+            limits[:] = [_with_usage(other, used) if other.name == stored.name else other for other in limits]
 
     def add_values(self, kind: str, values: Iterable[Any], namespace: str = "") -> None:
         """Add surrounding objects whose kind is known, as they are."""
         for value in values:
             subject = Subject(kind, value, "", namespace)
             if kind in LIMITING:
-                self._own_limits(kind, namespace).append(subject)
+                self._editable_limits(kind, namespace).append(subject)
             else:
                 self.add_stored(subject)
 
@@ -115,18 +127,22 @@ class ClusterState:
         if VARIABLE.search(namespace):
             self._variable_namespaces.add(namespace)
 
-    def _own_limits(self, kind: str, namespace: str) -> list[Subject]:
+    def _editable_limits(self, kind: str, namespace: str) -> list[Subject]:
         self._note_variable(namespace)
-        return self._limiting(kind).setdefault(namespace, [])
+        return self._limits_by_namespace(kind).setdefault(namespace, [])
 
-    def _limiting(self, kind: str) -> dict[str, list[Subject]]:
+    def _limits_by_namespace(self, kind: str) -> dict[str, list[Subject]]:
         return self.quotas if kind == QUOTA else self.limit_ranges
 
     def limits_in(self, namespace: str, kind: str) -> list[Subject]:
         """Return the LimitRanges or ResourceQuotas of a namespace; its own replace common ones of the same name."""
-        limits = self._limiting(kind)
-        own = limits.get(namespace, [])
-        return own + [common for common in limits.get(EVERYWHERE, ()) if all(common.name != o.name for o in own)]
+        by_namespace = self._limits_by_namespace(kind)
+        local = by_namespace.get(namespace, [])
+        limits = list(local)
+        for common in by_namespace.get(EVERYWHERE, ()):
+            if all(common.name != limit.name for limit in local):
+                limits.append(common)
+        return limits
 
     def limits_of(self, subject: Subject, kind: str) -> list[Subject]:
         """Return the LimitRanges or ResourceQuotas in the request about a subject; each of them is validated alone."""
@@ -135,17 +151,9 @@ class ClusterState:
         return self.limits_in(subject.namespace, kind)
 
     def inputs_for(self, subject: Subject) -> dict[str, Any]:
-        """Return the inputs of the rules. An object that may exist does not need room in the ResourceQuotas again."""
-        limit_ranges = self.limits_of(subject, LIMIT_RANGE)
-        quotas = [quota.value for quota in self.limits_of(subject, QUOTA)]
-        is_counted = subject.may_exist and subject.kind != QUOTA
-        inputs: dict[str, Any] = {
-            "limitRanges": [limit_range.value for limit_range in limit_ranges],
-            "resourceQuotas": list(map(without_usage, quotas)) if is_counted else quotas,
-        }
-        of_ranges = (limit_range.unknown_resources for limit_range in limit_ranges)
-        if unknown := subject.unknown_resources.union(*of_ranges):
-            inputs = without_resources(inputs, unknown)
+        """Return the inputs of the rules for evaluating a subject."""
+        inputs = self._limit_inputs(subject)
+
         value = subject.value
         for kind, name in self.references(subject):
             input_name = CLASSES[kind].input if kind in CLASSES else "namespace"
@@ -153,32 +161,48 @@ class ClusterState:
                 inputs[input_name] = self.surroundings[kind, name]
             if kind in CLASSES and _takes_default(subject, kind):
                 value = changed(value, ("spec", CLASSES[kind].field), name)
+        if subject.may_exist and subject.owner is None:  # a stored Pod keeps its overhead if its class changes
+            inputs.pop("runtimeClass", None)
         if subject.kind in OBJECT_INPUTS:
             inputs[OBJECT_INPUTS[subject.kind]] = value
+
         if subject.owner is not None:
             inputs["owner"] = subject.owner.manifest
         elif subject.kind == POD and (owner := owner_of(value)):
             inputs["owner"] = owner
         if self.user and subject.kind in OBJECT_INPUTS:
             inputs["user"] = creator_of(subject, text_at(inputs, "owner", "kind")) or self.user
-        if subject.may_exist and subject.owner is None:  # a stored Pod keeps its overhead if its class changes
-            inputs.pop("runtimeClass", None)
+        return inputs
+
+    def _limit_inputs(self, subject: Subject) -> dict[str, Any]:
+        limit_ranges = self.limits_of(subject, LIMIT_RANGE)
+        quotas = [quota.value for quota in self.limits_of(subject, QUOTA)]
+        if subject.may_exist and subject.kind != QUOTA:  # the usage may include it, so it needs no room again
+            quotas = list(map(without_usage, quotas))
+        inputs = {"limitRanges": [limit_range.value for limit_range in limit_ranges], "resourceQuotas": quotas}
+
+        # A resource whose amount is a variable must not cause a rejection.
+        unknown = subject.unknown_resources.union(*(limit_range.unknown_resources for limit_range in limit_ranges))
+        if unknown:
+            inputs = without_resources(inputs, unknown)
         return inputs
 
     def references(self, subject: Subject) -> Iterator[tuple[str, str]]:
         """Yield the kind and the name of the Namespace and of each class of a subject, including default classes."""
         yield NAMESPACE, subject.namespace
         for kind, entry in CLASSES.items():
-            if entry.named_by == subject.kind:
-                name = text_at(subject.value, "spec", entry.field)
-                if name or ((name := self._default(kind)) and _takes_default(subject, kind)):
-                    yield kind, name
+            if entry.named_by != subject.kind:
+                continue
+            if name := text_at(subject.value, "spec", entry.field):
+                yield kind, name
+            elif self._default_class(kind) and _takes_default(subject, kind):
+                yield kind, self._default_class(kind)
 
-    def _default(self, kind: str) -> str:
-        if kind not in self._defaults:
+    def _default_class(self, kind: str) -> str:
+        if kind not in self._default_classes:
             classes = {name: value for (other, name), value in self.surroundings.items() if other == kind}
-            self._defaults[kind] = default_class(kind, classes)
-        return self._defaults[kind]
+            self._default_classes[kind] = default_class(kind, classes)
+        return self._default_classes[kind]
 
     def deciding_classes(self, subject: Subject) -> Iterator[str]:
         """Yield the kinds of classes that decide what the ResourceQuotas count for a subject."""
@@ -193,26 +217,35 @@ class ClusterState:
         """Whether the overhead of a Pod is unknown; a Pod that has been admitted contains it."""
         name = text_at(pod.value, "spec", "runtimeClassName")
         is_known = (RUNTIME_CLASS, name) in self.surroundings or at(pod.value, ("spec", "overhead")) is not None
-        return bool(name) and not is_known and not (pod.may_exist and pod.owner is None)
+        is_stored = pod.may_exist and pod.owner is None
+        return bool(name) and not is_known and not is_stored
 
     def gap_in(self, namespace: str) -> str:
         """Return why a namespace may have limits that are not applied; "" if all are."""
-        names = self._variable_namespaces
-        if is_variable := VARIABLE.search(namespace):
-            names = {*self.limit_ranges, *self.quotas, *(name for _, name in self.gaps)}
-        aliases = sorted(name for name in names - {namespace, EVERYWHERE} if may_be_same(name, namespace))
+        aliases = self._find_aliases(namespace)
         for name, kind in product((namespace, EVERYWHERE, *aliases), LIMITING):
             if reason := self.gaps.get((kind, name)):
                 return reason
-        if aliases and is_variable:
+
+        if not aliases:
+            return ""
+        if VARIABLE.search(namespace):
             return "its namespace is a variable, so its limits are unknown"
-        return f"the limits of namespace {aliases[0][:100]} may apply to it: replace the variable" if aliases else ""
+        return f"the limits of namespace {aliases[0][:100]} may apply to it: replace the variable"
+
+    def _find_aliases(self, namespace: str) -> list[str]:
+        """Return the namespaces with limits or gaps that may turn out to be this one when variables are replaced."""
+        if VARIABLE.search(namespace):
+            candidates = {*self.limit_ranges, *self.quotas, *(name for _, name in self.gaps)}
+        else:
+            candidates = self._variable_namespaces
+        return sorted(name for name in candidates - {namespace, EVERYWHERE} if may_be_same(name, namespace))
 
     def has_unknown_usage(self, subject: Subject) -> bool:
-        """Whether the verdict on a Pod or claim may not show all that its copies take of the ResourceQuotas."""
-        return bool(subject.unknown_usage or subject.unknown_resources) or RUNTIME_CLASS in self.deciding_classes(
-            subject
-        )
+        """Whether the replicas of a Pod or claim may use more of the ResourceQuotas than its verdict shows."""
+        if subject.unknown_usage or subject.unknown_resources:
+            return True
+        return RUNTIME_CLASS in self.deciding_classes(subject)
 
     def gap_for(self, subject: Subject) -> str:
         """Return why "admitted" could be wrong for a subject; "" if all that it depends on is known."""
@@ -259,5 +292,7 @@ def _with_usage(quota: Subject, used: Any) -> Subject:
     """Return a ResourceQuota with the usage of an earlier version; a resource that is new in it keeps its own."""
     if not isinstance(used, dict):
         return quota
-    own = at(quota.value, ("status", "used"))
-    return replace(quota, value=changed(quota.value, ("status", "used"), own | used if isinstance(own, dict) else used))
+    present = at(quota.value, ("status", "used"))
+    if isinstance(present, dict):
+        used = present | used
+    return replace(quota, value=changed(quota.value, ("status", "used"), used))

@@ -32,35 +32,52 @@ class KnownPart(NamedTuple):
 
 def known_part(subject: Subject, roles: Roles) -> KnownPart:
     """Replace the variables in names, and remove each resource that has an unknown amount."""
-    fields = list(_fields(subject.value, roles, ()))
-    unknown: set[str] = set()
-    is_hidden = False
+    fields = list(_walk_fields(subject.value, roles, ()))
+    unknown_resources: set[str] = set()
+    has_other_unknowns = False
     for path, role, text in fields:
-        if not isinstance(text, str) or not (variable := ANY_VARIABLE.search(text)):
+        variable = ANY_VARIABLE.search(text) if isinstance(text, str) else None
+        if variable is None:
             continue
         reason = f"{path_text(path)} depends on the variable {variable[0][:100]}"
-        if role in ("names", "classes"):
-            subject = replace(subject, value=changed(subject.value, path, ANY_VARIABLE.sub(_stand_in, text)))
-            if placeholder_in(text):  # it may be a slip, so the object gets no tick
-                subject = replace(
-                    subject, unchecked=subject.unchecked or f"{variable[0][:100]} is not a name: replace it"
-                )
-            subject = replace(subject, unknown_usage=reason) if role == "classes" else subject
-            continue
-        subject = replace(subject, unchecked=subject.unchecked or reason)
-        if role == "amount" and "volumes" not in path:  # the claim of a volume is invalid without its size
-            unknown.add(str(path[-1]))
+        if role == "names":
+            subject = _replace_name(subject, path, text, variable[0])
+        elif role == "classes":  # only ResourceQuotas depend on these
+            subject = _replace_name(subject, path, text, variable[0])
+            subject = replace(subject, unknown_usage=reason)
+        elif role == "amount" and "volumes" not in path:  # the claim of a volume is invalid without its size
+            subject = _mark_unchecked(subject, reason)
+            unknown_resources.add(str(path[-1]))
         else:
-            is_hidden = True
-    if is_hidden:
-        value = changed(subject.value, ("spec",), {}) if subject.kind in LIMITING else subject.value
-        return KnownPart(replace(subject, value=value), False)
-    if not unknown:
-        return KnownPart(subject, True)
-    known = {str(path[-1]) for path, role, _ in fields if role == "amount"} - unknown
-    value = without_resources(subject.value, unknown)
-    is_enough = subject.kind == POD and any(roles.get(name) == "independent" for name in known)
-    return KnownPart(replace(subject, value=value, unknown_resources=frozenset(unknown)), is_enough)
+            subject = _mark_unchecked(subject, reason)
+            has_other_unknowns = True
+
+    if has_other_unknowns:
+        if subject.kind in LIMITING:  # it must not reject other objects
+            subject = replace(subject, value=changed(subject.value, ("spec",), {}))
+        return KnownPart(subject, can_be_evaluated=False)
+    if not unknown_resources:
+        return KnownPart(subject, can_be_evaluated=True)
+
+    # A Pod with an unknown amount of memory can still be rejected for its CPU.
+    known_resources = {str(path[-1]) for path, role, _ in fields if role == "amount"} - unknown_resources
+    is_enough = subject.kind == POD and any(roles.get(name) == "independent" for name in known_resources)
+    value = without_resources(subject.value, unknown_resources)
+    return KnownPart(replace(subject, value=value, unknown_resources=frozenset(unknown_resources)), is_enough)
+
+
+def _replace_name(subject: Subject, path: Steps, name: str, variable: str) -> Subject:
+    """Make a name with variables valid: any valid name gives the same answer."""
+    valid_name = ANY_VARIABLE.sub(_make_stand_in, name)
+    subject = replace(subject, value=changed(subject.value, path, valid_name))
+    if placeholder_in(name):  # unlike a variable, it may have been forgotten
+        return _mark_unchecked(subject, f"{variable[:100]} is not a name: replace it")
+    return subject
+
+
+def _mark_unchecked(subject: Subject, reason: str) -> Subject:
+    """Note why an object does not count as admitted; the first reason stays."""
+    return replace(subject, unchecked=subject.unchecked or reason)
 
 
 def placeholder_in(text: str) -> str:
@@ -70,15 +87,15 @@ def placeholder_in(text: str) -> str:
 
 
 def with_marked_placeholders(value: Any) -> Any:
-    """Return an object whose name is a placeholder with ``${...}`` around each, which the rules take as unknown."""
-    return _marked(value) if placeholder_in(text_at(value, "metadata", "name")) else value
+    """If an object's name has a placeholder, wrap all its placeholders in ``${...}``, which rules take as unknown."""
+    return _mark_placeholders(value) if placeholder_in(text_at(value, "metadata", "name")) else value
 
 
-def _marked(value: Any) -> Any:
+def _mark_placeholders(value: Any) -> Any:
     if isinstance(value, list):
-        return list(map(_marked, value))
+        return list(map(_mark_placeholders, value))
     if isinstance(value, dict):
-        return {key: _marked(inner) for key, inner in value.items()}
+        return {key: _mark_placeholders(inner) for key, inner in value.items()}
     return PLACEHOLDER.sub(r"${\g<0>}", value) if isinstance(value, str) else value
 
 
@@ -95,21 +112,24 @@ def without_resources(value: Any, resources: Collection[str]) -> Any:
     }
 
 
-def _fields(value: Any, roles: Roles, path: Steps, role: str = "") -> Iterator[tuple[Steps, str, Any]]:
+def _walk_fields(value: Any, roles: Roles, path: Steps, role: str = "") -> Iterator[tuple[Steps, str, Any]]:
     """Yield the path, the role and the value of each scalar that matters."""
     if isinstance(value, list):
         for index, item in enumerate(value):
-            yield from _fields(item, roles, (*path, index), "fields")
+            yield from _walk_fields(item, roles, (*path, index), "fields")
     elif not isinstance(value, dict):
         yield path, role, value
     elif role == "amounts":
-        yield from (((*path, key), "amount", key if "$" in key else amount) for key, amount in value.items())
+        for resource, amount in value.items():
+            text = resource if "$" in resource else amount  # the name of the resource can be a variable, too
+            yield (*path, resource), "amount", text
     else:
         for key, inner in value.items():
             if key in roles:
-                yield from _fields(inner, roles, (*path, key), roles[key])
+                yield from _walk_fields(inner, roles, (*path, key), roles[key])
 
 
-def _stand_in(variable: re.Match[str]) -> str:
+def _make_stand_in(variable: re.Match[str]) -> str:
     """Return a valid name for a variable: ``app-name`` for ``${APP_NAME}``."""
-    return _NOT_IN_NAMES.sub("-", variable[0].partition(":")[0].lower()).strip("-") or "x"
+    without_default, _, _ = variable[0].partition(":")
+    return _NOT_IN_NAMES.sub("-", without_default.lower()).strip("-") or "x"
