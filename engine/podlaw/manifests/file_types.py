@@ -20,9 +20,12 @@ _API_VERSION: Final = re.compile(
 )
 _KIND: Final = re.compile(r"""(?:^|[{,:-])[ \t]*["']?kind["']?[ \t:]+["']?(\w+|\{\{)""", re.MULTILINE)
 _NAMESPACE: Final = re.compile(r"""\bnamespace["']?:[ \t]*(?:["']?([a-z0-9-]+)["']?[ \t]*(?:$|[,}#]))?""", re.MULTILINE)
+"""A key ``namespace``. The group is empty unless its value is a plain name."""
 _MARKDOWN: Final = re.compile(r"\s*+#.*\n```\w", re.DOTALL)
 _DIRECTIVE: Final = re.compile(r"^(?:\{\{|\{%|%\{|<%)", re.MULTILINE)
+"""A line that begins with the syntax of a template language."""
 _EXPRESSION: Final = re.compile(r"""[^"'#]*(?:\{\{|\{%|%\{|<%|\{[A-Z_]+\})|\s*\$\{?\w+\}?\s*$|[^{]*\{\{[^}"]*\"""")
+"""A line with such syntax outside of quotes, with only a variable, or with a quote inside of ``{{ }}``."""
 
 
 def lacks_objects(data: bytes) -> bool:
@@ -43,7 +46,6 @@ class UnreadableFile:
     """Guesses the purpose of a file that is not valid YAML."""
 
     def __init__(self, data: bytes, kinds: Kinds) -> None:
-        """Take the content and the table of kinds."""
         self._text = file_text(data).replace("\0", "")
         names = set(_KIND.findall(self._text))
         self.has_known_kind = "containers:" in self._text or any(
@@ -64,11 +66,19 @@ class UnreadableFile:
     def limited_namespaces(self, file: str) -> Iterator[str]:
         """Yield the namespaces that its LimitRanges and ResourceQuotas may have; "" for one that names none."""
         for document in self._text.split("\n---"):
-            if any(kind in LIMITING for kind in _KIND.findall(document)):
-                names = [name or EVERYWHERE for name in _NAMESPACE.findall(document)] or [""]
-                yield from [EVERYWHERE] if file.endswith(_PROGRAM_SUFFIXES) else names
+            if not any(kind in LIMITING for kind in _KIND.findall(document)):
+                continue
+            if file.endswith(_PROGRAM_SUFFIXES):  # a program can set the namespace anywhere
+                yield EVERYWHERE
+            elif names := _NAMESPACE.findall(document):
+                yield from (name or EVERYWHERE for name in names)
+            else:
+                yield ""
 
     def is_template(self, error_line: int) -> bool:
         """Whether the syntax of a template language, such as Helm's or Jinja, caused the error in a line."""
-        lines = [line for line in self._text.split("\n", error_line)[:error_line] if line.strip()]
-        return bool(error_line and _DIRECTIVE.search(self._text)) or any(map(_EXPRESSION.match, lines[-2:]))
+        if error_line and _DIRECTIVE.search(self._text):
+            return True
+        lines_to_error = self._text.split("\n", error_line)[:error_line]
+        last_two = [line for line in lines_to_error if line.strip()][-2:]
+        return any(_EXPRESSION.match(line) for line in last_two)

@@ -1,4 +1,16 @@
-"""Finds the manifests in the output of ``helm install --dry-run``, ``helm upgrade --dry-run`` and ``helm get all``."""
+"""Finds the manifests in the output of ``helm install --dry-run``, ``helm upgrade --dry-run`` and ``helm get all``.
+
+Helm surrounds them with text that is not YAML:
+
+    NAME: web                     the header
+    NAMESPACE: shop
+    STATUS: pending-install
+    MANIFEST:                     a heading
+    ---
+    # Source: web/templates/pod.yaml
+    kind: Pod
+    NOTES:                        free text follows, which can contain `---`, too
+"""
 
 import re
 from bisect import bisect_right
@@ -27,16 +39,22 @@ class Releases:
     """The namespaces in the headers of a file. They apply to the documents that Helm marks with their source."""
 
     def __init__(self, data: bytes) -> None:
-        """Take the content of a file that can be decoded."""
-        self._starts, self._namespaces = [1], list[str]()
-        text = file_text(data) if b"NAMESPACE: " in data.replace(b"\0", b"") else ""
+        """``data`` must be a file that can be decoded."""
+        has_headers = b"NAMESPACE: " in data.replace(b"\0", b"")  # also finds it in UTF-16 and UTF-32
+        text = file_text(data) if has_headers else ""
+
+        # The first line and the namespace of each document.
+        self._starts: list[int] = []
+        self._namespaces: list[str] = []
+        line = 1
         namespace = ""
         for document in _SEPARATOR.split(text):
+            self._starts.append(line)
             self._namespaces.append(namespace if "\n# Source: " in document else "")
-            self._starts.append(self._starts[-1] + document.count("\n"))
-            if (header := _HEADER.search(document)) and (named := _NAMESPACE.search(header[0])):
-                namespace = named[1]
-        self._starts.pop()
+            line += document.count("\n")
+            header = _HEADER.search(document)
+            if header and (match := _NAMESPACE.search(header[0])):
+                namespace = match[1]
 
     def namespace_at(self, line: int) -> str:
         """Return the namespace of the release that a line belongs to, or ""."""
@@ -50,23 +68,31 @@ def without_helm_prose(text: str) -> str:
     """
     if not is_helm_output(text):
         return text
+
     documents = []
     in_notes = False
     for document in _SEPARATOR.split(text):
-        header, heading = _HEADER.search(document), _HEADING.search(document)
-        end = min((match.start() for match in (header, heading) if match), default=len(document))
-        if (header or in_notes) and not _is_manifest(document[:end], in_notes=in_notes):
-            end = 0
-        documents.append(document[:end] + "\n" * document.count("\n", end))
-        in_notes = (in_notes and not end and not header) or bool(_NOTES.search(document, header.end() if header else 0))
+        header = _HEADER.search(document)
+        heading = _HEADING.search(document)
+        prose_start = min((match.start() for match in (header, heading) if match), default=len(document))
+        manifest = document[:prose_start]
+        if (header or in_notes) and not _is_manifest(manifest, in_notes=in_notes):
+            manifest = ""
+        documents.append(manifest + "\n" * document.count("\n", len(manifest)))
+
+        # Notes go on until the next manifest or release.
+        if _NOTES.search(document, header.end() if header else 0):
+            in_notes = True
+        elif manifest or header:
+            in_notes = False
     return "".join(documents)
 
 
 def _is_manifest(document: str, *, in_notes: bool) -> bool:
     """Whether a document is a manifest; notes can show one amid prose, so there it also has to be YAML."""
-    try:
-        if in_notes:
-            deque(events(document), maxlen=0)
-    except yaml.YAMLError:
-        return False
+    if in_notes:
+        try:
+            deque(events(document), maxlen=0)  # parse it, and keep nothing
+        except yaml.YAMLError:
+            return False
     return _API_VERSION.search(document) is not None

@@ -10,7 +10,7 @@ SUMMARY: Final = "Summary"
 """The kind that podlaw gives the output of a kubelet's /stats/summary, which has none."""
 CONFIGURATION: Final = "KubeletConfiguration"
 
-_WRAPPED: Final = "kubeletconfig"
+_CONFIGZ_KEY: Final = "kubeletconfig"
 """The key that contains the configuration in the kubelet's output at /configz."""
 _SETTING: Final = re.compile(r"eviction|cpu[A-Z]|memory[A-Z]|featureGates|maxPods|\w+Reserved|localStorage|enforceNode")
 _THRESHOLDS: Final = re.compile(r"eviction[-_]?(hard|soft)(?![-\w])", re.IGNORECASE)
@@ -24,18 +24,32 @@ def kubelet_kind(value: Any) -> str:
         return text_at(value, "kind")
     if text_at(value, "node", "nodeName") or at(value, ("pods", 0, "podRef")) is not None:
         return SUMMARY
-    return CONFIGURATION if isinstance(value.get(_WRAPPED), dict) else ""
+    return CONFIGURATION if isinstance(value.get(_CONFIGZ_KEY), dict) else ""
 
 
 def why_not(value: Any, kind: str, *, is_file: bool = False) -> str:
-    """Return why a document is not of one of the two kinds; "" if it may be. A file must show a sign of its kind."""
-    if (found := kubelet_kind(value)) not in ("", kind):
-        return f"is {_TITLES.get(found, f'of kind {found[:100]}')}, not {_TITLES[kind]}"
-    keys = value if isinstance(value, dict) else ()
-    has_sign = any(key in ("node", "pods") if kind == SUMMARY else _SETTING.match(key) for key in keys)
-    if found or has_sign or not is_file:
+    """Return why a document cannot be used as a :data:`SUMMARY` or :data:`CONFIGURATION`; "" if it can.
+
+    A document of no recognizable kind is accepted. From a file, it must at least have a typical key.
+    """
+    actual_kind = kubelet_kind(value)
+    if actual_kind not in ("", kind):
+        title = _TITLES.get(actual_kind, f"of kind {actual_kind[:100]}")
+        return f"is {title}, not {_TITLES[kind]}"
+    if _has_typical_key(value, kind) or actual_kind or not is_file:
         return ""
-    return (kind == CONFIGURATION and unread_thresholds(value)) or f"is not {_TITLES[kind]}"
+
+    if kind == CONFIGURATION and (reason := unread_thresholds(value)):
+        return reason
+    return f"is not {_TITLES[kind]}"
+
+
+def _has_typical_key(value: Any, kind: str) -> bool:
+    if not isinstance(value, dict):
+        return False
+    if kind == SUMMARY:
+        return "node" in value or "pods" in value
+    return any(_SETTING.match(key) for key in value)
 
 
 def needs_thresholds(summary: Any) -> bool:
@@ -46,7 +60,7 @@ def needs_thresholds(summary: Any) -> bool:
 
 def configuration(value: dict[str, Any]) -> Any:
     """Return the settings of a kubelet, from its configuration file or the output of /configz."""
-    return value[_WRAPPED] if isinstance(value.get(_WRAPPED), dict) else value
+    return value[_CONFIGZ_KEY] if isinstance(value.get(_CONFIGZ_KEY), dict) else value
 
 
 def unread_thresholds(value: Any) -> str:
@@ -54,17 +68,28 @@ def unread_thresholds(value: Any) -> str:
     settings = configuration(value) if isinstance(value, dict) else {}
     others = {key: inner for key, inner in settings.items() if key not in ("evictionHard", "evictionSoft", "metadata")}
     bare_signals = [(key,) for key in others if str(key).endswith(".available")]
-    if not (paths := [*bare_signals, *_threshold_paths(others, ())]):
+    paths = [*bare_signals, *_find_thresholds(others, ())]
+    if not paths:
         return ""
+
     return (
         f"has thresholds in {path_text(paths[0])[:100]}, which podlaw does not read: use the output of the kubelet's "
         "/configz, or write evictionHard or evictionSoft at the top level, with a map like {memory.available: 400Mi}"
     )
 
 
-def _threshold_paths(value: Any, path: Steps) -> Iterator[Steps]:
-    if value and any(isinstance(text, str) and _THRESHOLDS.search(text) for text in (*path[-1:], value)):
+def _find_thresholds(value: Any, path: Steps) -> Iterator[Steps]:
+    """Yield the paths of the fields whose key or text names thresholds."""
+    key = path[-1] if path else ""
+    if value and (_names_thresholds(key) or _names_thresholds(value)):
         yield path
-    elif isinstance(value, dict | list):
-        for step, inner in value.items() if isinstance(value, dict) else enumerate(value):
-            yield from _threshold_paths(inner, (*path, step))
+    elif isinstance(value, dict):
+        for name, child in value.items():
+            yield from _find_thresholds(child, (*path, name))
+    elif isinstance(value, list):
+        for index, item in enumerate(value):
+            yield from _find_thresholds(item, (*path, index))
+
+
+def _names_thresholds(value: Any) -> bool:
+    return isinstance(value, str) and _THRESHOLDS.search(value) is not None

@@ -14,6 +14,7 @@ POD_METRICS: Final = "PodMetrics"
 NODE_METRICS: Final = "NodeMetrics"
 
 _KINDS: Final = (POD_METRICS, NODE_METRICS)
+_LIST_KINDS: Final = ("List", f"{POD_METRICS}List", f"{NODE_METRICS}List")
 _KIND_BY_FIELD: Final = {"items": "List", "containers": POD_METRICS, "usage": NODE_METRICS}
 _MAX_BYTES: Final = 2**60
 _MAX_TEXT: Final = 60
@@ -22,24 +23,33 @@ _MAX_TEXT: Final = 60
 def metrics_inputs(
     documents: Mapping[str, Any], node: Any, pods: Iterable[Any], errors: list[FieldViolation]
 ) -> dict[str, Any]:
-    """Return the inputs ``metrics`` and ``summary`` for a Node and its Pods; ``documents`` are by their fields."""
-    wanted = {(POD_METRICS, *_identity(pod)): pod for pod in pods} | {(NODE_METRICS, *_identity(node)): node}
-    items = [entry for field, value in documents.items() for entry in _items(value, field, errors)]
+    """Return the inputs ``metrics`` and ``summary`` for a Node and its Pods.
+
+    The keys of ``documents`` are their fields in the request, which errors name.
+    """
+    subjects = {(POD_METRICS, *_identity(pod)): pod for pod in pods}
+    subjects[NODE_METRICS, *_identity(node)] = node
+    measurements: list[tuple[str, dict[str, Any]]] = []
+    for field, document in documents.items():
+        measurements += _read_items(document, field, errors)
+
+    # A measurement from before its object was created is of an earlier one with the same name.
     newest = {}
-    for path, item in sorted(items, key=lambda entry: text_at(entry[1], "timestamp")):
+    for path, item in sorted(measurements, key=lambda entry: text_at(entry[1], "timestamp")):
         key = item["kind"], *_identity(item)
-        if key in wanted and not _is_of_namesake(item, wanted[key]):
+        if key in subjects and not _predates(item, subjects[key]):
             newest[key] = path, item
-    statistics, measured = [], {}
+
+    summary: dict[str, Any] = {"node": {}, "pods": []}
     for path, item in newest.values():
         if item["kind"] == NODE_METRICS:
-            measured = _of_node(item, path, node, errors)
+            summary["node"] = _summarize_node(item, path, node, errors)
         else:
-            statistics += _of_pod(item, path, errors)
-    return {"metrics": [item for _, item in newest.values()], "summary": {"node": measured, "pods": statistics}}
+            summary["pods"] += _summarize_pod(item, path, errors)
+    return {"metrics": [item for _, item in newest.values()], "summary": summary}
 
 
-def _is_of_namesake(item: Any, subject: Any) -> bool:
+def _predates(item: Any, subject: Any) -> bool:
     """Whether a measurement is older than its object. Kubernetes writes both times in UTC, so they sort as texts."""
     return "" < text_at(item, "timestamp") < text_at(subject, "metadata", "creationTimestamp")
 
@@ -48,50 +58,59 @@ def _identity(value: Any) -> tuple[str, str]:
     return text_at(value, "metadata", "namespace") or "default", text_at(value, "metadata", "name")
 
 
-def _items(value: Any, path: str, errors: list[FieldViolation]) -> Iterator[tuple[str, dict[str, Any]]]:
+def _read_items(value: Any, path: str, errors: list[FieldViolation]) -> Iterator[tuple[str, dict[str, Any]]]:
     """Yield the objects of a document with their paths. In a typed list, the API server leaves out their kinds."""
     kind = text_at(value, "kind") or _implied_kind(value)
-    if kind not in ("List", *(f"{one}List" for one in _KINDS)):
-        found = [(path, value)]
+    if kind not in _LIST_KINDS:
+        items = [(path, value)]
     elif is_incomplete(value) or not isinstance(value.get("items") or [], list):
         errors.append(FieldViolation(path, "is not a whole list: send all its items", INVALID))
         return
     else:
-        found = [(f"{path}.items[{index}]", item) for index, item in enumerate(value.get("items") or ())]
-    for place, item in found:
-        own = text_at(item, "kind") or kind.removesuffix("List") or _implied_kind(item)
-        if own not in _KINDS or not isinstance(item, dict):
-            text = f"is {own[:_MAX_TEXT]!r} where {POD_METRICS}, {NODE_METRICS} or a list of them is wanted"
+        items = [(f"{path}.items[{index}]", item) for index, item in enumerate(value.get("items") or ())]
+
+    for place, item in items:
+        item_kind = text_at(item, "kind") or kind.removesuffix("List") or _implied_kind(item)
+        if item_kind not in _KINDS or not isinstance(item, dict):
+            text = f"is {item_kind[:_MAX_TEXT]!r} where {POD_METRICS}, {NODE_METRICS} or a list of them is wanted"
             errors.append(FieldViolation(f"{place}.kind", text, INVALID))
         else:
-            yield place, item | {"kind": own}
+            yield place, item | {"kind": item_kind}
 
 
 def _implied_kind(value: Any) -> str:
     """Return the kind that the fields of an object show, or "". Go's typed client clears ``kind``."""
-    return next((kind for key, kind in _KIND_BY_FIELD.items() if isinstance(value, dict) and key in value), "")
+    if isinstance(value, dict):
+        for key, kind in _KIND_BY_FIELD.items():
+            if key in value:
+                return kind
+    return ""
 
 
-def _of_node(item: Any, path: str, node: Any, errors: list[FieldViolation]) -> dict[str, Any]:
+def _summarize_node(item: Any, path: str, node: Any, errors: list[FieldViolation]) -> dict[str, Any]:
     """Return the memory of the node. As for the kubelet, what is available is the capacity without the working set."""
-    used = _bytes(at(item, ("usage", "memory")), f"{path}.usage.memory", errors)
-    capacity = _bytes(at(node, ("status", "capacity", "memory")), "node.node.status.capacity.memory", errors)
+    used = _parse_bytes(at(item, ("usage", "memory")), f"{path}.usage.memory", errors)
+    capacity = _parse_bytes(at(node, ("status", "capacity", "memory")), "node.node.status.capacity.memory", errors)
     return {"memory": {"workingSetBytes": used, "availableBytes": max(capacity - used, 0)}} if used else {}
 
 
-def _of_pod(item: Any, path: str, errors: list[FieldViolation]) -> list[dict[str, Any]]:
+def _summarize_pod(item: Any, path: str, errors: list[FieldViolation]) -> list[dict[str, Any]]:
     """Return the statistics of a Pod, if it is measured: nothing that runs has a working set of 0."""
-    containers, total = [], 0
+    containers = []
+    total = 0
     for index, container in enumerate(items_at(item, "containers")):
-        used = _bytes(at(container, ("usage", "memory")), f"{path}.containers[{index}].usage.memory", errors)
+        used = _parse_bytes(at(container, ("usage", "memory")), f"{path}.containers[{index}].usage.memory", errors)
         containers.append({"name": text_at(container, "name"), "memory": {"workingSetBytes": used}})
         total += used
+    if not total:
+        return []
+
     namespace, name = _identity(item)
     reference = {"name": name, "namespace": namespace}
-    return [{"podRef": reference, "memory": {"workingSetBytes": total}, "containers": containers}] if total else []
+    return [{"podRef": reference, "memory": {"workingSetBytes": total}, "containers": containers}]
 
 
-def _bytes(value: Any, path: str, errors: list[FieldViolation]) -> int:
+def _parse_bytes(value: Any, path: str, errors: list[FieldViolation]) -> int:
     try:
         amount = parse(str(value)).exact
     except QuantityError:
