@@ -67,11 +67,11 @@ def digest_as_merged(policy: Policy, files: RuleFiles, recorded: Versions | None
 
     for tree in (main, *main.parts.values()):
         for rule_set in sorted(tree.own_rule_sets, key=lambda rule_set: unqualified(rule_set.name)):
-            own = _keep_own_parts(rule_set, tree)
-            entry = _make_entry(unmerged.get(rule_set.place.file, own))
+            own_parts = _keep_own_parts(rule_set, tree)
+            entry = _make_entry(unmerged.get(rule_set.place.file, own_parts))
             meaning.append(entry["digest"])
             if tree.is_own(rule_set.place.file):  # replaced rules keep the version of the shipped rule set
-                versions[f"rule set {own.name}"] = entry
+                versions[f"rule set {own_parts.name}"] = entry
         meaning += [_name_position(source) for source in tree.sources() if tree.is_own(source.rule.place.file)]
     return {POLICY: _make_policy_entry(policy, files, meaning), **versions}
 
@@ -101,7 +101,7 @@ def _group_rule_sets(
     written: list[RuleSet], trees: dict[str, PolicyTree]
 ) -> tuple[dict[str, list[RuleSet]], list[RuleSet]]:
     """Return the rule sets that a folder adds, by subpolicy; and the copies, which replace extended rules."""
-    part_of_file = {one.place.file: part for part, tree in trees.items() for one in tree.rule_sets.values()}
+    part_of_file = {merged.place.file: part for part, tree in trees.items() for merged in tree.rule_sets.values()}
     added: dict[str, list[RuleSet]] = {part: [] for part in trees}
     copies = []
     for rule_set in written:
@@ -120,10 +120,10 @@ def _group_rule_sets(
 def _find_recorded_as_written(main: PolicyTree, files: RuleFiles, recorded: Versions) -> dict[str, RuleSet]:
     """Return the rule sets that a lock has as they are written, by their files."""
     written = _parse_rule_sets(files)
-    separate = {one.place.file for tree in (main, *main.parts.values()) for one in tree.rule_sets.values()}
-    if any(not one.rules and one.place.file not in separate for one in written):
+    separate = {rule_set.place.file for tree in (main, *main.parts.values()) for rule_set in tree.rule_sets.values()}
+    if any(not rule_set.rules and rule_set.place.file not in separate for rule_set in written):
         return {}  # these definitions have no digest, so only the prefixes in other rule sets show them
-    return {one.place.file: one for one in written if _make_entry(one) in recorded.values()}
+    return {rule_set.place.file: rule_set for rule_set in written if _make_entry(rule_set) in recorded.values()}
 
 
 def _keep_own_parts(rule_set: RuleSet, tree: PolicyTree) -> RuleSet:

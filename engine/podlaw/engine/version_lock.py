@@ -49,12 +49,13 @@ def compare_lock(recorded: Versions, policy: Policy, files: RuleFiles) -> LockCo
     unchanged = {name: now[name] for name in recorded if name in now and recorded[name] == merged.get(name)}
     updated = recorded | unchanged
 
-    # An upgrade changes no version, and no part that merging leaves as it is written.
+    def can_change_by_upgrade(name: str) -> bool:
+        """An upgrade changes no version, and no part that merging leaves as it is written."""
+        has_same_version = name in now and updated[name]["version"] == now[name]["version"]
+        return has_same_version and merged.get(name) != now[name]
+
     differing = [name for name in updated if updated[name] != now.get(name)]
-    may_be_upgrade = bool(differing) and all(
-        name in now and updated[name]["version"] == now[name]["version"] and merged.get(name) != now[name]
-        for name in differing
-    )
+    may_be_upgrade = bool(differing) and all(map(can_change_by_upgrade, differing))
     return LockComparison(updated, now, may_be_upgrade)
 
 
@@ -68,13 +69,12 @@ def advise_renewal(folder: Path) -> tuple[str, str]:
 
 def unraised(before: Versions, now: Versions) -> list[str]:
     """Return the names of the parts that changed without a higher version."""
-    return [
-        name
-        for name, entry in now.items()
-        if name in before
-        and entry["digest"] != before[name]["digest"]
-        and version_number(entry["version"]) <= version_number(before[name]["version"])
-    ]
+    names = []
+    for name, entry in now.items():
+        has_changed = name in before and entry["digest"] != before[name]["digest"]
+        if has_changed and version_number(entry["version"]) <= version_number(before[name]["version"]):
+            names.append(name)
+    return names
 
 
 def version_notes(before: Versions, now: Versions) -> list[str]:
@@ -91,23 +91,31 @@ def require_locked(policy: Policy, files: RuleFiles, folder: Path) -> None:
         raise PolicyError([Problem(str(file), 1, 1, "the lock file is missing, and --locked needs it", hint)])
 
     comparison = compare_lock(recorded, policy, files)
-    recorded, now = comparison.recorded, comparison.now
-    differing = [name for name in recorded | now if recorded.get(name) != now.get(name)]
-    if not differing:
+    messages = _describe_differences(comparison.recorded, comparison.now)
+    if not messages:
         return
 
+    if comparison.may_be_upgrade:
+        hint = "; ".join(advise_renewal(folder))
+    else:
+        hint = "restore the files; if the change is meant, run `podlaw rules check --lock`"
+    raise PolicyError([Problem(str(file), 1, 1, message, hint) for message in messages])
+
+
+def _describe_differences(recorded: Versions, now: Versions) -> list[str]:
+    differing = [name for name in recorded | now if recorded.get(name) != now.get(name)]
+    if POLICY in differing and len(differing) > 1:
+        differing.remove(POLICY)  # it changes with each rule set, so naming it adds nothing
+
     messages = []
-    for name in [name for name in differing if name != POLICY] or differing:  # the policy changes with each rule set
+    for name in differing:
         if name not in now:
             messages.append(f"{name} is in the lock file, but no file has it")
         elif name not in recorded:
             messages.append(f"{name} is not in the lock file")
         else:
             messages.append(f"{name} differs from the lock file")
-    hint = "restore the files; if the change is meant, run `podlaw rules check --lock`"
-    if comparison.may_be_upgrade:
-        hint = "; ".join(advise_renewal(folder))
-    raise PolicyError([Problem(str(file), 1, 1, message, hint) for message in messages])
+    return messages
 
 
 def read_lock(file: Path) -> Versions:
@@ -117,16 +125,20 @@ def read_lock(file: Path) -> Versions:
     """
     if not file.exists():
         return {}
+
     try:
         versions: Versions = json.loads(file.read_bytes())
-        if POLICY in versions and all(
-            _VERSION.fullmatch(entry["version"]) and entry["digest"] for entry in versions.values()
-        ):
+        if POLICY in versions and all(map(_is_valid_entry, versions.values())):
             return versions
     except (AttributeError, KeyError, RecursionError, TypeError, ValueError):
-        pass
+        pass  # it is not JSON, or has another shape
+
     hint = "restore it, or delete it and run `podlaw rules check --lock`"
     raise PolicyError([Problem(str(file), 1, 1, "the lock file is damaged", hint)])
+
+
+def _is_valid_entry(entry: dict[str, str]) -> bool:
+    return bool(_VERSION.fullmatch(entry["version"]) and entry["digest"])
 
 
 def write_lock(file: Path, versions: Versions) -> None:
