@@ -1,4 +1,8 @@
-"""Lists what the rules with advice cannot rely on in a folder. They read it as the input ``changedRuleSets``."""
+"""Lists what a folder changes in the shipped rules, for the input ``changedRuleSets``.
+
+Some rules give advice that restates another rule set. If a folder changes that set, the advice may be wrong, so those
+rules look for its name in this input.
+"""
 
 from collections.abc import Iterable, Iterator
 
@@ -19,40 +23,57 @@ def changed_names(tree: PolicyTree, simulations: Iterable[str]) -> list[str]:
     - ``RULE: KEY`` for each sort key that cannot place a fact which the rules make up; ``RULE: none`` for its ties.
     """
     names = set()
-    for name in (name for name in simulations if not _is_repeated(tree, name)):
-        rule_set, _, rule_name = name.partition("/")
-        names |= {rule_set, f"{rule_set}/{rule_name or '*'}"}
-    if any(isinstance(case.effect, Fill) for rule in filter(tree.is_house, tree.rules()) for case in rule.cases):
+    for name in simulations:
+        if not _equals_original(tree, name):
+            rule_set, _, rule_name = name.partition("/")
+            names |= {rule_set, f"{rule_set}/{rule_name or '*'}"}
+
+    house_rules = filter(tree.is_house, tree.rules())
+    if any(isinstance(case.effect, Fill) for rule in house_rules for case in rule.cases):
         names.add("house defaults")
+
     for part in tree.parts.values():
         for rule in filter(part.is_house, part.rules()):
-            names.update(f"{rule.name}: {key}" for key in _unreliable_keys(part, rule))
+            names.update(f"{rule.name}: {key}" for key in _find_unreliable_keys(part, rule))
     return sorted(names)
 
 
-def _is_repeated(tree: PolicyTree, name: str) -> bool:
+def _equals_original(tree: PolicyTree, name: str) -> bool:
     """Whether a replacement equals its original, as most rules of a copied file do."""
-    originals = [rule for off in tree.switched_off if off.name == name for rule in off.originals]
-    sources = (one for part in (tree, *tree.parts.values()) for one in part.sources())
-    rules = (one.rule for one in sources if one.rule.finding(one.rule_set.name) == name)
-    return bool(originals) and [*map(_meaning, originals)] == [*map(_meaning, rules)]
+    originals = [rule for replaced in tree.switched_off if replaced.name == name for rule in replaced.originals]
+    if not originals:
+        return False
+
+    sources = (source for part in (tree, *tree.parts.values()) for source in part.sources())
+    replacements = [source.rule for source in sources if source.rule.finding(source.rule_set.name) == name]
+    return list(map(_digest_rule, originals)) == list(map(_digest_rule, replacements))
 
 
-def _meaning(rule: Rule) -> str:
+def _digest_rule(rule: Rule) -> str:
     return published_digest(rule, rule.since, rule.until, [(case.since, case.until) for case in rule.cases])
 
 
-def _unreliable_keys(tree: PolicyTree, rule: Rule) -> Iterator[str]:
-    """Yield the sort keys from the first one that reads an added field, which the notes of other rules leave empty."""
-    noted = {innermost(note.type).name for note in tree.fact_schema.notes.values()}
-    empty = {name for kind, name in tree.added_fields if kind in noted}
-    named = [*rule.lets, *((one.name, one.body) for each in tree.visible_rule_sets for one in each.definitions)]
+def _find_unreliable_keys(tree: PolicyTree, rule: Rule) -> Iterator[str]:
+    """Yield the sort keys of a rule that cannot place a fact which other rules make up (a *note*).
+
+    Such a fact lacks the fields that the folder adds. That spoils a key that reads one, and all keys after it.
+    """
+    noted_kinds = {innermost(note.type).name for note in tree.fact_schema.notes.values()}
+    empty_fields = {name for kind, name in tree.added_fields if kind in noted_kinds}
+
+    named_expressions = list(rule.lets)
+    for rule_set in tree.visible_rule_sets:
+        named_expressions += [(definition.name, definition.body) for definition in rule_set.definitions]
 
     def words_behind(word: str) -> set[str]:
-        return words_in(*(value for name, value in named if name == word))
+        return words_in(*(expression for name, expression in named_expressions if name == word))
 
-    for keys in (case.effect.labelled() for case in rule.cases if isinstance(case.effect, Rank)):
-        for index, (_, value, _, _) in enumerate(keys):
-            if empty.intersection(reached(words_in(value), words_behind)):
+    for case in rule.cases:
+        if not isinstance(case.effect, Rank):
+            continue
+        keys = case.effect.labelled()
+        for index, (_, expression, _, _) in enumerate(keys):
+            words_read = reached(words_in(expression), words_behind)
+            if empty_fields.intersection(words_read):
                 yield from (name or str(key) for _, key, name, _ in keys[index:])
                 yield "none"

@@ -17,18 +17,25 @@ _IF_MEANT: Final = "repair it, or delete it if its rules are meant to go"
 
 def house_rule_count(policy: "Policy") -> int:
     """Return how many house rules a policy and its subpolicies have."""
-    tree = policy.rules.tree if policy.outline.has_house_rules else None
-    own = sum(tree.adds_to_kubernetes(one.rule_set, one.rule) for one in tree.sources()) if tree else 0
-    return own + sum(map(house_rule_count, policy.parts.values()))
+    count = 0
+    if policy.outline.has_house_rules:  # otherwise, the tree need not be read
+        tree = policy.rules.tree
+        count = sum(tree.adds_to_kubernetes(source.rule_set, source.rule) for source in tree.sources())
+    return count + sum(map(house_rule_count, policy.parts.values()))
 
 
 def unparsed_files(folder: Path, files: RuleFiles) -> list[Problem]:
     """Return a problem for each skipped file that cannot be parsed: it may be a damaged rule file."""
-    folders = [*((each.path or folder, each) for each in files.extended_folders()), (folder, files)]
-    return [problem for path, each in folders if each.skipped for problem in _unparsed_in(path, each)]
+    problems = []
+    for extended in files.extended_folders():
+        problems += _check_skipped_files(extended.path or folder, extended)
+    return problems + _check_skipped_files(folder, files)
 
 
-def _unparsed_in(folder: Path, files: RuleFiles) -> list[Problem]:
+def _check_skipped_files(folder: Path, files: RuleFiles) -> list[Problem]:
+    if not files.skipped:
+        return []
+
     from podlaw.engine.syntax.yaml_nodes import syntax_problem  # most commands need no YAML parser for their rules
 
     problems = []
@@ -43,14 +50,17 @@ def _unparsed_in(folder: Path, files: RuleFiles) -> list[Problem]:
 
 
 def emptied_files(before: RuleFiles, now: RuleFiles) -> Iterator[Problem]:
-    """Yield a problem for each file that gave rules or replacements, is still there, and gives none."""
-    read = {file.name: file for file in (*now.base, *now.files)}
+    """Yield a problem for each file that had rules or replacements, and still exists, but now has none."""
+    old_files = [file for folder in (*before.extended_folders(), before) for file in folder.files]
+    new_files = {file.name: file for file in (*now.base, *now.files)}
     skipped = {f"{folder.folder}/{path}" for folder in (*now.extended, now) for path in folder.skipped}
-    for old in (file for folder in (*before.extended_folders(), before) for file in folder.files):
-        new = read.get(old.name)
-        if new == old or (new is None and old.name not in skipped):
+
+    for old in old_files:
+        new = new_files.get(old.name)
+        is_deleted = new is None and old.name not in skipped
+        if is_deleted or new == old or not _has_rules(old):
             continue
-        if _has_rules(old) and (new is None or not _has_rules(new)):
+        if new is None or not _has_rules(new):
             yield Problem(old.name, 1, 1, "the file had rules, and now has none", _IF_MEANT)
 
 

@@ -14,7 +14,7 @@ from typing import Final, TypedDict
 from podlaw.engine.syntax.rule_files import RuleFile
 
 RECORD: Final = Path(__file__).parents[1] / "shipped_rules.json"
-"""``python -m scripts.rule_versions`` writes it. Within this package, each new record would empty the whole cache."""
+"""``python -m scripts.rule_versions`` writes it. It is outside this package, whose changes empty the whole cache."""
 
 
 class Entry(TypedDict):

@@ -1,4 +1,11 @@
-"""Finds which of Kubernetes' rules a folder changes, whether it extends, copies or edits the shipped rules."""
+"""Finds which of Kubernetes' rules a folder changes, whether it extends, copies or edits the shipped rules.
+
+Such a change is a *simulation*: the answers no longer say what Kubernetes does. Each way is found differently:
+
+    extends them, and replaces rules   replaced_names, gaps_of
+    is a copy of some release          origin_of
+    is the shipped folder, edited      edits_in_place, which compares it with ``shipped_record.py``
+"""
 
 import json
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -22,7 +29,7 @@ Digests = dict[str, str]
 
 
 class Origin(NamedTuple):
-    """What a folder is a copy of: whether of this release, and the rule sets that it has changed or removed."""
+    """Whether a folder is a copy of the current release, and which rule sets of its release it changes or removes."""
 
     is_current: bool = False
     changed: tuple[str, ...] = ()
@@ -38,14 +45,18 @@ class Gap(NamedTuple):
     on: list[str]
 
     def __str__(self) -> str:
-        parts = ("on", self.operations), ("in Kubernetes", self.minors)
-        return " or ".join(f"{word} {', '.join(names)}" for word, names in parts if names)
+        phrases = []
+        if self.operations:
+            phrases.append(f"on {', '.join(self.operations)}")
+        if self.minors:
+            phrases.append(f"in Kubernetes {', '.join(self.minors)}")
+        return " or ".join(phrases)
 
 
 def rule_set_digests(tree: PolicyTree) -> Digests:
     """Return a short digest of each rule set that does more than warn, by name."""
     rule_sets = (rule_set for part in (tree, *tree.parts.values()) for rule_set in part.rule_sets.values())
-    return {one.name: _digest(one) for one in rule_sets if _decides(one)}
+    return {rule_set.name: _digest(rule_set) for rule_set in rule_sets if _decides(rule_set)}
 
 
 def _digest(rule_set: RuleSet) -> str:
@@ -53,31 +64,43 @@ def _digest(rule_set: RuleSet) -> str:
 
 
 def _decides(rule_set: RuleSet) -> bool:
+    """Whether a rule set does more than warn. One without rules counts, because others use its definitions."""
     return not rule_set.rules or bool(rules_of_kubernetes([rule_set]))
 
 
 def record_of(files: Iterable[RuleFile], known: Mapping[str, Entry]) -> dict[str, Entry]:
     """Return the record of a rules folder; a file whose checksum is ``known`` is not parsed."""
     record = {}
-    for file in (file for file in files if is_covered(file.path)):
+    for file in files:
+        if not is_covered(file.path):
+            continue
         if file.path in known and known[file.path]["checksum"] == checksum(file):
             record[file.path] = known[file.path]
-        elif one := (parsed := parse_file(file)).rule_set:
-            record[file.path] = Entry(
-                name=one.name, checksum=checksum(file), digest=_digest(one), decides=_decides(one)
-            )
-        elif parsed.digest:
-            record[file.path] = Entry(name=file.path, checksum=checksum(file), digest=parsed.digest[:12], decides=True)
+        elif entry := _make_entry(file):
+            record[file.path] = entry
     return record
+
+
+def _make_entry(file: RuleFile) -> Entry | None:
+    parsed = parse_file(file)
+    if rule_set := parsed.rule_set:
+        return Entry(name=rule_set.name, checksum=checksum(file), digest=_digest(rule_set), decides=_decides(rule_set))
+    if parsed.digest:  # a file of declarations, such as facts.yaml
+        return Entry(name=file.path, checksum=checksum(file), digest=parsed.digest[:12], decides=True)
+    return None
 
 
 def edits_in(files: Iterable[RuleFile]) -> dict[str, bool]:
     """Return the rule sets and other files that differ from the record, each with whether it does more than warn."""
-    before, now = (
-        {(entry["name"], entry["decides"], entry["digest"]) for entry in record.values()}
-        for record in (recorded(), record_of(files, recorded()))
-    )
+    before = _without_checksums(recorded())
+    now = _without_checksums(record_of(files, recorded()))
+    # An edited file is in both sets. True sorts last, so it wins if either version does more than warn.
     return {name: decides for name, decides, _ in sorted(before ^ now)}
+
+
+def _without_checksums(record: Mapping[str, Entry]) -> set[tuple[str, bool, str]]:
+    """Return only what the files mean, so that a new comment or layout is no edit."""
+    return {(entry["name"], entry["decides"], entry["digest"]) for entry in record.values()}
 
 
 def edits_in_place(files: RuleFiles) -> dict[str, bool]:
@@ -88,45 +111,72 @@ def edits_in_place(files: RuleFiles) -> dict[str, bool]:
 
 
 def _recorded_digests() -> Digests:
-    return {one["name"]: one["digest"] for path, one in recorded().items() if one["decides"] and one["name"] != path}
+    rule_sets = [entry for path, entry in recorded().items() if entry["name"] != path]  # other files go by their paths
+    return {entry["name"]: entry["digest"] for entry in rule_sets if entry["decides"]}
 
 
 def origin_of(tree: PolicyTree, shipped: Callable[[], Digests] = _recorded_digests) -> Origin:
     """Compare a copy with the release that it has most in common with; other folders have no origin."""
     if tree.extends and tree.extends not in tree.folders:
         return Origin()
-    own, released = rule_set_digests(tree), json.loads(RELEASED.read_bytes())
-    if not any(2 * len(own.keys() & release.keys()) > len(release) for release in released):
+    digests = rule_set_digests(tree)
+    releases: list[Digests] = json.loads(RELEASED.read_bytes())
+    if not any(_is_copy_of(release, digests) for release in releases):
         return Origin()
+
     current = shipped()
-    nearest = max((current, *released), key=lambda release: len(own.items() & release.items()))
-    return Origin(nearest is current, tuple(sorted(name for name, _ in nearest.items() - own.items())))
+    nearest = max((current, *releases), key=lambda release: len(digests.items() & release.items()))
+    changed = sorted(name for name, digest in nearest.items() if digests.get(name) != digest)
+    return Origin(is_current=nearest is current, changed=tuple(changed))
+
+
+def _is_copy_of(release: Digests, folder: Digests) -> bool:
+    """Whether a folder has more than half of the rule sets of a release, by their names."""
+    return len(folder.keys() & release.keys()) > len(release) / 2
 
 
 def replaced_names(tree: PolicyTree) -> set[str]:
     """Return the rules and definitions of Kubernetes that a folder replaces or switches off."""
-    return {one.name for one in tree.switched_off if not tree.is_added(one.place.file)} & tree.of_kubernetes
+    names = {replaced.name for replaced in tree.switched_off if not tree.is_added(replaced.place.file)}
+    return names & tree.of_kubernetes
 
 
 def gaps_of(tree: PolicyTree) -> Iterator[Gap]:
     """Yield where neither a replaced rule nor its replacement applies."""
-    for off in (off for off in tree.switched_off if off.originals):
+    for replaced in tree.switched_off:
+        if not replaced.originals:
+            continue
         for part in (tree, *tree.parts.values()):
-            if rules := [one.rule for one in part.sources() if one.rule.finding(one.rule_set.name) == off.name]:
-                before, now = _scope(part, off.originals), _scope(part, rules)
-                minors = {minor for minor, _ in before} - {minor for minor, _ in now}
-                operations = {operation for minor, operation in before - now if minor not in minors}
-                if minors or operations:
-                    on = sorted({operation for _, operation in before})
-                    yield Gap(off.name, rules[0].place, sorted(minors, key=number), sorted(operations), on)
+            if gap := _find_gap(part, replaced.name, replaced.originals):
+                yield gap
+
+
+def _find_gap(tree: PolicyTree, name: str, originals: Iterable[Rule]) -> Gap | None:
+    replacements = [source.rule for source in tree.sources() if source.rule.finding(source.rule_set.name) == name]
+    if not replacements:
+        return None
+
+    before = _scope(tree, originals)
+    now = _scope(tree, replacements)
+    lost_minors = {minor for minor, _ in before} - {minor for minor, _ in now}
+    lost_operations = {operation for minor, operation in before - now if minor not in lost_minors}
+    if not lost_minors and not lost_operations:
+        return None
+
+    all_operations = sorted({operation for _, operation in before})
+    return Gap(name, replacements[0].place, sorted(lost_minors, key=number), sorted(lost_operations), all_operations)
 
 
 def _scope(tree: PolicyTree, rules: Iterable[Rule]) -> set[tuple[str, str]]:
     """Return the pairs of a version and an operation in which any of some rules can take effect."""
-    return {
-        (minor, operation)
-        for rule in rules
-        for minor in tree.policy.minors
-        if covers(rule.since, rule.until, minor) and any(covers(case.since, case.until, minor) for case in rule.cases)
-        for operation in rule.on or tree.policy.operations[:1]
-    }
+    scope: set[tuple[str, str]] = set()
+    for rule in rules:
+        operations = rule.on or tree.policy.operations[:1]
+        for minor in tree.policy.minors:
+            if _applies_in(rule, minor):
+                scope.update((minor, operation) for operation in operations)
+    return scope
+
+
+def _applies_in(rule: Rule, minor: str) -> bool:
+    return covers(rule.since, rule.until, minor) and any(covers(case.since, case.until, minor) for case in rule.cases)
