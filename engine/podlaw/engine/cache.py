@@ -30,20 +30,20 @@ class Cache:
     """Entries in a folder: plain data and compiled code, by name. Without a folder nothing is stored."""
 
     def __init__(self, folder: Path | None = None, key: bytes = b"") -> None:
-        """Take the folder, which need not exist, and a key that separates these entries from all others."""
+        """The folder need not exist. ``key`` separates these entries from all others in it."""
         self._folder = folder
         self._key = key
 
     @classmethod
     def of_user(cls) -> "Cache":
-        """Return the user's cache, for what this package makes."""
+        """Return the user's cache. Any change of the engine's code invalidates its entries."""
         return cls(user_folder()).made_by(Path(__file__).parent)
 
     def made_by(self, package: Path) -> "Cache":
-        """Return this cache for entries that the code of one more package makes."""
+        """Return a cache in the same folder whose entries also depend on the code of a package."""
         try:
             return Cache(self._folder, self._key + code_digest(package))
-        except OSError:  # code that may not be read
+        except OSError:  # if the code cannot be read, a change of it would go unnoticed
             return Cache()
 
     def kept(self, name: str, make: Callable[[], Any], use: Callable[[Any], Result]) -> Result:
@@ -52,11 +52,12 @@ class Cache:
         if data is not None:
             with contextlib.suppress(Exception), no_garbage():
                 return use(data)
+
         with no_garbage():
             data = make()
-        found = use(data)
+        result = use(data)
         self.write(name, lambda: data)
-        return found
+        return result
 
     def read(self, name: str) -> Any:
         """Return the data of an entry, None if there is none that can be trusted."""
@@ -92,36 +93,48 @@ def user_folder() -> Path | None:
     """Return the user's folder for compiled policies, None if there is none whose owner can be checked."""
     if sys.platform == "win32":
         return None
-    named, home = Path(os.environ.get("XDG_CACHE_HOME", "")), Path(os.path.expanduser("~"))  # noqa: PTH111 - fails less
-    if named.is_absolute():
-        return named / "podlaw"
+
+    cache_home = Path(os.environ.get("XDG_CACHE_HOME", ""))
+    if cache_home.is_absolute():
+        return cache_home / "podlaw"
+
+    home = Path(os.path.expanduser("~"))  # noqa: PTH111 - pathlib raises an error for a user without a home
     return home / ".cache" / "podlaw" if home.is_absolute() else None
 
 
 @cache
 def code_digest(package: Path) -> bytes:
     """Return the digest of a package's code and schemas, and of the Python version."""
-    found = hashlib.sha256(sys.version.encode())
+    digest = hashlib.sha256(sys.version.encode())
     paths = (f"{folder}/{name}" for folder, _, names in os.walk(package) for name in names)
     for path in sorted(path for path in paths if path.endswith((".py", ".json"))):
         with open(path, "rb", buffering=0) as file:  # noqa: PTH123 - pathlib would double the time
-            found.update(file.read())
-    return found.digest()
+            digest.update(file.read())
+    return digest.digest()
 
 
 def _read(path: Path) -> Any:
     """Return the data in a file, None if it is missing, damaged, or others can have written it."""
+    flags = os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK  # follow no link, and do not wait for a named pipe
     try:
-        with open(os.open(path, os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK), "rb") as file:  # noqa: PTH123 - flags
-            about = os.fstat(file.fileno())
-            if not stat.S_ISREG(about.st_mode) or about.st_uid not in (0, os.geteuid()) or about.st_mode & 0o022:
+        with open(os.open(path, flags), "rb") as file:  # noqa: PTH123 - a descriptor
+            if not _is_trusted(os.fstat(file.fileno())):
                 return None
-            digest, data = file.read(_DIGEST_BYTES), file.read()
+            digest = file.read(_DIGEST_BYTES)
+            data = file.read()
     except OSError:
         return None
+
     if digest != _digest(path, data):
         return None
-    return marshal.loads(data)  # noqa: S302 - written by this user or root, and whole
+    return marshal.loads(data)  # noqa: S302 - intact, and written by this user or root
+
+
+def _is_trusted(status: os.stat_result) -> bool:
+    """Whether this is a regular file that only the user or root can write."""
+    has_trusted_owner = status.st_uid in (0, os.geteuid())
+    others_can_write = status.st_mode & (stat.S_IWGRP | stat.S_IWOTH)
+    return stat.S_ISREG(status.st_mode) and has_trusted_owner and not others_can_write
 
 
 def _digest(path: Path, data: bytes) -> bytes:
@@ -137,23 +150,27 @@ def _write(path: Path, make: Callable[[], Any]) -> None:
     import tempfile
 
     path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-    number, temporary = tempfile.mkstemp(dir=path.parent, suffix=_SUFFIX)
+    descriptor, temporary = tempfile.mkstemp(dir=path.parent, suffix=_SUFFIX)
     try:
-        with open(number, "wb") as file:  # noqa: PTH123 - an open file
+        with open(descriptor, "wb") as file:  # noqa: PTH123 - an open file
             data = marshal.dumps(make())
             file.write(_digest(path, data) + data)
-        os.replace(temporary, path)  # noqa: PTH105 - a text
+        Path(temporary).replace(path)
     except BaseException:
-        os.unlink(temporary)  # noqa: PTH108 - a text
+        Path(temporary).unlink()
         raise
+
     remove_oldest(path.parent, _SUFFIX, MAX_ENTRIES)
 
 
 def remove_oldest(folder: Path, suffix: str, most: int) -> None:
     """Remove the oldest files with a suffix if a folder has more than ``most``."""
     paths = list(folder.glob(f"*{suffix}"))
+    if len(paths) <= most:
+        return
+
     entries = []
-    for path in paths if len(paths) > most else ():
+    for path in paths:
         with contextlib.suppress(OSError):  # another process removed it
             entries.append((path.stat().st_mtime, path))
     for _, path in sorted(entries)[:-most]:
