@@ -17,23 +17,30 @@ def is_covered(part: Policy, minor: str, name: str, by: str) -> bool:
 
     A warning is the same only in the stages that both begin with: later, it can depend on what the other one skips.
     """
-    known = {question.name: question for question in part.outline.policy.questions}
-    if by not in known or minor not in part.minors or not set(known[by].needs) <= set(known[name].needs):
+    questions = {question.name: question for question in part.outline.policy.questions}
+    if by not in questions or minor not in part.minors:
         return False
-    own, other = (part.rules.compiled(minor, known[one], part.operations[0]) for one in (name, by))
-    if not own.reads <= other.reads:
+    question = questions[name]
+    covering = questions[by]
+    if not set(covering.needs) <= set(question.needs):
         return False
-    pairs = zip(known[name].stages, known[by].stages, strict=False)
+
+    rules = part.rules.compiled(minor, question, part.operations[0])
+    covering_rules = part.rules.compiled(minor, covering, part.operations[0])
+    if not rules.reads <= covering_rules.reads:
+        return False
+
+    pairs = zip(question.stages, covering.stages, strict=False)
     shared_stages = {stage for stage, _ in takewhile(lambda pair: pair[0] == pair[1], pairs)}
-    reported = {action.reference for action in _reporting(other)}
-    return all(
-        action.reference in reported
-        and not action.reference.house
-        and (action.kind == "refuse" or action.stage in shared_stages)
-        for action in _reporting(own)
-    )
+    reported = {action.reference for action in _reporting_actions(covering_rules)}
+    for action in _reporting_actions(rules):
+        if action.reference not in reported or action.reference.house:
+            return False
+        if action.kind != "refuse" and action.stage not in shared_stages:
+            return False
+    return True
 
 
-def _reporting(compiled: CompiledPolicy) -> list[Action]:
-    runs = (run for one in (*compiled.cached_passes, *compiled.passes) for run in one.cases.values())
+def _reporting_actions(compiled: CompiledPolicy) -> list[Action]:
+    runs = (run for rule_pass in (*compiled.cached_passes, *compiled.passes) for run in rule_pass.cases.values())
     return [run.action for run in runs if run.action.kind in _REPORTING]

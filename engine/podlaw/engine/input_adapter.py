@@ -22,50 +22,39 @@ class InputAdapter:
     """Lets callers send every input of the shipped policy to any policy."""
 
     def __init__(self, outline: Outline, is_subpolicy: bool) -> None:
-        """Take the outline of the policy that answers."""
         self._outline = outline
         self._is_subpolicy = is_subpolicy
         self._declared = outline.fact_schema.inputs
-        self._own = {unqualified(name): name for name in self._declared if unqualified(name) != name}
+        self._qualified_names = {unqualified(name): name for name in self._declared if unqualified(name) != name}
+        """The folder's inputs that got a prefix because a shipped input has their name, by that name."""
 
     def adapt(self, request: Request) -> tuple[Request, tuple[Finding, ...]]:
         """Return a request without the inputs that only the shipped policy has, and warnings about them.
 
         An input that neither has stays, and is reported when it is read.
         """
-        if not self._own and request.inputs.keys() <= self._declared.keys():
+        if not self._qualified_names and request.inputs.keys() <= self._declared.keys():
             return request, ()
-        inputs, warnings = self._with_own(request.inputs), []
+
+        inputs = self._resolve_clashes(request.inputs)
+        warnings = []
         for name in sorted(inputs.keys() - self._declared.keys()):
-            is_shipped = any(name in schema.inputs for schema in self._shipped)
-            if is_shipped and _is_data(inputs.pop(name)) and name not in CONTEXT:
-                message = f"{name}: not checked, because these rules lack this input; the shipped rules have it"
-                warnings.append(
-                    Finding(
-                        WARNING,
-                        message,
-                        stage="",
-                        message=message,
-                        field="",
-                        type="",
-                        rule=NOT_CHECKED,
-                        explanation={},
-                        comparisons=(),
-                        reported=False,
-                    )
-                )
+            if any(name in schema.inputs for schema in self._shipped_schemas):
+                dropped = inputs.pop(name)
+                if _is_data(dropped) and name not in CONTEXT:
+                    warnings.append(_make_warning(name))
         return replace(request, inputs=inputs), tuple(warnings)
 
-    def _with_own(self, given: Mapping[str, Any]) -> dict[str, Any]:
-        """Give a value to each input of its name that can read it; if none can, the folder's own reports why."""
-        inputs = dict(given)
-        for name, own in self._own.items():
-            if name not in given or own in given:
+    def _resolve_clashes(self, sent: Mapping[str, Any]) -> dict[str, Any]:
+        """Where a shipped input and one of the folder share a name, pass the value to each that can read it."""
+        inputs = dict(sent)
+        for name, qualified in self._qualified_names.items():
+            if name not in sent or qualified in sent:
                 continue
-            if not self._can_read(name, given[name]):
-                inputs[own] = inputs.pop(name)
-            elif self._can_read(own, given[name]):
-                inputs[own] = given[name]
+            if not self._can_read(name, sent[name]):
+                inputs[qualified] = inputs.pop(name)  # if neither can, the error is about the folder's input
+            elif self._can_read(qualified, sent[name]):
+                inputs[qualified] = sent[name]
         return inputs
 
     def _can_read(self, name: str, value: Any) -> bool:
@@ -78,10 +67,27 @@ class InputAdapter:
         return RecordReader(self._outline.fact_schema, self._outline.policy.minors[0])
 
     @cached_property
-    def _shipped(self) -> tuple[FactSchema, ...]:
+    def _shipped_schemas(self) -> tuple[FactSchema, ...]:
         from podlaw.engine.loading.shipped_facts import shipped_facts
 
-        return shipped_facts()[1:] if self._is_subpolicy else shipped_facts()[:1]
+        schemas = shipped_facts()  # that of the main policy comes first
+        return schemas[1:] if self._is_subpolicy else schemas[:1]
+
+
+def _make_warning(input_name: str) -> Finding:
+    message = f"{input_name}: not checked, because these rules lack this input; the shipped rules have it"
+    return Finding(
+        WARNING,
+        message,
+        stage="",
+        message=message,
+        field="",
+        type="",
+        rule=NOT_CHECKED,
+        explanation={},
+        comparisons=(),
+        reported=False,
+    )
 
 
 def _is_data(value: Any) -> bool:
