@@ -44,11 +44,13 @@ def _requirements(extra: str) -> list[str]:
         declared = metadata.requires("podlaw") or []
     except metadata.PackageNotFoundError:
         return []
+
     packages = []
     for requirement in declared:
         package, _, marker = requirement.replace('"', "'").partition(";")
         before = re.search(r"python_version < '3\.(\d+)'", marker)  # the only other marker in pyproject.toml
-        if f"extra == '{extra}'" in marker and (not before or sys.version_info < (3, int(before[1]))):
+        fits_python = not before or sys.version_info < (3, int(before[1]))
+        if f"extra == '{extra}'" in marker and fits_python:
             packages.append(package.strip())
     return packages
 

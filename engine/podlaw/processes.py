@@ -35,7 +35,7 @@ class ProcessPool:
         :raises BrokenProcessPool: if a process dies; its message is for users.
         """
         unrelated = set(active_children())
-        executor = ProcessPoolExecutor(self.processes, get_context(self.start_method), self._start)
+        executor = ProcessPoolExecutor(self.processes, get_context(self.start_method), self._initialize_worker)
         running: deque[Future[_Result]] = deque()
         try:
             for task in tasks:
@@ -54,7 +54,7 @@ class ProcessPool:
         finally:
             executor.shutdown(cancel_futures=True)
 
-    def _start(self) -> None:
+    def _initialize_worker(self) -> None:
         signal(SIGTERM, SIG_DFL)  # if a worker dies, the executor sends this to the others, and waits for their end
         end_with_parent()
         if self.initializer:
@@ -63,9 +63,9 @@ class ProcessPool:
 
 @contextmanager
 def without_interrupts() -> Iterator[None]:
-    """Start processes that Ctrl-C does not reach: a terminal sends it to all, but the one that started them ends them.
+    """Block Ctrl-C while child processes start, so that they inherit the block; this process gets it afterwards.
 
-    They inherit that it is blocked; this process gets it afterwards.
+    A terminal sends the signal to all processes, but only the parent should react, and end its children.
     """
     before = pthread_sigmask(SIG_BLOCK, {SIGINT})
     try:
@@ -76,10 +76,10 @@ def without_interrupts() -> Iterator[None]:
 
 def end_with_parent() -> None:
     """End this process as soon as the one that started it is gone; otherwise it would wait for work for ever."""
-    Thread(target=_wait, daemon=True).start()
+    Thread(target=_exit_after_parent, daemon=True).start()
 
 
-def _wait() -> None:
+def _exit_after_parent() -> None:
     if parent := parent_process():
         parent.join()
     os._exit(1)

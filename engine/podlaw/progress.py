@@ -14,35 +14,41 @@ Item = TypeVar("Item")
 
 def watched(items: Iterable[Item], total: int, what: str) -> Iterator[Item]:
     """Yield the items, and show on a terminal how many of ``total`` are done."""
-    return _shown(items, lambda number, _: f"{what}: {number} of {total}")
+    return _show_progress(items, lambda number, _: f"{what}: {number} of {total}")
 
 
 def logged(items: Iterable[Item], total: int, what: str) -> Iterator[Item]:
     """Yield the items as :func:`watched` does; without a terminal, write a line now and then."""
-    last = 0.0
-    for number, item in enumerate(watched(items, total, what) if total > _FEW else items, 1):
+    if total > _FEW:
+        items = watched(items, total, what)
+
+    last_logged = 0.0
+    for number, item in enumerate(items, 1):
         yield item
         now = time.monotonic()
-        last = last or now
-        if now - last >= LOG_SECONDS and not sys.stderr.isatty():
+        last_logged = last_logged or now  # the clock starts after the first item
+        if now - last_logged >= LOG_SECONDS and not sys.stderr.isatty():
             sys.stderr.write(f"podlaw: {what}: {number} of {total}\n")
-            last = now
+            last_logged = now
 
 
 def estimated(items: Iterable[Item], size: Callable[[Item], int], total: int, before: int) -> Iterator[Item]:
     """Yield the items, and show how long the rest will take: ``before`` of ``total`` was done earlier."""
-    begin, done = time.monotonic(), before
+    begin = time.monotonic()
+    done = before
 
-    def text(_: int, item: Item) -> str:
+    def describe(_: int, item: Item) -> str:
         nonlocal done
         done += size(item)
-        minutes, seconds = divmod(round((time.monotonic() - begin) * (total - done) / (done - before)), 60)
+        elapsed = time.monotonic() - begin
+        remaining = elapsed * (total - done) / (done - before)
+        minutes, seconds = divmod(round(remaining), 60)
         return f"{100 * done // total} % of the input, about {minutes} min {seconds} s left"
 
-    return _shown(items, text)
+    return _show_progress(items, describe)
 
 
-def _shown(items: Iterable[Item], text: Callable[[int, Item], str]) -> Iterator[Item]:
+def _show_progress(items: Iterable[Item], text: Callable[[int, Item], str]) -> Iterator[Item]:
     """Yield the items, and show a text after each."""
     if not sys.stderr.isatty():
         yield from items
