@@ -1,14 +1,19 @@
-"""The table of `explain`: for each request and limit, what was written, copied, added and checked."""
+"""The table of `explain`: for each request and limit, what was written, copied, added and checked.
+
+An *amount* is one request or limit. Its *holder* is the path of what it belongs to: ``spec.containers[0]`` for a
+container, ``spec`` for the Pod or claim itself, and "" for the total of all containers.
+"""
 
 import re
 import textwrap
 from collections import defaultdict
-from collections.abc import Container, Iterator
+from collections.abc import Container, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
 from podlaw.answers.advice import size_of
 from podlaw.answers.answer import Answer
+from podlaw.cli.output.finding_table import align_columns
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable
 from podlaw.engine.values.finding_names import finding_name
@@ -17,13 +22,16 @@ from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
 _PATH: Final = re.compile(r"(?:(?P<holder>.*)\.resources\.)?.*?(?P<list>request|limit)s\[(?P<resource>.+)\]")
-"""The path of an amount; the total of all containers has no holder."""
+"""The path of an amount, such as ``spec.containers[0].resources.limits[cpu]``."""
 _TOTALS: Final = "all containers together"
-_HEADS: Final = ("written", "copied", "added")
-_COLUMNS: Final = {pb.ORIGIN_KIND_DECLARED: 0, pb.ORIGIN_KIND_COPIED: 1}
+_COLUMNS: Final = ("written", "copied", "added")
+_COLUMN_BY_ORIGIN: Final = {pb.ORIGIN_KIND_DECLARED: "written", pb.ORIGIN_KIND_COPIED: "copied"}
+_VERB_BY_ORIGIN: Final = {pb.ORIGIN_KIND_COPIED: "Copied", pb.ORIGIN_KIND_REMOVED: "Removed"}
 _STORED_DEFAULT: Final = pb.Origin(kind=pb.ORIGIN_KIND_FILLED)
-_MIN_WIDTH: Final = 24
-"""With less room than this, the result of the checks stands below its amount."""
+"""Marks an amount of a stored Pod that looks written, but came from a LimitRange."""
+_MIN_RESULT_WIDTH: Final = 24
+"""With less room than this, the result of the checks goes below its row."""
+_INDENT_BELOW_ROW: Final = 6
 
 
 @dataclass(slots=True)
@@ -43,8 +51,12 @@ class _Amount:
 
     @property
     def cells(self) -> list[str]:
-        column = _COLUMNS.get(self.origin.kind, 2) if self.origin else None
-        return [printable(self.name), *(self.value if number == column else "" for number in range(len(_HEADS)))]
+        """The row of the amount: its name, and its value in the column of its origin."""
+        values = dict.fromkeys(_COLUMNS, "")
+        if self.origin is not None:
+            column = _COLUMN_BY_ORIGIN.get(self.origin.kind, "added")
+            values[column] = self.value
+        return [printable(self.name), *values.values()]
 
 
 def amount_tables(
@@ -54,111 +66,178 @@ def amount_tables(
 
     ``stored_defaults`` are the paths of the amounts that a LimitRange gave a Pod when it was created.
     """
+    tables = _Tables(answer.subject.kind)
+    tables.add_values(verdict, stored_defaults)
+    tables.add_results(answer, verdict)
+    tables.fill_totals(verdict.conclusions)
+
     has_other_cause = any(not _PATH.fullmatch(finding.explanation.at) for finding in answer.refusals)
-    for title, amounts in _groups(answer, verdict, stored_defaults):
-        rows = [["", *_HEADS], *(amount.cells for amount in amounts)]
-        if title == _TOTALS:
-            rows = [["", "total"], *([printable(amount.name), amount.value] for amount in amounts)]
-        widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
-        head, *starts = (f"    {'  '.join(map(str.ljust, row, widths))}  " for row in rows)
-        yield from (style.painted(line, "bold") for line in style.paragraph(title, 2))
-        yield style.painted(f"{head}checked", "dim")
-        for start, amount in zip(starts, amounts, strict=True):
-            sign = style.sign("error" if answer.gap else "admitted")
-            if amount.failed:
-                sign = style.sign("refused")
-            if has_other_cause and not (amount.failed or amount.passed or answer.gap):
-                sign = ""  # the rejection may be about it
-            room = style.width - len(start) - 2
-            lines = textwrap.wrap(printable(_checked(amount)), room if room >= _MIN_WIDTH else style.width - 6)
-            first = lines.pop(0) if lines and room >= _MIN_WIDTH else ""
-            yield f"{start}{sign} {first}".rstrip()
-            yield from (" " * (len(start) + 2 if first else 6) + line for line in lines)
-        for source, names in _sources(amounts).items():
-            yield from style.paragraph(f"{source}: {', '.join(names)}", 4, 2)
+    for title, amounts in tables.in_order():
+        for line in style.paragraph(title, 2):
+            yield style.painted(line, "bold")
+        header, *rows = _format_rows(title, amounts)
+        yield style.painted(f"{header}checked", "dim")
+        for row, amount in zip(rows, amounts, strict=True):
+            sign = _choose_sign(amount, answer, style, has_other_cause=has_other_cause)
+            yield from _row_lines(row, sign, printable(_describe_checks(amount)), style)
+        yield from _origin_lines(amounts, style)
+
     for value in verdict.removed:
-        what = f"{value.resource} {value.list.removesuffix('s')} of {value.subject}, {value.value}"
-        yield from style.paragraph(f"{_source(value.origin)}: {what}", 2, 2)
+        removed = f"{value.resource} {value.list.removesuffix('s')} of {value.subject}, {value.value}"
+        yield from style.paragraph(f"{_describe_origin(value.origin)}: {removed}", 2, 2)
 
 
-def _groups(
-    answer: Answer, verdict: pb.Verdict, stored_defaults: Container[str]
-) -> Iterator[tuple[str, list[_Amount]]]:
-    titles = {"": _TOTALS, "spec": "Pod as a whole" if answer.subject.kind == POD else "claim"}
-    groups: dict[str, dict[str, _Amount]] = defaultdict(dict)
+class _Tables:
+    """Collects the amounts of an object, in one table for each holder."""
 
-    def amount_at(path: str, subject: str) -> _Amount:
-        parts = _PATH.fullmatch(path)
-        if parts is None:
+    def __init__(self, kind: str) -> None:
+        self._titles = {"": _TOTALS, "spec": "Pod as a whole" if kind == POD else "claim"}
+        self._amounts: dict[str, dict[str, _Amount]] = defaultdict(dict)  # by holder, then by path
+
+    def add_values(self, verdict: pb.Verdict, stored_defaults: Container[str]) -> None:
+        """Record the value and the origin of each amount."""
+        for value in verdict.values:
+            amount = self._amount_at(value.path, value.subject)
+            amount.value = value.value
+            amount.origin = value.origin
+            if value.path in stored_defaults and value.origin.kind == pb.ORIGIN_KIND_DECLARED:
+                amount.origin = _STORED_DEFAULT
+
+    def add_results(self, answer: Answer, verdict: pb.Verdict) -> None:
+        """Record the rejections of each amount, and the checks of LimitRanges that it passed."""
+        for finding in answer.refusals:
+            self._amount_at(finding.explanation.at, finding.explanation.subject).failed.append(finding)
+        for check in verdict.checks:
+            if check.explanation.limit_range:
+                self._amount_at(check.explanation.at, check.explanation.subject).passed.append(check)
+
+    def fill_totals(self, conclusions: pb.Conclusions) -> None:
+        """Set the values of the totals that were checked. They are conclusions, not fields of the object."""
+        totals = {"request": conclusions.limit_ranger_pod_requests, "limit": conclusions.limit_ranger_pod_limits}
+        for amount in self._amounts.get("", {}).values():
+            amount.value = totals[amount.side].get(amount.resource, "")
+
+    def in_order(self) -> Iterator[tuple[str, list[_Amount]]]:
+        """Yield the title and the amounts of each table. Totals come last, and a request precedes its limit."""
+        for holder in sorted(self._amounts, key=lambda holder: not holder):
+            amounts = self._amounts[holder].values()
+            yield self._titles[holder], sorted(amounts, key=lambda amount: (amount.resource, amount.side == "limit"))
+
+    def _amount_at(self, path: str, subject: str) -> _Amount:
+        """Find or add the amount at a path. Any other field gets a placeholder that is in no table."""
+        match = _PATH.fullmatch(path)
+        if match is None:
             return _Amount("", "")
-        holder = parts["holder"] or ""
-        titles.setdefault(holder, _container(holder, subject))
-        return groups[holder].setdefault(path, _Amount(parts["resource"], parts["list"]))
-
-    for value in verdict.values:
-        amount = amount_at(value.path, value.subject)
-        is_default = value.path in stored_defaults and value.origin.kind == pb.ORIGIN_KIND_DECLARED
-        amount.value, amount.origin = value.value, _STORED_DEFAULT if is_default else value.origin
-    for finding in answer.refusals:
-        amount_at(finding.explanation.at, finding.explanation.subject).failed.append(finding)
-    for check in (check for check in verdict.checks if check.explanation.limit_range):
-        amount_at(check.explanation.at, check.explanation.subject).passed.append(check)
-    totals = verdict.conclusions
-    for amount in groups.get("", {}).values():
-        of_side = totals.limit_ranger_pod_limits if amount.side == "limit" else totals.limit_ranger_pod_requests
-        amount.value = of_side.get(amount.resource, "")
-    for holder, amounts in sorted(groups.items(), key=lambda group: not group[0]):
-        yield titles[holder], sorted(amounts.values(), key=lambda amount: (amount.resource, amount.side == "limit"))
+        holder = match["holder"] or ""
+        self._titles.setdefault(holder, _container_title(holder, subject))
+        return self._amounts[holder].setdefault(path, _Amount(match["resource"], match["list"]))
 
 
-def _container(holder: str, subject: str) -> str:
-    if " " in subject:  # a finding names it in full
+def _container_title(holder: str, subject: str) -> str:
+    if " " in subject:  # a finding says "container app" where a value says only "app"
         return subject
-    return f"{'init ' if holder.startswith('spec.init') else ''}container {subject}"
+    if holder.startswith("spec.init"):
+        return f"init container {subject}"
+    return f"container {subject}"
 
 
-def _checked(amount: _Amount) -> str:
+def _format_rows(title: str, amounts: list[_Amount]) -> list[str]:
+    """Return the header and a row for each amount, aligned, up to the column "checked"."""
+    if title == _TOTALS:
+        rows = [["", "total"]]
+        rows += ([printable(amount.name), amount.value] for amount in amounts)
+    else:
+        rows = [["", *_COLUMNS]]
+        rows += (amount.cells for amount in amounts)
+    return [f"    {row}  " for row in align_columns(rows)]
+
+
+def _choose_sign(amount: _Amount, answer: Answer, style: Style, *, has_other_cause: bool) -> str:
+    if amount.failed:
+        return style.sign("refused")
+    if answer.gap:
+        return style.sign("error")
+    if has_other_cause and not amount.passed:
+        return ""  # a rejection that names no amount may still be about this one
+    return style.sign("admitted")
+
+
+def _row_lines(row: str, sign: str, result: str, style: Style) -> Iterator[str]:
+    """Yield a row with the result of its checks: beside it if there is room, else below it."""
+    indent = len(row) + 2  # the sign and a space
+    if style.width - indent >= _MIN_RESULT_WIDTH:
+        beside, *below = textwrap.wrap(result, style.width - indent) or [""]
+    else:
+        indent = _INDENT_BELOW_ROW
+        beside = ""
+        below = textwrap.wrap(result, style.width - indent)
+
+    yield f"{row}{sign} {beside}".rstrip()
+    for line in below:
+        yield " " * indent + line
+
+
+def _describe_checks(amount: _Amount) -> str:
     """Say which bounds an amount fails or, if none, the narrowest that it meets."""
-    results: list[pb.Finding | pb.Check] = [*amount.failed] or [*amount.passed]
-    bounds = [each.explanation for each in results if topic_of(each) != FindingTopic.RATIO]
-    ratios = [each.explanation.bound for each in results if topic_of(each) == FindingTopic.RATIO]
-    least = max(filter(None, (each.at_least for each in bounds)), key=size_of, default="")
-    most = min(filter(None, (each.at_most for each in bounds)), key=size_of, default="")
-    ratio = min(filter(None, ratios), key=size_of, default="")
-    texts = [least and f"at least {least}", most and f"at most {most}"]
-    if least and most and not amount.failed:
-        texts = [f"{least} to {most}"]
-    if ratio and amount.side == "limit" and amount.value:
-        texts.append(f"at most {float(size_of(ratio)):g} times the request")
-    text = ", ".join(filter(None, texts))
     if not amount.failed:
-        return text
+        return _describe_bounds(amount, amount.passed)
     if not amount.value:
         return "must be set"
-    return f"must be {text}" if text else "not allowed"
+    bounds = _describe_bounds(amount, amount.failed)
+    return f"must be {bounds}" if bounds else "not allowed"
 
 
-def _sources(amounts: list[_Amount]) -> dict[str, list[str]]:
-    """Return the names of the amounts that nobody wrote, by where they come from."""
-    sources: dict[str, list[str]] = defaultdict(list)
+def _describe_bounds(amount: _Amount, results: Sequence[pb.Finding | pb.Check]) -> str:
+    """Return the narrowest bounds among the results, such as "100m to 2, at most 4 times the request"."""
+    bounds = [result.explanation for result in results if topic_of(result) != FindingTopic.RATIO]
+    ratios = [result.explanation for result in results if topic_of(result) == FindingTopic.RATIO]
+    minimum = max((bound.at_least for bound in bounds if bound.at_least), key=size_of, default="")
+    maximum = min((bound.at_most for bound in bounds if bound.at_most), key=size_of, default="")
+    max_ratio = min((ratio.bound for ratio in ratios if ratio.bound), key=size_of, default="")
+
+    phrases = []
+    if minimum and maximum and not amount.failed:
+        phrases.append(f"{minimum} to {maximum}")
+    else:
+        if minimum:
+            phrases.append(f"at least {minimum}")
+        if maximum:
+            phrases.append(f"at most {maximum}")
+    if max_ratio and amount.side == "limit" and amount.value:
+        phrases.append(f"at most {float(size_of(max_ratio)):g} times the request")
+    return ", ".join(phrases)
+
+
+def _origin_lines(amounts: list[_Amount], style: Style) -> Iterator[str]:
+    """Yield where the amounts that nobody wrote come from."""
+    names_by_origin: dict[str, list[str]] = defaultdict(list)
     for amount in amounts:
         if amount.origin is not None and amount.origin.kind != pb.ORIGIN_KIND_DECLARED:
-            sources[_source(amount.origin)].append(amount.name)
-    return sources
+            names_by_origin[_describe_origin(amount.origin)].append(amount.name)
+
+    for origin, names in names_by_origin.items():
+        yield from style.paragraph(f"{origin}: {', '.join(names)}", 4, 2)
 
 
-def _source(origin: pb.Origin) -> str:
-    verb = {pb.ORIGIN_KIND_COPIED: "Copied", pb.ORIGIN_KIND_REMOVED: "Removed"}.get(origin.kind, "Added")
+def _describe_origin(origin: pb.Origin) -> str:
     if origin is _STORED_DEFAULT:
         return "Added by a LimitRange when the Pod was created"
+
+    verb = _VERB_BY_ORIGIN.get(origin.kind, "Added")
     if origin.rule.house:
         return f"{verb} by house rule {finding_name(origin.rule.ruleset, origin.rule.rule)}"
     if origin.source.startswith("limitRanges"):
-        written = origin
-        while written.earlier.source:
-            written = written.earlier
-        key = written.source.rpartition("].")[2].partition("[")[0]
-        return f"{verb} from `{key}` of LimitRange {origin.source_name}"
-    if origin.kind == pb.ORIGIN_KIND_COPIED and (copied := _PATH.fullmatch(origin.source)):
-        return f"Copied from the {copied['list']}"
+        return f"{verb} from `{_written_key(origin)}` of LimitRange {origin.source_name}"
+
+    source_amount = _PATH.fullmatch(origin.source)
+    if origin.kind == pb.ORIGIN_KIND_COPIED and source_amount:
+        return f"Copied from the {source_amount['list']}"
     return f"{verb} by Kubernetes ({origin.rule.rule})"
+
+
+def _written_key(origin: pb.Origin) -> str:
+    """Return the key that the author of a LimitRange wrote: its `default` may itself be copied from its `max`."""
+    while origin.earlier.source:
+        origin = origin.earlier
+    last_step = origin.source.rpartition("].")[2]  # such as "max[cpu]"
+    return last_step.partition("[")[0]

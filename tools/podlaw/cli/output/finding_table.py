@@ -6,13 +6,31 @@ from podlaw.cli.output.text import printable
 
 
 def table_lines(table: str, namespace: str, printed: set[str]) -> Iterator[str]:
-    """Yield a table, unless the screen has it already. ``printed`` collects what a screen says only once."""
+    """Yield a table, unless it is in ``printed``, which collects what a screen shows only once.
+
+    Rules write a table as one text, with ";" between rows and "," between cells. The first row is the header.
+    """
     rows = [printable(row).split(",") for row in table.split(";")]
-    if len(rows) == 1 or len(set(map(len, rows))) > 1 or f"{namespace}/{table}" in printed:
+    header, *body = rows
+    if not body or any(len(row) != len(header) for row in body):
         return
-    printed.add(f"{namespace}/{table}")
-    heading, *body = rows
-    if len(heading) > 1 and len({row[0] for row in body}) == 1:  # a column with one value heads the next
-        rows = [[f"{heading[0]} {body[0][0]}", *heading[2:]], *(row[1:] for row in body)]
+
+    key = f"{namespace}/{table}"
+    if key in printed:
+        return
+    printed.add(key)
+
+    # A first column that repeats one value is dropped, and that value heads the next column.
+    first_column = {row[0] for row in body}
+    if len(header) > 1 and len(first_column) == 1:
+        rows = [row[1:] for row in rows]
+        rows[0][0] = f"{header[0]} {first_column.pop()}"
+
+    for line in align_columns(rows):
+        yield f"    {line}".rstrip()
+
+
+def align_columns(rows: list[list[str]]) -> list[str]:
+    """Return a line for each row, with each cell padded to the width of its column."""
     widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
-    yield from (f"    {'  '.join(map(str.ljust, row, widths))}".rstrip() for row in rows)
+    return ["  ".join(map(str.ljust, row, widths)) for row in rows]
