@@ -1,7 +1,7 @@
 """Groups the answers that have one cause, so that a report shows it once."""
 
 from collections import defaultdict
-from collections.abc import Hashable, Iterable, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Sequence
 from fractions import Fraction
 from typing import NamedTuple
 
@@ -13,15 +13,22 @@ from podlaw.v1 import policy_pb2 as pb
 
 
 class Warned(NamedTuple):
-    """An object, some of its warnings, and how many other objects have them, too.
-
-    ``unlike`` are those of the others whose warning about the same quota reads differently.
-    """
+    """One entry in the list of warnings: an object, and those of its warnings that the same other objects have."""
 
     answer: Answer
     findings: list[pb.Finding]
     others: int
+    """How many other objects the entry stands for."""
     unlike: Sequence[tuple[Answer, pb.Finding]] = ()
+    """Their warnings that are about the same quota, but read differently."""
+
+
+class _Warning(NamedTuple):
+    """One warning, with its object and the position of that object in the input."""
+
+    position: int
+    answer: Answer
+    finding: pb.Finding
 
 
 def causes_of(answer: Answer) -> list[pb.Finding]:
@@ -31,14 +38,24 @@ def causes_of(answer: Answer) -> list[pb.Finding]:
 
 def lines_of(answer: Answer) -> tuple[str, ...]:
     """Return the lines that the findings about an object point at, as ``file:line``."""
-    places = (finding.place for finding in causes_of(answer) or answer.warnings)
-    return tuple(f"{file}:{line}" for file, line in sorted({(place.file, place.line) for place in places}) if file)
+    findings = causes_of(answer) or answer.warnings
+    places = {(finding.place.file, finding.place.line) for finding in findings if finding.place.file}
+    return tuple(f"{file}:{line}" for file, line in sorted(places))
 
 
 def amounts_of(answer: Answer) -> tuple[str, ...]:
-    """Return the amounts for which an object is rejected, each after its resource."""
-    explanations = (finding.explanation for finding in causes_of(answer))
-    return tuple(sorted({f"{about.resource} {about.observed or 'not set'}".lstrip() for about in explanations}))
+    """Return the amounts for which an object is rejected, such as "cpu 2" and "memory not set"."""
+    amounts = set()
+    for finding in causes_of(answer):
+        observed = finding.explanation.observed or "not set"
+        amounts.add(f"{finding.explanation.resource} {observed}".lstrip())
+    return tuple(sorted(amounts))
+
+
+def kind_and_name(answer: Answer) -> tuple[str, str]:
+    """Return what identifies an object across files and namespaces."""
+    kind, _, name = answer.subject.object_key
+    return kind, name
 
 
 def rejection_groups(answers: Sequence[Answer]) -> list[list[Answer]]:
@@ -46,55 +63,65 @@ def rejection_groups(answers: Sequence[Answer]) -> list[list[Answer]]:
 
     The object that needs the most comes first in its group. The findings must have their places.
     """
-    by_line: dict[Hashable, list[Answer]] = defaultdict(list)
-    for number, answer in enumerate(answers):
-        by_line[number if answer.orders is not None or not lines_of(answer) else _change_key(answer)].append(answer)
-    groups: dict[Hashable, list[Answer]] = defaultdict(list)
-    for key, group in by_line.items():
-        group.sort(key=_need, reverse=True)
-        groups[key if isinstance(key, int) else _copy_key(group[0])] += group
-    return list(groups.values())
+    by_change: dict[Hashable, list[Answer]] = defaultdict(list)
+    for position, answer in enumerate(answers):
+        key = position if _needs_own_entry(answer) else _change_key(answer)
+        by_change[key].append(answer)
+
+    with_copies: dict[Hashable, list[Answer]] = defaultdict(list)
+    for position, group in enumerate(by_change.values()):
+        group.sort(key=_needed_amounts, reverse=True)
+        key = position if _needs_own_entry(group[0]) else _copy_key(group[0])
+        with_copies[key] += group
+    return list(with_copies.values())
+
+
+def _needs_own_entry(answer: Answer) -> bool:
+    """Whether an object has answers for `--orders` to show, or no line to group it by."""
+    return answer.orders is not None or not lines_of(answer)
 
 
 def _change_key(answer: Answer) -> Hashable:
-    """Return what must change: fields of LimitRanges, a ResourceQuota, or else lines of the object."""
+    """Return a key that objects share if they have the same problems, and the same change solves them."""
     causes = causes_of(answer)
     problems = frozenset((finding.name, finding.explanation.resource) for finding in causes)
+
+    # The change can be made in a LimitRange,
     if steps := limit_steps(causes):
         return problems, frozenset(map(field_key, steps))
-    quotas = frozenset(filter(None, (_quota_key(answer, finding) for finding in answer.findings)))
-    if quotas and not any(finding.changes for finding in causes):
+
+    # or only in a ResourceQuota,
+    quotas = frozenset(_quota_key(answer, finding) for finding in answer.findings) - {None}
+    changed_paths = frozenset(change.path for finding in causes for change in finding.changes)
+    if quotas and not changed_paths:
         return problems, quotas
-    changes = frozenset(change.path for finding in causes for change in finding.changes)
+
+    # or else in the lines of the object itself.
     places = frozenset((finding.place.file, finding.place.line, finding.place.column) for finding in causes)
-    return problems, places, changes or frozenset(finding.summary for finding in causes)
+    summaries = frozenset(finding.summary for finding in causes)
+    return problems, places, changed_paths or summaries
 
 
 def _copy_key(answer: Answer) -> Hashable:
-    """Return what the copies of an object share. A cause without amounts, such as a removed API, needs no name."""
-    texts = ((finding.summary, *sorted(finding.explanation.more.items())) for finding in causes_of(answer))
-    changes = (change.after for finding in answer.findings for change in finding.changes)
-    is_about_amounts = any(finding.explanation.resource or finding.changes for finding in causes_of(answer))
-    return _name(answer) if is_about_amounts else None, *texts, *changes
+    """Return a key that the copies of an object share: its name, its causes and its fix."""
+    causes = causes_of(answer)
+    texts = tuple((finding.summary, *sorted(finding.explanation.more.items())) for finding in causes)
+    new_amounts = tuple(change.after for finding in answer.findings for change in finding.changes)
 
-
-def _name(answer: Answer) -> tuple[str, str]:
-    kind, _, name = answer.subject.object_key
-    return kind, name
+    # A cause without amounts, such as a removed API, also joins objects with different names.
+    is_about_amounts = any(finding.explanation.resource or finding.changes for finding in causes)
+    name = kind_and_name(answer) if is_about_amounts else None
+    return name, texts, new_amounts
 
 
 def _quota_key(answer: Answer, finding: pb.Finding) -> Hashable:
+    """Identify the amount of a ResourceQuota that a finding asks to raise; None if there is none."""
     quota = quota_of(answer, finding)
     return (quota.place, finding.explanation.resource) if quota else None
 
 
-def _default_key(finding: pb.Finding) -> Hashable:
-    about = finding.explanation
-    return (about.limit_range, about.resource, about.observed, about.bound) if about.limit_range else None
-
-
-def _need(answer: Answer) -> list[Fraction]:
-    """Return the amounts that an object needs of LimitRanges, of ResourceQuotas, and in its own fields."""
+def _needed_amounts(answer: Answer) -> list[Fraction]:
+    """Return the amounts that an object needs in LimitRanges, in ResourceQuotas, and in its own fields."""
     amounts = [step.after for step in limit_steps(answer.findings)]
     amounts += (finding.explanation.at_least for finding in answer.findings if quota_of(answer, finding))
     amounts += (change.after for finding in answer.findings for change in finding.changes)
@@ -102,23 +129,54 @@ def _need(answer: Answer) -> list[Fraction]:
 
 
 def warning_groups(answers: Iterable[Answer]) -> list[Warned]:
-    """Return each warning once, also for a field of a LimitRange; for one of a quota, with who needs the most."""
-    by_cause: dict[Hashable, list[tuple[int, Answer, pb.Finding]]] = defaultdict(list)
-    groups: dict[tuple[int, ...], Warned] = {}
-    names: dict[tuple[str, str], tuple[str, str]] = {}  # charts and overlays give one manifest several names
-    for number, answer in enumerate(answers):
-        if answer.orders is not None:
-            groups[number,] = Warned(answer, answer.warnings, 0)
-            continue
-        for finding in answer.warnings:
-            name = names.setdefault((answer.subject.place, finding.summary), _name(answer))
-            own = finding.summary if finding.name == NOT_CHECKED_ON_NODE else (name, finding.summary)
-            key = _quota_key(answer, finding) or _default_key(finding) or own
-            by_cause[finding.name, key].append((number, answer, finding))
-    for members in by_cause.values():
-        number, answer, finding = max(members, key=lambda member: size_of(member[2].explanation.at_least))
-        others = sorted({member[0] for member in members} - {number})
-        unlike = [(one, own) for _, one, own in members if quota_of(one, own) and own.summary != finding.summary]
-        group = groups.get((number, *others), Warned(answer, [], len(others)))
-        groups[number, *others] = group._replace(findings=[*group.findings, finding], unlike=[*group.unlike, *unlike])
-    return [groups[key] for key in sorted(groups)]
+    """Return the entries for the list of warnings, in the order of the input.
+
+    Each cause appears once, under the object that needs the most. Causes that affect the same objects share an entry.
+    """
+    entries: dict[tuple[int, ...], Warned] = {}  # by the positions of their objects, the one that is shown first
+    warnings: list[_Warning] = []
+    for position, answer in enumerate(answers):
+        if answer.orders is not None:  # it has its own answers for `--orders` to show
+            entries[(position,)] = Warned(answer, answer.warnings, others=0)
+        else:
+            warnings += (_Warning(position, answer, finding) for finding in answer.warnings)
+
+    for group in _group_by_cause(warnings):
+        shown = max(group, key=lambda warning: size_of(warning.finding.explanation.at_least))
+        other_positions = sorted({warning.position for warning in group} - {shown.position})
+        key = (shown.position, *other_positions)
+        entry = entries.get(key, Warned(shown.answer, [], len(other_positions)))
+        entries[key] = entry._replace(
+            findings=[*entry.findings, shown.finding],
+            unlike=[*entry.unlike, *_differing_quota_warnings(group, shown)],
+        )
+    return [entries[key] for key in sorted(entries)]
+
+
+def _group_by_cause(warnings: Iterable[_Warning]) -> list[list[_Warning]]:
+    groups: dict[Hashable, list[_Warning]] = defaultdict(list)
+    first_names: dict[tuple[str, str], tuple[str, str]] = {}
+    for warning in warnings:
+        _, answer, finding = warning
+        # Charts and overlays give one manifest several names, so all of them go by the first.
+        object_name = first_names.setdefault((answer.subject.place, finding.summary), kind_and_name(answer))
+        groups[finding.name, _cause_key(answer, finding, object_name)].append(warning)
+    return list(groups.values())
+
+
+def _cause_key(answer: Answer, finding: pb.Finding, object_name: tuple[str, str]) -> Hashable:
+    """Identify what causes a warning: a ResourceQuota, a LimitRange, the input about the node, or the object."""
+    if quota_key := _quota_key(answer, finding):
+        return quota_key
+    explanation = finding.explanation
+    if explanation.limit_range:
+        return explanation.limit_range, explanation.resource, explanation.observed, explanation.bound
+    if finding.name == NOT_CHECKED_ON_NODE:
+        return finding.summary
+    return object_name, finding.summary
+
+
+def _differing_quota_warnings(group: Iterable[_Warning], shown: _Warning) -> Iterator[tuple[Answer, pb.Finding]]:
+    for _, answer, finding in group:
+        if quota_of(answer, finding) and finding.summary != shown.finding.summary:
+            yield answer, finding

@@ -13,19 +13,27 @@ from podlaw.messages.topics import FindingTopic, topic_of
 def error_lines(answers: Sequence[Answer], style: Style) -> Iterator[str]:
     """Yield why objects have no verdict; limits come first, because the other objects repeat their errors."""
     failed = [answer for answer in answers if answer.verdict is None]
-    of_limits: set[str] = set()
+    failed.sort(key=lambda answer: answer.subject.kind not in LIMITING)
+
+    errors_of_limits: set[str] = set()
     affected = []
-    for answer in sorted(failed, key=lambda answer: answer.subject.kind not in LIMITING):
-        subject, texts = answer.subject, [text for text in answer.error_texts if text not in of_limits]
-        errors = {error_text(path, text): path for path, text in answer.errors}
-        of_limits.update(text for text, path in errors.items() if path.startswith(("limitRanges", "resourceQuotas")))
-        if not texts:
+    for answer in failed:
+        new_errors = [error for error in answer.error_texts if error not in errors_of_limits]
+        path_by_error = {error_text(path, text): path for path, text in answer.errors}
+        for error, path in path_by_error.items():
+            if path.startswith(("limitRanges", "resourceQuotas")):
+                errors_of_limits.add(error)
+        if not new_errors:
             affected.append(answer)
             continue
-        yield style.heading("error", answer.label, subject.place)
-        for text in texts:
-            has_warning = subject.unchecked and errors[text].endswith(".apiVersion")
-            yield from style.paragraph(f"not checked: {subject.unchecked}" if has_warning else text, 2)
+
+        yield style.heading("error", answer.label, answer.subject.place)
+        for error in new_errors:
+            if answer.subject.unchecked and path_by_error[error].endswith(".apiVersion"):
+                yield from style.paragraph(f"not checked: {answer.subject.unchecked}", 2)
+            else:
+                yield from style.paragraph(error, 2)
+
     yield from affected_lines("error", affected, "not checked: correct the limits above first", style)
 
 
@@ -37,17 +45,29 @@ def misnamed_resources(answer: Answer) -> set[str]:
 
 def split_rejections(rejected: Sequence[Answer]) -> tuple[list[Answer], list[Answer]]:
     """Return the objects with causes of their own, and those that suffer from a typo in a LimitRange."""
-    names = {one.subject.place: misnamed_resources(one) for one in rejected if one.subject.kind in LIMITING}
-    own: list[Answer] = []
-    affected: list[Answer] = []
+    limits = [answer for answer in rejected if answer.subject.kind in LIMITING]
+    misnamed_by_place = {limit.subject.place: misnamed_resources(limit) for limit in limits}
+
+    with_own_cause = []
+    affected = []
     for answer in rejected:
-        wrong = {name for limit in answer.limit_ranges for name in names.get(limit.place, ())}
-        misspelt = {limit.name for limit in answer.limit_ranges if limit.unchecked and not limit.unknown_resources}
-        causes = (finding.explanation for finding in causes_of(answer))
+        if answer.subject.kind not in LIMITING and _suffers_from_typo(answer, misnamed_by_place):
+            affected.append(answer)
+        else:
+            with_own_cause.append(answer)
+    return with_own_cause, affected
+
+
+def _suffers_from_typo(answer: Answer, misnamed_by_place: dict[str, set[str]]) -> bool:
+    misnamed = {name for limit in answer.limit_ranges for name in misnamed_by_place.get(limit.place, ())}
+    misspelt_limits = {limit.name for limit in answer.limit_ranges if limit.unchecked and not limit.unknown_resources}
+    for cause in causes_of(answer):
+        if cause.explanation.resource in misnamed:
+            return True
         # An amount may be missing only because its default is misspelt.
-        follows = any(one.resource in wrong or (one.limit_range in misspelt and not one.observed) for one in causes)
-        (affected if follows and answer.subject.kind not in LIMITING else own).append(answer)
-    return own, affected
+        if cause.explanation.limit_range in misspelt_limits and not cause.explanation.observed:
+            return True
+    return False
 
 
 def affected_lines(sign: str, answers: Sequence[Answer], text: str, style: Style) -> Iterator[str]:
