@@ -18,31 +18,47 @@ _MAX_GROUPS: Final = 10
 def unchecked_lines(
     answers: Iterable[Answer], documents: Documents, style: Style, detail: int, room: int | None = None
 ) -> Iterator[str]:
-    """Yield what was not checked although it has no error; limits first, because other gaps follow from them."""
-    answers = list(answers)
-    open_answers = [answer for answer in answers if answer.reason and not answer.errors]
-    shared = left_open_by_neighbours(answers, documents)
-    seen: set[tuple[str, str]] = set()
-    gaps = []
-    for answer in open_answers:
-        key = answer.title, answer.subject.place
-        if detail or answer.subject.kind not in LIMITING or key not in seen:  # a quota can be open in many units
-            unit = "" if id(answer) in shared else answer.unit
-            gaps.append(
-                Notice(answer.title, answer.reason, answer.subject.place, unit=unit, identity=answer.subject.identity)
-            )
-        seen.add(key)
-    unread = sorted(documents.unchecked, key=lambda notice: notice.name != UNUSED_LIMITS)
-    notices = (replace(notice, text=f"not checked: {notice.text}") for notice in (*unread, *gaps))
+    """Yield what was not checked although it has no error."""
+    # Unused limits come first, because other gaps follow from them.
+    gaps = sorted(documents.unchecked, key=lambda notice: notice.name != UNUSED_LIMITS)
+    gaps += _gaps_of_answers(list(answers), documents, detail)
+    notices = (replace(gap, text=f"not checked: {gap.text}") for gap in gaps)
     return notice_lines("error", notices, style, detail, room)
 
 
+def _gaps_of_answers(answers: Sequence[Answer], documents: Documents, detail: int) -> Iterator[Notice]:
+    """Yield a notice for each object that was evaluated without an error, but does not count as checked."""
+    ids_without_unit = left_open_by_neighbours(answers, documents)
+    seen: set[tuple[str, str]] = set()
+    for answer in answers:
+        if not answer.reason or answer.errors:
+            continue
+
+        subject = answer.subject
+        key = answer.title, subject.place
+        if key in seen and subject.kind in LIMITING and not detail:  # a quota can be open in many units
+            continue
+        seen.add(key)
+
+        unit = "" if id(answer) in ids_without_unit else answer.unit
+        yield Notice(answer.title, answer.reason, subject.place, unit=unit, identity=subject.identity)
+
+
 def left_open_by_neighbours(answers: Sequence[Answer], documents: Documents) -> set[int]:
-    """Return the ids of the answers about quotas whose sum is open, although all else in their unit is checked."""
-    gaps = [answer for answer in answers if answer.reason]
-    sums = {id(one): one for one in gaps if one.subject.kind == QUOTA and not one.errors and not one.subject.unchecked}
-    causes = {one.unit for one in gaps if id(one) not in sums} | {notice.unit for notice in documents.unchecked}
-    return {key for key, answer in sums.items() if causes and answer.unit not in causes}
+    """Return the ``id`` of each answer about a quota whose total is unknown only because of gaps in other units."""
+    open_quotas = []
+    units_with_gaps = {notice.unit for notice in documents.unchecked}
+    for answer in answers:
+        if not answer.reason:
+            continue
+        if answer.subject.kind == QUOTA and not answer.errors and not answer.subject.unchecked:
+            open_quotas.append(answer)
+        else:
+            units_with_gaps.add(answer.unit)
+
+    if not units_with_gaps:
+        return set()
+    return {id(quota) for quota in open_quotas if quota.unit not in units_with_gaps}
 
 
 def notice_lines(
@@ -53,18 +69,24 @@ def notice_lines(
     for notice in notices:
         groups.setdefault(notice.text, []).append(notice)
 
-    def lines(group: list[Notice]) -> Iterator[str]:
-        more = "" if detail else and_more(_objects(group) - 1)
-        for notice in group if detail else group[:1]:
-            yield style.heading(sign, notice.label + more, notice.place)
-        yield from style.paragraph(group[0].text, 2)
-        if detail and group[0].name:
-            yield from style.paragraph(group[0].name, 4)
-
-    return fitted([Block(lines(group), _objects(group)) for group in groups.values()], detail, _MAX_GROUPS, room)
+    blocks = [Block(_group_lines(sign, group, style, detail), _count_objects(group)) for group in groups.values()]
+    return fitted(blocks, detail, _MAX_GROUPS, room)
 
 
-def _objects(notices: Iterable[Notice]) -> int:
+def _group_lines(sign: str, group: list[Notice], style: Style, detail: int) -> Iterator[str]:
+    first = group[0]
+    if detail:
+        for notice in group:
+            yield style.heading(sign, notice.label, notice.place)
+    else:
+        yield style.heading(sign, first.label + and_more(_count_objects(group) - 1), first.place)
+
+    yield from style.paragraph(first.text, 2)
+    if detail and first.name:
+        yield from style.paragraph(first.name, 4)
+
+
+def _count_objects(notices: Iterable[Notice]) -> int:
     """Count a workload once, with all its Pods and claims."""
     return len({(notice.unit, notice.identity or id(notice)) for notice in notices})
 

@@ -1,8 +1,8 @@
-"""The lines about units: one for each, and one for those that could not be rendered for the same reason."""
+"""The lines about units, such as charts and overlays: the outcomes in each, and why some could not be rendered."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from typing import Final
+from typing import Final, NamedTuple
 
 from podlaw.answers.answer import Answer, Outcome
 from podlaw.answers.outcomes import input_warnings
@@ -16,55 +16,84 @@ from podlaw.manifests.notices import NOT_RENDERED, Notice
 
 MAX_UNITS: Final = 15
 _MAX_FAILURES: Final = 3
-_SIGNS: Final = ("refused", "error", "warning", "admitted")
+_WORST_FIRST: Final = ("refused", "error", "warning", "admitted")
 """The order of the units."""
+
+
+class _UnitRow(NamedTuple):
+    sign: str
+    unit: str
+    counts: str
 
 
 def unit_lines(
     answers: Iterable[Answer], documents: Documents, style: Style, detail: int, room: int | None = None
 ) -> Iterator[str]:
-    """Yield the outcomes by unit, problems first; without ``detail``, only of some. Valid limits do not count."""
-    by_unit: dict[str, list[Answer]] = defaultdict(list)
-    notices: dict[str, list[Notice]] = defaultdict(list)
-    answers = list(answers)
-    shared = left_open_by_neighbours(answers, documents)
+    """Yield a line with the outcomes of each unit, problems first; without ``detail``, the list may be cut."""
+    rows = sorted(_unit_rows(list(answers), documents), key=lambda row: (_WORST_FIRST.index(row.sign), row.unit))
+    blocks = [Block([style.heading(row.sign, row.unit, row.counts)]) for row in rows]
+    return fitted(blocks, detail, MAX_UNITS, room, "unit")
+
+
+def _unit_rows(answers: list[Answer], documents: Documents) -> Iterator[_UnitRow]:
+    """Yield a row for each unit that has more than valid limits."""
+    if not documents.units:
+        return
+
+    answers_by_unit: dict[str, list[Answer]] = defaultdict(list)
+    ids_without_unit = left_open_by_neighbours(answers, documents)
     for answer in answers:
-        if id(answer) not in shared:
-            by_unit[answer.unit].append(answer)
+        if id(answer) not in ids_without_unit:
+            answers_by_unit[answer.unit].append(answer)
+
+    # A unit of which nothing was rendered is left to `failure_lines`.
+    notices_by_unit: dict[str, list[Notice]] = defaultdict(list)
     for notice in documents.unchecked:
-        if notice.name != NOT_RENDERED or notice.unit in by_unit:
-            notices[notice.unit].append(notice)
-    tallies = {unit: Tally.of(by_unit[unit], notices[unit]) for unit in {*by_unit, *notices} if documents.units}
-    warned = {notice.unit for notice in input_warnings(documents)}
+        if notice.name != NOT_RENDERED or notice.unit in answers_by_unit:
+            notices_by_unit[notice.unit].append(notice)
 
-    def sign(unit: str) -> str:
-        tally = tallies[unit]
-        if tally.has(Outcome.REJECTED):
-            return "refused"
-        if tally.has(Outcome.NOT_CHECKED) or documents.errors:
-            return "error"
-        return "warning" if unit in warned else sign_of(one for answer in by_unit[unit] for one in answer.warnings)
+    units_with_input_warnings = {notice.unit for notice in input_warnings(documents)}
+    for unit in {*answers_by_unit, *notices_by_unit}:
+        tally = Tally.of(answers_by_unit[unit], notices_by_unit[unit])
+        if counts := _describe_counts(tally):
+            sign = _choose_sign(
+                tally, answers_by_unit[unit], documents, has_input_warning=unit in units_with_input_warnings
+            )
+            yield _UnitRow(sign, unit, counts)
 
-    def block(unit: str) -> Block:
-        objects = tallies[unit].objects
-        counts = [*(f"{objects[kind]} {kind}" for kind in Outcome if objects[kind]), *tallies[unit].limit_texts]
-        return Block([style.heading(sign(unit), unit, ", ".join(counts))])
 
-    counting = (unit for unit, tally in tallies.items() if tally.objects.total() or tally.limits)
-    units = sorted(counting, key=lambda unit: (_SIGNS.index(sign(unit)), unit))
-    return fitted(list(map(block, units)), detail, MAX_UNITS, room, "unit")
+def _describe_counts(tally: Tally) -> str:
+    counts = [f"{tally.objects[outcome]} {outcome}" for outcome in Outcome if tally.objects[outcome]]
+    return ", ".join(counts + tally.limit_texts)
+
+
+def _choose_sign(tally: Tally, answers: list[Answer], documents: Documents, *, has_input_warning: bool) -> str:
+    if tally.has(Outcome.REJECTED):
+        return "refused"
+    if tally.has(Outcome.NOT_CHECKED) or documents.errors:
+        return "error"
+    if has_input_warning:
+        return "warning"
+    return sign_of(warning for answer in answers for warning in answer.warnings)
 
 
 def failure_lines(documents: Documents, style: Style, detail: int, room: int | None = None) -> Iterator[str]:
-    """Yield the units that could not be rendered; of many, one for each reason."""
+    """Yield the units that could not be rendered. If there are many, those with the same reason share an entry."""
     notices = [notice for notice in documents.unchecked if notice.name == NOT_RENDERED]
-    is_complete = detail or len(notices) <= _MAX_FAILURES
+    is_grouped = not detail and len(notices) > _MAX_FAILURES
     groups: dict[str, list[Notice]] = defaultdict(list)
     for notice in notices:
-        groups[notice.label if is_complete else notice.reason or notice.text].append(notice)
+        key = _short_reason(notice) if is_grouped else notice.label
+        groups[key].append(notice)
+
     blocks = []
-    for reason, (first, *others) in groups.items():
-        text = f"{first.label}{and_more(len(others))}: not checked: {first.text if is_complete else reason}"
-        line, *rest = style.paragraph(text, 2)
-        blocks.append(Block([style.sign("error") + line[1:], *rest], len(others) + 1))
+    for first, *others in groups.values():
+        reason = _short_reason(first) if is_grouped else first.text
+        lines = list(style.paragraph(f"{first.label}{and_more(len(others))}: not checked: {reason}", 2))
+        lines[0] = style.sign("error") + lines[0][1:]  # the sign replaces the first space of the indentation
+        blocks.append(Block(lines, len(others) + 1))
     return fitted(blocks, detail, MAX_UNITS, room, "unit")
+
+
+def _short_reason(notice: Notice) -> str:
+    return notice.reason or notice.text
