@@ -26,12 +26,17 @@ def and_more(number: int) -> str:
 def fitted(
     blocks: Sequence[Block], detail: int, most: int, room: int | None = None, noun: str = "object"
 ) -> Iterator[str]:
-    """Yield all blocks; without ``detail``, at most ``most``, and after the first only those that fit into ``room``."""
-    used = 0
-    for number, block in enumerate(blocks):
+    """Yield the lines of a list. Without ``detail``, cut it after ``most`` blocks or ``room`` rows.
+
+    The first block is always shown.
+    """
+    used_rows = 0
+    for index, block in enumerate(blocks):
         lines = list(block.lines)
-        used += height(lines)
-        if not detail and number and (number == most or (room is not None and used > room)):
-            yield f"  and {counted(sum(rest.size for rest in blocks[number:]), f'more {noun}')}: -v shows all"
+        used_rows += height(lines)
+        is_full = index == most or (room is not None and used_rows > room)
+        if is_full and index > 0 and not detail:
+            omitted = sum(later.size for later in blocks[index:])
+            yield f"  and {counted(omitted, f'more {noun}')}: -v shows all"
             return
         yield from lines

@@ -10,6 +10,7 @@ from podlaw.v1 import policy_pb2 as pb
 
 _WIDTH: Final = 30
 _BARS: Final = {True: ("█", "░"), False: ("#", "-")}
+"""The marks for what is within the budget and above it, by whether the output can show non-ASCII signs."""
 
 
 def budget_lines(answer: Answer, finding: pb.Finding, style: Style) -> Iterator[str]:
@@ -17,6 +18,7 @@ def budget_lines(answer: Answer, finding: pb.Finding, style: Style) -> Iterator[
     budget = finding.explanation.budget
     if not budget or answer.verdict is None:
         return
+
     requests = {
         value.subject: value.value
         for value in answer.verdict.values
@@ -27,11 +29,12 @@ def budget_lines(answer: Answer, finding: pb.Finding, style: Style) -> Iterator[
     longest = max([*amounts.values(), limit])
     if not longest:
         return
-    names = max(map(len, amounts), default=0)
-    inside, outside = _BARS[style.signs]
+
+    name_width = max(map(len, amounts), default=0)
+    within_mark, above_mark = _BARS[style.signs]
     for name, amount in amounts.items():
         within = round(_WIDTH * min(amount, limit) / longest)
         above = round(_WIDTH * max(amount - limit, 0) / longest)
-        yield f"    {name:{names}}  {inside * within}{outside * above} requests {requests[name]}"
+        yield f"    {name:{name_width}}  {within_mark * within}{above_mark * above} requests {requests[name]}"
     if any(amount > limit for amount in amounts.values()):
-        yield f"    {'':{names}}  {outside} is above the budget of {budget}"
+        yield f"    {'':{name_width}}  {above_mark} is above the budget of {budget}"

@@ -1,7 +1,10 @@
-"""What `evaluate` prints: rejections, warnings, what was not checked, the units, and a line with all counts."""
+"""What `evaluate` prints: rejections, warnings, what was not checked, the units, and a line with all counts.
+
+Many objects can share a table, or advice about a quota. The set ``printed`` collects these, so that each appears once.
+"""
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import Final
@@ -13,7 +16,15 @@ from podlaw.answers.outcomes import input_warnings
 from podlaw.answers.places import quota_places
 from podlaw.cli.output.blocks import Block, and_more, fitted, height
 from podlaw.cli.output.budget import budget_lines
-from podlaw.cli.output.causes import Warned, amounts_of, causes_of, lines_of, rejection_groups, warning_groups
+from podlaw.cli.output.causes import (
+    Warned,
+    amounts_of,
+    causes_of,
+    kind_and_name,
+    lines_of,
+    rejection_groups,
+    warning_groups,
+)
 from podlaw.cli.output.closing import closing_lines
 from podlaw.cli.output.conclusions import speaker
 from podlaw.cli.output.finding_table import table_lines
@@ -39,12 +50,12 @@ MAX_LINES: Final = 140
 """Without `-v`, the lists after the rejections are shortened to fit a report into about this many lines."""
 
 _MAX_REJECTION_LINES: Final = 100
-_CLOSING: Final = 2
-"""The lines below the counts."""
+_CLOSING_ROWS: Final = 2
+"""The rows that are kept free below the counts."""
 _MAX_OTHERS: Final = 8
 _MAX_OTHER_NEEDS: Final = 3
 _MAX_SKIPPED: Final = 8
-_RESOURCES: Final = re.compile(r"(?P<holder>.*?)\.?resources\.(?P<list>requests|limits)\[(?P<resource>.+)\]")
+_AMOUNT_PATH: Final = re.compile(r"(?P<holder>.*?)\.?resources\.(?P<list>requests|limits)\[(?P<resource>.+)\]")
 
 
 def screen(  # noqa: PLR0913 - the first five were released
@@ -58,278 +69,398 @@ def screen(  # noqa: PLR0913 - the first five were released
     commands: Iterable[str] = (),
     printed: Iterable[str] = (),
 ) -> Iterator[str]:
-    """Yield the lines about all answers; with ``detail``, also rules, Kubernetes' messages and admitted objects.
+    """Yield the report about all answers; with ``detail``, also rules, Kubernetes' messages and admitted objects.
 
-    ``shown`` are answers that the caller has printed. It has its own outcomes, so only the admitted are counted.
-    ``minor`` is the number of warnings that the caller has left out. Its ``commands`` follow the rejections.
-    ``printed`` is what :func:`finding_lines` has collected.
+    :param shown: further answers, which the caller has printed. It then sums up by itself, so the counts are left out.
+    :param minor: how many minor warnings the caller has removed.
+    :param commands: lines to print after the rejections.
+    :param printed: what earlier calls of :func:`finding_lines` have collected.
     """
     settle_advice(answers)
     printed = set(printed)
-    lines = [*_rejections(answers, style, detail, printed), *commands]
-    warned = [
-        answer
-        for answer in answers
-        if answer.verdict is not None and not answer.refused and (answer.warnings or answer.orders is not None)
-    ]
-    objects = replace(documents, unchecked=[notice for notice in documents.unchecked if notice.name != NOT_RENDERED])
-    lists = [
-        partial(_warnings, warned, style, detail, printed),
+    rejections = [*_rejection_lines(answers, style, detail, printed), *commands]
+    notes = [*on_node_lines(answers, style, detail, documents), *_skipped_lines(documents, style, detail)]
+
+    # These lists share the room that rejections and notes leave. Units that did not render have their own list.
+    unchecked = [notice for notice in documents.unchecked if notice.name != NOT_RENDERED]
+    sections = [
+        partial(_warning_lines, list(filter(_is_listed_with_warnings, answers)), style, detail, printed),
         partial(notice_lines, "warning", input_warnings(documents), style, detail),
-        partial(unchecked_lines, answers, objects, style, detail),
+        partial(unchecked_lines, answers, replace(documents, unchecked=unchecked), style, detail),
         partial(failure_lines, documents, style, detail),
         partial(unit_lines, [*(shown or ()), *answers], documents, style, detail),
     ]
-    end = [*on_node_lines(answers, style, detail, documents), *_skipped(documents, style, detail)]
-    lists = [section for section in lists if any(section(0))]
-    for done, section in enumerate(lists):
-        lines += section((MAX_LINES - _CLOSING - height(lines) - height(end)) // (len(lists) - done) - 1)
-    yield from lines
-    admitted = [answer for answer in answers if answer.outcome is Outcome.ADMITTED]
-    sign = _sign_of_admitted(answers, documents)
+    room = MAX_LINES - _CLOSING_ROWS - height(rejections) - height(notes)
+    yield from rejections + _fit_sections(sections, room)
+
     if detail:
-        yield from _admitted(admitted, style, sign, has_doubt=bool(documents.suggested_namespaces))
-    elif shown is not None and admitted:
-        others = "other" if len(admitted) < len(answers) or documents.unchecked or shown else "object"
-        sign = "warning" if any(answer.warnings for answer in admitted) else sign
-        yield style.heading(sign, f"{counted(len(admitted), others)} would be admitted", "-v shows more")
-    yield from end
+        yield from _admitted_lines(answers, documents, style)
+    elif shown is not None:
+        yield from _admitted_count_lines(answers, shown, documents, style)
+    yield from notes
+
     if shown is None and (answers or documents.unchecked):
-        hint = f"-v shows {counted(minor, 'minor warning') if minor else 'more'}"
-        yield from closing_lines(answers, documents, style, "" if detail else hint)
+        hidden = counted(minor, "minor warning") if minor else "more"
+        hint = "" if detail else f"-v shows {hidden}"
+        yield from closing_lines(answers, documents, style, hint)
 
 
-def _sign_of_admitted(answers: Sequence[Answer], documents: Documents) -> str:
-    has_gaps = documents.unchecked or any(answer.reason for answer in answers)
-    only_limits = all(answer.subject.kind in LIMITING for answer in answers if answer.outcome is Outcome.ADMITTED)
-    has_failed = documents.errors or any(answer.verdict is None for answer in answers)
-    return "error" if has_failed or (has_gaps and only_limits) else "admitted"
+def finding_lines(answer: Answer, style: Style, detail: int, printed: set[str] | None = None) -> list[str]:
+    """Return the lines about the findings of one answer, without its heading and the tables in ``printed``."""
+    if printed is None:
+        printed = set()
+    settle_advice([answer])
+
+    if answer.refused:
+        entry = _rejection_entry([answer], style, detail, printed)
+    else:
+        entry = _warning_entry(Warned(answer, answer.warnings, others=0), style, detail, printed)
+    _heading, *lines = entry
+    return [line for line in lines if line]
 
 
-def _rejections(answers: Sequence[Answer], style: Style, detail: int, printed: set[str]) -> Iterator[str]:
+def _fit_sections(sections: Iterable[Callable[[int], Iterable[str]]], room: int) -> list[str]:
+    """Return the lines of all sections. Each is called with an equal share of the rows that are still free."""
+    nonempty = [section for section in sections if any(section(0))]
+    lines: list[str] = []
+    for index, section in enumerate(nonempty):
+        share = (room - height(lines)) // (len(nonempty) - index)
+        lines += section(share - 1)  # a list that is cut needs a row to say so
+    return lines
+
+
+def _rejection_lines(answers: Sequence[Answer], style: Style, detail: int, printed: set[str]) -> Iterator[str]:
     """Yield the errors and the rejections; without ``detail``, each cause once."""
     yield from error_lines(answers, style)
+
     rejected = [answer for answer in answers if answer.refused]
-    own, affected = (rejected, []) if detail else split_rejections(rejected)
-    groups = [[answer] for answer in own] if detail else rejection_groups(own)
-    told = set(printed)
-    lines = [line for first, *others in groups for line in _refused(first, style, detail, others, told)]
-    if height(lines) > _MAX_REJECTION_LINES and not detail and all(answer.orders is None for answer in rejected):
-        told = set(printed)
-        lines = [line for group in groups for line in _brief(group, style, told)]
-        lines += style.paragraph("These entries are shortened: -v has all places, alternatives and quotas.", 0)
-    printed |= told
-    yield from lines
-    yield from affected_lines("refused", affected, "Correct the mistake in the LimitRange first", style)
-    yield from _accepted_by_apply(own, style)
+    if detail:
+        for answer in rejected:
+            yield from _rejection_entry([answer], style, detail, printed)
+        yield from _enforcement_notes(rejected, style)
+        return
+
+    with_own_cause, affected_by_typo = split_rejections(rejected)
+    can_shorten = all(answer.orders is None for answer in rejected)  # short entries lack the answers for `--orders`
+    yield from _group_entries(rejection_groups(with_own_cause), style, printed, can_shorten=can_shorten)
+    yield from affected_lines("refused", affected_by_typo, "Correct the mistake in the LimitRange first", style)
+    yield from _enforcement_notes(with_own_cause, style)
 
 
-def _accepted_by_apply(rejected: Sequence[Answer], style: Style) -> Iterator[str]:
-    """Yield a note if a workload is stored although its Pods or claims are rejected, and one about house rules."""
+def _group_entries(groups: list[list[Answer]], style: Style, printed: set[str], *, can_shorten: bool) -> list[str]:
+    """Return the full entries for groups of rejected objects, or short entries if the full ones take too many rows."""
+    printed_in_full = set(printed)  # a copy, because these entries may be discarded
+    lines = [line for group in groups for line in _rejection_entry(group, style, detail=0, printed=printed_in_full)]
+    if height(lines) <= _MAX_REJECTION_LINES or not can_shorten:
+        printed.update(printed_in_full)
+        return lines
+
+    lines = [line for group in groups for line in _short_rejection_entry(group, style, printed)]
+    lines += style.paragraph("These entries are shortened: -v has all places, alternatives and quotas.", 0)
+    return lines
+
+
+def _enforcement_notes(rejected: Sequence[Answer], style: Style) -> Iterator[str]:
+    """Point out the rejections that `kubectl apply` will not show: those of a workload's Pods, and of house rules."""
+    places_failing_apply = {answer.subject.place for answer in rejected if _fails_at_apply(answer)}
+    has_house_rejection = any(map(_breaks_only_house_rules, rejected))
     workloads = [answer for answer in rejected if answer.subject.owner and answer.subject.source]
-    at_once = {answer.subject.place for answer in rejected if any(item.stage == APPLY for item in answer.refusals)}
-    of_house = [answer for answer in rejected if all(finding.rule.house for finding in answer.refusals)]
+    has_late_rejection = any(
+        answer.subject.place not in places_failing_apply and not _breaks_only_house_rules(answer)
+        for answer in workloads
+    )
+
     notes = []
-    if any(answer.subject.place not in at_once and answer not in of_house for answer in workloads):
-        which = "the other" if at_once else "these"
-        what = "what it rejects" if of_house else "what is rejected here"
+    if has_late_rejection:
+        which = "the other" if places_failing_apply else "these"
+        what = "what it rejects" if has_house_rejection else "what is rejected here"
         notes.append(f"`kubectl apply` will accept {which} workloads, but Kubernetes will not create {what}.")
-    if of_house:
+    if has_house_rejection:
         notes.append("Kubernetes does not apply house rules: `podlaw rules check` says where they take effect.")
+
     for note in notes:
         yield from style.paragraph(note, 0)
     if notes:
         yield ""
 
 
-def finding_lines(answer: Answer, style: Style, detail: int, printed: set[str] | None = None) -> list[str]:
-    """Return the lines about the findings of one answer, without its heading and the tables in ``printed``."""
-    told = set() if printed is None else printed
-    settle_advice([answer])
-    warned = Warned(answer, answer.warnings, 0)
-    _, *lines = _refused(answer, style, detail, (), told) if answer.refused else _warned(warned, style, detail, told)
-    return list(filter(None, lines))
+def _fails_at_apply(answer: Answer) -> bool:
+    return any(finding.stage == APPLY for finding in answer.refusals)
 
 
-def _refused(answer: Answer, style: Style, detail: int, others: Sequence[Answer], told: set[str]) -> Iterator[str]:
+def _breaks_only_house_rules(answer: Answer) -> bool:
+    return all(finding.rule.house for finding in answer.refusals)
+
+
+def _rejection_entry(group: Sequence[Answer], style: Style, detail: int, printed: set[str]) -> Iterator[str]:
+    """Yield the cause and the fix for the first object of a group, and where the others are."""
+    answer, *others = group
     yield style.heading("refused", answer.label + and_more(len(others)), answer.subject.place)
-    yield from _cause_lines(answer, style, detail, told)
+    yield from _cause_lines(answer, style, detail, printed)
     yield from _place_lines(answer, answer.findings, style)
-    yield from _fix(answer, style, set() if detail else told)
+    yield from _fix_lines(answer, style, set() if detail else printed)  # -v repeats the advice about quotas
     if answer.subject.owner is not None and answer.subject.owner.replicas == 0:
         yield from style.paragraph("It needs no Pods at the moment: spec.replicas is 0", 2)
     yield from order_lines(answer, style)
-    yield from _other_lines(answer, others, style)
+    yield from _other_member_lines(answer, others, style)
     yield ""
 
 
-def _brief(group: Sequence[Answer], style: Style, told: set[str]) -> Iterator[str]:
+def _short_rejection_entry(group: Sequence[Answer], style: Style, printed: set[str]) -> Iterator[str]:
     """Yield the cause of a group, the line to change, and the fix without its alternative."""
     answer = group[0]
-    first, *others = dict.fromkeys(line for member in group for line in lines_of(member)) or [answer.subject.place]
-    yield style.heading("refused", answer.title + and_more(len(group) - 1), first)
-    yield from _cause_lines(answer, style, 0, told)
-    fixes = fix_advice(fix_text(answer, answer.findings), answer.findings)
-    has_steps = any(finding.alternative_steps for finding in answer.findings)
-    yield from _advice_lines(fixes[:1] if has_steps else fixes, style, told)
+    places = [place for member in group for place in lines_of(member)]
+    first_place = places[0] if places else answer.subject.place
+    yield style.heading("refused", answer.title + and_more(len(group) - 1), first_place)
+    yield from _cause_lines(answer, style, detail=0, printed=printed)
+
+    advice = fix_advice(fix_text(answer, answer.findings), answer.findings)
+    if any(finding.alternative_steps for finding in answer.findings):
+        advice = advice[:1]
+    yield from _advice_lines(advice, style, printed)
+
     if len({lines_of(member) for member in group}) > 1:
-        is_same = len(set(map(amounts_of, group))) == 1
-        more = counted(len({*others} - {*lines_of(answer)}), "more line")
-        yield f"  {'The same' if is_same else 'Other amounts'} in {more}"
+        other_places = set(places) - {first_place, *lines_of(answer)}
+        has_same_amounts = len({amounts_of(member) for member in group}) == 1
+        what = "The same" if has_same_amounts else "Other amounts"
+        yield f"  {what} in {counted(len(other_places), 'more line')}"
     yield ""
 
 
-def _cause_lines(answer: Answer, style: Style, detail: int, told: set[str]) -> Iterator[str]:
+def _cause_lines(answer: Answer, style: Style, detail: int, printed: set[str]) -> Iterator[str]:
+    """Yield why an object is rejected, then those of its warnings that explain no rejection."""
     causes = answer.refusals if detail else causes_of(answer)
     misnamed = misnamed_resources(answer)
-    warnings = [] if misnamed and not detail else list(answer.warnings)  # they take that amount as missing
-    seen: set[str] = set()
-    for finding in causes:
-        if finding.summary in seen and (not detail or finding.explanation.resource in misnamed):
-            yield from _details(finding, style) if detail else ()
-            continue
-        seen.add(finding.summary)
-        related = [one for one in warnings if one.explanation.limit_range and _same_amount(one, finding)]
-        warnings = [one for one in warnings if one not in related]
-        reasons = [*map(labelled, related)] or default_behind(finding, answer.verdict)
-        yield from style.paragraph(". ".join(map(_capital, (beside_table(finding), *reasons))), 2)
-        yield from _table(finding, answer, told)
+    warnings = answer.warnings
+    if misnamed and not detail:
+        warnings = []  # they take the misnamed amount as missing
+
+    summaries: set[str] = set()
+    for cause in causes:
+        # Kubernetes has several messages for one wrong name. They share their summary even with -v.
+        can_repeat = detail and cause.explanation.resource not in misnamed
+        if can_repeat or cause.summary not in summaries:
+            summaries.add(cause.summary)
+            reasons = [warning for warning in warnings if _explains(warning, cause)]
+            warnings = [warning for warning in warnings if warning not in reasons]
+            yield from style.paragraph(_describe_cause(cause, reasons, answer), 2)
+            yield from _finding_table_lines(cause, answer, printed)
         if detail:
-            yield from _details(finding, style)
-    for finding in warnings:
-        yield from style.paragraph(f"Also: {beside_table(finding)}", 2)
-        yield from _table(finding, answer, told)
+            yield from _detail_lines(cause, style)
+
+    for warning in warnings:
+        yield from style.paragraph(f"Also: {beside_table(warning)}", 2)
+        yield from _finding_table_lines(warning, answer, printed)
 
 
-def _table(finding: pb.Finding, answer: Answer, told: set[str]) -> Iterator[str]:
-    return table_lines(finding.explanation.more.get("table", ""), answer.subject.namespace, told)
+def _explains(warning: pb.Finding, rejection: pb.Finding) -> bool:
+    """Whether a warning says what a LimitRange does to the rejected resource of the same container."""
+    if not warning.explanation.limit_range or warning.explanation.resource != rejection.explanation.resource:
+        return False
+    warned_container, _, _ = warning.explanation.at.partition(".resources.")
+    rejected_container, _, _ = rejection.explanation.at.partition(".resources.")
+    return bool(warned_container) and warned_container == rejected_container
+
+
+def _describe_cause(cause: pb.Finding, reasons: Sequence[pb.Finding], answer: Answer) -> str:
+    """Return a rejection with the warnings that explain it, or else with the default behind its amount."""
+    sentences = [beside_table(cause)]
+    if reasons:
+        sentences += map(labelled, reasons)
+    else:
+        sentences += default_behind(cause, answer.verdict)
+    return ". ".join(map(_capitalize, sentences))
+
+
+def _finding_table_lines(finding: pb.Finding, answer: Answer, printed: set[str]) -> Iterator[str]:
+    return table_lines(finding.explanation.more.get("table", ""), answer.subject.namespace, printed)
 
 
 def _place_lines(answer: Answer, findings: Sequence[pb.Finding], style: Style) -> Iterator[str]:
-    """Yield where the amounts of a rendered object are set, unless all are in its own file; and those of quotas."""
+    """Yield the places to edit outside an object's own file: in the sources of a rendered object, and in quotas."""
     source = answer.subject.source
-    places = [finding.place for finding in findings if finding in (causes_of(answer) or answer.warnings)]
-    places += (step.place for finding in findings for step in finding.alternative_steps if not step.root)
     if source is not None and source.origin is not None:
+        shown_findings = causes_of(answer) or answer.warnings
+        places = [finding.place for finding in findings if finding in shown_findings]
+        for finding in findings:
+            places += (step.place for step in finding.alternative_steps if not step.root)
         elsewhere = [place for place in places if place.file not in ("", source.label)]
-        yield from _named_places("Set in", elsewhere, style)
-    yield from _named_places("The quota is in", quota_places(answer, findings), style)
+        yield from _list_places("Set in", elsewhere, style)
+    yield from _list_places("The quota is in", quota_places(answer, findings), style)
 
 
-def _named_places(words: str, places: Iterable[pb.Place], style: Style) -> Iterator[str]:
-    if lines := sorted({(place.file, place.line) for place in places}):
-        yield from style.paragraph(f"{words} {', '.join(f'{file}:{line}' for file, line in lines)}", 2, 2)
+def _list_places(introduction: str, places: Iterable[pb.Place], style: Style) -> Iterator[str]:
+    distinct = sorted({(place.file, place.line) for place in places})
+    if distinct:
+        listing = ", ".join(f"{file}:{line}" for file, line in distinct)
+        yield from style.paragraph(f"{introduction} {listing}", 2, 2)
 
 
-def _other_lines(first: Answer, others: Sequence[Answer], style: Style) -> Iterator[str]:
-    """Yield the other objects of a group that are written elsewhere: by name, or by line if they are copies.
-
-    If their amounts differ, each is listed.
-    """
-    kind, _, name = first.subject.object_key
-    elsewhere = [answer for answer in others if lines_of(answer) != lines_of(first)]
+def _other_member_lines(first: Answer, others: Sequence[Answer], style: Style) -> Iterator[str]:
+    """Mention the objects of a group that are written in other lines than the first."""
+    first_places = lines_of(first)
+    elsewhere = [answer for answer in others if lines_of(answer) != first_places]
     if any(amounts_of(answer) != amounts_of(first) for answer in elsewhere):
-        yield from _other_amounts(elsewhere, style)
+        yield from _other_amount_lines(elsewhere, style)
         return
-    titles = dict.fromkeys(answer.title for answer in elsewhere if answer.subject.object_key[::2] != (kind, name))
-    lines = dict.fromkeys(line for answer in elsewhere for line in lines_of(answer) if line not in lines_of(first))
+
+    titles = dict.fromkeys(answer.title for answer in elsewhere if kind_and_name(answer) != kind_and_name(first))
     if titles:
         yield from style.paragraph(f"The same for {listed(list(titles))}", 2, 2)
-    elif lines:
-        more = f" and {counted(len(lines) - 1, 'more line')}" if len(lines) > 1 else ""
-        yield from style.paragraph(f"The same in {next(iter(lines))}{more}", 2, 2)
+        return
+
+    # All are copies of the first, so only their places tell them apart.
+    places = [place for answer in elsewhere for place in lines_of(answer) if place not in first_places]
+    if places:
+        more_count = len(set(places)) - 1
+        more = f" and {counted(more_count, 'more line')}" if more_count else ""
+        yield from style.paragraph(f"The same in {places[0]}{more}", 2, 2)
 
 
-def _other_amounts(answers: Iterable[Answer], style: Style) -> Iterator[str]:
-    by_lines = {lines_of(answer): answer for answer in answers}
-    texts = (f"Also {one.title}: {', '.join(amounts_of(one))} in {', '.join(at)}" for at, one in by_lines.items())
-    return fitted([Block(style.paragraph(text, 2, 2)) for text in texts], 0, _MAX_OTHERS)
+def _other_amount_lines(answers: Iterable[Answer], style: Style) -> Iterator[str]:
+    """List objects with their rejected amounts, one for each set of places."""
+    by_places = {lines_of(answer): answer for answer in answers}
+    blocks = []
+    for places, answer in by_places.items():
+        text = f"Also {answer.title}: {', '.join(amounts_of(answer))} in {', '.join(places)}"
+        blocks.append(Block(style.paragraph(text, 2, 2)))
+    return fitted(blocks, detail=0, most=_MAX_OTHERS)
 
 
-def _warnings(answers: Sequence[Answer], style: Style, detail: int, printed: set[str], room: int) -> Iterator[str]:
+def _is_listed_with_warnings(answer: Answer) -> bool:
+    if answer.verdict is None or answer.refused:
+        return False
+    return bool(answer.warnings) or answer.orders is not None
+
+
+def _warning_lines(answers: Sequence[Answer], style: Style, detail: int, printed: set[str], room: int) -> Iterator[str]:
     """Yield the warnings; without ``detail``, each cause once."""
-    groups = [Warned(answer, answer.warnings, 0) for answer in answers] if detail else warning_groups(answers)
-    groups.sort(key=lambda group: not any(map(is_shortage, group.findings)))  # the end of the list may be cut
-    told = set(printed)  # the screen tries this list before it prints it
-    blocks = [Block(_warned(group, style, detail, told), group.others + 1) for group in groups]
+    if detail:
+        groups = [Warned(answer, answer.warnings, others=0) for answer in answers]
+    else:
+        groups = warning_groups(answers)
+    # Shortages of quota come first, because the end of the list may be cut.
+    groups.sort(key=lambda group: not any(map(is_shortage, group.findings)))
+
+    printed = set(printed)  # a copy, because `_fit_sections` calls this function twice
+    blocks = [Block(_warning_entry(group, style, detail, printed), group.others + 1) for group in groups]
     return fitted(blocks, detail, MAX_WARNED, room)
 
 
-def _warned(group: Warned, style: Style, detail: int, told: set[str]) -> Iterator[str]:
+def _warning_entry(group: Warned, style: Style, detail: int, printed: set[str]) -> Iterator[str]:
     answer = group.answer
     sign = "warning" if answer.gap and not group.findings else sign_of(group.findings)
     yield style.heading(sign, answer.label + and_more(group.others), answer.subject.place)
+
     for finding in group.findings:
         parts = finding.explanation.more
-        yield from style.paragraph(_capital(parts.get("beforeStep") or beside_table(finding)), 2)
+        yield from style.paragraph(_capitalize(parts.get("beforeStep") or beside_table(finding)), 2)
         yield from style.paragraph(parts.get("nextStep", ""), 2)
-        yield from _table(finding, answer, told)
+        yield from _finding_table_lines(finding, answer, printed)
         yield from budget_lines(answer, finding, style)
         if detail:
-            yield from _details(finding, style)
+            yield from _detail_lines(finding, style)
+
     yield from _place_lines(answer, group.findings, style)
     yield from order_lines(answer, style)
-    yield from _other_needs(group, style)
+    yield from _other_need_lines(group, style)
 
 
-def _other_needs(group: Warned, style: Style) -> Iterator[str]:
+def _other_need_lines(group: Warned, style: Style) -> Iterator[str]:
     """Return the objects of a group that have other amounts, without the table of the quota."""
     texts: dict[tuple[str, str], str] = {}
     for answer, finding in group.unlike:
         texts.setdefault((answer.label, answer.subject.place), beside_table(finding))
     paragraphs = (style.paragraph(f"Also {label} in {place}: {text}", 2, 2) for (label, place), text in texts.items())
-    return fitted(list(map(Block, paragraphs)), 0, _MAX_OTHER_NEEDS)
+    return fitted(list(map(Block, paragraphs)), detail=0, most=_MAX_OTHER_NEEDS)
 
 
-def _admitted(answers: Iterable[Answer], style: Style, sign: str, *, has_doubt: bool) -> Iterator[str]:
+def _admitted_lines(answers: Sequence[Answer], documents: Documents, style: Style) -> Iterator[str]:
+    """Yield a line for each admitted object, with its QoS class."""
+    usual_sign = _sign_of_admitted(answers, documents)
+    may_lack_namespace = bool(documents.suggested_namespaces)
     for answer in answers:
-        if answer.verdict is not None and not answer.refused:
-            qos = answer.verdict.conclusions.qos_class
-            own = "warning" if has_doubt and answer.subject.namespace == "default" else sign
-            yield style.heading(
-                sign_of(answer.warnings) if answer.warnings else own,
-                f"{answer.label}{f'  {qos}' if qos else ''}",
-                answer.subject.place,
-            )
+        if answer.verdict is None or answer.outcome is not Outcome.ADMITTED:
+            continue
+
+        if answer.warnings:
+            sign = sign_of(answer.warnings)
+        elif may_lack_namespace and answer.subject.namespace == "default":
+            sign = "warning"  # the limits in the input were not applied to it
+        else:
+            sign = usual_sign
+
+        qos_class = answer.verdict.conclusions.qos_class
+        title = f"{answer.label}  {qos_class}" if qos_class else answer.label
+        yield style.heading(sign, title, answer.subject.place)
 
 
-def _details(finding: pb.Finding, style: Style) -> Iterator[str]:
+def _admitted_count_lines(
+    answers: Sequence[Answer], shown: Sequence[Answer], documents: Documents, style: Style
+) -> Iterator[str]:
+    """Yield one line for all admitted objects, if there are any."""
+    admitted = [answer for answer in answers if answer.outcome is Outcome.ADMITTED]
+    if not admitted:
+        return
+
+    follows_entries = len(admitted) < len(answers) or documents.unchecked or shown
+    noun = "other" if follows_entries else "object"
+    has_warnings = any(answer.warnings for answer in admitted)
+    sign = "warning" if has_warnings else _sign_of_admitted(answers, documents)
+    yield style.heading(sign, f"{counted(len(admitted), noun)} would be admitted", "-v shows more")
+
+
+def _sign_of_admitted(answers: Sequence[Answer], documents: Documents) -> str:
+    """Return the sign for admitted objects. They get no tick after an error, or if only limits could be checked."""
+    if documents.errors or any(answer.verdict is None for answer in answers):
+        return "error"
+    has_gaps = documents.unchecked or any(answer.reason for answer in answers)
+    only_limits = all(answer.subject.kind in LIMITING for answer in answers if answer.outcome is Outcome.ADMITTED)
+    return "error" if has_gaps and only_limits else "admitted"
+
+
+def _detail_lines(finding: pb.Finding, style: Style) -> Iterator[str]:
     """Yield the name, the rule and Kubernetes' message of a finding."""
-    rule = finding.rule
-    yield from style.paragraph(f"{finding.name}  {f'{rule.file}:{rule.line}' if rule.file else ''}".rstrip(), 4, 2)
+    rule_place = f"{finding.rule.file}:{finding.rule.line}" if finding.rule.file else ""
+    yield from style.paragraph(f"{finding.name}  {rule_place}".rstrip(), 4, 2)
     if finding.message and finding.message != finding.summary:
-        said = f"{finding.field}: {finding.message}" if finding.field else finding.message
-        yield from style.paragraph(f"{speaker(finding)}: {said}", 4, 2)
+        message = f"{finding.field}: {finding.message}" if finding.field else finding.message
+        yield from style.paragraph(f"{speaker(finding)}: {message}", 4, 2)
 
 
-def _fix(answer: Answer, style: Style, told: set[str]) -> Iterator[str]:
+def _fix_lines(answer: Answer, style: Style, printed: set[str]) -> Iterator[str]:
     """Yield the changes that make an object admitted, or why there are none."""
-    yield from _advice_lines(fix_advice(fix_text(answer, answer.findings), answer.findings), style, told)
-    for both in filter(None, map(contradiction, answer.findings)):
-        yield from style.paragraph(f"No request or limit can satisfy both: {both}", 2)
+    yield from _advice_lines(fix_advice(fix_text(answer, answer.findings), answer.findings), style, printed)
+    for finding in answer.findings:
+        if bounds := contradiction(finding):
+            yield from style.paragraph(f"No request or limit can satisfy both: {bounds}", 2)
 
 
-def _advice_lines(advice: Iterable[Advice], style: Style, told: set[str]) -> Iterator[str]:
-    """Yield advice. ``told`` collects what was said about quotas, which is the same for many objects."""
-    for line in advice:
-        if line.label == QUOTA:
-            if (line.table or line.text) in told:
+def _advice_lines(advice: Iterable[Advice], style: Style, printed: set[str]) -> Iterator[str]:
+    """Yield advice, without repeating what earlier entries have said about a quota."""
+    for item in advice:
+        if item.label == QUOTA:
+            content = item.table or item.text
+            if content in printed:
                 yield f"  {QUOTA}: as above"
                 continue
-            told.add(line.table or line.text)
-        yield from style.paragraph(f"{line.label}: {line.beside_table or line.text}", 2, 5 if line.is_fix else 2)
-        yield from table_lines(line.table, "", told)
+            printed.add(content)
+
+        hanging = len("Fix: ") if item.is_fix else 2
+        yield from style.paragraph(f"{item.label}: {item.beside_table or item.text}", 2, hanging)
+        yield from table_lines(item.table, namespace="", printed=printed)
 
 
 def fix_text(answer: Answer, findings: Iterable[pb.Finding]) -> str:
     """Return the changes that belong to findings, such as ``limits.cpu: 700m``; "" if there are none."""
-    return ", ".join(_change(change, answer) for finding in findings for change in finding.changes)
+    return ", ".join(_describe_change(change, answer) for finding in findings for change in finding.changes)
 
 
-def _change(change: pb.Change, answer: Answer) -> str:
+def _describe_change(change: pb.Change, answer: Answer) -> str:
     name = field_name(change.path, answer)
     if change.after or name == change.path:
         return f"{name}: {change.after}"
+    # A change without a value removes the amount: "app limits.cpu" becomes "app remove limits.cpu".
     container, _, amount = name.rpartition(" ")
     return f"{container} remove {amount}".lstrip()
 
@@ -339,30 +470,34 @@ def field_name(path: str, answer: Answer) -> str:
 
     Amounts of the Pod itself have their whole path, ``spec.resources.limits.cpu``.
     """
-    found = _RESOURCES.fullmatch(path)
-    if found is None:
+    match = _AMOUNT_PATH.fullmatch(path)
+    if match is None:
         return path
-    is_pod, names = answer.subject.kind == POD, container_names(answer.subject.value)
-    amount = f"{'spec.resources.' if is_pod and found['holder'] == 'spec' else ''}{found['list']}.{found['resource']}"
-    name = names.get(found["holder"], "")
-    return f"{name} {amount}" if is_pod and name and len(names) > 1 else amount
+
+    amount = f"{match['list']}.{match['resource']}"
+    if answer.subject.kind != POD:
+        return amount
+    if match["holder"] == "spec":
+        return f"spec.resources.{amount}"
+
+    names = container_names(answer.subject.value)
+    container = names.get(match["holder"])
+    return f"{container} {amount}" if container and len(names) > 1 else amount
 
 
-def _same_amount(one: pb.Finding, other: pb.Finding) -> bool:
-    """Whether two findings are about the same resource of the same container."""
-    places = [found.explanation.at.partition(".resources.")[0] for found in (one, other)]
-    return bool(places[0]) and places[0] == places[1] and one.explanation.resource == other.explanation.resource
-
-
-def _capital(text: str) -> str:
+def _capitalize(text: str) -> str:
     """Return a sentence with a capital letter; a path such as ``spec.limits`` stays as it is."""
-    return text[:1].upper() + text[1:] if text.partition(" ")[0].isalpha() else text
+    first_word, _, _ = text.partition(" ")
+    return text[:1].upper() + text[1:] if first_word.isalpha() else text
 
 
-def _skipped(documents: Documents, style: Style, detail: int) -> Iterator[str]:
+def _skipped_lines(documents: Documents, style: Style, detail: int) -> Iterator[str]:
+    """Yield the kinds that were skipped, and the notes about the input."""
     if documents.skipped:
-        is_short = detail or len(documents.skipped) <= _MAX_SKIPPED
-        total = f"{documents.skipped.total():,} objects and files of {len(documents.skipped)} other kinds"
-        yield from style.paragraph(f"Skipped: {documents.skipped_kinds if is_short else total}", 0, 2)
+        if detail or len(documents.skipped) <= _MAX_SKIPPED:
+            skipped = documents.skipped_kinds
+        else:
+            skipped = f"{documents.skipped.total():,} objects and files of {len(documents.skipped)} other kinds"
+        yield from style.paragraph(f"Skipped: {skipped}", 0, 2)
     for note in documents.notes:
         yield from style.paragraph(note, 0, 2)

@@ -23,12 +23,17 @@ def order_lines(answer: "Answer", style: Style) -> Iterator[str]:
         yield from style.paragraph(f"All {orders.possible} orders of the LimitRanges give the same answer.", 2)
     else:
         for outcome in orders.outcomes:
-            yield from style.paragraph(_outcome(outcome), 2, 2)
+            yield from style.paragraph(_describe_outcome(outcome), 2, 2)
 
 
-def _outcome(one: pb.Outcome) -> str:
-    order = f"{', '.join(one.order)}{' (checked in a different order)' if one.other_first else ''}"
-    if one.allowed:
-        filled = [f"{value.path} {value.value}" for value in one.values if value.origin.kind == pb.ORIGIN_KIND_FILLED]
-        return f"{order}: admitted, with {', '.join(filled) or 'no defaults'}"
-    return f"{order}: rejected, because {'; '.join(dict.fromkeys(map(labelled, one.findings)))}"
+def _describe_outcome(outcome: pb.Outcome) -> str:
+    order = ", ".join(outcome.order)
+    if outcome.other_first:
+        order += " (checked in a different order)"
+
+    if outcome.allowed:
+        filled = [value for value in outcome.values if value.origin.kind == pb.ORIGIN_KIND_FILLED]
+        defaults = ", ".join(f"{value.path} {value.value}" for value in filled)
+        return f"{order}: admitted, with {defaults or 'no defaults'}"
+    reasons = dict.fromkeys(map(labelled, outcome.findings))
+    return f"{order}: rejected, because {'; '.join(reasons)}"

@@ -11,45 +11,55 @@ def origin_text(origin: pb.Origin) -> str:
     """Say where a value came from, and where its source field got its value."""
     match origin.kind:
         case pb.ORIGIN_KIND_COPIED:
-            text = f"copied from {_field(origin.source)}"
+            text = f"copied from {_shorten_path(origin.source)}"
         case pb.ORIGIN_KIND_FILLED if not origin.source:  # such as a sum of other values
             text = f"filled by rule `{origin.rule.rule}`"
         case pb.ORIGIN_KIND_FILLED:
-            text = f"filled by {_object(origin)} {_field(origin.source)}"
+            text = f"filled by {_source_title(origin)} {_shorten_path(origin.source)}"
         case pb.ORIGIN_KIND_REMOVED:
             text = f"removed by rule `{origin.rule.rule}`"
         case _:
             return "declared"
-    while (origin := origin.earlier).source:
-        text += f", which was set from {_field(origin.source)} when it was stored"
+
+    while origin.earlier.source:
+        origin = origin.earlier
+        text += f", which was set from {_shorten_path(origin.source)} when it was stored"
     return text
 
 
 def default_behind(finding: pb.Finding, verdict: pb.Verdict | None) -> list[str]:
-    """Say so if the amount that a finding rejects, or a part of it, is in no file, but the default of a LimitRange."""
-    values = verdict.values if verdict is not None else ()
-    about = finding.explanation
-    is_total = about.limit_range and not about.subject
-    changed = {change.path for change in finding.changes if is_total}
-    summed = {(value.list, about.resource) for value in values if value.path in changed}
-    return [
-        f"container {value.subject} has no {value.resource} {value.list.removesuffix('s')} of its own: "
-        f"{_object(value.origin)} adds {value.value}"
-        for value in values
-        if (value.path == about.at or (value.list, value.resource) in summed)
-        and value.origin.source.startswith("limitRanges[")
-    ]
+    """Return a sentence for each default of a LimitRange in a rejected amount, since the manifest does not show it."""
+    if verdict is None:
+        return []
+
+    # A finding without a container is about a total. Its fix tells whether that sums up requests or limits.
+    explanation = finding.explanation
+    summed_lists = set()
+    if explanation.limit_range and not explanation.subject:
+        changed_paths = {change.path for change in finding.changes}
+        summed_lists = {value.list for value in verdict.values if value.path in changed_paths}
+
+    sentences = []
+    for value in verdict.values:
+        is_in_total = value.list in summed_lists and value.resource == explanation.resource
+        is_default = value.origin.source.startswith("limitRanges[")
+        if is_default and (value.path == explanation.at or is_in_total):
+            sentences.append(
+                f"container {value.subject} has no {value.resource} {value.list.removesuffix('s')} of its own: "
+                f"{_source_title(value.origin)} adds {value.value}"
+            )
+    return sentences
 
 
-def _object(origin: pb.Origin) -> str:
+def _source_title(origin: pb.Origin) -> str:
     kind = _KINDS.get(origin.source.partition("[")[0], "")
     return f"{kind} {origin.source_name}".strip()
 
 
-def _field(path: str) -> str:
-    """Return a path without the name of the input and the path of the container."""
-    _, found, rest = path.rpartition(".resources.")
-    if found:
-        return rest
-    head, dot, rest = path.partition(".")
-    return rest if dot and head.partition("[")[0] in _KINDS else path
+def _shorten_path(path: str) -> str:
+    """Return a path without its start, such as ``spec.containers[0].resources.`` or ``limitRanges[0].``."""
+    if ".resources." in path:
+        return path.rpartition(".resources.")[2]
+    first_step, dot, rest = path.partition(".")
+    input_name, _, _ = first_step.partition("[")
+    return rest if dot and input_name in _KINDS else path
