@@ -34,17 +34,20 @@ def dry_run_lines(answer: Answer) -> Iterator[tuple[int, str]]:
         if answer.refused:
             yield 0, f"the cluster rejects the {noun(answer.subject)}: {dry_run.message}"
         return
-    found = list(changes(answer))
-    yield 0, f"the cluster accepts the {noun(answer.subject)}" + (", and changes it:" if found else "")
-    yield from ((1, one) for one in found)
+
+    differences = list(changes(answer))
+    yield 0, f"the cluster accepts the {noun(answer.subject)}" + (", and changes it:" if differences else "")
+    yield from ((1, difference) for difference in differences)
 
 
 def changes(answer: Answer) -> Iterator[str]:
-    """Yield what the Pod of a dry run has, and the Pod that podlaw expects does not; or the other way round."""
+    """Yield how the Pod that a dry run returns differs from the one that podlaw expects."""
     dry_run, verdict = answer.subject.dry_run, answer.verdict
     if dry_run is None or not dry_run.pod or verdict is None or not verdict.pod.manifest:
         return
-    expected, stored = (_parts(pod) for pod in (json.loads(verdict.pod.manifest), dry_run.pod))
+
+    expected = _describe_parts(json.loads(verdict.pod.manifest))
+    stored = _describe_parts(dry_run.pod)
     for name in dict.fromkeys(chain(expected, stored)):
         if name not in stored:
             yield f"removes {name}"
@@ -53,18 +56,27 @@ def changes(answer: Answer) -> Iterator[str]:
             yield f"{'changes' if name in expected else 'adds'} {name}{details}"
 
 
-def _parts(pod: Mapping[str, Any]) -> dict[str, str]:
-    """Return the labels, annotations and containers of a Pod by name, the containers with their amounts."""
-    found = {f"{kind.removesuffix('s')} {name}": "" for kind in _METADATA for name in at(pod, ("metadata", kind)) or {}}
+def _describe_parts(pod: Mapping[str, Any]) -> dict[str, str]:
+    """Return the parts of a Pod to compare, such as ``{"label team": "", "container app": "limits ..."}``."""
+    parts = {}
+    for key in _METADATA:
+        for name in at(pod, ("metadata", key)) or {}:
+            parts[f"{key.removesuffix('s')} {name}"] = ""
     for container in containers(pod).values():
-        lists = at(container, ("resources",)) or {}
-        sides = ((side, own) for side, own in sorted(lists.items()) if isinstance(own, Mapping))
-        texts = [f"{side} {amounts({name: _amount(own[name]) for name in own})}" for side, own in sides]
-        found[f"container {text_at(container, 'name')}"] = "; ".join(texts)
-    return found
+        parts[f"container {text_at(container, 'name')}"] = _describe_resources(at(container, ("resources",)) or {})
+    return parts
 
 
-def _amount(value: Any) -> str:
+def _describe_resources(resources: Mapping[str, Any]) -> str:
+    texts = []
+    for side, values in sorted(resources.items()):
+        if isinstance(values, Mapping):  # `claims` is a list
+            canonical = {resource: _canonical_amount(value) for resource, value in values.items()}
+            texts.append(f"{side} {amounts(canonical)}")
+    return "; ".join(texts)
+
+
+def _canonical_amount(value: Any) -> str:
     """Return an amount in the notation of Kubernetes."""
     try:
         return parse(str(value)).canonical

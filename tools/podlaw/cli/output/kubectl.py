@@ -12,38 +12,59 @@ from podlaw.manifests.kinds import group_of, shipped_kinds
 from podlaw.manifests.subjects import POD
 
 _UID_LABELS: Final = {"labels": dict.fromkeys(("controller-uid", "batch.kubernetes.io/controller-uid"))}
+"""A patch that removes the labels which Kubernetes generates for a Job."""
 
 
 def fix_commands(answer: Answer, options: str) -> Iterator[str]:
-    """Yield one patch with all changes, so that no rejected state lies in between; ``options`` selects the cluster.
+    """Yield the command that fixes a stored workload, if there is one; ``options`` selects the cluster.
 
-    A Job is replaced, unless it has had a Pod. There is no command for another template that cannot be changed, or
-    that the owner of the workload would restore.
+    It makes all changes in one patch, so that no rejected state lies in between.
     """
-    subject, owner = answer.subject, answer.subject.owner
-    if subject.source is not None or subject.kind != POD or owner is None or not (changes := _changes(answer)):
+    subject = answer.subject
+    workload = subject.owner
+    if subject.source is not None or subject.kind != POD or workload is None:
         return
-    if any(item.get("controller") for item in at(owner.value, ("metadata", "ownerReferences")) or ()):
+    changes = _change_tree(answer)
+    if not changes or _has_controller(workload.value):  # a controller would undo the patch
         return
-    kind = shipped_kinds().find(owner.kind, owner.value)
-    path = tuple(dropwhile(lambda step: isinstance(step, int) or step == "items", subject.path))  # within the workload
-    is_immutable = kind is not None and path_text(path).startswith(tuple(kind.entry.get("immutable", ())))
-    group = "" if kind and kind.is_built_in else f".{group_of(text_at(owner.value, 'apiVersion'))}"
-    target = f"{quoted(f'{owner.kind.lower()}{group}/{owner.name}')} -n {quoted(subject.namespace)}{options}"
-    patch = _with_names(changes, subject.value)
+
+    kind = shipped_kinds().find(workload.kind, workload.value)
+    is_built_in = kind is not None and kind.is_built_in
+    resource = workload.kind.lower()
+    if not is_built_in:
+        resource += f".{group_of(text_at(workload.value, 'apiVersion'))}"
+    target = f"{quoted(f'{resource}/{workload.name}')} -n {quoted(subject.namespace)}{options}"
+
+    path = _template_path(subject.path)
+    merge_patch = _to_merge_patch(changes, subject.value)
     for key in reversed(path):
-        patch = {key: patch}
-    if is_immutable:
-        if owner.kind == "Job" and not _has_started(owner.value):
-            yield _job_replacement(owner.value, target, patch, options)
-    elif group:  # custom kinds take no strategic merge patch, and positions hold for one generation only
-        guard = {"op": "test", "path": "/metadata/generation", "value": at(owner.value, ("metadata", "generation"))}
-        yield f"kubectl patch {target} --type=json -p {_argument([guard, *_operations(changes, subject.value, path)])}"
+        merge_patch = {key: merge_patch}
+
+    immutable_fields = tuple(kind.entry.get("immutable", ())) if kind else ()
+    if path_text(path).startswith(immutable_fields):
+        # The template cannot be patched, but a Job that never had a Pod can be replaced.
+        if workload.kind == "Job" and not _has_started(workload.value):
+            yield _job_replacement(workload.value, target, merge_patch, options)
+    elif is_built_in:
+        yield f"kubectl patch {target} -p {_quote_json(merge_patch)}"
     else:
-        yield f"kubectl patch {target} -p {_argument(patch)}"
+        # Custom kinds take no strategic merge patch. A JSON Patch has positions, which hold for one generation only.
+        guard = {"op": "test", "path": "/metadata/generation", "value": at(workload.value, ("metadata", "generation"))}
+        json_patch = [guard, *_to_json_patch(changes, subject.value, path)]
+        yield f"kubectl patch {target} --type=json -p {_quote_json(json_patch)}"
 
 
-def _argument(patch: Any) -> str:
+def _has_controller(workload: Any) -> bool:
+    references = at(workload, ("metadata", "ownerReferences")) or ()
+    return any(reference.get("controller") for reference in references)
+
+
+def _template_path(path: Steps) -> Steps:
+    """Return the path of a Pod template within its workload, without the ``items[3]`` of a list around it."""
+    return tuple(dropwhile(lambda step: isinstance(step, int) or step == "items", path))
+
+
+def _quote_json(patch: Any) -> str:
     return quoted(json.dumps(patch, separators=(",", ":")))
 
 
@@ -57,25 +78,28 @@ def _job_replacement(job: Any, target: str, patch: Any, options: str) -> str:
     if not at(job, ("spec", "manualSelector")):
         template = patch["spec"]["template"] | {"metadata": _UID_LABELS}
         patch = {"metadata": _UID_LABELS, "spec": {"selector": None, "template": template}}
-    patched = f"kubectl patch {target} --dry-run=client -o json -p {_argument(patch)}"
+    patched = f"kubectl patch {target} --dry-run=client -o json -p {_quote_json(patch)}"
     return f"{patched} | kubectl replace{options} --force -f -"
 
 
-def _operations(tree: dict[Any, Any], value: Any, path: Steps) -> Iterator[dict[str, Any]]:
+def _to_json_patch(tree: dict[Any, Any], value: Any, path: Steps) -> Iterator[dict[str, Any]]:
     """Yield the changes as a JSON Patch."""
     for key, branch in tree.items():
         present = at(value, (key,))
         pointer = "".join("/" + str(step).replace("~", "~0").replace("/", "~1") for step in (*path, key))
         if isinstance(branch, dict) and present is not None:
-            yield from _operations(branch, present, (*path, key))
+            yield from _to_json_patch(branch, present, (*path, key))
+        elif branch:
+            yield {"op": "add", "path": pointer, "value": branch}
         else:
-            yield {"op": "add", "path": pointer, "value": branch} if branch else {"op": "remove", "path": pointer}
+            yield {"op": "remove", "path": pointer}
 
 
-def _changes(answer: Answer) -> dict[Any, Any]:
-    """Return the new amounts as a tree of keys and positions."""
+def _change_tree(answer: Answer) -> dict[Any, Any]:
+    """Return the new amounts as a tree of keys and positions; None removes an amount."""
     tree: dict[Any, Any] = {}
-    for change in (change for finding in answer.findings for change in finding.changes):
+    changes = [change for finding in answer.findings for change in finding.changes]
+    for change in changes:
         *parents, last = steps_of(change.path)
         branch = tree
         for step in parents:
@@ -84,12 +108,12 @@ def _changes(answer: Answer) -> dict[Any, Any]:
     return tree
 
 
-def _with_names(tree: Any, value: Any) -> Any:
+def _to_merge_patch(tree: Any, value: Any) -> Any:
     """Return the changes as a strategic merge patch, in which the items of lists have their names."""
     if not isinstance(tree, dict):
         return tree
     if isinstance(value, list):
         return [
-            {"name": at(value, (index, "name")), **_with_names(tree[index], value[index])} for index in sorted(tree)
+            {"name": at(value, (index, "name")), **_to_merge_patch(tree[index], value[index])} for index in sorted(tree)
         ]
-    return {key: _with_names(branch, at(value, (key,))) for key, branch in tree.items()}
+    return {key: _to_merge_patch(branch, at(value, (key,))) for key, branch in tree.items()}
