@@ -16,7 +16,12 @@ from podlaw.manifests.documents import Documents
 from podlaw.manifests.subjects import CLAIM, KINDS, LIMIT_RANGE, LIMITING, POD, QUOTA
 from podlaw.v1 import policy_pb2 as pb
 
-_GROUPS: Final = {POD: "pods", CLAIM: "persistentVolumeClaims", LIMIT_RANGE: "limitRanges", QUOTA: "resourceQuotas"}
+_KEY_BY_KIND: Final = {
+    POD: "pods",
+    CLAIM: "persistentVolumeClaims",
+    LIMIT_RANGE: "limitRanges",
+    QUOTA: "resourceQuotas",
+}
 
 
 def as_json(found: Sequence[Answer], documents: Documents) -> str:
@@ -47,22 +52,25 @@ class _Dumper(yaml.SafeDumper):
         return True
 
 
-def _quoted(dumper: yaml.SafeDumper, text: str) -> yaml.ScalarNode:
+def _represent_text(dumper: yaml.SafeDumper, text: str) -> yaml.ScalarNode:
     style = None if text[:1].isalpha() and len(text) > 1 else "'"
     if "::" in text or printable(text) != text:  # only double quotes have escapes
         style = '"'
     return dumper.represent_scalar("tag:yaml.org,2002:str", text, style=style)
 
 
-_Dumper.add_representer(str, _quoted)
+_Dumper.add_representer(str, _represent_text)
 
 
 def answers_data(found: Sequence[Answer], documents: Documents, more: Sequence[dict[str, Any]] = ()) -> dict[str, Any]:
     """Return all answers as a JSON value; ``more`` has further keys for each."""
     add_places(found)
-    data: dict[str, Any] = {_GROUPS[kind]: [] for kind in KINDS}
-    for answer, keys in zip(found, more or [{}] * len(found), strict=True):
-        data.setdefault(_GROUPS.get(answer.subject.kind, "others"), []).append(_entry(answer) | keys)
+    data: dict[str, Any] = {_KEY_BY_KIND[kind]: [] for kind in KINDS}
+    extras = more or [{}] * len(found)
+    for answer, extra in zip(found, extras, strict=True):
+        key = _KEY_BY_KIND.get(answer.subject.kind, "others")
+        data.setdefault(key, []).append(_answer_data(answer) | extra)
+
     return data | {
         "skipped": dict(documents.skipped),
         "passedOver": dict(documents.skipped),
@@ -74,7 +82,7 @@ def answers_data(found: Sequence[Answer], documents: Documents, more: Sequence[d
     }
 
 
-def _entry(answer: Answer) -> dict[str, Any]:
+def _answer_data(answer: Answer) -> dict[str, Any]:
     subject = answer.subject
     entry: dict[str, Any] = {"namespace": subject.namespace, "name": subject.name, "place": subject.place}
     entry |= {"kind": subject.kind, "outcome": answer.outcome.value}
@@ -85,27 +93,30 @@ def _entry(answer: Answer) -> dict[str, Any]:
     if subject.kind not in LIMITING:
         entry["limitRanges"] = [limit_range.place for limit_range in answer.limit_ranges]
         entry["order"] = [limit_range.name for limit_range in answer.limit_ranges]
+
     if subject.dry_run is not None:
         entry["dryRun"] = {"accepted": not subject.dry_run.message, "changes": list(changes(answer))}
-        entry["dryRun"] |= {"note": subject.dry_run.note} if subject.dry_run.note else {}
+        if subject.dry_run.note:
+            entry["dryRun"]["note"] = subject.dry_run.note
     if subject.cluster_message:
         entry["clusterMessage"] = subject.cluster_message
+
     if answer.orders is not None:
         entry["orders"] = MessageToDict(answer.orders, always_print_fields_with_no_presence=True)
     if answer.verdict is not None:
-        return entry | {"verdict": _verdict(answer.verdict)}
+        return entry | {"verdict": _verdict_data(answer.verdict)}
     violations = [{"field": field_path, "description": text} for field_path, text in answer.errors]
     return entry | {"error": {"fieldViolations": violations}}
 
 
-def _verdict(verdict: pb.Verdict) -> dict[str, Any]:
+def _verdict_data(verdict: pb.Verdict) -> dict[str, Any]:
     """Return a verdict as protobuf JSON, with its manifests as objects."""
     data = MessageToDict(verdict, always_print_fields_with_no_presence=True)
     for name, manifest in (("pod", verdict.pod), ("persistentVolumeClaim", verdict.persistent_volume_claim)):
         data.pop(name, None)
         if manifest.manifest:
-            data[name] = _object(manifest)
-    data["limitRanges"] = [_object(manifest) for manifest in verdict.limit_ranges]
+            data[name] = _decode_manifest(manifest)
+    data["limitRanges"] = [_decode_manifest(manifest) for manifest in verdict.limit_ranges]
     return data | _by_severity(data["findings"])
 
 
@@ -119,5 +130,5 @@ def _by_severity(findings: Sequence[dict[str, Any]]) -> dict[str, Any]:
     }
 
 
-def _object(manifest: pb.KubernetesObject) -> Any:
+def _decode_manifest(manifest: pb.KubernetesObject) -> Any:
     return json.loads(manifest.manifest, parse_float=str)

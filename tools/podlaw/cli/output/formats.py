@@ -1,7 +1,6 @@
 """Formats findings as SARIF, GitHub annotations, JUnit and HTML, each with the line of its field."""
 
 from collections.abc import Callable, Mapping, Sequence
-from functools import partial
 from typing import Final
 
 from podlaw.answers.advice import settle_advice
@@ -39,42 +38,52 @@ def sarif(answers: Sequence[Answer], documents: Documents) -> str:
 def github(answers: Sequence[Answer], _: Documents) -> str:
     """Return workflow commands, which GitHub shows at the lines of a pull request."""
     documents = _  # the name of the parameter is released
-    notes = (f"::notice title=podlaw::{_escaped(printable(note), _ESCAPES)}\n" for note in documents.notes)
+    notes = (f"::notice title=podlaw::{_escape(printable(note), _ESCAPES)}\n" for note in documents.notes)
     return "".join((*map(_annotation, results(answers, documents)), *notes))
 
 
 def _annotation(result: Result) -> str:
+    """Return a workflow command, such as ``::error file=pod.yaml,line=3,title=NAME::MESSAGE``."""
     notice = result.notice
-    place = {} if notice.file == STANDARD_INPUT else {"file": notice.file, "line": notice.line, "col": notice.column}
-    properties = {**place, "title": "no answer" if result.level is Level.ERROR else notice.name}
-    about = ",".join(f"{key}={_escaped(str(value), _PROPERTY_ESCAPES)}" for key, value in properties.items() if value)
-    return f"::{_COMMANDS[result.level]} {about}::{_escaped(printable(result.message), _ESCAPES)}\n"
+    properties: dict[str, str | int] = {}
+    if notice.file != STANDARD_INPUT:
+        properties = {"file": notice.file, "line": notice.line, "col": notice.column}
+    properties["title"] = "no answer" if result.level is Level.ERROR else notice.name
+
+    pairs = [f"{key}={_escape(str(value), _PROPERTY_ESCAPES)}" for key, value in properties.items() if value]
+    message = _escape(printable(result.message), _ESCAPES)
+    return f"::{_COMMANDS[result.level]} {','.join(pairs)}::{message}\n"
 
 
-def _escaped(text: str, escapes: Mapping[str, str]) -> str:
+def _escape(text: str, escapes: Mapping[str, str]) -> str:
     return printable("".join(escapes.get(character, character) for character in text))
 
 
 def junit_report(answers: Sequence[Answer], _: Documents, *, is_strict: bool = False) -> str:
-    """Return a JUnit report with a test for each object, and for each result of reading."""
+    """Return a JUnit report with a test for each object, and for each problem with the input."""
     documents = _  # the name of the parameter is released
-    test = partial(_test, is_strict=is_strict)
     settle_advice(answers)
-    tests = [test(answer.label, answer.subject, list(answer_results(answer))) for answer in answers]
-    tests += [
-        test(result.notice.label or result.notice.file or "input", result.notice, [result])
-        for result in input_results(documents)
-    ]
+
+    tests = []
+    for answer in answers:
+        tests.append(_junit_entry(answer.label, answer.subject, list(answer_results(answer)), is_strict=is_strict))
+    for result in input_results(documents):
+        name = result.notice.label or result.notice.file or "input"
+        tests.append(_junit_entry(name, result.notice, [result], is_strict=is_strict))
     if notes := "\n".join(documents.notes):
         tests.append(junit.Entry("notes", "podlaw", output=notes))
     return junit.text(tests)
 
 
-def _test(name: str, about: Subject | Notice, own: Sequence[Result], *, is_strict: bool) -> junit.Entry:
+def _junit_entry(name: str, about: Subject | Notice, test_results: Sequence[Result], *, is_strict: bool) -> junit.Entry:
     def messages(*levels: Level) -> list[str]:
-        return [result.message for result in own if result.level in levels]
+        return [result.message for result in test_results if result.level in levels]
 
-    failures = messages(Level.REJECTION, *((Level.WARNING, Level.NOT_CHECKED) if is_strict else ()))
+    if is_strict:
+        failures = messages(Level.REJECTION, Level.WARNING, Level.NOT_CHECKED)
+    else:
+        failures = messages(Level.REJECTION)
+
     return junit.Entry(
         name,
         about.file or about.place or "podlaw",
@@ -82,7 +91,7 @@ def _test(name: str, about: Subject | Notice, own: Sequence[Result], *, is_stric
         line=about.line,
         failure="; ".join(failures),
         text="\n".join(failures),
-        error="; ".join(result.notice.text for result in own if result.level is Level.ERROR),
+        error="; ".join(result.notice.text for result in test_results if result.level is Level.ERROR),
         skipped="" if failures else "; ".join(messages(Level.NOT_CHECKED)),
         output="\n".join(messages(Level.WARNING)),
     )

@@ -39,45 +39,54 @@ def write(tests: Iterable[Entry], file: Path, properties: Mapping[str, str] | No
 
 
 def text(tests: Iterable[Entry], properties: Mapping[str, str] | None = None) -> str:
-    """Return a report with one suite per suite name; characters that XML does not allow are escaped.
-
-    Each suite begins with the properties, because the format has no place for those of a whole report.
-    """
+    """Return a report with one suite per suite name; characters that XML does not allow are escaped."""
     suites: dict[str, list[Entry]] = {}
     for test in tests:
         suites.setdefault(test.suite, []).append(test)
+
     root = ElementTree.Element("testsuites", name="podlaw")
-    for name, own in suites.items():
-        counts = {
-            "tests": len(own),
-            "failures": sum(1 for test in own if test.failure),
-            "errors": sum(1 for test in own if test.error),
-            "skipped": sum(1 for test in own if test.skipped),
-        }
-        suite = ElementTree.SubElement(
-            root, "testsuite", {"name": printable(name)} | {what: str(count) for what, count in counts.items()}
-        )
-        if properties:
-            suite.append(_properties(properties))
-        for test in own:
-            case = ElementTree.SubElement(
-                suite, "testcase", name=printable(test.name), classname=printable(name), file=printable(test.file)
-            )
-            if test.line:
-                case.set("line", str(test.line))
-            if test.failure:
-                failure = ElementTree.SubElement(case, "failure", message=printable(test.failure))
-                failure.text = "\n".join(map(printable, test.text.splitlines()))
-            if test.error:
-                ElementTree.SubElement(case, "error", message=printable(test.error))
-            if test.skipped:
-                ElementTree.SubElement(case, "skipped", message=printable(test.skipped))
-            if test.output:
-                ElementTree.SubElement(case, "system-out").text = printable_lines(test.output)
+    for name, suite_tests in suites.items():
+        root.append(_suite_element(name, suite_tests, properties))
     return ElementTree.tostring(root, "unicode", xml_declaration=True) + "\n"
 
 
-def _properties(values: Mapping[str, str]) -> ElementTree.Element:
+def _suite_element(name: str, tests: list[Entry], properties: Mapping[str, str] | None) -> ElementTree.Element:
+    suite = ElementTree.Element(
+        "testsuite",
+        name=printable(name),
+        tests=str(len(tests)),
+        failures=str(sum(1 for test in tests if test.failure)),
+        errors=str(sum(1 for test in tests if test.error)),
+        skipped=str(sum(1 for test in tests if test.skipped)),
+    )
+    # Each suite repeats the properties, because the format has no place for those of a whole report.
+    if properties:
+        suite.append(_properties_element(properties))
+    for test in tests:
+        suite.append(_case_element(test))
+    return suite
+
+
+def _case_element(test: Entry) -> ElementTree.Element:
+    case = ElementTree.Element(
+        "testcase", name=printable(test.name), classname=printable(test.suite), file=printable(test.file)
+    )
+    if test.line:
+        case.set("line", str(test.line))
+
+    if test.failure:
+        failure = ElementTree.SubElement(case, "failure", message=printable(test.failure))
+        failure.text = "\n".join(map(printable, test.text.splitlines()))
+    if test.error:
+        ElementTree.SubElement(case, "error", message=printable(test.error))
+    if test.skipped:
+        ElementTree.SubElement(case, "skipped", message=printable(test.skipped))
+    if test.output:
+        ElementTree.SubElement(case, "system-out").text = printable_lines(test.output)
+    return case
+
+
+def _properties_element(values: Mapping[str, str]) -> ElementTree.Element:
     element = ElementTree.Element("properties")
     for name, value in values.items():
         ElementTree.SubElement(element, "property", name=name, value=printable(value))

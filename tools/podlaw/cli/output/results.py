@@ -55,27 +55,43 @@ def results(answers: Sequence[Answer], documents: Documents) -> Iterator[Result]
 
 
 def answer_results(answer: Answer) -> Iterator[Result]:
-    """Yield the results about one object."""
-    subject = answer.subject
-    whole = Notice(answer.title, "", subject.file or subject.place, subject.line, unit=answer.unit)
-    for level, findings in ((Level.REJECTION, causes_of(answer)), (Level.WARNING, answer.warnings)):
-        misnamed: set[str] = set()
-        for finding in findings:
-            if finding.summary in misnamed:  # Kubernetes has up to four messages for one wrong name
-                continue
-            if topic_of(finding) == FindingTopic.RESOURCE_NAME:
-                misnamed.add(finding.summary)
-            notice, place = replace(whole, text=finding_text(answer, finding), name=finding.name), finding.place
-            if place.file:
-                notice = replace(notice, file=place.file, line=place.line, column=place.column)
-            yield Result(level, notice, finding.rule.rule)
+    """Yield the results about one object: its rejections, its warnings, and why it was not checked."""
+    for finding in _without_repeats(causes_of(answer)):
+        yield _finding_result(Level.REJECTION, answer, finding)
+    for finding in _without_repeats(answer.warnings):
+        yield _finding_result(Level.WARNING, answer, finding)
     if answer.reason:
         level = Level.ERROR if answer.errors else Level.NOT_CHECKED
-        yield Result(level, replace(whole, text=answer.reason, name=_NOT_CHECKED))
+        yield Result(level, _object_notice(answer, answer.reason, _NOT_CHECKED))
+
+
+def _without_repeats(findings: Sequence[pb.Finding]) -> Iterator[pb.Finding]:
+    """Yield the findings, with only one for each misnamed resource, for which Kubernetes has up to four messages."""
+    name_errors: set[str] = set()
+    for finding in findings:
+        if finding.summary in name_errors:
+            continue
+        if topic_of(finding) == FindingTopic.RESOURCE_NAME:
+            name_errors.add(finding.summary)
+        yield finding
+
+
+def _finding_result(level: Level, answer: Answer, finding: pb.Finding) -> Result:
+    """Return a finding at the line of its field if that is known, else at the start of its object."""
+    notice = _object_notice(answer, finding_text(answer, finding), finding.name)
+    place = finding.place
+    if place.file:
+        notice = replace(notice, file=place.file, line=place.line, column=place.column)
+    return Result(level, notice, finding.rule.rule)
+
+
+def _object_notice(answer: Answer, text: str, name: str) -> Notice:
+    subject = answer.subject
+    return Notice(answer.title, text, subject.file or subject.place, subject.line, name=name, unit=answer.unit)
 
 
 def input_results(documents: Documents) -> Iterator[Result]:
-    """Yield the results of reading."""
+    """Yield the errors and warnings about the input, and the parts of it that were not checked."""
     yield from (Result(Level.ERROR, _error_notice(ReadError.of(error))) for error in documents.errors)
     yield from (Result(Level.WARNING, notice) for notice in input_warnings(documents))
     yield from (Result(Level.NOT_CHECKED, replace(notice, name=_NOT_CHECKED)) for notice in documents.unchecked)

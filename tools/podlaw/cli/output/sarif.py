@@ -33,18 +33,17 @@ _DESCRIPTIONS: Final = {
 """What the results of each level mean, and what to do about them."""
 
 _WINDOW: Final = 100
+"""GitHub recognizes a result across commits by a hash of its *window*: this many characters from its line on."""
 
 
 def sarif_log(results: Sequence[Result], notes: Iterable[str]) -> str:
     """Return the log of a run. GitHub needs a file for each result, so errors without one are only notifications."""
     located = [result for result in results if result.notice.file]
     errors = [result.message for result in results if result.level is Level.ERROR]
-    others = [result.message for result in results if result.level is not Level.ERROR and not result.notice.file]
-    notifications = [
-        {"message": {"text": text}, "level": level}
-        for level, texts in (("error", errors), ("note", (*others, *notes)))
-        for text in texts
-    ]
+    unlocated = [result.message for result in results if result.level is not Level.ERROR and not result.notice.file]
+    notifications = [{"message": {"text": text}, "level": "error"} for text in errors]
+    notifications += ({"message": {"text": text}, "level": "note"} for text in (*unlocated, *notes))
+
     rules = {result.notice.name: _rule(result) for result in located}
     windows_of = cache(_windows_of_file)
     run = {
@@ -68,16 +67,22 @@ def _rule(result: Result) -> dict[str, Any]:
 
 def _result(result: Result, windows_of: Callable[[str], list[tuple[str, int]]]) -> dict[str, Any]:
     notice = result.notice
-    line, column = notice.line or 1, notice.column or 1
+    line = notice.line or 1
+    column = notice.column or 1
     region = {"startLine": line, "startColumn": column, "endLine": line, "endColumn": column + 1}
+
     windows = windows_of(notice.file)
-    window = windows[line - 1] if line <= len(windows) else (notice.label or notice.text, 1)
+    if line <= len(windows):
+        fingerprint = line_hash(*windows[line - 1])
+    else:  # the line cannot be read again, as with standard input
+        fingerprint = line_hash(notice.label or notice.text, occurrence=1)
+
     return {
         "ruleId": notice.name,
         "level": _LEVELS[result.level],
         "message": {"text": result.message},
         "locations": [{"physicalLocation": {"artifactLocation": {"uri": _uri(notice.file)}, "region": region}}],
-        "partialFingerprints": {"primaryLocationLineHash": line_hash(*window)},
+        "partialFingerprints": {"primaryLocationLineHash": fingerprint},
     }
 
 
@@ -94,10 +99,11 @@ def _windows_of_file(file: str) -> list[tuple[str, int]]:
 
 
 def line_windows(text: str) -> list[tuple[str, int]]:
-    """Return for each line the characters from its start, without blanks, and which occurrence of them it is."""
+    """Return the window of each line, without blanks, and how often that window has occurred up to there."""
     text = text.replace(" ", "").replace("\t", "") + "\uffff"
     seen: Counter[str] = Counter()
-    windows, start = [], 0
+    windows = []
+    start = 0
     for line in text.split("\n"):
         window = text[start : start + _WINDOW]
         seen[window] += 1
@@ -108,7 +114,8 @@ def line_windows(text: str) -> list[tuple[str, int]]:
 
 def line_hash(window: str, occurrence: int) -> str:
     """Return the fingerprint that GitHub's upload-sarif action expects; it warns about any other."""
-    units = memoryview(window.ljust(_WINDOW, "\0").encode("utf-16", "replace")).cast("H")[1 : _WINDOW + 1]
+    encoded = window.ljust(_WINDOW, "\0").encode("utf-16", "replace")
+    units = memoryview(encoded).cast("H")[1 : _WINDOW + 1]  # the UTF-16 code units after the byte order mark
     value = 0
     for unit in units:
         value = (value * 37 + unit) % 2**64
