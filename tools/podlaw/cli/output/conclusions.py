@@ -10,7 +10,7 @@ def conclusions(found: pb.Conclusions) -> Iterator[tuple[str, str]]:
     """Yield the conclusions by name, as text."""
     for descriptor, value in found.ListFields():
         if descriptor.name == "more":
-            yield from ((name, _other(value[name])) for name in sorted(value))
+            yield from ((name, _conclusion_text(value[name])) for name in sorted(value))
         else:
             yield descriptor.json_name, value if isinstance(value, str) else amounts(value)
 
@@ -20,13 +20,14 @@ def main_conclusions(found: pb.Conclusions) -> Iterator[tuple[str, str]]:
 
     Lists of facts have no text.
     """
-    all_ = {name: text for name, text in conclusions(found) if text}
-    for name, text in all_.items():
-        if not any(name.lower().endswith(other.lower()) and all_[other] == text for other in all_ if other != name):
+    texts = {name: text for name, text in conclusions(found) if text}
+    for name, text in texts.items():
+        with_same_text = (other for other in texts if other != name and texts[other] == text)
+        if not any(name.lower().endswith(other.lower()) for other in with_same_text):
             yield name, text
 
 
-def _other(conclusion: pb.OtherConclusion) -> str:
+def _conclusion_text(conclusion: pb.OtherConclusion) -> str:
     return conclusion.text or ", ".join(conclusion.items) or amounts(dict(conclusion.entries))
 
 

@@ -23,31 +23,37 @@ def framed(problems: Iterable[Problem], places: Sequence[Path], texts: Mapping[s
     ``places`` are the folders or files that were read, ``texts`` the sources that are not files, by name.
     """
     files = _Files(places)
-    files.known = {name: text.split("\n") for name, text in (texts or {}).items()}
-    return "".join(_framed(problem, files) for problem in problems)
+    files.lines_by_file = {name: text.split("\n") for name, text in (texts or {}).items()}
+    return "".join(_format_problem(problem, files) for problem in problems)
 
 
-def _framed(problem: Problem, files: "_Files") -> str:
-    message = _short(problem.message)
+def _format_problem(problem: Problem, files: "_Files") -> str:
+    message = _shorten(problem.message)
     lines = [f"{problem.file}:{problem.line}:{problem.column}: {message}"]
     source = files.line(problem.file, problem.line)
     if source.strip():
-        lines += _frame(source, problem.column - 1, problem.written)
+        lines += _quote_source(source, problem.column - 1, problem.written)
     if problem.hint:
-        lines.append(f"    {_short(problem.hint)}")
+        lines.append(f"    {_shorten(problem.hint)}")
     return "".join(f"{printable(line)}\n" for line in lines)
 
 
-def _frame(source: str, at: int, written: str) -> list[str]:
-    """Return the source line, shortened if it is long, and the carets under the token."""
-    at = max(0, min(at, len(source)))
-    length = max(1, min(token_length(source, at, written), _WIDTH // 2))
-    start = max(0, min(at - _WIDTH // 3, len(source) - _WIDTH)) if len(source) > _WIDTH else 0
-    cut = source[start : start + _WIDTH]
-    before, after = "..." if start else "", "..." if start + _WIDTH < len(source) else ""
-    text = printable((before + cut + after).replace("\t", " "))
-    offset = len(printable((before + source[start:at]).replace("\t", " ")))
-    return [f"    {text}", f"    {' ' * offset}^{'~' * (length - 1)}"]
+def _quote_source(source: str, column: int, written: str) -> list[str]:
+    """Return the source line, and a line with carets under the token at a column, counted from 0."""
+    column = max(0, min(column, len(source)))
+    length = min(token_length(source, column, written), _WIDTH // 2)
+
+    # Of a long line, show a window that has the token after its first third.
+    start = max(0, min(column - _WIDTH // 3, len(source) - _WIDTH))
+    end = start + _WIDTH
+    prefix = "..." if start else ""
+    suffix = "..." if end < len(source) else ""
+
+    source = source.replace("\t", " ")
+    excerpt = printable(prefix + source[start:end] + suffix)
+    indent = " " * len(printable(prefix + source[start:column]))  # escapes make the line longer
+    carets = "^" + "~" * (length - 1)
+    return [f"    {excerpt}", f"    {indent}{carets}"]
 
 
 def token_length(source: str, at: int, written: str) -> int:
@@ -58,7 +64,7 @@ def token_length(source: str, at: int, written: str) -> int:
     return len(token[0]) if token else 1
 
 
-def _short(text: str) -> str:
+def _shorten(text: str) -> str:
     return text if len(text) <= _MAX_MESSAGE else f"{text[:_MAX_MESSAGE]}..."
 
 
@@ -67,17 +73,18 @@ class _Files:
 
     def __init__(self, places: Sequence[Path]) -> None:
         self.places = places
-        self.known: dict[str, list[str]] = {}
+        self.lines_by_file: dict[str, list[str]] = {}
 
     def line(self, file: str, number: int) -> str:
         """Return a line of a file, "" if there is none or it cannot be read."""
-        if file not in self.known:
-            self.known[file] = self._lines(file)
-        lines = self.known[file]
+        if file not in self.lines_by_file:
+            self.lines_by_file[file] = self._read_lines(file)
+        lines = self.lines_by_file[file]
         return lines[number - 1] if 0 < number <= len(lines) else ""
 
-    def _lines(self, file: str) -> list[str]:
-        for path in (path for place in self.places for path in _candidates(place, file)):
+    def _read_lines(self, file: str) -> list[str]:
+        candidates = (path for place in self.places for path in _candidate_paths(place, file))
+        for path in candidates:
             try:
                 with path.open("rb") as opened:
                     text = file_text(opened.read(_MAX_BYTES), "replace")
@@ -87,7 +94,7 @@ class _Files:
         return []
 
 
-def _candidates(place: Path, file: str) -> Iterable[Path]:
+def _candidate_paths(place: Path, file: str) -> Iterable[Path]:
     """Yield the possible paths of a file in a problem: its name begins with the folder that was read or extended."""
     name = place.name or place.resolve().name
     if file.startswith(f"{name}/"):
@@ -97,4 +104,6 @@ def _candidates(place: Path, file: str) -> Iterable[Path]:
     elif (place / MANIFEST).exists() or (place / "policy.yml").exists():
         prefix, _, path = file.partition("/")
         with suppress(PolicyError):
-            yield from (each.path / path for each in rule_files(place).extended if each.path and each.folder == prefix)
+            for base in rule_files(place).extended:
+                if base.path and base.folder == prefix:
+                    yield base.path / path

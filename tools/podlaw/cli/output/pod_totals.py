@@ -2,7 +2,6 @@
 
 import json
 from collections.abc import Iterator
-from contextlib import suppress
 from typing import Final
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
@@ -24,71 +23,91 @@ _BARE_POD: Final = {"metadata": {"name": "pod"}, "spec": {"containers": [{"name"
 def total_lines(answer: Answer, verdict: pb.Verdict, style: Style) -> Iterator[str]:
     """Yield the totals of a Pod, unless they only repeat the amounts of its single container."""
     totals = {"requests": dict(verdict.conclusions.pod_requests), "limits": dict(verdict.conclusions.pod_limits)}
-    own = {(value.list, value.resource, value.value) for value in verdict.values}
-    are_own = own == {(side, *entry) for side, entries in totals.items() for entry in entries.items()}
-    if any(totals.values()) and not (are_own and len(container_names(answer.subject.value)) == 1):
-        yield f"  {style.painted('Totals of the Pod, as the scheduler and quotas count them', 'bold')}"
-        yield from (
-            line
-            for side in totals
-            if totals[side]
-            for line in style.paragraph(f"{side}: {amounts(totals[side])}", 4, 2)
-        )
+    total_amounts = {(side, resource, total) for side in totals for resource, total in totals[side].items()}
+    if not total_amounts:
+        return
+    single_amounts = {(value.list, value.resource, value.value) for value in verdict.values}
+    if total_amounts == single_amounts and len(container_names(answer.subject.value)) == 1:
+        return
+
+    yield f"  {style.painted('Totals of the Pod, as the scheduler and quotas count them', 'bold')}"
+    for side, by_resource in totals.items():
+        if by_resource:
+            yield from style.paragraph(f"{side}: {amounts(by_resource)}", 4, 2)
 
 
 def storage_lines(verdict: pb.Verdict, ask: Ask, style: Style) -> Iterator[str]:
     """Yield the limit on local storage of a Pod, its parts, and what counts against it."""
-    request, storage = (
-        pb.EvaluateRequest(kubernetes=verdict.kubernetes, pod=verdict.pod, question=_BUDGET),
-        pb.LocalStorage(),
-    )
-    with suppress(RefusedQuestion):  # an old copy of the rules lacks the question
+    request = pb.EvaluateRequest(kubernetes=verdict.kubernetes, pod=verdict.pod, question=_BUDGET)
+    try:
         conclusions = ask(request).verdict.conclusions.more
-        fill_message(storage, json.loads(conclusions[_BUDGET].json) if _BUDGET in conclusions else {})
+    except RefusedQuestion:  # an old copy of the rules lacks the question
+        return
+    storage = pb.LocalStorage()
+    if _BUDGET in conclusions:
+        fill_message(storage, json.loads(conclusions[_BUDGET].json))
     if not storage.budget:
         return
+
     consequence = "" if "hasOtherStorageRules" in conclusions else ": above it, the kubelet evicts the Pod"
     yield f"  {style.painted(f'Storage budget {storage.budget}', 'bold')}{consequence}"
-    terms = (f"{term.part} {term.amount}" for term in storage.budget_terms if term.is_counted)
-    yield from style.paragraph(explain_replaced_budget(storage) or f"from the limits of: {', '.join(terms)}", 4, 2)
-    for is_counted, words in ((True, "counts"), (False, "does not count")):
-        parts: dict[str, list[str]] = {}
-        for use in (use for use in storage.uses if use.is_counted == is_counted):
-            parts.setdefault(use.reason, []).append(use.part)
-        for reason, names in parts.items():
-            yield from style.paragraph(f"{words}: {', '.join(names)} ({reason})", 4, 2)
+    terms = ", ".join(f"{term.part} {term.amount}" for term in storage.budget_terms if term.is_counted)
+    yield from style.paragraph(explain_replaced_budget(storage) or f"from the limits of: {terms}", 4, 2)
+    yield from _use_lines(storage, style, is_counted=True)
+    yield from _use_lines(storage, style, is_counted=False)
+
+
+def _use_lines(storage: pb.LocalStorage, style: Style, *, is_counted: bool) -> Iterator[str]:
+    """Yield the parts of a Pod that count against its budget, or those that do not, grouped by the reason."""
+    parts_by_reason: dict[str, list[str]] = {}
+    for use in storage.uses:
+        if use.is_counted == is_counted:
+            parts_by_reason.setdefault(use.reason, []).append(use.part)
+
+    verb = "counts" if is_counted else "does not count"
+    for reason, parts in parts_by_reason.items():
+        yield from style.paragraph(f"{verb}: {', '.join(parts)} ({reason})", 4, 2)
 
 
 def default_lines(answer: Answer, verdict: pb.Verdict, ask: Ask, style: Style) -> Iterator[str]:
     """Yield what a container without amounts gets from a LimitRange, by asking about such a Pod."""
     inputs = {"pod": _BARE_POD, "limitRanges": [answer.subject.value]}
     try:
-        bare = ask(request_with(inputs, pb.EvaluateRequest(kubernetes=verdict.kubernetes))).verdict
+        pod_verdict = ask(request_with(inputs, pb.EvaluateRequest(kubernetes=verdict.kubernetes))).verdict
     except RefusedQuestion:
         return
-    given: dict[str, dict[str, str]] = {}
-    for value in (value for value in bare.values if not value.origin.rule.house):
-        given.setdefault(value.list, {})[value.resource] = value.value
-    yield f"  {style.painted('A container without amounts gets' + ('' if given else ' nothing'), 'bold')}"
-    for side in sorted(given, reverse=True):
-        yield from style.paragraph(f"{side}: {amounts(given[side])}", 4, 2)
-    for finding in rejections_among(bare.findings):
+
+    # What house rules add or reject does not come from the LimitRange.
+    defaults: dict[str, dict[str, str]] = {}
+    for value in pod_verdict.values:
+        if not value.origin.rule.house:
+            defaults.setdefault(value.list, {})[value.resource] = value.value
+
+    title = "A container without amounts gets" if defaults else "A container without amounts gets nothing"
+    yield f"  {style.painted(title, 'bold')}"
+    for side in sorted(defaults, reverse=True):  # requests, then limits
+        yield from style.paragraph(f"{side}: {amounts(defaults[side])}", 4, 2)
+    for finding in rejections_among(pod_verdict.findings):
         if finding.reported and not finding.rule.house:
             yield from style.paragraph(f"Its Pod is rejected: {labelled(finding)}", 4, 2)
 
 
 def stored_defaults(subject: Subject, verdict: pb.Verdict, ask: Ask) -> set[str]:
-    """Return the paths of the amounts that a LimitRange gave a stored Pod, unless a resize may have replaced them."""
-    if subject.kind != POD or subject.owner is not None or at(subject.value, ("metadata", "generation"), 1) != 1:
+    """Return the paths of the amounts that a LimitRange gave a stored Pod."""
+    if subject.kind != POD or subject.owner is not None:
         return set()
-    wanted = pb.EvaluateRequest(kubernetes=verdict.kubernetes, question=_DEFAULTS)
+    if at(subject.value, ("metadata", "generation"), 1) != 1:  # a resize may have replaced them
+        return set()
+
+    question = pb.EvaluateRequest(kubernetes=verdict.kubernetes, question=_DEFAULTS)
     try:
-        found = ask(request_with({"pod": subject.value}, wanted)).verdict.conclusions.more[_DEFAULTS]
+        conclusions = ask(request_with({"pod": subject.value}, question)).verdict.conclusions.more
     except RefusedQuestion:  # an old copy of the rules lacks the question
         return set()
-    return {f"{path}[{name}]" for path, names in json.loads(found.json or "{}").items() for name in names}
+    resources_by_path = json.loads(conclusions[_DEFAULTS].json or "{}")
+    return {f"{path}[{resource}]" for path, resources in resources_by_path.items() for resource in resources}
 
 
 def explain_replaced_budget(storage: pb.LocalStorage) -> str:
-    """Return the reason for a budget that is no total of limits, whose only part is the Pod; "" for any other."""
+    """Say why a budget is set for the Pod as a whole; "" if it is the usual total of limits."""
     return next((f"because {term.reason}" for term in storage.budget_terms if term.part == "the Pod"), "")

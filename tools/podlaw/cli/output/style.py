@@ -11,6 +11,7 @@ from podlaw.cli.output.text import printable
 
 PIPED_WIDTH: Final = 80
 MAX_WIDTH: Final = 120
+_MIN_WIDTH: Final = 40
 
 _SIGNS: Final = {"refused": "✗", "admitted": "✓", "warning": "!", "error": "?"}
 _LETTERS: Final = {"refused": "x", "admitted": "+", "warning": "!", "error": "?"}
@@ -28,10 +29,13 @@ class Style:
     @classmethod
     def of(cls, stream: TextIO) -> "Style":
         """Return the style that a stream supports."""
-        terminal = stream.isatty()
-        width = min(shutil.get_terminal_size((PIPED_WIDTH, 0)).columns, MAX_WIDTH) if terminal else PIPED_WIDTH
-        colours = terminal and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
-        return cls(max(width, 40), colours, _can_show_signs(stream))
+        if not stream.isatty():
+            return cls(signs=_can_show_signs(stream))
+
+        columns = shutil.get_terminal_size((PIPED_WIDTH, 0)).columns
+        width = max(_MIN_WIDTH, min(columns, MAX_WIDTH))
+        colours = not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
+        return cls(width, colours, _can_show_signs(stream))
 
     def sign(self, kind: str) -> str:
         """Return the sign of an outcome (``refused``, ``admitted``, ``warning`` or ``error``) in its colour."""
@@ -43,25 +47,28 @@ class Style:
 
     def heading(self, kind: str, title: str, place: str = "") -> str:
         """Return a line with a sign, a title, and a place at its right end, or below it if they do not fit."""
-        title, place = printable(title), printable(place)
-        if len(title) > self.width - 2:
+        title = printable(title)
+        place = printable(place)
+        room = self.width - 2  # after the sign and a space
+        if len(title) > room:
             title = "\n".join(self.paragraph(title, 2)).removeprefix("  ")
-        gap = self.width - 2 - len(title.rpartition("\n  ")[2]) - len(place)
+
+        _, _, last_line = title.rpartition("\n  ")
+        gap = room - len(last_line) - len(place)
         between = " " * gap if gap > 1 else "\n  "
         return f"{self.sign(kind)} {self.painted(title, 'bold')}{between}{self.painted(place, 'dim')}".rstrip()
 
     def paragraph(self, text: str, indent: int, hanging: int = 0) -> Iterator[str]:
         """Yield a text wrapped to the line width; ``hanging`` indents all lines but the first further."""
-        first, others = " " * indent, " " * (indent + hanging)
         lines = textwrap.wrap(
             printable(text),
             self.width,
-            initial_indent=first,
-            subsequent_indent=others,
+            initial_indent=" " * indent,
+            subsequent_indent=" " * (indent + hanging),
             break_long_words=False,
             break_on_hyphens=False,
         )
-        yield from map(printable, lines)  # wrapping can move a command to the start of a line
+        yield from map(printable, lines)  # wrapping can move `::` to the start of a line, where CI runs it
 
 
 def _can_show_signs(stream: TextIO) -> bool:

@@ -1,10 +1,10 @@
-"""Words and characters of the output."""
+"""Escapes text from the input, so that it cannot control a terminal, a CI runner or a shell."""
 
 import json
 import re
 import shlex
 import sys
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import Final
 
 _COMMAND: Final = re.compile(r"(?<=#)#(?=\w*\[)")
@@ -23,14 +23,20 @@ def printable(text: str) -> str:
 
 def printable_lines(text: str) -> str:
     """Escape as :func:`printable` does, but keep line ends. The escapes are also those of YAML in double quotes."""
-    text = _NOT_ASCII.sub(lambda match: match[0] if match[0].isprintable() else ascii(match[0])[1:-1], text)
+    text = _NOT_ASCII.sub(lambda match: _escape_unprintable(match[0], ascii), text)
     return _LINE_COMMAND.sub(r"\1\\x3a", _COMMAND.sub(r"\\x23", text))
 
 
 def printable_json(text: str) -> str:
     """Return JSON with the same value that cannot control a terminal or a CI runner."""
-    text = _NOT_ASCII.sub(lambda match: match[0] if match[0].isprintable() else json.dumps(match[0])[1:-1], text)
+    text = _NOT_ASCII.sub(lambda match: _escape_unprintable(match[0], json.dumps), text)
     return _COMMAND.sub(r"\\u0023", text)
+
+
+def _escape_unprintable(character: str, to_literal: Callable[[str], str]) -> str:
+    if character.isprintable():
+        return character
+    return to_literal(character)[1:-1]  # without the quotes
 
 
 def write_errors(errors: Iterable[str]) -> None:
@@ -42,10 +48,10 @@ def quoted(word: str) -> str:
     """Quote a word for a shell; a word with unprintable characters becomes `$'...'` with escaped bytes."""
     if printable(word) == word:
         return shlex.quote(word)
-    return f"$'{''.join(map(_escaped, word))}'"
+    return f"$'{''.join(map(_escape_for_shell, word))}'"
 
 
-def _escaped(character: str) -> str:
+def _escape_for_shell(character: str) -> str:
     if character in "\\'":
         return f"\\{character}"
     if character.isprintable() and character != "#":
