@@ -13,8 +13,8 @@ from importlib import import_module
 def runner(command: str) -> Callable[[argparse.Namespace], int]:
     """Return a function that runs a command; it imports the module of the command when it is called."""
 
-    def run(given: argparse.Namespace) -> int:
-        status: int = import_module(f"podlaw.cli.commands.{command}").run(given)
+    def run(options: argparse.Namespace) -> int:
+        status: int = import_module(f"podlaw.cli.commands.{command}").run(options)
         return status
 
     return run

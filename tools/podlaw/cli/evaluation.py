@@ -1,4 +1,8 @@
-"""Reads manifests, evaluates them and prints the answers: the steps that several commands share."""
+"""Reads manifests, evaluates them and prints the answers: the steps that several commands share.
+
+A command reads its input with :func:`readable`, and passes it to :func:`show`. Options that only some commands have
+are read with ``getattr``.
+"""
 
 import argparse
 import sys
@@ -7,10 +11,10 @@ from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
+from podlaw.answers import pipeline
 from podlaw.answers.answer import Answer, Outcome
 from podlaw.answers.input_names import InputNames
 from podlaw.answers.local_client import LocalClient
-from podlaw.answers.pipeline import answers
 from podlaw.cli.output.on_node import name_inputs
 from podlaw.cli.output.results import is_clean
 from podlaw.cli.output.style import Style
@@ -32,50 +36,100 @@ if TYPE_CHECKING:
 
 _NOTHING_CHECKED: Final = "nothing that creates Pods was checked"
 
+_TextFormat = Callable[[Sequence[Answer], Documents, Style], Iterable[str]]
+
 
 def show(
-    documents: Documents | None,
-    options: argparse.Namespace,
-    wanted: pb.EvaluateRequest,
-    as_text: Callable[[Sequence[Answer], Documents, Style], Iterable[str]],
+    documents: Documents | None, options: argparse.Namespace, wanted: pb.EvaluateRequest, as_text: _TextFormat
 ) -> int:
-    """Evaluate the objects, print the answers in the format of the options, and return the exit status."""
-    if documents is None:
+    """Evaluate the objects, print the answers, and return the exit status.
+
+    ``wanted`` is the template for each object's request, and ``as_text`` makes the lines for `--output text`.
+    """
+    if documents is None:  # reading has reported why
         return 2
-    answer = _answers_for_report if options.output == "html" else answers_for
+
     try:
-        found = list(answer(documents, options, wanted)) if documents.subjects else []
+        answers = _evaluate(documents, options, wanted)
     except RequestError as error:
         write_errors(InputNames().text(violation.field, violation.description) for violation in error.violations)
         return 2
-    found = _with_deaths(found, documents, options)
-    require_a_verdict(found, documents, options)
-    is_strict = getattr(options, "strict", False)
-    if options.output == "text":
-        name_inputs(found, documents)
-        sys.stdout.write("".join(f"{line}\n" for line in as_text(found, documents, Style.of(sys.stdout))))
-    else:
-        from podlaw.cli.output.formats import formatted
+    answers = _add_deaths(answers, documents, options)
+    require_a_verdict(answers, documents, options)
 
-        sys.stdout.write(formatted(options.output, found, documents, is_strict=is_strict))
-    return status_of(found, documents, is_strict=is_strict)
+    sys.stdout.write(_format_answers(answers, documents, options, as_text))
+    return status_of(answers, documents, is_strict=getattr(options, "strict", False))
 
 
-def _with_deaths(found: list[Answer], documents: Documents, options: argparse.Namespace) -> list[Answer]:
-    """Return the answers, with the deaths in the status of saved Pods. Other input loads no rules for them."""
-    if not any(answer.subject.kind == POD and at(answer.subject.value, ("status",)) for answer in found):
-        return found
+def _evaluate(documents: Documents, options: argparse.Namespace, wanted: pb.EvaluateRequest) -> list[Answer]:
+    if not documents.subjects:
+        return []
+    if options.output == "html":
+        return _evaluate_for_html(documents, options, wanted)
+    return list(answers_for(documents, options, wanted))
+
+
+def _evaluate_for_html(documents: Documents, options: argparse.Namespace, wanted: pb.EvaluateRequest) -> list[Answer]:
+    """Return the answers with their checks, and with the values on a node: an assumed one, if the input has none."""
+    from podlaw.page.report import ASSUMED_NODE, LATER
+
+    wanted.trace = pb.TRACE_LEVEL_CHECKS
+    answers = list(answers_for(documents, options, wanted, node=ASSUMED_NODE))
+    if any(map(_lacks_node_rules, answers)):  # ask such rules separate questions instead
+        return list(answers_for(documents, options, wanted, LATER))
+
+    # Whether a Pod fits on an assumed node says nothing about the user's cluster.
+    units_with_node = {part.unit for part in documents.parts if _has_node(part)}
+    for answer in answers:
+        if answer.verdict is not None and answer.unit not in units_with_node:
+            _remove_fit_findings(answer.verdict)
+    return answers
+
+
+def _lacks_node_rules(answer: Answer) -> bool:
+    """Whether the rules, such as an old copy, cannot say in one call what a Pod gets on a node."""
+    return answer.verdict is not None and any(gap.input == "policy" for gap in answer.verdict.on_node.unknown)
+
+
+def _has_node(documents: Documents) -> bool:
+    return any(item.kind == "Node" for item in documents.state.objects)
+
+
+def _remove_fit_findings(verdict: pb.Verdict) -> None:
+    about_fit = [finding for finding in verdict.findings if topic_of(finding) == FindingTopic.FIT]
+    for finding in about_fit:
+        verdict.findings.remove(finding)
+
+
+def _add_deaths(answers: list[Answer], documents: Documents, options: argparse.Namespace) -> list[Answer]:
+    """Return the answers with the evictions and OOM kills that the status of saved Pods reports."""
+    if not any(answer.subject.kind == POD and at(answer.subject.value, ("status",)) for answer in answers):
+        return answers  # without loading the rules of the diagnosis
+
     from podlaw.diagnosis.saved import with_deaths
 
     with client_for(options) as client:
-        return list(with_deaths(found, documents, client.ask))
+        return list(with_deaths(answers, documents, client.ask))
+
+
+def _format_answers(
+    answers: Sequence[Answer], documents: Documents, options: argparse.Namespace, as_text: _TextFormat
+) -> str:
+    if options.output == "text":
+        name_inputs(answers, documents)
+        return "".join(f"{line}\n" for line in as_text(answers, documents, Style.of(sys.stdout)))
+
+    from podlaw.cli.output.formats import formatted
+
+    return formatted(options.output, answers, documents, is_strict=getattr(options, "strict", False))
 
 
 def require_a_verdict(found: Sequence[Answer], documents: Documents, options: argparse.Namespace) -> None:
-    """Report an error if units that do not render, or their limits, leave no Pod or claim with a verdict."""
+    """Report an error if no Pod or claim has a verdict, because units do not render or their limits are unknown."""
     # A strict run fails anyway, and one for changed files leaves the others out.
     if documents.errors or any(getattr(options, name, None) for name in ("allow_empty", "strict", "changed")):
         return
+
     decided = (answer for answer in found if answer.outcome is not Outcome.NOT_CHECKED)
     has_verdict = any(answer.refused or answer.subject.kind not in LIMITING for answer in decided)
     if not has_verdict and _has_open_units(documents):
@@ -84,42 +138,26 @@ def require_a_verdict(found: Sequence[Answer], documents: Documents, options: ar
 
 
 def _has_open_units(documents: Documents) -> bool:
-    """Whether a unit does not render, or has no limits and may need those of another. A doubtful file fails no run."""
-    of_files = {gap.reason for part in documents.parts for gap in part.gaps}
+    """Whether a unit does not render, or has no limits and may need those of another."""
+    # A doubt about a single file must not fail the run.
+    doubts_about_files = {gap.reason for part in documents.parts for gap in part.gaps}
     for part in documents.parts:
-        limited = {subject.namespace for subject in part.subjects if subject.kind in LIMITING}
-        if any(name not in limited and reason not in of_files for (_, name), reason in part.state.gaps.items()):
-            return True
+        limited_namespaces = {subject.namespace for subject in part.subjects if subject.kind in LIMITING}
+        for (_, namespace), reason in part.state.gaps.items():
+            if namespace not in limited_namespaces and reason not in doubts_about_files:
+                return True
     return False
 
 
 def status_of(found: Sequence[Answer], documents: Documents, *, is_strict: bool) -> int:
-    """Return the exit status of a whole run."""
+    """Return the exit status of a whole run: that of its answers, its errors of reading, and `--strict`."""
     if documents.errors:
         return 2
     if status := exit_status(found):
         return status
-    return int(is_strict and not is_clean(found, documents))
-
-
-def _answers_for_report(
-    documents: Documents, options: argparse.Namespace, wanted: pb.EvaluateRequest
-) -> Iterator[Answer]:
-    """Yield the answers with their checks, and with the values on a node: an assumed one, if the input has none."""
-    from podlaw.page.report import ASSUMED_NODE, LATER
-
-    wanted.trace = pb.TRACE_LEVEL_CHECKS
-    found = list(answers_for(documents, options, wanted, node=ASSUMED_NODE))
-    lacking = {gap.input for answer in found if answer.verdict for gap in answer.verdict.on_node.unknown}
-    if "policy" in lacking:
-        yield from answers_for(documents, options, wanted, LATER)
-        return
-    with_node = {part.unit for part in documents.parts if any(one.kind == "Node" for one in part.state.objects)}
-    for answer in found:
-        if answer.verdict is not None and answer.unit not in with_node:  # the room of an assumed node says nothing
-            for finding in [one for one in answer.verdict.findings if topic_of(one) == FindingTopic.FIT]:
-                answer.verdict.findings.remove(finding)
-        yield answer
+    if is_strict and not is_clean(found, documents):
+        return 1
+    return 0
 
 
 def readable(options: argparse.Namespace) -> Documents | None:
@@ -128,29 +166,36 @@ def readable(options: argparse.Namespace) -> Documents | None:
 
 
 def checked(documents: Documents, options: argparse.Namespace) -> Documents | None:
-    """Report the errors of reading; return None if there is nothing else to say."""
+    """Report the errors of reading, and an input with nothing to evaluate; return None if no report is to follow."""
     write_errors(documents.errors)
-    if (
-        (documents.subjects and not documents.emptiness)
-        or documents.has_variables
-        or getattr(options, "allow_empty", False)
-    ):
+    has_subjects = documents.subjects and not documents.emptiness
+    if has_subjects or documents.has_variables or getattr(options, "allow_empty", False):
         return documents
+
+    # There is nothing to evaluate, so any subjects are limits.
     for part in documents.parts:
         part.subjects = [replace(limit, unchecked="there is no Pod or claim to apply it to") for limit in part.subjects]
     if not documents.errors:
-        kinds = documents.skipped_kinds
-        reason = f", only {kinds}" if kinds else ""
-        if documents.emptiness:
-            reason = f": {documents.emptiness}"
-        elif documents.unchecked:
-            reason = f": {_NOTHING_CHECKED}"
-        empty = [ReadError(file, "is empty", file) for file in documents.commented_out if not documents.subjects]
-        documents.errors += empty or [f"nothing to evaluate{reason}"]
+        documents.errors += _explain_emptiness(documents)
         write_errors(documents.errors)
-    is_text = getattr(options, "output", "text") == "text"
-    has_report = documents.subjects or documents.unchecked or documents.warnings or not is_text
+
+    if getattr(options, "output", "text") != "text":
+        return documents  # the other formats include the errors
+    has_report = documents.subjects or documents.unchecked or documents.warnings
     return documents if has_report else None
+
+
+def _explain_emptiness(documents: Documents) -> list[str]:
+    """Return the errors that say why there is nothing to evaluate."""
+    if documents.commented_out and not documents.subjects:
+        return [ReadError(file, "is empty", file) for file in documents.commented_out]
+    if documents.emptiness:
+        return [f"nothing to evaluate: {documents.emptiness}"]
+    if documents.unchecked:
+        return [f"nothing to evaluate: {_NOTHING_CHECKED}"]
+    if documents.skipped_kinds:
+        return [f"nothing to evaluate, only {documents.skipped_kinds}"]
+    return ["nothing to evaluate"]
 
 
 def answers_for(
@@ -162,16 +207,19 @@ def answers_for(
 ) -> Iterator[Answer]:
     """Evaluate all objects, here or on a server, as :func:`podlaw.answers.pipeline.answers` does."""
     wanted.kubernetes = options.kubernetes or documents.kubernetes
-    if assumed := getattr(options, "assumed_usage", None):
-        given, node = node, pb.NodeState(assumed_usage=assumed)
-        node.MergeFrom(given or pb.NodeState())
+    if assumed_usage := getattr(options, "assumed_usage", None):
+        node_with_usage = pb.NodeState(assumed_usage=assumed_usage)
+        if node is not None:
+            node_with_usage.MergeFrom(node)
+        node = node_with_usage
+
     with client_for(options) as client:
-        yield from answers(documents, wanted, client.ask, later, node=node, observe=progress_of(documents))
+        yield from pipeline.answers(documents, wanted, client.ask, later, node=node, observe=progress_of(documents))
 
 
 def progress_of(documents: Documents) -> Callable[[Iterable[Answer]], Iterable[Answer]]:
-    """Return what shows how many objects are evaluated, and stops at an unknown Kubernetes version."""
-    return lambda found: logged(require_known_version(found), total=len(documents.subjects), what="evaluated")
+    """Return a wrapper for a stream of answers, which shows progress and stops at an unknown Kubernetes version."""
+    return lambda answers: logged(require_known_version(answers), total=len(documents.subjects), what="evaluated")
 
 
 def require_known_version(found: Iterable[Answer]) -> Iterator[Answer]:
@@ -193,5 +241,5 @@ def client_for(options: argparse.Namespace) -> "AbstractContextManager[LocalClie
 
 def exit_status(found: Iterable[Answer]) -> int:
     """Return 2 if an object has no answer, else 1 if one is rejected, else 0."""
-    kinds = {2 if answer.verdict is None else int(answer.refused) for answer in found}
-    return max(kinds, default=0)
+    statuses = {2 if answer.verdict is None else int(answer.refused) for answer in found}
+    return max(statuses, default=0)

@@ -32,61 +32,78 @@ def show_diff(options: argparse.Namespace) -> int:
     """Print the safe fixes as a diff; return the exit status for the files as they are."""
     if options.output != "text":
         raise SettingsError("--diff prints a diff: leave out -o")
-    plan, files = _plan(options, settings_for(options))
+    plan, files = _plan_fixes(options, settings_for(options))
     if checked(plan.before.documents, options) is None:
         return 2
+
+    # Only the diff goes to standard output, so that it can be piped into `patch`.
     sys.stdout.write(diff_text(plan, files))
     sys.stdout.flush()
     lines = plan_lines(plan, files, Style.of(sys.stderr), options.verbose, is_saved=False)
     sys.stderr.write("".join(f"{line}\n" for line in lines))
-    found = list(plan.before.answers.values())
-    require_a_verdict(found, plan.before.documents, options)
-    return status_of(found, plan.before.documents, is_strict=options.strict)
+
+    current_answers = list(plan.before.answers.values())
+    require_a_verdict(current_answers, plan.before.documents, options)
+    return status_of(current_answers, plan.before.documents, is_strict=options.strict)
 
 
 def fixed(options: argparse.Namespace) -> Documents | None:
     """Write the safe fixes and say so; return what is in the files then, as :func:`readable` does."""
     settings = settings_for(options)
-    plan, files = _plan(options, settings)
+    plan, files = _plan_fixes(options, settings)
     files.save(plan.draft.files)
+
     stream = sys.stdout if options.output == "text" else sys.stderr
     if lines := list(plan_lines(plan, files, Style.of(stream), options.verbose, is_saved=True)):
         stream.write("".join(f"{line}\n" for line in (*lines, "")))
-    return checked(read(options.filename, options.namespace, replace(settings, draft=plan.draft.saved)), options)
+
+    documents = read(options.filename, options.namespace, replace(settings, draft=plan.draft.saved))
+    return checked(documents, options)
 
 
-def _plan(options: argparse.Namespace, settings: Settings) -> tuple[Plan, WritableFiles]:
-    for name in options.filename:
-        if name == "-" or (Path(name).exists() and not (Path(name).is_file() or Path(name).is_dir())):
-            what = "standard input" if name == "-" else name
-            raise SettingsError(f"--fix and --diff work on files: save {what} to a file, and name that with -f")
+def _plan_fixes(options: argparse.Namespace, settings: Settings) -> tuple[Plan, WritableFiles]:
+    """Work out the safe fixes, without changing any file."""
+    _require_files(options.filename)
     if not settings.render:
         raise SettingsError("--fix and --diff render the input to check each change: leave out --no-render")
+
     files = WritableFiles(options.filename, settings, will_save=not options.diff)
     with client_for(options) as client, tempfile.TemporaryDirectory(prefix="podlaw-") as folder:
-        run = partial(_run, options, _remembering(client.ask))
+        ask = _cache_responses(client.ask)
         rules = FixRules(Policy.load(rules_folder(options.rules)))
-        whole = partial(run, replace(settings, changed=()))
-        selected = partial(run, settings) if settings.changed else whole
-        return Planner(files, Path(folder), rules, selected, whole).plan(), files
+        # --changed selects what to fix, but an edit can also affect the rest of the input.
+        run_all = partial(_run_draft, options, ask, replace(settings, changed=()))
+        run_selected = partial(_run_draft, options, ask, settings) if settings.changed else run_all
+        return Planner(files, Path(folder), rules, run_selected, run_all).plan(), files
 
 
-def _run(options: argparse.Namespace, ask: Ask, settings: Settings, draft: Draft) -> Run:
+def _require_files(names: list[str]) -> None:
+    """Raise an error for standard input, pipes and devices, which cannot be edited."""
+    for name in names:
+        path = Path(name)
+        if name == "-" or (path.exists() and not path.is_file() and not path.is_dir()):
+            label = "standard input" if name == "-" else name
+            raise SettingsError(f"--fix and --diff work on files: save {label} to a file, and name that with -f")
+
+
+def _run_draft(options: argparse.Namespace, ask: Ask, settings: Settings, draft: Draft) -> Run:
+    """Read the input with the unsaved edits of a draft, and prepare its evaluation."""
     documents = read(options.filename, options.namespace, replace(settings, draft=draft))
     wanted = pb.EvaluateRequest(advice=True, advice_verdicts=True, kubernetes=documents.kubernetes)
     return Run(documents, lambda observe: require_known_version(answers(documents, wanted, ask, observe=observe)))
 
 
-def _remembering(ask: Ask) -> Ask:
+def _cache_responses(ask: Ask) -> Ask:
     """Return a function that asks each question once: a change leaves most objects as they are."""
     responses: dict[bytes, bytes] = {}
     started = now()
 
-    def remembered(request: pb.EvaluateRequest) -> pb.EvaluateResponse:
-        request.time = request.time and started  # or each second would make all questions new
+    def ask_once(request: pb.EvaluateRequest) -> pb.EvaluateResponse:
+        if request.time:
+            request.time = started  # or each second would make all questions new
         key = request.SerializeToString(deterministic=True)
         if key not in responses:
             responses[key] = ask(request).SerializeToString()
         return pb.EvaluateResponse.FromString(responses[key])
 
-    return remembered
+    return ask_once

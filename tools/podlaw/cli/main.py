@@ -18,34 +18,49 @@ from podlaw.manifests.settings_error import SettingsError
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
-    """Run the command and return its exit status."""
-    sys.stdout = sys.stdout or open(os.devnull, "w", encoding="utf-8")  # noqa: PTH123, SIM115 - closed by the caller
-    given = parse(sys.argv[1:] if arguments is None else arguments)
-    for stream in (sys.stdout, sys.stderr):
-        if isinstance(stream, io.TextIOWrapper):
-            stream.reconfigure(errors="backslashreplace")  # works with every encoding of the terminal
+    """Parse the arguments, run the command, and return its exit status: 2 if it could not do its work."""
+    # Python has no `sys.stdout` if the caller has closed it, as in `podlaw >&-`.
+    sys.stdout = sys.stdout or open(os.devnull, "w", encoding="utf-8")  # noqa: PTH123, SIM115 - open until the exit
+    options = parse(sys.argv[1:] if arguments is None else arguments)
+    _escape_unencodable_output()
+
     try:
-        may_lack_rules = warn_of_folders(given)
-        status: int = given.run(given)
-        sys.stdout.flush()
+        return _run_command(options)
     except BrokenPipeError:  # the reader of the output has closed the pipe
         _stop_writing()
-        return 2
     except OSError as error:  # such as a full disk or a deleted file
         place = f"{error.filename}: " if error.filename else ""
         write_errors([f"{place}{error.strerror or error}"])
         _stop_writing()
-        return 2
     except PolicyError as error:
-        from podlaw.cli.output.frames import framed
-
-        problems = framed(error.problems, _places(given))
-        sys.stderr.write(f"{problems}podlaw: the rules have {counted(len(error.problems), 'problem')}\n")
-        return 2
+        _report_rule_problems(error, options)
     except (NoRulesError, RequestError, SettingsError) as error:
         sys.stderr.write(printable_lines(f"podlaw: {error}\n"))
-        return 2
-    return status or int(may_lack_rules and getattr(given, "strict", False))
+    return 2
+
+
+def _run_command(options: argparse.Namespace) -> int:
+    may_lack_rules = warn_of_folders(options)
+    status: int = options.run(options)
+    sys.stdout.flush()  # a write that fails must do so here, where it is reported
+
+    if not status and may_lack_rules and getattr(options, "strict", False):
+        return 1
+    return status
+
+
+def _escape_unencodable_output() -> None:
+    """Make the output work with every encoding of the terminal."""
+    for stream in (sys.stdout, sys.stderr):
+        if isinstance(stream, io.TextIOWrapper):
+            stream.reconfigure(errors="backslashreplace")
+
+
+def _report_rule_problems(error: PolicyError, options: argparse.Namespace) -> None:
+    from podlaw.cli.output.frames import framed
+
+    problems = framed(error.problems, _rule_paths(options))
+    sys.stderr.write(f"{problems}podlaw: the rules have {counted(len(error.problems), 'problem')}\n")
 
 
 def _stop_writing() -> None:
@@ -54,9 +69,9 @@ def _stop_writing() -> None:
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
 
 
-def _places(given: argparse.Namespace) -> list[Path]:
+def _rule_paths(options: argparse.Namespace) -> list[Path]:
     """Return the paths of the rules and tests that a command uses."""
-    if "old" in given:
-        return [given.old, given.new]
-    tests: list[Path] = getattr(given, "tests", None) or []
-    return [*tests, rules_folder(getattr(given, "folder", None) or given.rules)]
+    if "old" in options:  # `rules diff`
+        return [options.old, options.new]
+    tests: list[Path] = getattr(options, "tests", None) or []
+    return [*tests, rules_folder(getattr(options, "folder", None) or options.rules)]
