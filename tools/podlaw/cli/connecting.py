@@ -8,8 +8,8 @@ from podlaw.cluster.connection import Connection, connect
 def connection_for(options: argparse.Namespace, context: str | None = None) -> Connection:
     """Connect to a context, by default that of the options; raise :class:`ClusterError`."""
     fields = {key: getattr(options, key.replace("-", "_"), None) for key in ("as", "as-uid", "as-groups")}
-    given = {key: value for key, value in fields.items() if value}
-    return connect(options.kubeconfig, options.context if context is None else context, given)
+    impersonation = {key: value for key, value in fields.items() if value}
+    return connect(options.kubeconfig, options.context if context is None else context, impersonation)
 
 
 def impersonation_flags(options: argparse.Namespace) -> list[str]:

@@ -2,11 +2,11 @@
 
 import argparse
 import json
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from dataclasses import replace
-from itertools import chain
+from itertools import chain, product
 from pathlib import Path
-from typing import Final, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from podlaw.cli.cluster_version import common_minors, covered_version
 from podlaw.cli.connecting import connection_for
@@ -25,7 +25,6 @@ from podlaw.cluster.resources import (
     QUOTAS,
     WORKLOADS,
     Resource,
-    Wanted,
     wanted,
 )
 from podlaw.diagnosis.inventory import BUILT_IN, Inventory, name_of
@@ -37,7 +36,7 @@ from podlaw.manifests.classes import PRIORITY_CLASS, RUNTIME_CLASS
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import items_at, text_at
-from podlaw.manifests.kinds import shipped_kinds
+from podlaw.manifests.kinds import Kinds, shipped_kinds
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.state import SURROUNDINGS, ClusterState
 from podlaw.manifests.subjects import CLAIM, POD, QUOTA, DryRun, Source, Subject
@@ -57,11 +56,11 @@ class Live:
 
     def all(self, resource: Resource, namespace: str = "", **query: str) -> Iterator[Source]:
         """Yield the objects of a resource, in pages."""
-        yield from self._sources(lambda: self.cluster.all(resource, namespace, **query))
+        yield from self._read_until_error(lambda: self.cluster.all(resource, namespace, **query))
 
     def one(self, resource: Resource, name: str, namespace: str = "", subresource: str = "") -> Iterator[Source]:
         """Yield one object, or what a subresource of it answers."""
-        yield from self._sources(lambda: [self.cluster.one(resource, name, namespace, subresource)])
+        yield from self._read_until_error(lambda: [self.cluster.one(resource, name, namespace, subresource)])
 
     def kubelet(self, node: str, subresource: str) -> list[Source]:
         """Return what the kubelet of a node answers; its silence is an error like any other."""
@@ -72,7 +71,7 @@ class Live:
             self.errors.append(f"the kubelet of node {node} does not answer ({reason})")
             return []
 
-    def _sources(self, read: Callable[[], Iterable[bytes]]) -> Iterator[Source]:
+    def _read_until_error(self, read: Callable[[], Iterable[bytes]]) -> Iterator[Source]:
         """Yield what the cluster answers, up to the first error."""
         try:
             for data in read():
@@ -82,17 +81,21 @@ class Live:
 
 
 class Selection(NamedTuple):
-    """What to read from a cluster, and for which rules: those of some folders, or with none, those of a server."""
+    """What to read from a cluster."""
 
     rules: Sequence[Path | None]
+    """The rules folders that will evaluate the objects. None is the default folder; with `--server` it is empty."""
     names: Sequence[str] = ()
+    """Objects or resources, named as for kubectl; empty for all workloads."""
     is_everywhere: bool = False
+    """Whether to read all namespaces."""
     dry_run: bool = False
 
     @classmethod
     def of(cls, options: argparse.Namespace) -> "Selection":
         """Return what the options of ``why`` select."""
-        return cls(() if options.server else (options.rules,), options.names, options.all_namespaces, options.dry_run)
+        folders = () if options.server else (options.rules,)
+        return cls(folders, options.names, options.all_namespaces, options.dry_run)
 
 
 def inventory_for(options: argparse.Namespace) -> Inventory:
@@ -103,50 +106,44 @@ def inventory_for(options: argparse.Namespace) -> Inventory:
 def live_documents(
     options: argparse.Namespace, inventory: Inventory | None = None, selection: Selection | None = None
 ) -> Documents:
-    """Return the objects that the options name, or those of files, with the bounds of their namespaces.
-
-    The version of the server becomes that of the evaluation, unless the options name one.
+    """Return the objects that the options name, or those of files, with the limits of their namespaces.
 
     :raises ClusterError: if the cluster cannot be used; objects that cannot be read are errors of the documents.
     """
     selection = selection or Selection.of(options)
     inventory = inventory or Inventory(connection_for(options), is_everywhere=selection.is_everywhere)
     live = Live(inventory.cluster)
-    version = options.kubernetes or covered_version(
-        live.cluster.version(), _minors(options, selection), live.cluster.name
-    )
+    version = _choose_version(options, selection, live.cluster)
     namespace = options.namespace or live.cluster.namespace
     settings = replace(settings_for(options), limit_ranges=(), kubernetes=version)
-    table = settings.kinds or shipped_kinds()
+    workload_kinds = settings.kinds or shipped_kinds()
+
+    # Read the objects to evaluate.
     if options.filename and selection.names:
         raise ClusterError("name objects of the cluster or files, not both")
     if options.filename:
-        documents = _with_running(options.filename, namespace, settings, inventory)
+        documents = _read_files_and_affected(options.filename, namespace, settings, inventory)
     elif selection.names:
-        workloads = list(custom_resources(selection.names, inventory, table))
-        owners = list(other_resources(selection.names, workloads, inventory))
-        sources: list[Source] = []
-        for one in wanted(selection.names, [*workloads, *owners]):
-            found = _named(live, one, selection, namespace)
-            if one.resource is PODS and one.name and not selection.is_everywhere:
-                found = _pod_or_its_workload(one.name, namespace, inventory, live)
-            sources += _owned(found, inventory, live) if one.resource in owners else found
+        sources = _read_named(selection, namespace, workload_kinds, inventory, live)
         documents = read_sources(sources, namespace, settings)
     else:
-        documents = _all_workloads(inventory, namespace, settings)
+        documents = _read_all_workloads(inventory, namespace, settings)
         if not (documents.subjects or documents.unchecked or selection.is_everywhere):
             documents.emptiness = f"namespace {namespace} has no workloads, or does not exist; choose another with -n"
-    documents.remarks += idle_remarks(documents.subjects, table)
-    kinds = kinds_read(selection.rules, version) if selection.rules else set(BESIDE)  # a server's rules may read all
+    documents.remarks += idle_remarks(documents.subjects, workload_kinds)
+
+    # Add what the cluster applies to them. The rules of a server are not known here, so they may read any kind.
+    kinds_of_rules = kinds_read(selection.rules, version) if selection.rules else set(BESIDE)
     for part in documents.parts:
         _add_limits(part, live, is_everywhere=selection.is_everywhere)
         if options.filename:
-            add_previous(part, inventory, table)
-        _add_classes(part, live.cluster, kinds)
-        _add_beside(part, live, selection, kinds)
+            add_previous(part, inventory, workload_kinds)
+        _add_classes(part, live.cluster, kinds_of_rules)
+        _add_rule_inputs(part, live, kinds_of_rules, is_everywhere=selection.is_everywhere)
         if selection.dry_run:
-            part.subjects = [_tried(subject, part.state, live) for subject in part.subjects]
-    documents.errors += dict.fromkeys(live.errors)
+            part.subjects = [_add_dry_run(subject, part.state, live) for subject in part.subjects]
+
+    documents.errors += dict.fromkeys(live.errors)  # without duplicates
     return documents
 
 
@@ -154,14 +151,15 @@ def add_surroundings(documents: Documents, live: Live, kinds: set[str]) -> None:
     """Add what the cluster applies to new objects; ``kinds`` is the result of :func:`kinds_read`."""
     _add_limits(documents, live, is_everywhere=False)
     _add_classes(documents, live.cluster, kinds)
-    _add_beside(documents, live, Selection(()), kinds)
+    _add_rule_inputs(documents, live, kinds, is_everywhere=False)
 
 
-def _all_workloads(inventory: Inventory, namespace: str, settings: Settings) -> Documents:
+def _read_all_workloads(inventory: Inventory, namespace: str, settings: Settings) -> Documents:
     """Return everything to explain in a namespace, or in all."""
     place = inventory.cluster.name
     sources = (Source(place, json.dumps(item).encode(), is_live=True) for item in top_level(inventory, namespace))
     documents = read_sources(sources, namespace, settings)
+
     for resource in NAMED:
         error = inventory.listing(resource, namespace).error
         if error and resource in WORKLOADS:
@@ -171,102 +169,142 @@ def _all_workloads(inventory: Inventory, namespace: str, settings: Settings) -> 
     return documents
 
 
-def _tried(subject: Subject, state: ClusterState, live: Live) -> Subject:
-    """Return a new or changed Pod or claim with the answer of the cluster to a dry run."""
-    is_update = subject.owner is None and subject.object_key in state.previous
-    is_stored = is_unchanged(subject, state) or (subject.owner is None and subject.source is None)
-    if subject.kind not in (POD, CLAIM) or subject.error or subject.unchecked or is_stored:
-        return subject
-    value = json.loads(encode(subject.value))
-    if text_at(value, "metadata", "resourceVersion"):
-        del value["metadata"]["resourceVersion"]
-    resource, replaces = BUILT_IN[subject.kind.lower()], subject.name if is_update else ""
-    try:
-        is_accepted, answer = live.cluster.try_to_create(value, subject.namespace, resource, replaces)
-    except UnreadableError as error:
-        live.errors.append(str(error))
-        return replace(subject, unchecked=f"the cluster did not decide about {error}")
-    message = text_at(answer, "message") or "no reason"
-    if text_at(answer, "reason") == "AlreadyExists":  # storage comes after admission
-        return replace(subject, dry_run=DryRun(note=f"admission accepts it; {subject.name} already exists"))
-    return replace(subject, dry_run=DryRun(pod=answer) if is_accepted else DryRun(message=message))
+def _read_files_and_affected(
+    files: Sequence[str], namespace: str, settings: Settings, inventory: Inventory
+) -> Documents:
+    """Return the objects of files, and the stored workloads of each namespace whose limits they change."""
+    documents = read(files, namespace, settings)
+    for part in documents.parts:
+        keys_in_files = {item.object_key for item in part.state.objects}
+        for affected_namespace in sorted(namespaces_limited_anew(part, inventory)):
+            stored = _read_all_workloads(inventory, affected_namespace, settings)
+            part.subjects += (subject for subject in stored.subjects if subject.object_key not in keys_in_files)
+            for item in stored.state.objects:
+                if item.object_key not in keys_in_files:
+                    part.state.add(item)
+
+            # Only the first problem of a namespace is reported.
+            if stored.errors:
+                title = f"workloads of {affected_namespace}"
+                part.unchecked.append(Notice(title, stored.errors[0], inventory.cluster.name))
+            elif stored.unchecked:
+                part.unchecked.append(stored.unchecked[0])
+    return documents
 
 
-def _named(live: Live, named: Wanted, selection: Selection, namespace: str) -> Iterator[Source]:
-    """Yield the object with a name, or all of a resource."""
-    if named.name and selection.is_everywhere:
-        raise ClusterError(f"-A reads all objects: to explain {named.name}, name its namespace with -n")
-    if named.name:
-        yield from live.one(named.resource, named.name, namespace)
-    else:
-        yield from live.all(named.resource, "" if selection.is_everywhere else namespace)
+def _read_named(selection: Selection, namespace: str, kinds: Kinds, inventory: Inventory, live: Live) -> list[Source]:
+    """Return the objects that the user names. A custom resource that is no workload stands for what it owns."""
+    workload_resources = list(custom_resources(selection.names, inventory, kinds))
+    owner_resources = list(other_resources(selection.names, workload_resources, inventory))
+
+    sources: list[Source] = []
+    for target in wanted(selection.names, [*workload_resources, *owner_resources]):
+        if not target.name:
+            objects = live.all(target.resource, "" if selection.is_everywhere else namespace)
+        elif selection.is_everywhere:
+            raise ClusterError(f"-A reads all objects: to explain {target.name}, name its namespace with -n")
+        elif target.resource is PODS:
+            objects = _read_pod_or_its_workload(target.name, namespace, inventory, live)
+        else:
+            objects = live.one(target.resource, target.name, namespace)
+
+        if target.resource in owner_resources:
+            objects = _read_owned(objects, inventory, live)
+        sources += objects
+    return sources
 
 
-def _pod_or_its_workload(name: str, namespace: str, inventory: Inventory, live: Live) -> Iterator[Source]:
+def _read_pod_or_its_workload(name: str, namespace: str, inventory: Inventory, live: Live) -> Iterator[Source]:
     """Yield a Pod. If only the event of its eviction is left, yield the workload that its name fits, if any."""
-    reader = Live(live.cluster)
-    yield from reader.one(PODS, name, namespace)
-    gone = gone_pods(inventory, namespace) if reader.errors else []
-    owners = [owner for death, owner in gone if name_of(death.value) == name]
+    attempt = Live(live.cluster)  # keeps its errors apart, since an evicted Pod may be gone
+    yield from attempt.one(PODS, name, namespace)
+    if not attempt.errors:
+        return
+
+    owners = [owner for death, owner in gone_pods(inventory, namespace) if name_of(death.value) == name]
     if not owners:
-        live.errors += reader.errors
+        live.errors += attempt.errors
     elif owners[0] is not None:
         yield Source(live.cluster.name, json.dumps(owners[0]).encode(), is_live=True)
 
 
-def _with_running(files: Sequence[str], namespace: str, settings: Settings, inventory: Inventory) -> Documents:
-    """Return the objects of files. Where they change the limits of a namespace, its stored workloads follow."""
-    documents = read(files, namespace, settings)
-    for part in documents.parts:
-        given = {item.object_key for item in part.state.objects}
-        for name in sorted(namespaces_limited_anew(part, inventory)):
-            stored = _all_workloads(inventory, name, settings)
-            part.subjects += (subject for subject in stored.subjects if subject.object_key not in given)
-            for item in (item for item in stored.state.objects if item.object_key not in given):
-                part.state.add(item)
-            unread = (Notice(f"workloads of {name}", error, inventory.cluster.name) for error in stored.errors[:1])
-            part.unchecked += [*unread, *stored.unchecked][:1]
-    return documents
-
-
-def _owned(sources: Iterable[Source], inventory: Inventory, live: Live) -> Iterator[Source]:
-    """Yield the workloads and Pods of custom resources. Of one that has none, its own status is all there is."""
+def _read_owned(sources: Iterable[Source], inventory: Inventory, live: Live) -> Iterator[Source]:
+    """Yield the workloads and Pods of custom resources, and record an error for each resource that has none."""
     for source in sources:
-        value = json.loads(source.data)
-        for owner in value.get("items", [value]):
+        list_or_object = json.loads(source.data)
+        for owner in list_or_object.get("items", [list_or_object]):
             owned = list(owned_by(owner, inventory))
-            yield from (source._replace(data=json.dumps(item).encode()) for item in owned)
-            if owned:
-                continue
-            listings = (inventory.listing(resource, text_at(owner, "metadata", "namespace")) for resource in NAMED)
-            if unreadable := [listing.error for listing in listings if listing.error]:
-                live.errors += unreadable
-                continue
-            reports = (item for item in items_at(owner, "status", "conditions") if text_at(item, "status") == "False")
-            said = "".join(f". It reports: {item['message']}" for item in reports if text_at(item, "message"))
-            live.errors.append(f"{text_at(owner, 'kind')} {name_of(owner)} owns no workload or Pod{said}")
+            for item in owned:
+                yield source._replace(data=json.dumps(item).encode())
+            if not owned:
+                live.errors += _explain_nothing_owned(owner, inventory)
 
 
-def _places(documents: Documents, *, is_everywhere: bool) -> list[str]:
-    """Return the namespaces to read, or "" for all of them at once."""
-    used = sorted({subject.namespace for subject in documents.subjects})
-    return [""] if is_everywhere and used else used
+def _explain_nothing_owned(owner: dict[str, Any], inventory: Inventory) -> list[str]:
+    """Return the errors that may hide the workloads of a custom resource, or else what its own status says."""
+    namespace = text_at(owner, "metadata", "namespace")
+    listings = [inventory.listing(resource, namespace) for resource in NAMED]
+    if errors := [listing.error for listing in listings if listing.error]:
+        return errors
+
+    message = f"{text_at(owner, 'kind')} {name_of(owner)} owns no workload or Pod"
+    for condition in items_at(owner, "status", "conditions"):
+        if text_at(condition, "status") == "False" and text_at(condition, "message"):
+            message += f". It reports: {condition['message']}"
+    return [message]
+
+
+def _add_dry_run(subject: Subject, state: ClusterState, live: Live) -> Subject:
+    """Return a new or changed Pod or claim with the cluster's answer to a dry run, and any other subject as it is."""
+    is_stored = is_unchanged(subject, state) or (subject.owner is None and subject.source is None)
+    if subject.kind not in (POD, CLAIM) or subject.error or subject.unchecked or is_stored:
+        return subject
+
+    manifest = json.loads(encode(subject.value))
+    if text_at(manifest, "metadata", "resourceVersion"):  # the API server rejects it in a new object, or if it is stale
+        del manifest["metadata"]["resourceVersion"]
+    resource = BUILT_IN[subject.kind.lower()]
+    is_update = subject.owner is None and subject.object_key in state.previous
+    replaced_name = subject.name if is_update else ""
+
+    try:
+        is_accepted, response = live.cluster.try_to_create(manifest, subject.namespace, resource, replaced_name)
+    except UnreadableError as error:
+        live.errors.append(str(error))
+        return replace(subject, unchecked=f"the cluster did not decide about {error}")
+
+    if text_at(response, "reason") == "AlreadyExists":  # storage comes after admission
+        dry_run = DryRun(note=f"admission accepts it; {subject.name} already exists")
+    elif is_accepted:
+        dry_run = DryRun(pod=response)
+    else:
+        dry_run = DryRun(message=text_at(response, "message") or "no reason")
+    return replace(subject, dry_run=dry_run)
 
 
 def _add_limits(documents: Documents, live: Live, *, is_everywhere: bool) -> None:
     """Add the LimitRanges and ResourceQuotas of the cluster; one in a file replaces the stored one with its name."""
-    for place in _places(documents, is_everywhere=is_everywhere):
-        before = len(live.errors)
-        _add_stored(documents, live.all(LIMIT_RANGES, place))
-        if len(live.errors) > before:
+    namespaces = sorted({subject.namespace for subject in documents.subjects})
+    if is_everywhere and namespaces:
+        namespaces = [""]  # one listing covers them all
+
+    for namespace in namespaces:
+        if not _try_to_add_all(documents, live, LIMIT_RANGES, namespace):
             documents.subjects = [
-                _unknown(one, "the LimitRanges of its namespace") if place in ("", one.namespace) else one
-                for one in documents.subjects
+                _withhold_answer(subject, "the LimitRanges of its namespace")
+                if namespace in ("", subject.namespace)
+                else subject
+                for subject in documents.subjects
             ]
-        before = len(live.errors)
-        _add_stored(documents, live.all(QUOTAS, place))
-        if len(live.errors) > before:
-            documents.state.add_gap(QUOTA, "the ResourceQuotas of its namespace cannot be read", place)
+        if not _try_to_add_all(documents, live, QUOTAS, namespace):
+            documents.state.add_gap(QUOTA, "the ResourceQuotas of its namespace cannot be read", namespace)
+
+
+def _try_to_add_all(documents: Documents, live: Live, resource: Resource, namespace: str) -> bool:
+    """Add the stored objects of a resource; return whether all of them could be read."""
+    errors_before = len(live.errors)
+    _add_stored(documents, live.all(resource, namespace))
+    return len(live.errors) == errors_before
 
 
 def _add_stored(documents: Documents, sources: Iterable[Source]) -> None:
@@ -277,60 +315,87 @@ def _add_stored(documents: Documents, sources: Iterable[Source]) -> None:
             documents.state.add_stored(stored)
 
 
+def _missing_references(documents: Documents, kinds: Container[str]) -> set[tuple[str, str]]:
+    """Return the kind and name of each object of these kinds that a subject refers to, and the documents lack."""
+    state = documents.state
+    references = {key for subject in documents.subjects for key in state.references(subject)}
+    return {(kind, name) for kind, name in references - state.surroundings.keys() if kind in kinds}
+
+
 def _add_classes(documents: Documents, cluster: Connection, kinds_of_rules: set[str]) -> None:
     """Add the classes that can change an answer. If they cannot be read, only those answers are not checked."""
     state = documents.state
-    references = {key for subject in documents.subjects for key in state.references(subject)}
-    missing = {key for key in references - state.surroundings.keys() if key[0] in (PRIORITY_CLASS, RUNTIME_CLASS)}
-    kinds = {kind for subject in documents.subjects for kind in state.deciding_classes(subject)}
-    for kind in sorted(kinds | (kinds_of_rules & {PRIORITY_CLASS}) | {kind for kind, _ in missing}):
-        live = Live(cluster)
-        _add_stored(documents, live.all(CLASS_RESOURCES[kind]))
-        if live.errors:
-            state.add_gap(kind, live.errors[0])
+    missing = _missing_references(documents, (PRIORITY_CLASS, RUNTIME_CLASS))
+    kinds = {kind for kind, _ in missing}
+    for subject in documents.subjects:
+        kinds.update(state.deciding_classes(subject))
+    if PRIORITY_CLASS in kinds_of_rules:
+        kinds.add(PRIORITY_CLASS)
+
+    for kind in sorted(kinds):
+        attempt = Live(cluster)  # keeps its errors apart, since they do not fail the run
+        _add_stored(documents, attempt.all(CLASS_RESOURCES[kind]))
+        if attempt.errors:
+            state.add_gap(kind, attempt.errors[0])
             continue
-        for key in missing - state.surroundings.keys():
-            if key[0] == kind:
-                state.add_missing_class(*key)
+
+        # The listing is complete, so a class that is still missing does not exist.
+        for missing_kind, name in missing - state.surroundings.keys():
+            if missing_kind == kind:
+                state.add_missing_class(kind, name)
 
 
-def _add_beside(documents: Documents, live: Live, selection: Selection, kinds: set[str]) -> None:
+def _add_rule_inputs(documents: Documents, live: Live, kinds_of_rules: set[str], *, is_everywhere: bool) -> None:
     """Add the Namespaces and PriorityClasses that the rules read; one in a file replaces the stored one."""
-    used = {key for subject in documents.subjects for key in documents.state.references(subject) if key[0] in kinds}
-    missing = used - documents.surroundings.keys()
-    if selection.is_everywhere:
-        found = [live.all(BESIDE[kind][1]) for kind in sorted({kind for kind, _ in missing})]
+    missing = _missing_references(documents, kinds_of_rules)
+    resources = {kind: resource for kind, (_, resource) in BESIDE.items()}
+    if is_everywhere:
+        missing_kinds = {kind for kind, _ in missing}
+        responses = [live.all(resources[kind]) for kind in sorted(missing_kinds)]
     else:
-        found = [live.one(BESIDE[kind][1], name) for kind, name in sorted(missing)]
-    _add_stored(documents, chain.from_iterable(found))
-    for kind, name in sorted(missing - documents.surroundings.keys()):
+        responses = [live.one(resources[kind], name) for kind, name in sorted(missing)]
+    _add_stored(documents, chain.from_iterable(responses))
+
+    still_missing = missing - documents.surroundings.keys()
+    for kind, name in sorted(still_missing):
         documents.subjects = [
-            _unknown(one, f"its {kind}") if (kind, name) in documents.state.references(one) else one
-            for one in documents.subjects
+            _withhold_answer(subject, f"its {kind}") if (kind, name) in documents.state.references(subject) else subject
+            for subject in documents.subjects
         ]
 
 
-def _minors(options: argparse.Namespace, selection: Selection) -> list[str]:
-    if not selection.rules:
-        from podlaw.cli.remote_client import RemoteClient
+def _choose_version(options: argparse.Namespace, selection: Selection, cluster: Connection) -> str:
+    """Return the Kubernetes version in the options, or else the nearest to the cluster's that the rules cover."""
+    if options.kubernetes:
+        return str(options.kubernetes)
+    return covered_version(cluster.version(), _versions_of_rules(options, selection), cluster.name)
 
-        with RemoteClient.of(options) as client:
-            return client.minors()
-    return common_minors(selection.rules)
+
+def _versions_of_rules(options: argparse.Namespace, selection: Selection) -> list[str]:
+    if selection.rules:
+        return common_minors(selection.rules)
+
+    from podlaw.cli.remote_client import RemoteClient
+
+    with RemoteClient.of(options) as client:
+        return client.minors()
 
 
 def kinds_read(folders: Iterable[Path | None], *versions: str) -> set[str]:
-    """Return the kinds that the rules in some folders read beside an object in some Kubernetes versions."""
+    """Return the kinds in :data:`BESIDE` that the rules of any folder read in any of these Kubernetes versions."""
+    inputs: set[str] = set()
     try:
         policies = [Policy.load(rules_folder(folder)) for folder in folders]
-        inputs = {name for one in policies for minor in versions for name in inputs_needed(one, Request({}, minor))}
-    except RequestError:  # the answers say that this version is not known
+        for policy, version in product(policies, versions):
+            inputs |= inputs_needed(policy, Request({}, version))
+    except RequestError:  # an unknown version, which the answers will report
         return set()
-    if not any("priorityClass" in house_inputs(one) for one in policies):
+
+    if not any("priorityClass" in house_inputs(policy) for policy in policies):
         inputs.discard("priorityClass")  # shipped rules say by themselves when they need it
-    return {kind for kind, (name, _) in BESIDE.items() if name in inputs}
+    return {kind for kind, (input_name, _) in BESIDE.items() if input_name in inputs}
 
 
-def _unknown(subject: Subject, what: str) -> Subject:
+def _withhold_answer(subject: Subject, what: str) -> Subject:
     """Return a subject without an answer, because something cannot be read: "admitted" could be wrong."""
     return subject if subject.error else replace(subject, error=f"no answer, because {what} cannot be read")
