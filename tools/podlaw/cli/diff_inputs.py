@@ -35,42 +35,49 @@ class Supplied(NamedTuple):
 def supplied(options: argparse.Namespace, policy: Policy, old: Policy | None = None) -> list[Supplied]:
     """Return the requests that the options name, [] if they name none; with ``old``, nodes are compared.
 
-    :raises cli.cases.format.CasesError: for a decision log that cannot be read.
+    :raises conformance.format.CasesError: for a decision log that cannot be read.
     :raises cluster.errors.ClusterError: if the cluster cannot be used.
     """
     if options.decisions:
-        return [one for case in read_cases(options.decisions) for one in _of_case(case, policy, old)]
+        return [request for case in read_cases(options.decisions) for request in _requests_of_case(case, policy, old)]
     if options.filename:
-        return list(_of_documents(read(options.filename, options.namespace, settings_for(options)), policy, old))
+        documents = read(options.filename, options.namespace, settings_for(options))
+        return list(_requests_of_documents(documents, policy, old))
     if options.context:
         from podlaw.cli.live import Selection, live_documents
 
         everything = Selection((options.old, options.new), is_everywhere=not options.namespace)
-        return list(_of_documents(live_documents(options, selection=everything), policy, old))
+        return list(_requests_of_documents(live_documents(options, selection=everything), policy, old))
     return []
 
 
-def _of_documents(documents: Documents, policy: Policy, old: Policy | None) -> Iterator[Supplied]:
-    wanted = pb.EvaluateRequest(kubernetes=documents.kubernetes)
-    yield from (Supplied("", None, error) for error in documents.errors)
+def _requests_of_documents(documents: Documents, policy: Policy, old: Policy | None) -> Iterator[Supplied]:
+    """Yield the problems with the input, then a request for each object."""
+    for read_error in documents.errors:
+        yield Supplied("", None, read_error)
     if (documents.emptiness or not documents.subjects) and not documents.errors:
         yield Supplied("", None, "there is nothing to evaluate")
-    yield from (Supplied(f"{gap.place}: {gap.label}", None, unchecked=gap.text) for gap in documents.unchecked)
-    on_nodes = compare_documents(documents, old, policy) if old else iter(())
-    for part, subject in ((unit, own) for unit in documents.parts for own in unit.subjects):
-        label, on_node = in_unit(subject.title, part.unit), next(on_nodes, ())
-        if subject.error:
-            yield Supplied(label, None, subject.error)
-            continue
-        try:
-            request = engine_request(request_with(part.state.inputs_for(subject), wanted), policy)
-            yield Supplied(label, request, unchecked=part.state.gap_for(subject), on_node=on_node)
-        except RequestError as error:
-            yield Supplied(label, None, str(error))
+    for gap in documents.unchecked:
+        yield Supplied(f"{gap.place}: {gap.label}", None, unchecked=gap.text)
+
+    template = pb.EvaluateRequest(kubernetes=documents.kubernetes)
+    node_differences = compare_documents(documents, old, policy) if old else iter(())  # in the order of the subjects
+    for part in documents.parts:
+        for subject in part.subjects:
+            label = in_unit(subject.title, part.unit)
+            on_node = next(node_differences, ())
+            if subject.error:
+                yield Supplied(label, None, subject.error)
+                continue
+            try:
+                request = engine_request(request_with(part.state.inputs_for(subject), template), policy)
+                yield Supplied(label, request, unchecked=part.state.gap_for(subject), on_node=on_node)
+            except RequestError as error:
+                yield Supplied(label, None, str(error))
 
 
-def _of_case(case: Case, policy: Policy, old: Policy | None) -> Iterator[Supplied]:
-    """Yield the requests that were asked to record a case."""
+def _requests_of_case(case: Case, policy: Policy, old: Policy | None) -> Iterator[Supplied]:
+    """Replay a recorded case, and yield the requests that this sends to the rules."""
     asked: list[Request] = []
 
     def ask(request: Request) -> Verdict:
@@ -81,6 +88,7 @@ def _of_case(case: Case, policy: Policy, old: Policy | None) -> Iterator[Supplie
     for facet in case.expect:
         with suppress(CaseError, RequestError, UnsupportedRequest):
             question.answer(facet)
+
     yield from (Supplied(title(case.input), request) for request in asked)
     if old is not None:
         yield Supplied(title(case.input), None, on_node=compare_case(case, old, policy))

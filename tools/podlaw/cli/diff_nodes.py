@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from typing import Any
 
+from podlaw.answers.answer import Answer
 from podlaw.answers.local_client import LocalClient
 from podlaw.answers.node_files import node_files
 from podlaw.answers.pipeline import single_answers
@@ -16,43 +17,58 @@ from podlaw.v1 import policy_pb2 as pb
 
 
 def compare_documents(documents: Documents, old: Policy, new: Policy) -> Iterator[list[Difference]]:
-    """Yield the differences for each subject. Without a node, Pods are asked about only if the node's rules differ."""
+    """Yield the differences for each subject; nothing if there is no node, and the rules about nodes are the same."""
     has_node = any(files.nodes or files.summaries for files in map(node_files, documents.parts))
-    if has_node or _node_rules(old) != _node_rules(new):
-        sides = (list(_of_documents(documents, policy, None if has_node else pb.NodeState())) for policy in (old, new))
-        yield from map(_compare, *sides)
+    if not has_node and _node_rule_digests(old) == _node_rule_digests(new):
+        return
+
+    before = list(_evaluate_documents(documents, old, has_node=has_node))
+    after = list(_evaluate_documents(documents, new, has_node=has_node))
+    yield from map(_compare, before, after)
 
 
 def compare_case(case: Case, old: Policy, new: Policy) -> list[Difference]:
     """Return the differences for a call in a decision log."""
-    facets = (facet for facet in CALL_FACETS if facet in case.expect)
-    return [one for facet in facets for one in _compare(_of_case(case, facet, old), _of_case(case, facet, new))]
+    differences = []
+    for facet in CALL_FACETS:
+        if facet in case.expect:
+            differences += _compare(_evaluate_case(case, facet, old), _evaluate_case(case, facet, new))
+    return differences
 
 
-def _compare(before: dict[str, Any], now: dict[str, Any]) -> list[Difference]:
-    if {before.get("admitted"), now.get("admitted")} == {True, False}:  # the comparison of admission says so
+def _compare(before: dict[str, Any], after: dict[str, Any]) -> list[Difference]:
+    if {before.get("admitted"), after.get("admitted")} == {True, False}:  # the comparison of admission says so
         return []
-    return list(differing_paths("", before, now))
+    return list(differing_paths("", before, after))
 
 
-def _node_rules(policy: Policy) -> set[str]:
+def _node_rule_digests(policy: Policy) -> set[str]:
     """Return the digests of the node's rule sets, and of those whose definitions it shares."""
     part = policy.parts.get("node")
     names = {rule_set.name for rule_set in part.rules.tree.visible_rule_sets} if part else set()
     return {summary.digest for summary in policy.describe() if summary.name in names}
 
 
-def _of_documents(documents: Documents, policy: Policy, node: pb.NodeState | None) -> Iterator[dict[str, Any]]:
-    wanted, ask = pb.EvaluateRequest(kubernetes=documents.kubernetes), LocalClient(policy).ask
-    singles = list(single_answers(documents, wanted, ask))
-    known = [{finding.name for finding in answer.findings} for answer in singles]
-    for answer, names in zip(with_nodes(singles, documents, ask, node, wanted=wanted), known, strict=True):
+def _evaluate_documents(documents: Documents, policy: Policy, *, has_node: bool) -> Iterator[dict[str, Any]]:
+    """Yield as JSON what each subject gets on its node, with the names of the findings that the node adds."""
+    wanted = pb.EvaluateRequest(kubernetes=documents.kubernetes)
+    ask = LocalClient(policy).ask
+    admission_answers = list(single_answers(documents, wanted, ask))
+    admission_findings = [_finding_names(answer) for answer in admission_answers]
+
+    assumed_node = None if has_node else pb.NodeState()
+    answers = with_nodes(admission_answers, documents, ask, assumed_node, wanted=wanted)
+    for answer, earlier_findings in zip(answers, admission_findings, strict=True):
         response = pb.EvaluateResponse(verdict=answer.verdict)
-        findings = sorted({finding.name for finding in answer.findings} - names)
-        yield (on_node(response) or {}) | _outlook(response) | {"findings": findings}
+        added_findings = sorted(_finding_names(answer) - earlier_findings)
+        yield (on_node(response) or {}) | _outlook(response) | {"findings": added_findings}
 
 
-def _of_case(case: Case, facet: str, policy: Policy) -> dict[str, Any]:
+def _finding_names(answer: Answer) -> set[str]:
+    return {finding.name for finding in answer.findings}
+
+
+def _evaluate_case(case: Case, facet: str, policy: Policy) -> dict[str, Any]:
     try:
         response = local_call(policy)(message_for(case.input, case.kubernetes, facet))
     except (RequestError, UnsupportedRequest) as error:
@@ -61,7 +77,7 @@ def _of_case(case: Case, facet: str, policy: Policy) -> dict[str, Any]:
 
 
 def _outlook(response: pb.EvaluateResponse) -> dict[str, Any]:
-    """Return what recorded cases lack, because they are about one cycle of the kubelet."""
+    """Return whether a Pod is evicted in the end. Recorded cases lack that: they cover one cycle of the kubelet."""
     eviction = response.verdict.on_node.eviction
     decision = pb.Decision.Name(eviction.evicted).removeprefix("DECISION_").lower()
     return {"protected": eviction.is_protected, "evictedInTheEnd": decision}
