@@ -16,7 +16,7 @@ FORMER_NAMES: Final = {
 }
 """The commands that were directly under ``podlaw``, by module."""
 
-_RELEASED: Final = {
+_RELEASED_IN_0_1: Final = {
     "evaluate": (
         "rules server ca cert key token filename namespace kubernetes config output verbose allow-empty orders"
     ),
@@ -56,7 +56,7 @@ _RELEASED: Final = {
 }
 """The long options of each command in 0.1.0."""
 
-_ADDED: Final = {
+_ADDED_IN_0_2: Final = {
     "evaluate": ("no-render allow-remote strict changed"),
     "explain": ("no-render allow-remote strict"),
     "why": ("as as-group as-uid no-render allow-remote strict"),
@@ -75,9 +75,8 @@ _ADDED: Final = {
     "replay": ("program timeout context kubeconfig as as-group as-uid create-namespaces"),
     "record": ("audit-log limits no-render allow-remote"),
 }
-"""Those that 0.2.0 added."""
 
-_ADDED_LATER: Final = {
+_ADDED_IN_0_3: Final = {
     "evaluate": "fix diff assumed-usage",
     "explain": "verbose",
     "node": "verbose",
@@ -85,7 +84,6 @@ _ADDED_LATER: Final = {
     "lsp": "stdio",
     "replay": "tags exclude-tags",
 }
-"""Those that 0.3.0 added."""
 
 _ADDED_IN_0_4: Final = {
     **dict.fromkeys(("evaluate", "explain", "quota", "upgrade", "why", "audit", "rules diff"), "user group"),
@@ -100,17 +98,29 @@ _ADDED_IN_0_5: Final = {"webhook": "ignore-mutator"}
 
 def expanded(command: str, arguments: Iterable[str]) -> Iterator[str]:
     """Yield the arguments of a command, with each prefix of exactly one released option written in full."""
-    tables = _RELEASED, _ADDED, _ADDED_LATER, _ADDED_IN_0_4, _ADDED_IN_0_5
-    releases = [[f"--{name}" for name in table.get(command, "").split()] for table in tables]
+    options_by_release = []
+    for table in (_RELEASED_IN_0_1, _ADDED_IN_0_2, _ADDED_IN_0_3, _ADDED_IN_0_4, _ADDED_IN_0_5):
+        options_by_release.append([f"--{name}" for name in table.get(command, "").split()])
+
     remaining = iter(arguments)
     for argument in remaining:
-        if argument == "--":
-            yield from (argument, *remaining)
+        if argument == "--":  # no options follow
+            yield argument
+            yield from remaining
             return
         prefix, equals, value = argument.partition("=")
-        if "--help".startswith(prefix) or any(prefix in release for release in releases):
-            yield argument
-            continue
-        found = ([option for option in release if option.startswith(prefix)] for release in releases)
-        matches = next(filter(None, found), [])  # the earliest release that knew the prefix decides
-        yield matches[0] + equals + value if len(matches) == 1 else argument
+        yield _expand_prefix(prefix, options_by_release) + equals + value
+
+
+def _expand_prefix(prefix: str, options_by_release: list[list[str]]) -> str:
+    """Return the option that a prefix meant in the first release that knew it, or the prefix if it meant none.
+
+    For example, `evaluate --fi` still means `--filename`, although `--fix` was added later.
+    """
+    if "--help".startswith(prefix) or any(prefix in options for options in options_by_release):
+        return prefix
+
+    for options in options_by_release:
+        if matches := [option for option in options if option.startswith(prefix)]:
+            return matches[0] if len(matches) == 1 else prefix
+    return prefix

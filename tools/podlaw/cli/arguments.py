@@ -24,15 +24,15 @@ COMMANDS: Final[dict[str, tuple[Command | Group, ...]]] = {
 }
 """The commands that the help lists, by purpose."""
 
-_MANIFESTS: Final = (".yaml", ".yml", ".json")
-_SUBJECTS: Final = """\
+_MANIFEST_SUFFIXES: Final = (".yaml", ".yml", ".json")
+_WHERE_TO_FIND: Final = """\
 where to find:
   defaults, bounds, ratio, QoS class  podlaw evaluate, podlaw explain
   OOM scores, cgroup values           podlaw evaluate -v, with a Node in -f
   eviction                            podlaw node (next), podlaw why (past)
 
 """
-_EXIT: Final = """\
+_EXIT_STATUSES: Final = """\
 exit status:
   0  everything is fine
   1  something is rejected or wrong
@@ -56,11 +56,13 @@ class _Parser(argparse.ArgumentParser):
 
     commands: Sequence[Command | Group] = ()
     released_as = ""
+    """The name of this command in the tables of :mod:`podlaw.cli.abbreviations`."""
     _typed: Sequence[str] = ()
+    """The arguments that are being parsed, for error messages."""
 
     def __init__(self, **settings: Any) -> None:
         super().__init__(**settings)
-        self.register("action", None, Store)
+        self.register("action", None, Store)  # the action of all options that name none
 
     def parse_known_args(self, args: Iterable[str] | None = None, namespace: Any = None) -> tuple[Any, list[str]]:
         """Parse the arguments of this command."""
@@ -69,36 +71,52 @@ class _Parser(argparse.ArgumentParser):
         return super().parse_known_args(arguments, namespace)
 
     def error(self, message: str) -> NoReturn:
-        """Exit with a message. argparse hands its errors over as text only."""
-        unknown = re.match(r"argument COMMAND: invalid choice: '(.*?)'", message)
-        if meant_command := self._with_files(message):
+        """Exit with a more helpful message than that of argparse, which hands its errors over as text only."""
+        if corrected := self._correct_file_arguments(message):
             problem = "this command has no -f" if "-f" in self._typed[1:] else "name manifests with -f"
-            problem += "; name a node's Pods with --pods" if self._typed[0] == "node" else ""
-            self.exit(2, f"{self.prog}: error: {problem}\ntry: {shlex.join(meant_command)}\n")
-        if unknown:
-            import difflib
+            if self._typed[0] == "node":
+                problem += "; name a node's Pods with --pods"
+            self.exit(2, f"{self.prog}: error: {problem}\ntry: {shlex.join(corrected)}\n")
 
-            known = {command.name: f"{self.prog} {command.name}" for command in self.commands}
-            for group in (command for command in self.commands if isinstance(command, Group)):
-                known |= {name: f"{known[group.name]} {name}" for name in _names(group)}
-            meant = difflib.get_close_matches(unknown[1], known, 1)
-            hint = f"did you mean `{known[meant[0]]}`?" if meant else f"`{self.prog} --help` lists the commands"
-            message = f"there is no command {unknown[1]!r}: {hint}"
+        if unknown := re.match(r"argument COMMAND: invalid choice: '(.*?)'", message):
+            message = f"there is no command {unknown[1]!r}: {self._suggest_command(unknown[1])}"
         elif message.endswith("required: COMMAND"):
             message = f"no command: `{self.prog} --help` lists them"
         super().error(message)
 
-    def _with_files(self, message: str) -> list[str]:
-        """Return the command that was meant, if manifests lack their -f, or are given to the wrong command."""
+    def _suggest_command(self, unknown_name: str) -> str:
+        """Name the most similar command, also from within a group, or else point to the help."""
+        import difflib
+
+        full_names = {command.name: f"{self.prog} {command.name}" for command in self.commands}
+        for command in self.commands:
+            if isinstance(command, Group):
+                full_names |= {name: f"{full_names[command.name]} {name}" for name in _member_names(command)}
+
+        if similar := difflib.get_close_matches(unknown_name, full_names, n=1):
+            return f"did you mean `{full_names[similar[0]]}`?"
+        return f"`{self.prog} --help` lists the commands"
+
+    def _correct_file_arguments(self, message: str) -> list[str]:
+        """Return the command line that was meant if the error is about naming manifests, else []."""
         typed = self._typed
+
+        # The command takes no manifests: `podlaw rules check -f pod.yaml`.
         if message.startswith("unrecognized arguments: -f") and "-f" in typed[:-1]:
             return ["podlaw", "evaluate", *typed[typed.index("-f") :]]
-        if self.prog == "podlaw" and typed and typed[0].endswith(_MANIFESTS):
+
+        # The command is missing: `podlaw pod.yaml`.
+        if self.prog == "podlaw" and typed and typed[0].endswith(_MANIFEST_SUFFIXES):
             return ["podlaw", "evaluate", "-f", *typed]
-        with_value = {name for action in self._actions if action.nargs != 0 for name in action.option_strings}
-        for index, (before, word) in enumerate(pairwise(("", *typed))):
-            if "required: -f" in message and before not in with_value and not word.startswith("-"):
-                return [*self.prog.split(), *typed[:index], "-f", *typed[index:]]
+
+        # The -f is missing: `podlaw evaluate pod.yaml`. It goes before the first word that belongs to no option.
+        if "required: -f" in message:
+            options_with_value = {
+                name for action in self._actions if action.nargs != 0 for name in action.option_strings
+            }
+            for index, (previous, word) in enumerate(pairwise(("", *typed))):
+                if previous not in options_with_value and not word.startswith("-"):
+                    return [*self.prog.split(), *typed[:index], "-f", *typed[index:]]
         return []
 
 
@@ -111,7 +129,9 @@ def parse(arguments: Sequence[str]) -> argparse.Namespace:
         case []:
             parser(only=()).print_help()
             sys.exit(2)
-        case ["help", *words] | (["node"] as words):
+        case ["node"]:
+            arguments = ["node", "--help"]
+        case ["help", *words]:
             arguments = [*words, "--help"]
     return parser(only=arguments).parse_args(arguments)
 
@@ -122,18 +142,21 @@ def parser(only: Container[str] | None = None) -> argparse.ArgumentParser:
     top = _Parser(
         prog="podlaw",
         description=f"What will Kubernetes do with the resources of a Pod, why, and what to change?\n\n{listed}",
-        epilog=_SUBJECTS + _EXIT,
+        epilog=_WHERE_TO_FIND + _EXIT_STATUSES,
         formatter_class=argparse.RawDescriptionHelpFormatter,
     )
     top.add_argument("--version", action=_Version, nargs=0, help="show the version and end")
-    commands = _add_commands(top, [name for names in _SECTIONS.values() for name in names], only)
+    modules = [module for section in _SECTIONS.values() for module in section]
+    commands = _add_commands(top, modules, only)
+
+    # The commands that moved into a group still work at the top, but are not listed there.
     for module, name in FORMER_NAMES.items():
         if only is None or name in only:
             _add_command(commands, module, name, only, is_offered=False)
     return top
 
 
-def _names(group: Group) -> list[str]:
+def _member_names(group: Group) -> list[str]:
     return [declared(module).name for module in group.members]
 
 
@@ -142,7 +165,7 @@ def _listing(commands: Iterable[Command | Group]) -> str:
 
 
 def _add_commands(parent: _Parser, modules: Sequence[str], only: Container[str] | None) -> _Commands:
-    """Add the commands of these modules; the former name of one works beside its own."""
+    """Add the commands of these modules; a renamed command also keeps its former name."""
     parent.usage = f"{parent.prog} COMMAND ... (add --help for its options)"
     parent.commands = [declared(module) for module in modules]
     commands = parent.add_subparsers(required=True, prog=parent.prog, metavar="COMMAND", help=argparse.SUPPRESS)
@@ -156,12 +179,13 @@ def _add_commands(parent: _Parser, modules: Sequence[str], only: Container[str] 
 def _add_command(commands: _Commands, module: str, name: str, only: Container[str] | None, *, is_offered: bool) -> None:
     command = declared(module)
     offered: dict[str, Any] = {"help": command.help} if is_offered else {}  # completion offers what has a help
-    own = commands.add_parser(name, formatter_class=argparse.RawDescriptionHelpFormatter, **offered)
+    subparser = commands.add_parser(name, formatter_class=argparse.RawDescriptionHelpFormatter, **offered)
     if isinstance(command, Group):
-        _add_commands(own, command.members, only)
-        own.description = f"{command.help}\n\n{_listing(own.commands)}"
+        _add_commands(subparser, command.members, only)
+        subparser.description = f"{command.help}\n\n{_listing(subparser.commands)}"
     else:
-        own.description, own.epilog = command.help, "\n  ".join(("examples:", *command.examples))
-        own.released_as = FORMER_NAMES.get(module, module.replace("_", " "))
-        command.arguments(own)
-        own.set_defaults(run=runner(module))
+        subparser.description = command.help
+        subparser.epilog = "\n  ".join(("examples:", *command.examples))
+        subparser.released_as = FORMER_NAMES.get(module, module.replace("_", " "))
+        command.arguments(subparser)
+        subparser.set_defaults(run=runner(module))

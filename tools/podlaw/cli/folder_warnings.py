@@ -1,4 +1,4 @@
-"""Warns of what in the rules folders of a command may be damaged, expects an input in vain, or is a simulation."""
+"""Warns if a rules folder has damaged files, reads inputs that nothing supplies, or changes Kubernetes' rules."""
 
 import argparse
 from contextlib import suppress
@@ -19,7 +19,7 @@ _UNSUPPLIED: Final = "rules find it empty, so their answers may be wrong"
 def warn_of_folders(options: argparse.Namespace) -> bool:
     """Write the warnings about the rules folders of a command; return whether a file may have lost rules."""
     unparsed: set[Problem] = set()
-    others: list[str] = []
+    other_warnings: list[str] = []
     for option in _named_folders(options):
         with suppress(NoRulesError, PolicyError):  # the command reports these
             folder = rules_folder(option)
@@ -28,16 +28,19 @@ def warn_of_folders(options: argparse.Namespace) -> bool:
             files = rule_files(folder)
             unparsed.update(unparsed_files(folder, files))
             if files.extends and "filename" in options:  # the command answers about manifests
-                others += _unsupplied_inputs(folder, files)
-            others += _simulations(files)
-    write_errors(f"warning: {warning}" for warning in (*sorted(unparsed), *dict.fromkeys(others)))
+                other_warnings += _input_warnings(folder, files)
+            other_warnings += _simulation_warnings(files)
+
+    write_errors(f"warning: {warning}" for warning in (*sorted(unparsed), *dict.fromkeys(other_warnings)))
     return bool(unparsed)
 
 
-def _unsupplied_inputs(folder: Path, files: RuleFiles) -> list[str]:
+def _input_warnings(folder: Path, files: RuleFiles) -> list[str]:
     """Return a warning for each input that a folder adds, and that is absent in every request."""
-    if not any(file.path == "facts.yaml" for added in (*files.extended[1:], files) for file in added.files):
+    extensions = (*files.extended[1:], files)  # all but the base
+    if not any(file.path == "facts.yaml" for extension in extensions for file in extension.files):
         return []
+
     from podlaw.authoring.unused import unsupplied_inputs  # the process that accepts calls starts without these
     from podlaw.engine import Policy
     from podlaw.messages.request import SUPPLIED
@@ -46,7 +49,7 @@ def _unsupplied_inputs(folder: Path, files: RuleFiles) -> list[str]:
     return [str(replace(problem, message=f"{problem.message}: {_UNSUPPLIED}", hint="")) for problem in problems]
 
 
-def _simulations(files: RuleFiles) -> list[str]:
+def _simulation_warnings(files: RuleFiles) -> list[str]:
     """Return a warning if a folder has other rules for what Kubernetes does."""
     from podlaw.engine import Policy
 
@@ -55,11 +58,13 @@ def _simulations(files: RuleFiles) -> list[str]:
 
 
 def _named_folders(options: argparse.Namespace) -> list[Path | None]:
-    """Return the options that name the rules of a command; None stands for the default folder."""
-    given = vars(options)
-    if "old" in given:
-        return [given["old"], given["new"]]
-    if "rules" not in given or given.get("server") or "log_level" in given:  # a server warns in its log
+    """Return the rules folders to warn about; None stands for the default folder."""
+    if "old" in options:  # `rules diff`
+        return [options.old, options.new]
+    if "rules" not in options or getattr(options, "server", None):  # the command uses no local rules
         return []
-    named = given.get("folder") or given["rules"] or None
-    return list(named) if isinstance(named, list) else [named]
+    if "log_level" in options:  # a server warns in its log
+        return []
+
+    folders = getattr(options, "folder", None) or options.rules or None
+    return list(folders) if isinstance(folders, list) else [folders]

@@ -20,5 +20,6 @@ def unknown_names(ignored: Iterable[str], policy: Policy, file: str) -> Iterator
     known = sorted({*finding_names(policy), *WARNINGS, RANDOM_ORDER.finding, TOGETHER, UNUSABLE, UNKNOWN_FINDING})
     for name in ignored:
         if name not in known:
-            hint = f"did you mean {meant}?" if (meant := closest(name, known, 0.7)) else "-v shows the names"
+            similar = closest(name, known, 0.7)
+            hint = f"did you mean {similar}?" if similar else "-v shows the names"
             yield Notice("ignore", f'there is no finding "{name[:100]}"; {hint}', file, name=UNKNOWN_FINDING)

@@ -48,7 +48,8 @@ class Store(argparse.Action):
     ) -> None:
         """Store the value; raise :class:`argparse.ArgumentError` if it would replace another input."""
         earlier = getattr(namespace, self.dest, self.default)
-        if self.option_strings and earlier is not self.default:
+        is_repeated = self.option_strings and earlier is not self.default
+        if is_repeated:
             if self.nargs in ("+", "*"):
                 values = [*earlier, *values]
             elif values != earlier and self._names_input():
@@ -81,7 +82,9 @@ def path(value: str) -> Path:
 
 def policy(value: str) -> Path:
     """Return the rules folder that a text names: ``shipped`` are the rules that came with podlaw."""
-    return (shipped_folder() if value == "shipped" else None) or path(value)
+    if value == "shipped":
+        return shipped_folder() or path(value)
+    return path(value)
 
 
 def whole(least: int, most: int = _MAX) -> Callable[[str], int]:
@@ -100,11 +103,11 @@ def number(least: float, most: float) -> Callable[[str], float]:
 
     def read(value: str) -> float:
         try:
-            found = float(value)
+            parsed = float(value)
         except ValueError:
-            found = math.nan
-        if least <= found <= most:
-            return found
+            parsed = math.nan
+        if least <= parsed <= most:
+            return parsed
         raise argparse.ArgumentTypeError(f"{value!r} is not a number from {least:g} to {most:g}")
 
     return read
@@ -116,9 +119,10 @@ percent: Final = number(0, 100)
 
 def part(value: str) -> tuple[int, int]:
     """Parse `I/N`: return the part and the number of parts."""
-    one, slash, parts = value.partition("/")
-    if slash and value.isascii() and one.isdecimal() and parts.isdecimal() and 1 <= int(one) <= int(parts):
-        return int(one), int(parts)
+    index, _, count = value.partition("/")
+    are_numbers = value.isascii() and index.isdecimal() and count.isdecimal()
+    if are_numbers and 1 <= int(index) <= int(count):
+        return int(index), int(count)
     raise argparse.ArgumentTypeError(f"{value!r} is not I/N, with I from 1 to N")
 
 
@@ -284,10 +288,10 @@ def _output_format(name: str) -> str:
 def assumed_usage(parser: Options) -> None:
     """Add ``--assumed-usage``."""
     what = "what each new Pod will use, such as memory=450Mi,pids=20, for its eviction rank"
-    parser.add_argument("--assumed-usage", type=_usage, metavar="AMOUNTS", help=what)
+    parser.add_argument("--assumed-usage", type=_parse_usage, metavar="AMOUNTS", help=what)
 
 
-def _usage(amounts: str) -> dict[str, str]:
+def _parse_usage(amounts: str) -> dict[str, str]:
     pairs = [part.partition("=") for part in amounts.split(",")]
     if not all(equals for _, equals, _ in pairs):
         raise argparse.ArgumentTypeError("write RESOURCE=AMOUNT, such as memory=450Mi")

@@ -13,28 +13,31 @@ from podlaw.repositories.settings import Settings, read_settings
 
 def settings_for(options: argparse.Namespace) -> Settings:
     """Return the settings with the options of a command; raise :class:`SettingsError`."""
-    given = vars(options)
-    settings = read_settings(given.get("config"))
-    if given.get("changed_files") and not given.get("changed"):
-        raise SettingsError(f"{given['changed_files'][0]}: name files with -f, or add --changed")
-    named = given.get("rules") or given.get("new")
-    rules = rules_folder(named[-1] if isinstance(named, list) else named)
+    values = vars(options)
+    settings = read_settings(values.get("config"))
+    if values.get("changed_files") and not values.get("changed"):
+        raise SettingsError(f"{values['changed_files'][0]}: name files with -f, or add --changed")
+
+    # `rules diff` calls its folder `new`. Of several folders, the last one counts.
+    rules_option = values.get("rules") or values.get("new")
+    rules = rules_folder(rules_option[-1] if isinstance(rules_option, list) else rules_option)
     warnings = settings.warnings
-    if settings.ignored and not given.get("server"):
+    if settings.ignored and not values.get("server"):
         from podlaw.cli.ignored_names import unknown_names
 
         warnings += tuple(unknown_names(settings.ignored, Policy.load(rules), str(settings.file)))
+
     return replace(
         settings,
         kinds=load_kinds(rules),
         rules=rules,
         warnings=warnings,
-        kubernetes=given.get("kubernetes") or settings.kubernetes,
-        render=not given.get("no_render"),
-        allow_remote=given.get("allow_remote", False),
-        changed=tuple(given.get("changed_files", ())),
+        kubernetes=values.get("kubernetes") or settings.kubernetes,
+        render=not values.get("no_render"),
+        allow_remote=values.get("allow_remote", False),
+        changed=tuple(values.get("changed_files", ())),
         user=user_of(options),
-        allow_empty=given.get("allow_empty", False),
+        allow_empty=values.get("allow_empty", False),
     )
 
 

@@ -24,14 +24,14 @@ class RemoteClient:
     """Evaluates on a server."""
 
     def __init__(self, address: str, tls: grpc.ChannelCredentials | None = None, token: str = "") -> None:
-        """Take the address of the server, and what it requires."""
+        """Open a channel to the server; it is unencrypted without ``tls``."""
         self._address = address
         self._calls = 0
-        self._channel = (
-            grpc.insecure_channel(address, options=_OPTIONS)
-            if tls is None
-            else grpc.secure_channel(address, tls, options=_OPTIONS)
-        )
+        if tls is None:
+            self._channel = grpc.insecure_channel(address, options=_OPTIONS)
+        else:
+            self._channel = grpc.secure_channel(address, tls, options=_OPTIONS)
+
         self._metadata = (("authorization", f"Bearer {token}"),) if token else ()
         self._call = self._channel.unary_unary(
             f"/{SERVICE_NAME}/Evaluate",
@@ -42,10 +42,14 @@ class RemoteClient:
     @classmethod
     def of(cls, options: argparse.Namespace) -> "RemoteClient":
         """Return the client for the server that the options name; raise :class:`OSError` for unusable files."""
-        if not options.ca and (options.cert or options.key or (options.token and not is_local(options.server))):
+        tls = None
+        if options.ca:
+            tls = _read_credentials(options.ca, options.cert, options.key or options.cert)
+        elif options.cert or options.key or (options.token and not is_local(options.server)):
             raise OSError("--cert, --key and --token need --ca: without it, there is no TLS")
-        tls = _credentials(options.ca, options.cert, options.key or options.cert) if options.ca else None
-        return cls(options.server, tls, _token(options.token) if options.token else "")
+
+        token = _read_token(options.token) if options.token else ""
+        return cls(options.server, tls, token)
 
     def __enter__(self) -> "RemoteClient":
         """Return itself."""
@@ -68,42 +72,49 @@ class RemoteClient:
 
     def ask(self, request: pb.EvaluateRequest) -> pb.EvaluateResponse:
         """Return the answer, or raise :class:`RefusedQuestion`; if no server is there, raise :class:`OSError`."""
-        asked = pb.EvaluateRequest()
-        asked.CopyFrom(request)
-        asked.max_answer_bytes = MAX_ANSWER_BYTES
+        message = pb.EvaluateRequest()
+        message.CopyFrom(request)
+        message.max_answer_bytes = MAX_ANSWER_BYTES
+
         self._calls += 1
         try:
-            response: pb.EvaluateResponse = self._call(asked, timeout=TIMEOUT_SECONDS, metadata=self._metadata)
+            response: pb.EvaluateResponse = self._call(message, timeout=TIMEOUT_SECONDS, metadata=self._metadata)
         except grpc.RpcError as error:
-            status = _status(error)
-            if self._calls == 1 and status.code == code_pb2.UNAVAILABLE and not status.details:
+            status = _status_of(error)
+            is_unreachable = status.code == code_pb2.UNAVAILABLE and not status.details
+            if is_unreachable and self._calls == 1:  # a later failure must not discard the answers so far
                 reason = status.message.rpartition("Failed to connect to remote host: ")[2]
                 raise OSError(f"{self._address} does not answer: {reason}") from None
             raise RefusedQuestion(status) from None
         return response
 
 
-def _credentials(authority: Path, certificate: Path | None, key: Path | None) -> grpc.ChannelCredentials:
+def _read_credentials(authority: Path, certificate: Path | None, key: Path | None) -> grpc.ChannelCredentials:
     """Return credentials from files; they are checked first, because gRPC ends the process if it cannot use them."""
-    roots, context = authority.read_bytes(), ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    secret, chain = (key.read_bytes(), certificate.read_bytes()) if key and certificate else (None, None)
+    roots = authority.read_bytes()
+    private_key = chain = None
+    if key and certificate:
+        private_key = key.read_bytes()
+        chain = certificate.read_bytes()
+
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     try:
         context.load_verify_locations(authority)
         if certificate is not None:
             context.load_cert_chain(certificate, key, password="")
     except (ssl.SSLError, ValueError):
         raise OSError(f"{certificate or authority} is not a certificate, or has a different private key") from None
-    return grpc.ssl_channel_credentials(roots, secret, chain)
+    return grpc.ssl_channel_credentials(roots, private_key, chain)
 
 
-def _token(file: Path) -> str:
+def _read_token(file: Path) -> str:
     token = file.read_bytes().decode("latin-1").strip()
     if not (token.isascii() and token.isprintable() and token):
         raise OSError(f"{file} is not a file with one token")
     return token
 
 
-def _status(error: grpc.RpcError) -> status_pb2.Status:
+def _status_of(error: grpc.RpcError) -> status_pb2.Status:
     call: grpc.Call = error  # type: ignore[assignment] # what a unary call raises is its call, too
     status = rpc_status.from_call(call)
     if status is not None:

@@ -9,7 +9,7 @@ from podlaw.cli import options
 
 _MAX_WORKERS: Final = 1000
 _MAX_WAITING: Final = 100_000
-_MAX_MEMORY: Final = 4096
+_MAX_CACHE_MIB: Final = 4096
 
 
 def listen(parser: argparse.ArgumentParser, default: str) -> None:
@@ -30,7 +30,7 @@ def workers(parser: options.Options) -> None:
         "--evaluations",
         metavar="N",
         type=options.whole(1, _MAX_WORKERS),
-        default=_cores(),
+        default=_usable_cores(),
         help="how many processes evaluate (default: one for each core, here %(default)d)",
     )
     parser.add_argument(
@@ -43,7 +43,7 @@ def workers(parser: options.Options) -> None:
     parser.add_argument(
         "--remember",
         metavar="MIB",
-        type=options.whole(0, _MAX_MEMORY),
+        type=options.whole(0, _MAX_CACHE_MIB),
         default=16,
         help="how much each process remembers of answers and of nodes, so that it evaluates them once "
         "(default: %(default)d; 0 for none)",
@@ -93,7 +93,7 @@ def decision_log(parser: options.Options) -> None:
 
 
 def locked(parser: options.Options) -> None:
-    """Add the option that protects the rules from damage."""
+    """Add the option that rejects rules which differ from their lock file."""
     parser.add_argument(
         "--locked", action="store_true", help="load only rules that match their policy.lock, at the start and later"
     )
@@ -124,11 +124,17 @@ def stop(parser: options.Options) -> None:
     )
 
 
-def _cores() -> int:
-    """Return how many cores this process can use; the limit of a container counts."""
-    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+def _usable_cores() -> int:
+    """Return how many cores this process can use, within the CPU limit of its container."""
+    if hasattr(os, "sched_getaffinity"):  # macOS and Windows lack it
+        cores = len(os.sched_getaffinity(0))
+    else:
+        cores = os.cpu_count() or 1
+
+    # The file reads "200000 100000" for a limit of two cores, and "max 100000" for none.
     try:
         quota, period = map(int, Path("/sys/fs/cgroup/cpu.max").read_text("ascii").split())
     except (OSError, ValueError):  # no container, or no limit
         return cores
-    return max(1, min(cores, round(quota / period)))
+    limit = round(quota / period)
+    return max(1, min(cores, limit))
