@@ -19,18 +19,25 @@ def check(policy: Policy, supplied: Collection[str] = ()) -> list[Problem]:
     An example that passed is skipped until a rule changes that can affect it.
     """
     problems = list(example_file_problems(policy.rules.tree))
+    with no_garbage():
+        for part, sound in zip((policy, *policy.parts.values()), policy.rules.check(), strict=True):
+            failures = check_examples(part, sound)
+            problems += failures or _find_unused(part, supplied)
+    return problems
+
+
+def _find_unused(policy: Policy, supplied: Collection[str]) -> list[Problem]:
+    """Return a problem for each unused declaration in the folder's own files."""
     # A subpolicy says itself if it does not use a definition that it shares.
-    shared = {
+    shared_places = {
         (definition.place.file, definition.place.line)
         for part in policy.parts.values()
         for rule_set in part.rules.tree.shared
         for definition in rule_set.definitions
     }
-    with no_garbage():
-        for one, sound in zip((policy, *policy.parts.values()), policy.rules.check(), strict=True):
-            tree = one.rules.tree
-            found = check_examples(one, sound)
-            unneeded = unused.problems(tree.fact_schema, tree.visible_rule_sets, supplied) if not found else []
-            unneeded = [each for each in unneeded if one is not policy or (each.file, each.line) not in shared]
-            problems += found or [problem for problem in unneeded if tree.is_own(problem.file)]
-    return problems
+    tree = policy.rules.tree
+    return [
+        problem
+        for problem in unused.problems(tree.fact_schema, tree.visible_rule_sets, supplied)
+        if tree.is_own(problem.file) and (problem.file, problem.line) not in shared_places
+    ]

@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import lru_cache
+from typing import NamedTuple
 
 from podlaw.engine.errors import Problem
 from podlaw.engine.loading.loader import PolicyTree
@@ -16,34 +17,58 @@ from podlaw.engine.syntax.rule_tree import Example, Rule
 from podlaw.engine.syntax.yaml_nodes import Text, read
 
 
+class _Contents(NamedTuple):
+    examples: list[tuple[Text, Example]]
+    """Each with the name of its rule."""
+    problems: list[Problem]
+
+
 def all_examples(tree: PolicyTree, rule: Rule) -> tuple[Example, ...]:
-    """Return the examples in a rule, and then those beside its file."""
-    files = tree.example_files.get(stem_of(rule.place.file), ())
-    further = [one for file in files for name, one in _parsed(file)[0] if name.value == rule.name]
+    """Return the examples in a rule, and then those beside its file, which get the same tables."""
+    examples = list(rule.examples)
     tables = rule.examples[0].tables if rule.examples else None
-    return *rule.examples, *(replace(one, tables=tables) for one in further)
+    for file in tree.example_files.get(stem_of(rule.place.file), ()):
+        for rule_name, example in _parse(file).examples:
+            if rule_name.value == rule.name:
+                examples.append(replace(example, tables=tables))
+    return tuple(examples)
 
 
 def example_file_problems(tree: PolicyTree) -> Iterator[Problem]:
     """Yield the errors in a folder's files of examples, and a problem for examples that belong to no single rule."""
     rules = [rule for part in (tree, *tree.parts.values()) for rule in part.rules()]
-    for file in (file for files in tree.example_files.values() for file in files if tree.is_own(file.name)):
-        beside = file.examples_of
-        examples, problems = _parsed(file)
-        yield from problems
-        names = Counter(rule.name for rule in rules if stem_of(rule.place.file) == beside)
-        for name in {name.value: name for name, _ in examples if names[name.value] != 1}.values():
-            if names[name.value]:
-                yield name.place.problem(f"several rules are called `{name.value}`", "keep their examples in them")
-            else:
-                yield name.place.problem(f"{beside}.yaml has no rule `{name.value}`", nearest(name.value, names))
+    for files in tree.example_files.values():
+        for file in files:
+            if tree.is_own(file.name):
+                yield from _check_file(file, rules)
+
+
+def _check_file(file: RuleFile, rules: list[Rule]) -> Iterator[Problem]:
+    examples, problems = _parse(file)
+    yield from problems
+
+    stem = file.examples_of
+    rule_counts = Counter(rule.name for rule in rules if stem_of(rule.place.file) == stem)
+    places = {rule_name.value: rule_name.place for rule_name, _ in examples}
+    for name, place in places.items():
+        if rule_counts[name] == 0:
+            yield place.problem(f"{stem}.yaml has no rule `{name}`", nearest(name, rule_counts))
+        elif rule_counts[name] > 1:
+            yield place.problem(f"several rules are called `{name}`", "keep their examples in them")
 
 
 @lru_cache(MAX_FILES)
-def _parsed(file: RuleFile) -> tuple[list[tuple[Text, Example]], list[Problem]]:
-    node, problems = read(file.data, file.name) if isinstance(file.data, bytes) else (None, [file.data])
-    if node is None or (problems := problems or schema_errors.problems(node, "examples")):
-        return [], problems
+def _parse(file: RuleFile) -> _Contents:
+    if not isinstance(file.data, bytes):
+        return _Contents([], [file.data])  # it says why the file could not be read
+    node, problems = read(file.data, file.name)
+    if node is None or problems:
+        return _Contents([], problems)
+    if problems := schema_errors.problems(node, "examples"):
+        return _Contents([], problems)
+
     reader = Reader()
-    entries = reader.mapping(reader.mapping(node).get("examples of")).entries
-    return [(name, read_example(reader, one)) for name, all_ in entries for one in reader.items(all_)], reader.problems
+    examples = []
+    for rule_name, items in reader.mapping(reader.mapping(node).get("examples of")).entries:
+        examples += [(rule_name, read_example(reader, item)) for item in reader.items(items)]
+    return _Contents(examples, reader.problems)

@@ -20,20 +20,18 @@ class ExamplePolicies:
     """Makes the variants of a policy; examples that need the same one share it."""
 
     def __init__(self, policy: Policy, house_files: Collection[str]) -> None:
-        """Take a policy, and the files whose rules set house defaults."""
-        self._policy, self._tree = policy, policy.rules.tree
-        self._defaults = [
-            source
-            for source in self._tree.sources()
-            if source.rule_set.place.file in house_files
-            and any(case.effect.kind in SETTING for case in source.rule.cases)
-        ]
+        """Find the house defaults: the rules in ``house_files`` that set a value."""
+        self._policy = policy
+        self._tree = policy.rules.tree
         self._variants: dict[tuple[frozenset[int], bytes], Policy] = {}
+
+        house_rules = [source for source in self._tree.sources() if source.rule_set.place.file in house_files]
+        self._defaults = [source for source in house_rules if _sets_value(source)]
 
     def other_defaults(self, source: Source) -> list[Source]:
         """Return the house rules that set values, except for one rule."""
-        own = source.rule_set.name, source.rule.name
-        return [other for other in self._defaults if (other.rule_set.name, other.rule.name) != own]
+        name = source.rule_set.name, source.rule.name
+        return [other for other in self._defaults if (other.rule_set.name, other.rule.name) != name]
 
     def of(self, example: Example, without: list[Source]) -> Policy:
         """Return the policy with the tables of an example, and without some rules.
@@ -42,16 +40,24 @@ class ExamplePolicies:
         """
         if not without and example.tables is None:
             return self._policy
-        left_out = frozenset(id(other.rule) for other in without)
+
+        left_out = frozenset(id(source.rule) for source in without)
         key = left_out, meaning(example.tables)
         if key not in self._variants:
             tree = self._tree.with_rules(rule for rule in self._tree.rules() if id(rule) not in left_out)
-            self._variants[key] = policy_of(_with_tables(tree, example.tables), self._policy.rules.observer)
+            tree = _replace_tables(tree, example.tables)
+            self._variants[key] = policy_of(tree, self._policy.rules.observer)
         return self._variants[key]
 
 
-def _with_tables(tree: PolicyTree, contents: Mapping | None) -> PolicyTree:
-    reader, tables = Reader(), tree.tables()
+def _sets_value(source: Source) -> bool:
+    return any(case.effect.kind in SETTING for case in source.rule.cases)
+
+
+def _replace_tables(tree: PolicyTree, contents: Mapping | None) -> PolicyTree:
+    """Return a policy whose tables have the contents that an example gives them."""
+    reader = Reader()
+    tables = tree.tables()
     for key, content in reader.mapping(contents).entries:
         name = resolved(key.value, tables)
         if name in tables:
@@ -60,8 +66,9 @@ def _with_tables(tree: PolicyTree, contents: Mapping | None) -> PolicyTree:
             reader.problem(key.place, f"there is no table `{name}`", nearest(name, tables), written=name)
     if reader.problems:
         raise PolicyError(reader.problems)
-    rule_sets = {
-        name: replace(rule_set, tables=tuple(tables[table.name] for table in rule_set.tables))
-        for name, rule_set in tree.rule_sets.items()
-    }
+
+    rule_sets = {}
+    for name, rule_set in tree.rule_sets.items():
+        new_tables = tuple(tables[table.name] for table in rule_set.tables)
+        rule_sets[name] = replace(rule_set, tables=new_tables)
     return replace(tree, rule_sets=rule_sets)

@@ -5,7 +5,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from podlaw.authoring import unread
 from podlaw.authoring.example_files import all_examples
@@ -22,7 +22,7 @@ from podlaw.engine.policy import Policy
 from podlaw.engine.runtime.later_fields import later_paths, without_paths
 from podlaw.engine.syntax.effect_parser import SETTING
 from podlaw.engine.syntax.exceptions import WARN
-from podlaw.engine.syntax.facts import FactSchema
+from podlaw.engine.syntax.facts import FactSchema, Field, Kind
 from podlaw.engine.syntax.minors import ADDED_BELOW
 from podlaw.engine.syntax.reader import nearest
 from podlaw.engine.syntax.rule_tree import Example, Rule, Source
@@ -38,6 +38,17 @@ NOT_YOURS = "this is a fault of podlaw, not of the example: please report it"
 _MAX_PATHS = 3
 
 
+class _PendingExample(NamedTuple):
+    """An example that has to run."""
+
+    source: Source
+    example: Example
+    needed_rules: frozenset[int]
+    """The numbers of the rules that can change its result."""
+    digest: bytes
+    """Covers the example and these rules, so that equal digests mean equal results."""
+
+
 def check_examples(policy: Policy, sound: SoundPolicy) -> list[Problem]:
     """Return the problems of all examples: missing, for an unknown minor version, or failed.
 
@@ -45,54 +56,91 @@ def check_examples(policy: Policy, sound: SoundPolicy) -> list[Problem]:
     """
     tree = policy.rules.tree
     problems: list[Problem] = []
-    for rule in (rule for rule_set in tree.own_rule_sets for rule in tree.own_rules(rule_set)):
-        if not rule.examples:
-            hint = "add `examples:` with `given:` and what it denies, fills or concludes"
-            problems.append(rule.place.problem(f"rule `{rule.name}` has no example", hint))
-        for example in all_examples(tree, rule):
-            if example.kubernetes and example.kubernetes not in policy.minors:
-                known = f"known: {', '.join(policy.minors)}"
-                problems.append(example.place.problem(f"the policy does not answer for {example.kubernetes}", known))
-    return sorted(problems + _not_shown(policy, sound))
+    for rule_set in tree.own_rule_sets:
+        for rule in tree.own_rules(rule_set):
+            problems += _check_declared_examples(policy, rule)
+    problems += _ExampleRunner(policy, sound).run()
+    return sorted(problems)
 
 
-def _not_shown(policy: Policy, sound: SoundPolicy) -> list[Problem]:
-    """Run the examples that a rule change may have affected since they passed; with an observer, run all."""
-    rules = policy.rules
-    name, influences, cache = f"examples {rules.folder}", Influences(sound), rules.cache.made_by(Path(__file__).parent)
-    known: frozenset[bytes] = frozenset() if rules.observer else cache.read(name) or frozenset()
-    own = (rule for rule in rules.tree.rules() if rules.tree.is_own(rule.place.file))
-    request = {one.place: _digest(rule, one) for rule in own for one in all_examples(rules.tree, rule)}
-    passed: set[bytes] = set()
-    problems: dict[Problem, list[str]] = defaultdict(list)
-    for minor in policy.minors:
-        by_tables = defaultdict(list)  # other tables mean compiling again, so each group gets only the rules it needs
-        for source, example in examples_of(rules.tree, minor):
-            needed = influences.on(source, example)
-            digest = meaning(request[example.place], influences.state(needed, minor))
-            if digest in known or (digest in passed and not rules.observer):
-                passed.add(digest)
-            elif example.kubernetes or not needs_later_version(rules.tree, example.given, minor):
-                by_tables[meaning(example.tables)].append((source, example, needed, digest))
-        for waiting in by_tables.values():
-            wanted = {number for _, _, numbers, _ in waiting for number in numbers}
-            reduced = policy if rules.observer else policy_of(influences.only(wanted))
-            tried = ExamplePolicies(reduced, rules.tree.house_files)
-            for source, example, _, digest in waiting:
-                found = set(run_example(tried, rules.tree, source, example, minor))
-                for problem in found:
-                    problems[problem].append(minor)
-                passed |= set() if found else {digest}
-    if passed != known:
-        cache.write(name, lambda: frozenset(passed))
-    return [_on(minors, problem, policy.minors) for problem, minors in problems.items()]
+def _check_declared_examples(policy: Policy, rule: Rule) -> Iterator[Problem]:
+    """Yield a problem if a rule has no example, or one for an unknown minor version."""
+    if not rule.examples:
+        hint = "add `examples:` with `given:` and what it denies, fills or concludes"
+        yield rule.place.problem(f"rule `{rule.name}` has no example", hint)
+    for example in all_examples(policy.rules.tree, rule):
+        if example.kubernetes and example.kubernetes not in policy.minors:
+            hint = f"known: {', '.join(policy.minors)}"
+            yield example.place.problem(f"the policy does not answer for {example.kubernetes}", hint)
 
 
-def _on(minors: list[str], problem: Problem, known: tuple[str, ...]) -> Problem:
-    """Return a problem with the minor versions on which it exists, unless these are all."""
-    return (
-        problem if len(minors) == len(known) else replace(problem, message=f"on {', '.join(minors)}, {problem.message}")
-    )
+class _ExampleRunner:
+    """Runs the examples that a rule change may have affected since they passed. With an observer, it runs all."""
+
+    def __init__(self, policy: Policy, sound: SoundPolicy) -> None:
+        self._policy = policy
+        self._tree = policy.rules.tree
+        self._is_observed = policy.rules.observer is not None
+        self._influences = Influences(sound)
+        self._example_digests = {
+            example.place: _digest_example(rule, example)
+            for rule in self._tree.rules()
+            if self._tree.is_own(rule.place.file)
+            for example in all_examples(self._tree, rule)
+        }
+        self._passed: set[bytes] = set()
+
+    def run(self) -> list[Problem]:
+        """Return the failures, and store the digests of the examples that passed for the next run."""
+        cache = self._policy.rules.cache.made_by(Path(__file__).parent)
+        cache_key = f"examples {self._policy.rules.folder}"
+        passed_before: frozenset[bytes] = frozenset()
+        if not self._is_observed:
+            passed_before = cache.read(cache_key) or frozenset()
+
+        failing_minors: dict[Problem, list[str]] = defaultdict(list)
+        for minor in self._policy.minors:
+            for group in self._group_pending(minor, passed_before):
+                for problem in self._run_group(group, minor):
+                    failing_minors[problem].append(minor)
+
+        if self._passed != passed_before:
+            cache.write(cache_key, lambda: frozenset(self._passed))
+        return [self._mention_minors(problem, minors) for problem, minors in failing_minors.items()]
+
+    def _group_pending(self, minor: str, passed_before: frozenset[bytes]) -> list[list[_PendingExample]]:
+        """Return the examples that must run, grouped by their tables, because other tables mean compiling again."""
+        by_tables = defaultdict(list)
+        for source, example in examples_of(self._tree, minor):
+            needed_rules = self._influences.on(source, example)
+            digest = meaning(self._example_digests[example.place], self._influences.state(needed_rules, minor))
+            if digest in passed_before:
+                self._passed.add(digest)
+            elif digest in self._passed and not self._is_observed:
+                continue  # it has passed on another minor version with the same rules
+            elif example.kubernetes or not needs_later_version(self._tree, example.given, minor):
+                by_tables[meaning(example.tables)].append(_PendingExample(source, example, needed_rules, digest))
+        return list(by_tables.values())
+
+    def _run_group(self, group: list[_PendingExample], minor: str) -> Iterator[Problem]:
+        """Yield the failures of some examples. Only the rules that they need are compiled."""
+        policy = self._policy
+        if not self._is_observed:
+            needed_rules = {number for pending in group for number in pending.needed_rules}
+            policy = policy_of(self._influences.only(needed_rules))
+        policies = ExamplePolicies(policy, self._tree.house_files)
+
+        for pending in group:
+            problems = set(run_example(policies, self._tree, pending.source, pending.example, minor))
+            if not problems:
+                self._passed.add(pending.digest)
+            yield from problems
+
+    def _mention_minors(self, problem: Problem, minors: list[str]) -> Problem:
+        """Say on which minor versions a problem exists, unless these are all."""
+        if len(minors) == len(self._policy.minors):
+            return problem
+        return replace(problem, message=f"on {', '.join(minors)}, {problem.message}")
 
 
 def examples_of(tree: PolicyTree, minor: str) -> Iterator[tuple[Source, Example]]:
@@ -101,7 +149,9 @@ def examples_of(tree: PolicyTree, minor: str) -> Iterator[tuple[Source, Example]
     An example that names this version applies even if its rule does not. Those of an extended policy are left out: they
     show what its rules do alone.
     """
-    for source in (one for one in tree.sources() if tree.is_own(one.rule.place.file)):
+    for source in tree.sources():
+        if not tree.is_own(source.rule.place.file):
+            continue
         is_active = covers(source.rule.since, source.rule.until, minor)
         for example in all_examples(tree, source.rule):
             if example.kubernetes == minor or (is_active and not example.kubernetes):
@@ -111,20 +161,25 @@ def examples_of(tree: PolicyTree, minor: str) -> Iterator[tuple[Source, Example]
 def needs_later_version(tree: PolicyTree, given: Keys, minor: str) -> bool:
     """Whether an example or test gives a field that a minor version lacks, or may not be written for it."""
     if tree.extends and minor in ADDED_BELOW:
-        return True
+        return True  # the folder may come from a release that did not have this version
+
     fact_schema = tree.fact_schema
-    for name, value in given_inputs(fact_schema, given)[0].items():
-        type_ = innermost(fact_schema.inputs[resolved(name, fact_schema.inputs)].type)
+    inputs, _ = given_inputs(fact_schema, given)
+    for name, value in inputs.items():
+        declaration = fact_schema.inputs[resolved(name, fact_schema.inputs)]
+        type_ = innermost(declaration.type)
         paths = later_paths(fact_schema.kinds[type_.name], minor) if type_.kind else []
-        if any(without_paths(item, paths) is not item for item in (value if isinstance(value, list) else [value])):
+        items = value if isinstance(value, list) else [value]
+        if any(without_paths(item, paths) is not item for item in items):
             return True
     return False
 
 
-def _digest(rule: Rule, example: Example) -> bytes:
-    expected = [(word, plain_value(node)) for word, node in example.expected]
-    request = rule.name, example.on, example.kubernetes, example.question, example.tables, example.with_defaults
-    return meaning(*request, repr(plain_value(example.given, decimals=True)), repr(expected))
+def _digest_example(rule: Rule, example: Example) -> bytes:
+    settings = rule.name, example.on, example.kubernetes, example.question, example.tables, example.with_defaults
+    inputs = plain_value(example.given, decimals=True)
+    expectations = [(word, plain_value(node)) for word, node in example.expected]
+    return meaning(*settings, repr(inputs), repr(expectations))
 
 
 def run_example(
@@ -132,52 +187,68 @@ def run_example(
 ) -> list[Problem]:
     """Return the problems of one example, which runs without the defaults of other house rules unless it asks for them.
 
-    Up to 0.3.0, examples always ran with them. In a folder that those releases could load, that is still enough.
-
     :raises PolicyError: if the rules or the tables of the example have errors.
     """
 
-    def problems(without: list[Source]) -> list[Problem]:
-        return list(example_problems(policies.of(example, without), tree.fact_schema, source, example, minor))
+    def run_without(left_out: list[Source]) -> list[Problem]:
+        policy = policies.of(example, left_out)
+        return list(example_problems(policy, tree.fact_schema, source, example, minor))
 
-    defaults = [] if example.with_defaults else policies.other_defaults(source)
-    found = problems(defaults)
-    if not found or not defaults or problems([]):
-        return found
+    other_defaults = [] if example.with_defaults else policies.other_defaults(source)
+    problems = run_without(other_defaults)
+    if not problems or not other_defaults:
+        return problems
+
+    problems_with_defaults = run_without([])
+    if problems_with_defaults:
+        return problems
+    if not tree.folders:
+        # Up to 0.3.0, examples always ran with the defaults. In a folder that it could load, that is still enough.
+        return []
     hint = (
         "it passes with the values that other house rules set: give them in the example, or add `with defaults: true`"
     )
-    return [replace(problem, hint=hint) for problem in found] if tree.folders else []
+    return [replace(problem, hint=hint) for problem in problems]
 
 
 def example_problems(
     policy: Policy, fact_schema: FactSchema, source: Source, example: Example, minor: str
 ) -> Iterator[Problem]:
     """Yield the problems of one example on one minor version."""
-    inputs, wrong = given_inputs(fact_schema, example.given)
-    if wrong is not None:
-        yield wrong
+    inputs, problem = given_inputs(fact_schema, example.given)
+    if problem is not None:
+        yield problem
         return
     if CHANGED_RULE_SETS in fact_schema.inputs:  # an example is about its own rule, whatever else was changed
         inputs = {CHANGED_RULE_SETS: [], **inputs}
+
+    rule_operations = source.rule.on or policy.operations
+    operation, _, subresource = (example.on or rule_operations[0]).partition("/")
     try:
-        operation, _, subresource = (example.on or next(iter(source.rule.on), policy.operations[0])).partition("/")
         request = Request(inputs, minor, operation, subresource, question=example.question, trace=True)
         verdict = policy.evaluate(request)
     except (RequestError, UnsupportedRequest) as error:
-        refused = next((plain_value(node) for word, node in example.expected if word == "refuses"), None)
-        if refused is None or not isinstance(error, RequestError) or "; ".join(refused) != str(error):
+        if not _expects_error(example, error):
             yield example.place.problem(f"the example cannot be evaluated: {error}")
         return
     except EvaluationFault as error:
         yield example.place.problem(f"the example cannot be evaluated: {error}", NOT_YOURS)
         return
+
     result = _Result(fact_schema, source, verdict)
     for word, node in example.expected:
-        message = result.differs(word, plain_value(node))
-        if message:
+        failure = result.check(word, plain_value(node))
+        if failure:
             hint = unread.hint(fact_schema, example.given) or result.hint or _sidecar_hint(fact_schema, example.given)
-            yield node.place.problem(f"rule `{source.rule.name}` {message}", hint)
+            yield node.place.problem(f"rule `{source.rule.name}` {failure}", hint)
+
+
+def _expects_error(example: Example, error: Exception) -> bool:
+    """Whether an example lists exactly this error under ``refuses``."""
+    messages = next((plain_value(node) for word, node in example.expected if word == "refuses"), None)
+    if messages is None or not isinstance(error, RequestError):
+        return False
+    return "; ".join(messages) == str(error)
 
 
 def _sidecar_hint(fact_schema: FactSchema, given: Keys) -> str:
@@ -189,9 +260,7 @@ def _sidecar_hint(fact_schema: FactSchema, given: Keys) -> str:
 def given_inputs(fact_schema: FactSchema, given: Keys) -> tuple[dict[str, Any], Problem | None]:
     """Return the inputs of an example, and its first problem: an unknown key, or a time that does not exist."""
     inputs: dict[str, Any] = {}
-    bases = {name: plain_value(base) for name, base in fact_schema.bases.items()}
-    for name in bases.keys() & fact_schema.shorthands.keys() & {key.value for key, _ in given.entries}:
-        bases[".".join(fact_schema.shorthands[name][:-1])] = bases[name]  # a shorthand can have a base of its own
+    bases = _collect_bases(fact_schema, given)
     for key, node in given.entries:
         steps = fact_schema.shorthands.get(key.value) or tuple(key.value.split("."))
         if resolved(steps[0], fact_schema.inputs) not in fact_schema.inputs:
@@ -205,173 +274,218 @@ def given_inputs(fact_schema: FactSchema, given: Keys) -> tuple[dict[str, Any], 
     return inputs, None
 
 
+def _collect_bases(fact_schema: FactSchema, given: Keys) -> dict[str, Any]:
+    """Return the fields that an example need not write, such as a container's name, by the path of their object."""
+    bases = {name: plain_value(base) for name, base in fact_schema.bases.items()}
+    written_keys = {key.value for key, _ in given.entries}
+    # A shorthand can have a base of its own.
+    for shorthand in bases.keys() & fact_schema.shorthands.keys() & written_keys:
+        parent_path = ".".join(fact_schema.shorthands[shorthand][:-1])
+        bases[parent_path] = bases[shorthand]
+    return bases
+
+
 def put(inputs: dict[str, Any], steps: tuple[str, ...], value: Any, bases: Mapping[str, Any]) -> None:
     """Set a value at a path, beside the fields that are there; missing objects on the way start from their base."""
-    held: Any = inputs
-    for number, step in enumerate(steps):
-        last = number == len(steps) - 1
-        fresh = copy.deepcopy(bases.get(".".join(steps[: number + 1])))
-        if last:
-            there = held.get(step) if isinstance(held, dict) else dict(enumerate(held)).get(int(step))
-            merged = {**(fresh or {}), **(there or {}), **value} if isinstance(value, dict) else value
-            fresh = merged if isinstance(fresh or there or {}, dict) else value
-        elif fresh is None:
-            fresh = [] if steps[number + 1].isdigit() else {}
-        if isinstance(held, list):
-            index = int(step)
-            held.extend({} for _ in range(index - len(held)))
-            if last and index < len(held):
-                held[index] = fresh
-            elif index == len(held):
-                held.append(fresh)
-            held = held[index]
-        else:
-            if last or step not in held:
-                held[step] = fresh
-            held = held[step]
+    parent: Any = inputs
+    for depth, step in enumerate(steps, start=1):
+        base = copy.deepcopy(bases.get(".".join(steps[:depth])))
+        if depth == len(steps):
+            _merge_child(parent, step, value, base)
+            return
+        if base is None:
+            next_step = steps[depth]
+            base = [] if next_step.isdigit() else {}
+        parent = _ensure_child(parent, step, base)
+
+
+def _ensure_child(parent: Any, step: str, default: Any) -> Any:
+    """Like ``dict.setdefault``, but also for a list, which is padded with empty objects."""
+    if not isinstance(parent, list):
+        if step not in parent:
+            parent[step] = default
+        return parent[step]
+
+    index = int(step)
+    while len(parent) < index:
+        parent.append({})
+    if len(parent) == index:
+        parent.append(default)
+    return parent[index]
+
+
+def _merge_child(parent: Any, step: str, value: Any, base: Any) -> None:
+    """Set an entry of an object or a list. A value that is an object keeps the base's fields, and the existing ones."""
+    key = step if isinstance(parent, dict) else int(step)
+    if isinstance(value, dict):
+        children = parent if isinstance(parent, dict) else dict(enumerate(parent))
+        existing = children.get(key) or {}
+        value = {**(base or {}), **existing, **value}
+    _ensure_child(parent, step, value)
+    parent[key] = value
 
 
 class _Result:
-    """The effects of one rule on one request."""
+    """The effects of one rule on one request. A failed check may leave advice in ``hint``."""
 
     def __init__(self, fact_schema: FactSchema, source: Source, verdict: Verdict) -> None:
         self.fact_schema = fact_schema
         self.verdict = verdict
         self.hint = ""
+
         name = (source.rule_set.name, source.rule.name)
-        self.firings = [f for f in verdict.trace if (f.rule.ruleset, f.rule.rule) == name]
+        self.firings = [firing for firing in verdict.trace if (firing.rule.ruleset, firing.rule.rule) == name]
+        self.effects: set[str] = {firing.effect for firing in self.firings}
+        self.warnings = [firing.value for firing in self.firings if firing.effect == "warn"]
+
         refusals = verdict.refusals + verdict.unreported
-        self.messages = [one.message for one in refusals if (one.rule.ruleset, one.rule.rule) == name]
-        self.warnings = [f.value for f in self.firings if f.effect == "warn"]
+        self.denials = [refusal.message for refusal in refusals if (refusal.rule.ruleset, refusal.rule.rule) == name]
         if source.rule_set.mode == WARN:
-            self.messages = self.warnings  # so that an example holds in both modes
+            self.denials = self.warnings  # so that an example holds in both modes
 
-    def differs(self, word: str, wanted: Any) -> str:
-        """Return how the result differs from the expectation, "" if it does not."""
-        method: Any = getattr(self, f"_{word}")
-        return str(method(wanted))
+    def check(self, word: str, wanted: Any) -> str:
+        """Return how the result differs from an expectation such as ``denies: [...]``, "" if it does not."""
+        return str(getattr(self, f"_check_{word}")(wanted))
 
-    def _denies(self, wanted: Any) -> str:
-        return _unlike("deny", wanted, "denied", self.messages)
+    def _check_denies(self, wanted: list[str]) -> str:
+        if same_messages(wanted, self.denials):
+            return ""
+        return f"should deny {_quote_all(wanted)}, but denied {_quote_all(self.denials)}"
 
-    def _warns(self, wanted: Any) -> str:
-        return _unlike("warn", wanted, "warned", self.warnings)
+    def _check_warns(self, wanted: list[str]) -> str:
+        if same_messages(wanted, self.warnings):
+            return ""
+        return f"should warn {_quote_all(wanted)}, but warned {_quote_all(self.warnings)}"
 
-    def _refuses(self, wanted: Any) -> str:
-        return f"should refuse {_listed(wanted)}, but answered"
+    def _check_refuses(self, wanted: list[str]) -> str:
+        # The expected error would have prevented a verdict.
+        return f"should refuse {_quote_all(wanted)}, but answered"
 
-    def _silent(self, wanted: Any) -> str:
+    def _check_silent(self, wanted: object) -> str:
         if wanted is not True:
             return "expects `silent: true` or no such line"
         if not self.firings:
             return ""
-        effects = ", ".join(sorted({f.effect for f in self.firings}))
-        return f"should have no effect, but has one ({effects}: {_listed(self.messages + self.warnings)})"
+        effects = ", ".join(sorted(self.effects))
+        return f"should have no effect, but has one ({effects}: {_quote_all(self.denials + self.warnings)})"
 
-    def _fills(self, wanted: Any) -> str:
-        if not any(f.effect in SETTING for f in self.firings):
-            self.hint = self._why_unchanged(wanted)
+    def _check_fills(self, wanted: Mapping[str, Any]) -> str:
+        if self.effects.isdisjoint(SETTING):
+            self.hint = self._explain_unchanged(wanted)
             return "should fill a value, but filled none"
         for place, amount in wanted.items():
-            found = found_at(self.fact_schema, self.verdict, place)
-            if found != str(amount):
-                return f"should fill {place} with {amount}, but it is {found or 'absent'}"
+            actual = found_at(self.fact_schema, self.verdict, place)
+            if actual != str(amount):
+                return f"should fill {place} with {amount}, but it is {actual or 'absent'}"
         return ""
 
-    def _why_unchanged(self, wanted: Mapping[str, Any]) -> str:
+    def _explain_unchanged(self, wanted: Mapping[str, Any]) -> str:
         """Return a hint if a value was there before the rule ran."""
-        present = ((place, found_at(self.fact_schema, self.verdict, place)) for place in wanted)
-        place, amount = next(((place, amount) for place, amount in present if amount is not None), ("", None))
-        if amount is None:
-            return ""
-        settings = (f for f in self.verdict.trace if f.effect in SETTING)
-        rules = [f.rule for f in settings if _is_at(self.fact_schema, f.target, place)]
-        if not rules:
-            return f"{place} is {amount} in `given`; only `overwrite` replaces a value, and only by a different amount"
-        return (
-            f"{rules[0].finding} set {place} to {amount}: write `overwrite` to replace that, and read "
-            "`container.writtenRequests` or `container.writtenLimits` for what the author wrote"
-        )
-
-    def _removes(self, wanted: Any) -> str:
-        if not any(f.effect == "remove" for f in self.firings):
-            return "should remove a value, but removed none"
         for place in wanted:
-            if (found := found_at(self.fact_schema, self.verdict, place)) is not None:
-                self.hint = "a later rule may set it again, as Kubernetes does with a request that has a limit"
-                return f"should remove {place}, but it is {found}"
-            if not any(_is_at(self.fact_schema, f.target, place) for f in self.firings):
-                return f"should remove {place}, but removed {_listed([f.target for f in self.firings])}"
+            amount = found_at(self.fact_schema, self.verdict, place)
+            if amount is None:
+                continue
+            for firing in self.verdict.trace:
+                if firing.effect in SETTING and _is_at(self.fact_schema, firing.target, place):
+                    return (
+                        f"{firing.rule.finding} set {place} to {amount}: write `overwrite` to replace that, and read "
+                        "`container.writtenRequests` or `container.writtenLimits` for what the author wrote"
+                    )
+            return f"{place} is {amount} in `given`; only `overwrite` replaces a value, and only by a different amount"
         return ""
 
-    def _takes(self, wanted: Any) -> str:
-        if not any(f.effect == "take" for f in self.firings):
+    def _check_removes(self, wanted: list[str]) -> str:
+        if "remove" not in self.effects:
+            return "should remove a value, but removed none"
+        targets = [firing.target for firing in self.firings]
+        for place in wanted:
+            actual = found_at(self.fact_schema, self.verdict, place)
+            if actual is not None:
+                self.hint = "a later rule may set it again, as Kubernetes does with a request that has a limit"
+                return f"should remove {place}, but it is {actual}"
+            if not any(_is_at(self.fact_schema, target, place) for target in targets):
+                return f"should remove {place}, but removed {_quote_all(targets)}"
+        return ""
+
+    def _check_takes(self, wanted: Mapping[str, Any]) -> str:
+        if "take" not in self.effects:
             return "should take something over, but did not"
         for place, value in wanted.items():
-            found = found_at(self.fact_schema, self.verdict, place)
-            if paths := describe_difference(place, value, found):
-                return f"leaves something else: {paths}"
+            actual = found_at(self.fact_schema, self.verdict, place)
+            if difference := describe_difference(place, value, actual):
+                return f"leaves something else: {difference}"
         return ""
 
-    def _concludes(self, wanted: Any) -> str:
-        if not any(f.effect in ("conclude", "rank", "choose", "remember", "note") for f in self.firings):
+    def _check_concludes(self, wanted: Mapping[str, Any]) -> str:
+        if self.effects.isdisjoint(("conclude", "rank", "choose", "remember", "note")):
             return "should conclude, but did not"
         for name, value in wanted.items():
-            found = self.verdict.conclusions.get(resolved(name, self.verdict.conclusions))
-            if paths := describe_difference(name, value, found):
-                return f"concludes something else: {paths}"
+            actual = self.verdict.conclusions.get(resolved(name, self.verdict.conclusions))
+            if difference := describe_difference(name, value, actual):
+                return f"concludes something else: {difference}"
         return ""
 
 
 def _is_at(fact_schema: FactSchema, target: str, place: str) -> bool:
     """Whether the target of an effect is at a path of an example."""
-    return target.replace("[", ".").replace("]", "") == ".".join(_steps(fact_schema, place))
+    dotted_target = target.replace("[", ".").replace("]", "")
+    return dotted_target == ".".join(_resolve_path(fact_schema, place))
 
 
-def _steps(fact_schema: FactSchema, place: str) -> list[str]:
+def _resolve_path(fact_schema: FactSchema, place: str) -> list[str]:
     """Return the path in the objects for a place of an example, which may use a shorthand and the names of fields."""
-    head, *written = place.split(".")
-    name, *rest = *fact_schema.shorthands.get(head, (head,)), *written
-    if name not in fact_schema.inputs:
-        return [name, *rest]
-    steps, type_ = [name], fact_schema.inputs[name].type
-    while rest and (type_.of or type_.kind):
+    written = place.split(".")
+    if written[0] in fact_schema.shorthands:
+        written = [*fact_schema.shorthands[written[0]], *written[1:]]
+    input_name, *remaining = written
+    if input_name not in fact_schema.inputs:
+        return written
+
+    steps = [input_name]
+    type_ = fact_schema.inputs[input_name].type
+    while remaining and (type_.of or type_.kind):
         if type_.of:
-            steps.append(rest.pop(0))
+            steps.append(remaining.pop(0))  # an index into a list
             type_ = type_.of
-            continue
-        fields = [
-            one for one in fact_schema.kinds[type_.name].fields.values() if one.path and "names" not in one.reading
-        ]
-        by_path = [one for one in fields if one.path == tuple(rest[: len(one.path)])]
-        if by_path:
-            field = max(by_path, key=lambda one: len(one.path))
-            del rest[: len(field.path)]
-        elif by_name := [one for one in fields if unqualified(one.name) == rest[0]]:
-            field = by_name[-1]
-            del rest[0]
+        elif field := _pop_field(fact_schema.kinds[type_.name], remaining):
+            steps += field.path
+            type_ = field.type
         else:
             break
-        steps += field.path
-        type_ = field.type
-    return steps + rest
+    return steps + remaining
+
+
+def _pop_field(kind: Kind, steps: list[str]) -> Field | None:
+    """Remove the path or the name of a field from the start of ``steps``, and return that field."""
+    fields = [field for field in kind.fields.values() if field.path and "names" not in field.reading]
+    matching_by_path = [field for field in fields if field.path == tuple(steps[: len(field.path)])]
+    if matching_by_path:
+        longest = max(matching_by_path, key=lambda field: len(field.path))
+        del steps[: len(longest.path)]
+        return longest
+
+    for field in reversed(fields):
+        if unqualified(field.name) == steps[0]:
+            del steps[0]
+            return field
+    return None
 
 
 def found_at(fact_schema: FactSchema, verdict: Verdict, place: str) -> Any:
     """Return the value at a path in a verdict's objects, None if absent; the path may begin with a shorthand."""
-    steps = _steps(fact_schema, place)
-    held: Any = verdict.objects
-    for number, step in enumerate(steps):
-        if isinstance(held, list):
-            held = held[int(step)] if step.isdigit() and int(step) < len(held) else None
-        elif isinstance(held, Mapping):
-            joined = ".".join(steps[number:])
-            if joined in held:
-                return held[joined]
-            held = held.get(step)
+    steps = _resolve_path(fact_schema, place)
+    value: Any = verdict.objects
+    for depth, step in enumerate(steps):
+        if isinstance(value, Mapping):
+            dotted_key = ".".join(steps[depth:])  # such as nvidia.com/gpu
+            if dotted_key in value:
+                return value[dotted_key]
+            value = value.get(step)
+        elif isinstance(value, list) and step.isdigit() and int(step) < len(value):
+            value = value[int(step)]
         else:
             return None
-    return held
+    return value
 
 
 def as_texts(value: Any) -> Any:
@@ -391,19 +505,18 @@ def describe_difference(name: str, wanted: Any, found: Any) -> str:
         return f"{name} is absent, not {wanted}"
     if not isinstance(wanted, dict | list) or not isinstance(found, type(wanted)):
         return f"{name} is {found}, not {wanted}"
+
     paths = list(differing_paths(name, as_texts(wanted), as_texts(found), by_element=True))
-    texts = [f"{one.place} is {one.answered}, not {one.recorded}" for one in paths[:_MAX_PATHS]]
-    return "; ".join(texts) + (f"; and {len(paths) - _MAX_PATHS} more" if len(paths) > _MAX_PATHS else "")
+    texts = [f"{path.place} is {path.answered}, not {path.recorded}" for path in paths[:_MAX_PATHS]]
+    if len(paths) > _MAX_PATHS:
+        texts.append(f"and {len(paths) - _MAX_PATHS} more")
+    return "; ".join(texts)
 
 
 def same_messages(wanted: list[str], found: list[str]) -> bool:
     """Whether both lists have the same messages, in any order; the line break that ends a YAML block does not count."""
-    return Counter(one.rstrip("\n") for one in wanted) == Counter(one.rstrip("\n") for one in found)
+    return Counter(text.rstrip("\n") for text in wanted) == Counter(text.rstrip("\n") for text in found)
 
 
-def _unlike(verb: str, wanted: list[str], past: str, found: list[str]) -> str:
-    return "" if same_messages(wanted, found) else f"should {verb} {_listed(wanted)}, but {past} {_listed(found)}"
-
-
-def _listed(texts: list[str]) -> str:
+def _quote_all(texts: list[str]) -> str:
     return "; ".join(f"`{text}`" for text in texts) or "nothing"

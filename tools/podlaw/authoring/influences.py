@@ -33,32 +33,35 @@ class Influences:
     """The rules of a policy, indexed by what they read and write."""
 
     def __init__(self, policy: SoundPolicy) -> None:
-        """Take a checked policy or subpolicy."""
+        """Number the rules of a checked policy or subpolicy, and note which of them write each name."""
         digests = policy.digests
         self._tree = digests.tree
         self._shared = digests.shared
+
         self._rules: list[_Rule] = []
         self._writers: dict[tuple[str, str], set[int]] = defaultdict(set)
         for number, source in enumerate(self._tree.sources()):
             digest = digests.of(source.rule)
             reads, writes = policy.touched[digest]
-            ranges = {(one.since, one.until) for one in digests.used_by(source.rule)}
-            ranges |= {(one.since, one.until) for one in source.rule.cases}
+            ranges = {(definition.since, definition.until) for definition in digests.used_by(source.rule)}
+            ranges |= {(case.since, case.until) for case in source.rule.cases}
             ranges.add((source.rule.since, source.rule.until))
             self._rules.append(_Rule(source, digest, reads | writes, frozenset(ranges)))
             for name in writes:
                 self._writers[name].add(number)
         self._writers[ANY_FIELD] = set().union(*self._writers.values())
         self._numbers = {id(rule.source.rule): number for number, rule in enumerate(self._rules)}
+
+        # Caches: many examples ask for the same.
         self._reached: dict[tuple[int, str, str, Names], frozenset[int]] = {}
         self._states: dict[tuple[frozenset[int], str], bytes] = {}
 
     def on(self, source: Source, example: Example) -> frozenset[int]:
         """Return the numbers of the rules that can change the result of an example."""
         operation = example.on or next(iter(source.rule.on), self._tree.policy.operations[0])
-        key = self._numbers[id(source.rule)], operation, example.question, frozenset(_expected(example))
+        key = self._numbers[id(source.rule)], operation, example.question, frozenset(_list_expected_names(example))
         if key not in self._reached:
-            self._reached[key] = self._reach(*key)
+            self._reached[key] = self._follow_dependencies(*key)
         return self._reached[key]
 
     def state(self, numbers: frozenset[int], minor: str) -> bytes:
@@ -66,8 +69,8 @@ class Influences:
         key = numbers, minor
         if key not in self._states:
             rules = [self._rules[number] for number in sorted(numbers)]
-            ranges = sorted({one for rule in rules for one in rule.ranges})
-            active = [covers(*one, minor) for one in ranges]
+            ranges = sorted({bounds for rule in rules for bounds in rule.ranges})
+            active = [covers(since, until, minor) for since, until in ranges]
             self._states[key] = meaning(self._shared, [(rule.source.stage, rule.digest) for rule in rules], active)
         return self._states[key]
 
@@ -75,19 +78,24 @@ class Influences:
         """Return the policy with only the numbered rules."""
         return self._tree.with_rules(self._rules[number].source.rule for number in numbers)
 
-    def _reach(self, number: int, operation: str, question: str, expected: Names) -> frozenset[int]:
-        asked = next((one for one in self._tree.policy.questions if one.name == question), None)
-        able = {self._numbers[id(one.rule)] for one in self._tree.sources("", asked, operation)}
-        found: set[int] = set()
-        waiting = {number}.union(*(self._writers.get(name, ()) for name in (NO_ANSWER, *expected))) & able
+    def _follow_dependencies(self, number: int, operation: str, question_name: str, expected: Names) -> frozenset[int]:
+        """Return a rule, those that write what its example expects or can prevent an answer, and all they depend on."""
+        question = next((question for question in self._tree.policy.questions if question.name == question_name), None)
+        running = {self._numbers[id(source.rule)] for source in self._tree.sources("", question, operation)}
+
+        influencing: set[int] = set()
+        waiting = running & {number, *self._find_writers({NO_ANSWER, *expected})}
         while waiting:
-            found |= waiting
-            touched = {name for one in waiting for name in self._rules[one].touched}
-            waiting = {writer for name in touched for writer in self._writers.get(name, ())} & able - found
-        return frozenset(found)
+            influencing |= waiting
+            touched = {name for rule_number in waiting for name in self._rules[rule_number].touched}
+            waiting = (self._find_writers(touched) & running) - influencing
+        return frozenset(influencing)
+
+    def _find_writers(self, names: Collection[tuple[str, str]]) -> set[int]:
+        return {writer for name in names for writer in self._writers.get(name, ())}
 
 
-def _expected(example: Example) -> Iterator[tuple[str, str]]:
+def _list_expected_names(example: Example) -> Iterator[tuple[str, str]]:
     """Yield the names that an example expects and that other rules may write."""
     for word, node in example.expected:
         if word == "concludes" and isinstance(node, Keys):

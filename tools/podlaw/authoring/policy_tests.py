@@ -1,6 +1,6 @@
 """Tests by policy authors: input objects and the expected answer, in files that begin with ``tests:``."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from itertools import chain
 from pathlib import Path
@@ -18,7 +18,7 @@ from podlaw.engine.errors import EvaluationFault, PolicyError, Problem, RequestE
 from podlaw.engine.house_defaults import ASSUMED
 from podlaw.engine.loading.parsed_files import is_test_file
 from podlaw.engine.policy import Policy
-from podlaw.engine.syntax import schema_errors as structure
+from podlaw.engine.syntax import schema_errors
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.rule_files import rule_files
@@ -46,10 +46,10 @@ def run_tests(policy: Policy, folder: Path) -> Iterator[TestResult]:
     :raises PolicyError: for test files that cannot be read.
     """
     suites = {name: node for name, node in read_folder(folder).items() if is_test_file(node)}
-    problems = [problem for node in suites.values() for problem in structure.problems(node, "tests")]
+    problems = [problem for node in suites.values() for problem in schema_errors.problems(node, "tests")]
     if problems:
         raise PolicyError(problems)
-    return chain.from_iterable(_suite(policy, node) for node in suites.values())
+    return chain.from_iterable(_run_suite(policy, node) for node in suites.values())
 
 
 def read_folder(folder: Path) -> dict[str, Node]:
@@ -60,8 +60,11 @@ def read_folder(folder: Path) -> dict[str, Node]:
     trees: dict[str, Node] = {}
     problems: list[Problem] = []
     for file in rule_files(folder).files:
-        tree, found = read(file.data, file.name) if isinstance(file.data, bytes) else (None, [file.data])
-        problems += found
+        if not isinstance(file.data, bytes):
+            problems.append(file.data)  # it says why the file could not be read
+            continue
+        tree, syntax_errors = read(file.data, file.name)
+        problems += syntax_errors
         if tree is not None:
             trees[file.path] = tree
     if problems:
@@ -69,51 +72,73 @@ def read_folder(folder: Path) -> dict[str, Node]:
     return trees
 
 
-def _suite(policy: Policy, node: Node) -> Iterator[TestResult]:
-    top = plain_value(node)
-    cases = node.get("cases") if isinstance(node, Keys) else None
-    for case_node, case in zip(getattr(cases, "items", ()), top["cases"], strict=True):
-        asked = next(
-            (part for part in policy.parts.values() if case.get("question") in part.outline.questions()), policy
-        )
-        given = Reader().mapping(case_node.get("given"))
-        minors = (minor for minor in asked.minors if not needs_later_version(asked.rules.tree, given, minor))
-        for minor in [case["kubernetes"]] if "kubernetes" in case else minors:
-            failure = _failure(asked, case_node, case, minor)
-            place = case_node.place
-            yield TestResult(top["tests"], case["name"], minor, place.file, place.line, failure)
+def _run_suite(policy: Policy, node: Node) -> Iterator[TestResult]:
+    """Run the tests of one file, which has passed the schema."""
+    reader = Reader()
+    suite = plain_value(node)
+    case_nodes = reader.items(reader.mapping(node).get("cases"))
+    for case_node, case in zip(case_nodes, suite["cases"], strict=True):
+        tested_policy = _choose_policy(policy, case.get("question"))
+        given = reader.mapping(reader.mapping(case_node).get("given"))
+        place = case_node.place
+        for minor in _choose_minors(tested_policy, case, given):
+            failure = _run_case(tested_policy, case, given, minor)
+            yield TestResult(suite["tests"], case["name"], minor, place.file, place.line, failure)
 
 
-def _failure(policy: Policy, node: Keys, case: Mapping[str, Any], minor: str) -> str:
-    fact_schema, given, question = policy.rules.tree.fact_schema, node.get("given"), case.get("question", "")
-    if question and question not in (known := policy.outline.questions()):
-        return f"there is no question `{question}`: {nearest(question, known) or 'known are ' + ', '.join(known)}"
-    inputs, wrong = given_inputs(fact_schema, given if isinstance(given, Keys) else Keys((), node.place))
-    if wrong is not None:
-        return wrong.message
+def _choose_policy(policy: Policy, question: str | None) -> Policy:
+    """Return the subpolicy that answers a question, or else the main policy."""
+    for part in policy.parts.values():
+        if question in part.outline.questions():
+            return part
+    return policy
+
+
+def _choose_minors(policy: Policy, case: Mapping[str, Any], given: Keys) -> Iterable[str]:
+    if "kubernetes" in case:
+        return [case["kubernetes"]]
+    return (minor for minor in policy.minors if not needs_later_version(policy.rules.tree, given, minor))
+
+
+def _run_case(policy: Policy, case: Mapping[str, Any], given: Keys, minor: str) -> str:
+    """Return why a test fails on a minor version, "" if it passes."""
+    question = case.get("question", "")
+    known_questions = policy.outline.questions()
+    if question and question not in known_questions:
+        hint = nearest(question, known_questions) or f"known are {', '.join(known_questions)}"
+        return f"there is no question `{question}`: {hint}"
+
+    fact_schema = policy.rules.tree.fact_schema
+    inputs, problem = given_inputs(fact_schema, given)
+    if problem is not None:
+        return problem.message
+
     operation, _, subresource = case.get("on", policy.operations[0]).partition("/")
     try:
         verdict = policy.evaluate(Request(inputs, minor, operation, subresource, question))
     except (RequestError, EvaluationFault, UnsupportedRequest) as error:
         return f"cannot be evaluated: {error}"
-    return "; ".join(_differences(fact_schema, verdict, case["expect"]))
+    return "; ".join(_compare_verdict(fact_schema, verdict, case["expect"]))
 
 
-def _differences(fact_schema: FactSchema, verdict: Verdict, expected: Mapping[str, Any]) -> Iterator[str]:
-    for name in ("allowed", "stage"):
-        if name in expected and getattr(verdict, name) != expected[name]:
-            yield f"{name} is {getattr(verdict, name)!r}, not {expected[name]!r}"
-    for name, found in (
-        ("denies", [one.message for one in verdict.refusals]),
-        ("warns", [one.summary for one in verdict.warnings if one.name != ASSUMED.finding]),
-    ):
-        if name in expected and not same_messages(expected[name], found):
-            yield f"{name} {found}, not {expected[name]}"
+def _compare_verdict(fact_schema: FactSchema, verdict: Verdict, expected: Mapping[str, Any]) -> Iterator[str]:
+    """Yield a sentence for each expectation that a verdict does not meet."""
+    for name, actual in (("allowed", verdict.allowed), ("stage", verdict.stage)):
+        if name in expected and actual != expected[name]:
+            yield f"{name} is {actual!r}, not {expected[name]!r}"
+
+    denials = [refusal.message for refusal in verdict.refusals]
+    warnings = [warning.summary for warning in verdict.warnings if warning.name != ASSUMED.finding]
+    for name, messages in (("denies", denials), ("warns", warnings)):
+        if name in expected and not same_messages(expected[name], messages):
+            yield f"{name} {messages}, not {expected[name]}"
+
     for place, amount in expected.get("values", {}).items():
         value = found_at(fact_schema, verdict, place)
         if value != as_texts(amount):
             yield f"{place} is {value}, not {amount}"
+
     for name, wanted in expected.get("concludes", {}).items():
         value = verdict.conclusions.get(resolved(name, verdict.conclusions))
-        if paths := describe_difference(name, wanted, value):
-            yield paths
+        if difference := describe_difference(name, wanted, value):
+            yield difference
