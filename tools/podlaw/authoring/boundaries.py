@@ -1,8 +1,12 @@
-"""Knows which values make a difference to a changed rule: those that it compares with, and those next to them."""
+"""Proposes requests and values that can tell two versions of a rule apart.
+
+If a rule compares a limit with 2Gi, the values to try are 2Gi, and the amounts just above and below it. A *seed* is a
+request to start from, and a *slot* is a place in it with the values to try there.
+"""
 
 import copy
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
@@ -13,6 +17,7 @@ from podlaw.authoring.example_files import all_examples
 from podlaw.authoring.examples import given_inputs, put
 from podlaw.authoring.rule_changes import RuleChange, own_cases
 from podlaw.engine.checker.dependencies import words_in
+from podlaw.engine.loading.loader import PolicyTree
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.effects import Rank, names_left
 from podlaw.engine.syntax.expression_tree import Tree, expressions
@@ -26,14 +31,14 @@ from podlaw.engine.values.quantity import Quantity, QuantityError, parse
 from podlaw.engine.verdict import Request
 from podlaw.manifests.json_path import at
 
-_BESIDE: Final = tuple((parse(least), parse(step)) for least, step in (("1Gi", "1Mi"), ("1Mi", "1Ki"), ("1k", "1")))
-"""How far an amount next to another one is from it, by the least such amount; below them, it is a thousandth."""
-_FINEST: Final = parse("1m")
-_UNREAD: Final = ("examples", "explain", "message")
+_INCREMENTS: Final = ((parse("1Gi"), parse("1Mi")), (parse("1Mi"), parse("1Ki")), (parse("1k"), parse("1")))
+"""The distance to a neighbouring amount: from 1Gi upwards it is 1Mi, and so on."""
+_SMALLEST_INCREMENT: Final = parse("1m")
+_IGNORED_PARTS: Final = ("examples", "explain", "message")
 """The parts of a rule that do not decide when it applies."""
 _TIME: Final = "time"
 """The input that exceptions read."""
-_USUAL: Final = ("0", "1", "1Gi")
+_USUAL_AMOUNTS: Final = ("0", "1", "1Gi")
 """Amounts that are tried for every rule."""
 _MAX_FACTOR: Final = 100
 _MAX_STEPS: Final = 12
@@ -47,77 +52,127 @@ class Boundaries:
     """The requests to begin with, and the values to try, for one change."""
 
     def __init__(self, old: Policy, new: Policy, change: RuleChange) -> None:
-        """Take both policies, and what differs between them."""
-        self.minors, self.operations = new.minors, new.operations
+        """Collect the words and constants that the changed rules use in either policy."""
+        self.minors = new.minors
+        self.operations = new.operations
         self.fact_schema = new.rules.tree.fact_schema
         self.bases = {name: plain_value(base) for name, base in self.fact_schema.bases.items()}
-        self.sources: list[Source] = []
+
+        self.sources: list[Source] = []  # the rules whose examples are the seeds
         self.words: set[str] = set()
         self.is_ranking = False
-        trees: list[Tree] = []
-        tables: list[Table] = []
-        self.novel: set[str] = set()  # the words and texts that only one version of the rules has
-        for tree in (new.rules.tree, old.rules.tree):
-            own = [one for one in tree.sources() if one.rule.finding(one.rule_set.name) in change.rules]
-            rules = tuple(replace(one.rule, cases=own_cases(one.rule)) for one in own)
-            defined = {one.name: one for rule_set in tree.visible_rule_sets for one in rule_set.definitions}
-            words = _words(rules, defined)
-            trees += expressions((rules, tuple(defined[name] for name in words & defined.keys())), Tree, _UNREAD)
-            self.novel ^= {part.word for one in expressions(rules, Tree, _UNREAD) for part in one.walk()}
-            left = {name for rule in rules for case in rule.cases for name in names_left(case.effect)}
-            readers = [one for one in tree.sources() if one not in own and left & words_in(one.rule)]
-            for one in (*own, *readers):
-                self.sources.append(replace(one, rule=replace(one.rule, examples=all_examples(tree, one.rule))))
-            self.words |= words
-            self.is_ranking |= any(isinstance(case.effect, Rank) for rule in rules for case in rule.cases)
-            tables += [each for name, one in tree.tables().items() if name in words for each in (one, *one.columns)]
-        parts = [part for tree in trees for part in tree.walk()]
-        used = (one for part in parts if part.form != "message" for one in part.below())
-        keys = (one.parts[1] for one in parts if one.form == "index")
-        self.keys = list(dict.fromkeys(one.word for one in keys if one.form == "text")) or list(
-            self.fact_schema.unit_of
-        )
-        self.texts = list(dict.fromkeys(one.word for one in used if one.form == "text" and one.word))
-        self.is_counting = any(part.word == "count" and part.loops for part in parts)
-        self.texts += [key for table in tables for keys in table.rows for key in keys if key not in self.texts]
-        numbers = [one.word for one in parts if one.form in ("number", "quantity")]
-        for value in (value for table in tables for value in (*table.rows.values(), table.otherwise)):
-            numbers += map(str, value.values()) if isinstance(value, dict) else [str(value)]
-            named = value if isinstance(value, dict | tuple) else ()
-            self.keys += [name for name in named if name in self.fact_schema.unit_of and name not in self.keys]
-        self.amounts = {one for one in map(quantity, (*numbers, *_USUAL)) if one is not None}
-        has_ratio = any(part.word in ("/", "*") for part in parts if part.form != "text")
-        self.factors = self.amounts if has_ratio else set()
-        self.days = sorted({one.until for source in self.sources for one in source.rule.exceptions})
-        self.words |= {_TIME} if self.days else set()
+        self._differing_words: set[str] = set()  # the words and texts that only one version of the rules has
+        self._nodes: list[Tree] = []  # every node of every expression
+        self._tables: list[Table] = []
+        self._read_rules(new.rules.tree, change)
+        self._read_rules(old.rules.tree, change)
+
+        self.keys = self._collect_map_keys()
+        self.texts = self._collect_texts()
+        self.amounts = self._collect_amounts()
+        has_ratio = any(node.word in ("/", "*") for node in self._nodes if node.form != "text")
+        self._factors = self.amounts if has_ratio else set()
+
+        self.days = sorted({exception.until for source in self.sources for exception in source.rule.exceptions})
+        if self.days:
+            self.words.add(_TIME)
+
+    def _read_rules(self, tree: PolicyTree, change: RuleChange) -> None:
+        """Take in one policy's version of the changed rules, with the definitions and tables that they use."""
+        sources = [source for source in tree.sources() if source.rule.finding(source.rule_set.name) in change.rules]
+        rules = tuple(replace(source.rule, cases=own_cases(source.rule)) for source in sources)
+        definitions = {
+            definition.name: definition for rule_set in tree.visible_rule_sets for definition in rule_set.definitions
+        }
+        words = _find_used_words(rules, definitions)
+        self.words |= words
+
+        rule_nodes = _list_nodes(rules)
+        used_definitions = tuple(definitions[name] for name in words & definitions.keys())
+        self._nodes += rule_nodes + _list_nodes(used_definitions)
+        self._differing_words ^= {node.word for node in rule_nodes}
+        for name, table in tree.tables().items():
+            if name in words:
+                self._tables += [table, *table.columns]
+
+        effects = [case.effect for rule in rules for case in rule.cases]
+        self.is_ranking |= any(isinstance(effect, Rank) for effect in effects)
+
+        # A changed note or conclusion may only show in the rules that read it, so their examples are seeds too.
+        outputs = {name for effect in effects for name in names_left(effect)}
+        readers = [source for source in tree.sources() if source not in sources and outputs & words_in(source.rule)]
+        for source in sources + readers:
+            rule = replace(source.rule, examples=all_examples(tree, source.rule))
+            self.sources.append(replace(source, rule=rule))
+
+    def _collect_map_keys(self) -> list[str]:
+        """Return the keys to try in maps: those in brackets, or else all resources; then the resources in tables."""
+        resources = self.fact_schema.unit_of
+        subscripts = [node.parts[1] for node in self._nodes if node.form == "index"]
+        keys = [subscript.word for subscript in subscripts if subscript.form == "text"]
+        keys = list(dict.fromkeys(keys or resources))
+        for value in self._list_table_values():
+            if isinstance(value, dict | tuple):
+                keys += [name for name in value if name in resources and name not in keys]
+        return keys
+
+    def _collect_texts(self) -> list[str]:
+        """Return the texts outside of messages, then the keys of tables."""
+        operands = [operand for node in self._nodes if node.form != "message" for operand in node.below()]
+        texts = list(dict.fromkeys(operand.word for operand in operands if operand.form == "text" and operand.word))
+        rows = [row for table in self._tables for row in table.rows]
+        return texts + [key for row in rows for key in row if key not in texts]
+
+    def _collect_amounts(self) -> set[Quantity]:
+        literals = [node.word for node in self._nodes if node.form in ("number", "quantity")]
+        for value in self._list_table_values():
+            if isinstance(value, dict):
+                literals += map(str, value.values())
+            else:
+                literals.append(str(value))
+        return _parse_amounts([*literals, *_USUAL_AMOUNTS])
+
+    def _list_table_values(self) -> Iterator[object]:
+        for table in self._tables:
+            yield from table.rows.values()
+            yield table.otherwise
 
     def requests(self, minor: str) -> Iterator[Request]:
         """Yield the examples of the rules for a minor version, then requests with almost nothing in them."""
-        usual = self.operations[0]
-        for rule in (one.rule for one in self.sources if covers(one.rule.since, one.rule.until, minor)):
-            usual = next(iter(rule.on), self.operations[0])
-            for example in (one for one in rule.examples if one.kubernetes in ("", minor)):
-                inputs, problem = given_inputs(self.fact_schema, example.given)
-                if problem is None:
-                    operation, _, subresource = (example.on or usual).partition("/")
-                    yield Request(inputs, minor, operation, subresource, example.question)
-        operation, _, subresource = usual.partition("/")
-        for steps, values in self._fields():
-            filled = changed(Request({}, minor, operation, subresource), steps, values[0], self.bases)
-            yield changed(filled, steps, None, self.bases)
+        default_operation = self.operations[0]
+        for source in self.sources:
+            rule = source.rule
+            if covers(rule.since, rule.until, minor):
+                default_operation = (rule.on or self.operations)[0]
+                yield from self._convert_examples(rule, minor, default_operation)
 
-    def transplanted(self, seeds: Sequence[Request]) -> Iterator[Request]:
+        operation, _, subresource = default_operation.partition("/")
+        for steps, values in self._list_field_slots():
+            # Setting a field and removing it again leaves just the objects around it.
+            with_field = changed(Request({}, minor, operation, subresource), steps, values[0], self.bases)
+            yield changed(with_field, steps, None, self.bases)
+
+    def _convert_examples(self, rule: Rule, minor: str, default_operation: str) -> Iterator[Request]:
+        for example in rule.examples:
+            if example.kubernetes not in ("", minor):
+                continue
+            inputs, problem = given_inputs(self.fact_schema, example.given)
+            if problem is None:
+                operation, _, subresource = (example.on or default_operation).partition("/")
+                yield Request(inputs, minor, operation, subresource, example.question)
+
+    def transplant_elements(self, seeds: Sequence[Request]) -> Iterator[Request]:
         """Yield each request with an element of another in a similar list: its container as init container, say."""
-        for source, target in self._similar_lists():
+        for source, target in self._find_similar_lists():
+            base = self.bases.get(".".join((*source, "0")), {})
             for donor, seed in product(seeds, seeds):
                 element = at(donor.inputs, (*source, 0))
-                base = self.bases.get(".".join((*source, "0")), {})
                 if isinstance(element, dict):
-                    own = {key: value for key, value in element.items() if value != base.get(key)}
-                    yield changed(seed, (*target, "0"), own, self.bases)
+                    without_base = {key: value for key, value in element.items() if value != base.get(key)}
+                    yield changed(seed, (*target, "0"), without_base, self.bases)
 
-    def rekeyed(self, seeds: Sequence[Request]) -> Iterator[Request]:
-        """Yield each request with its amounts of one resource given for another that the rules name."""
+    def copy_between_resources(self, seeds: Sequence[Request]) -> Iterator[Request]:
+        """Yield each request with the amounts of one resource copied to another that the rules name."""
         resources = [text for text in self.texts if text in self.fact_schema.unit_of]
         for seed, (source, target) in product(seeds, permutations(resources, 2)):
             request = seed
@@ -126,16 +181,23 @@ class Boundaries:
                     request = changed(request, (*steps[:-1], target), value, self.bases)
             yield request
 
-    def lengthened(self, seeds: Sequence[Request]) -> Iterator[Request]:
+    def lengthen_lists(self, seeds: Sequence[Request]) -> Iterator[Request]:
         """If the rules count, yield each request with as many elements in a list as they compare with, and one more."""
-        bounds = [int(amount.exact) for amount in self.amounts if self.is_counting and 0 < amount.exact <= _MAX_FACTOR]
-        for seed, length in product(seeds, sorted({bound + more for bound in bounds for more in (0, 1)})):
-            for steps, name in leaves_of(seed.inputs, ()):
-                if steps[-2:] == ("0", "name") and (element := at(seed.inputs, (*steps[:-2], 0))):
-                    copies = [copy.deepcopy(element) | {"name": f"{name}-{number}"} for number in range(length)]
-                    yield changed(seed, steps[:-2], copies, self.bases)
+        if not any(node.word == "count" and node.loops for node in self._nodes):
+            return
+        bounds = {int(amount.exact) for amount in self.amounts if 0 < amount.exact <= _MAX_FACTOR}
+        lengths = sorted(bounds | {bound + 1 for bound in bounds})
 
-    def _similar_lists(self) -> Iterator[tuple[Steps, Steps]]:
+        for seed, length in product(seeds, lengths):
+            for steps, name in leaves_of(seed.inputs, ()):
+                if steps[-2:] != ("0", "name"):
+                    continue
+                list_path = steps[:-2]
+                if element := at(seed.inputs, (*list_path, 0)):
+                    copies = [copy.deepcopy(element) | {"name": f"{name}-{number}"} for number in range(length)]
+                    yield changed(seed, list_path, copies, self.bases)
+
+    def _find_similar_lists(self) -> Iterator[tuple[Steps, Steps]]:
         """Yield the places of two lists in an input that the rules read, and that have the same type."""
         for name, declared in self.fact_schema.inputs.items():
             if name in self.words and declared.type.kind:
@@ -146,107 +208,145 @@ class Boundaries:
                         yield (name, *source.path), (name, *target.path)
 
     def slots(self, request: Request) -> list[Slot]:
-        """Return the places in a request that matter: those with a value, and those that the rules read."""
-        leaves = dict(leaves_of(request.inputs, ()))
-        own = {one for one in map(quantity, leaves.values()) if one is not None}
-        found = {steps: values for steps, values in self._fields() if self._can_have(request, steps[0])}
+        """Return the places in a request that matter: those that the rules read, and those with a value."""
+        slots: dict[Steps, Sequence[Any]] = {}
         if self.is_ranking:
-            found = dict(sorted(self._ranked_fields(request), key=lambda slot: slot[0][-1] not in self.novel)) | found
-        for steps, value in leaves.items():
-            if quantity(value) is not None:
-                found[steps] = [*_multiples(own, self.factors), *_near(self.amounts | own), None]
-            else:
-                found.setdefault(steps, [*self.texts, *_shortened(value), None])
-        return list(found.items())
+            slots.update(self._list_ranking_slots(request))
+        slots |= {steps: values for steps, values in self._list_field_slots() if self._can_have(request, steps[0])}
 
-    def _ranked_fields(self, request: Request) -> Iterator[Slot]:
-        """Yield the places that the rules read in each element of the lists of a request: any can change its rank."""
+        leaves = dict(leaves_of(request.inputs, ()))
+        request_amounts = _parse_amounts(leaves.values())
+        for steps, value in leaves.items():
+            if quantity(value) is None:
+                slots.setdefault(steps, [*self.texts, *_list_prefixes(value), None])
+            else:
+                multiples = _list_multiples(request_amounts, self._factors)
+                slots[steps] = [*multiples, *_add_neighbours(self.amounts | request_amounts), None]
+        return list(slots.items())
+
+    def _list_ranking_slots(self, request: Request) -> list[Slot]:
+        """Return the places that the rules read in each element of the lists of a request: any can change its rank.
+
+        The fields and values that only one version of the rules mentions come first.
+        """
+        slots: list[Slot] = []
         for name, declared in self.fact_schema.inputs.items():
-            if declared.type.of is not None and declared.type.of.kind:
-                for index in range(len(request.inputs.get(name) or ())):
-                    for steps, values in self._within(declared.type.of, (name, str(index))):
-                        yield steps, sorted(values, key=lambda value: str(value) not in self.novel)
+            element_type = declared.type.of
+            if element_type is None or not element_type.kind:
+                continue
+            elements = request.inputs.get(name) or ()
+            for index in range(len(elements)):
+                for steps, values in self._list_slots_within(element_type, (name, str(index))):
+                    ordered = sorted(values, key=lambda value: str(value) not in self._differing_words)
+                    slots.append((steps, ordered))
+        return sorted(slots, key=lambda slot: slot[0][-1] not in self._differing_words)
 
     def _can_have(self, request: Request, name: str) -> bool:
         """Whether a request has an input, or could have it in addition."""
         declared = self.fact_schema.inputs[name]
         return name in request.inputs or declared.optional or declared.type.of is not None
 
-    def _fields(self) -> Iterator[Slot]:
+    def _list_field_slots(self) -> Iterator[Slot]:
         """Yield the places of all fields that the rules read, with the values that fit there."""
         for name, declared in self.fact_schema.inputs.items():
             if name in self.words and not declared.needed_on:
-                yield from self._within(declared.type, (name,))
+                yield from self._list_slots_within(declared.type, (name,))
 
-    def _within(self, type_: Type, steps: Steps) -> Iterator[Slot]:
+    def _list_slots_within(self, type_: Type, steps: Steps) -> Iterator[Slot]:
+        """Yield the slots at or below a place; in a list of facts, those of the first element."""
         kind = self.fact_schema.kinds.get(innermost(type_).name)
         if kind is None:
-            yield from self._values(type_, steps)
+            yield from self._list_value_slots(type_, steps)
             return
-        steps = (*steps, "0") if type_.of else steps
-        for field in kind.fields.values():
-            if field.path and field.name in self.words and "names" not in field.reading and len(steps) < _MAX_STEPS:
-                yield from self._within(field.type, (*steps, *field.path))
 
-    def _values(self, type_: Type, steps: Steps) -> Iterator[Slot]:
-        """Yield the places in a field, for a map one for each known key."""
-        entry = entry_of(type_)
-        if entry is not None:
+        if type_.of:
+            steps = (*steps, "0")
+        if len(steps) >= _MAX_STEPS:
+            return
+        for field in kind.fields.values():
+            if field.path and field.name in self.words and "names" not in field.reading:
+                yield from self._list_slots_within(field.type, (*steps, *field.path))
+
+    def _list_value_slots(self, type_: Type, steps: Steps) -> Iterator[Slot]:
+        """Yield the slot of a simple value; for a map, one for each known key."""
+        entry_type = entry_of(type_)
+        if entry_type is not None:
             for key in self.keys:
-                yield from self._values(entry, (*steps, key))
+                yield from self._list_value_slots(entry_type, (*steps, key))
         elif type_ == QUANTITY:
-            yield steps, _near(self.amounts)
+            yield steps, _add_neighbours(self.amounts)
         elif type_ == INT64:
-            yield steps, [int(text) for text in _near(self.amounts) if text.isdecimal()] or [1]
+            integers = [int(text) for text in _add_neighbours(self.amounts) if text.isdecimal()]
+            yield steps, integers or [1]
         elif type_ == BOOL:
             yield steps, [True, False]
         elif type_ == TEXT and steps == (_TIME,):
-            yield steps, self._times()
+            yield steps, self._list_times()
         elif type_ == TEXT:
             yield steps, self.texts or ["a"]
 
-    def _times(self) -> list[str]:
+    def _list_times(self) -> list[str]:
         """Return the times just before and after the end of each exception."""
-        days = [date.fromisoformat(day) for day in self.days] or [date(2000, 1, 1)]
-        return [text for day in days for text in (f"{day}T00:00:00Z", f"{day - timedelta(days=1)}T23:59:59Z")]
+        times = []
+        for day in map(date.fromisoformat, self.days or ["2000-01-01"]):
+            day_before = day - timedelta(days=1)
+            times += [f"{day}T00:00:00Z", f"{day_before}T23:59:59Z"]
+        return times
 
 
-def _words(rules: tuple[Rule, ...], defined: Mapping[str, Definition]) -> set[str]:
+def _find_used_words(rules: tuple[Rule, ...], definitions: Mapping[str, Definition]) -> set[str]:
     """Return the words that rules use, directly or through definitions."""
-    return reached(words_in(rules), lambda name: words_in(defined[name]) if name in defined else ())
+    return reached(words_in(rules), lambda name: words_in(definitions[name]) if name in definitions else ())
+
+
+def _list_nodes(declarations: tuple[Rule | Definition, ...]) -> list[Tree]:
+    return [node for expression in expressions(declarations, Tree, _IGNORED_PARTS) for node in expression.walk()]
 
 
 def changed(request: Request, steps: Steps, value: Any, bases: dict[str, Any]) -> Request:
-    """Return a request with a value at a place, or with nothing there."""
+    """Return a copy of a request with a value at a place; None removes what is there."""
     inputs = copy.deepcopy(dict(request.inputs))
     if value is None:
-        held: Any = inputs
-        for step in steps[:-1]:
-            held = held[int(step) if isinstance(held, list) else step]
-        del held[int(steps[-1]) if isinstance(held, list) else steps[-1]]
+        _delete(inputs, steps)
     else:
         put(inputs, steps, value, bases)
     return replace(request, inputs=inputs)
 
 
+def _delete(parent: Any, steps: Steps) -> None:
+    key = int(steps[0]) if isinstance(parent, list) else steps[0]
+    if len(steps) == 1:
+        del parent[key]
+    else:
+        _delete(parent[key], steps[1:])
+
+
 def quantity(value: Any) -> Quantity | None:
     """Return the amount that a value stands for, None for any other value."""
+    if isinstance(value, bool) or not isinstance(value, str | int | Decimal):
+        return None
     try:
-        return parse(str(value)) if isinstance(value, str | int | Decimal) and not isinstance(value, bool) else None
+        return parse(str(value))
     except QuantityError:
         return None
 
 
-def _near(amounts: set[Quantity]) -> list[str]:
-    """Return amounts as text, each with those just below and above it; the amounts themselves come first."""
-    found = [one.text for one in amounts]
-    for one in amounts:
-        step = next((step for least, step in _BESIDE if one >= least), _FINEST)
-        found += [one.add(step).text, *([one.subtract(step).text] if one >= step else ())]
-    return list(dict.fromkeys(found))
+def _parse_amounts(values: Iterable[Any]) -> set[Quantity]:
+    return {amount for amount in map(quantity, values) if amount is not None}
 
 
-def _multiples(amounts: set[Quantity], factors: set[Quantity]) -> list[str]:
+def _add_neighbours(amounts: set[Quantity]) -> list[str]:
+    """Return amounts as text, followed by those just above and below them."""
+    texts = [amount.text for amount in amounts]
+    for amount in amounts:
+        increment = next((step for threshold, step in _INCREMENTS if amount >= threshold), _SMALLEST_INCREMENT)
+        texts.append(amount.add(increment).text)
+        if amount >= increment:
+            texts.append(amount.subtract(increment).text)
+    return list(dict.fromkeys(texts))
+
+
+def _list_multiples(amounts: set[Quantity], factors: set[Quantity]) -> list[str]:
     """Return the round amounts on both sides of each amount times each factor, where a ratio crosses its bound."""
     texts = []
     for amount, factor in product(sorted(amounts), sorted(factors)):
@@ -257,16 +357,18 @@ def _multiples(amounts: set[Quantity], factors: set[Quantity]) -> list[str]:
     return texts
 
 
-def _shortened(value: Any) -> Iterator[str]:
-    """Yield a text without its end, at each place where it can be divided, such as an image without its tag."""
+def _list_prefixes(value: Any) -> Iterator[str]:
+    """Yield a text up to each of its separators, such as an image without its tag."""
     if isinstance(value, str):
-        yield from (value[: found.start()] for found in re.finditer("(?<=.)[/:.-]", value))
+        for separator in re.finditer("(?<=.)[/:.-]", value):
+            yield value[: separator.start()]
 
 
 def leaves_of(value: Any, steps: Steps) -> Iterator[tuple[Steps, Any]]:
-    """Yield every value that has no parts, with its place."""
+    """Yield every scalar in a JSON value, with its place."""
     if isinstance(value, dict | list):
-        for key, held in value.items() if isinstance(value, dict) else enumerate(value):
-            yield from leaves_of(held, (*steps, str(key)))
+        children = value.items() if isinstance(value, dict) else enumerate(value)
+        for key, child in children:
+            yield from leaves_of(child, (*steps, str(key)))
     else:
         yield steps, value

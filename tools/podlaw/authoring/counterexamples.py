@@ -4,9 +4,10 @@ The requests begin with the examples of the changed rules. One value after anoth
 version compares with, and by those next to them; then two values at a time.
 """
 
+import math
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import chain, combinations, islice, product
+from itertools import chain, combinations, islice, product, zip_longest
 from typing import Any, Final
 
 from podlaw.analysis.policy_differences import Difference, PolicyResult, answer, are_alike, difference
@@ -46,128 +47,152 @@ class Searched:
 
 def counterexamples(old: Policy, new: Policy, changes: Sequence[RuleChange]) -> Iterator[Searched]:
     """Yield the result of the search for each change that can affect a rule."""
-    rules = {rule for change in changes for rule in change.rules}
+    all_changed_rules = {rule for change in changes for rule in change.rules}
     for change in changes:
         if change.rules:
-            search = _Search(old, new, change, rules)
-            yield Searched(change, search.run(), search.tried)
+            search = _Search(old, new, change, all_changed_rules)
+            example = search.run()
+            yield Searched(change, example, search.tried)
 
 
 class _Search:
-    """The search for a counter-example to one change.
+    """The search for a counter-example to one change."""
 
-    ``tried`` counts the requests; ``acting`` are those for which a changed rule has an effect.
-    """
-
-    def __init__(self, old: Policy, new: Policy, change: RuleChange, rules: Collection[str]) -> None:
-        """Take both policies, one change, and the names of all rules that differ."""
-        self.old, self.new, self.change = old, new, change
-        self.others = frozenset(rules) - change.rules
-        self.boundaries = Boundaries(old, new, change)
-        self.known: dict[str, tuple[PolicyResult, PolicyResult]] = {}
-        self.acting: list[Request] = []
+    def __init__(self, old: Policy, new: Policy, change: RuleChange, all_changed_rules: Collection[str]) -> None:
+        self._old = old
+        self._new = new
+        self._rules = change.rules
+        self._rules_of_other_changes = frozenset(all_changed_rules) - change.rules
+        self._boundaries = Boundaries(old, new, change)
+        self._answers: dict[str, tuple[PolicyResult, PolicyResult]] = {}
+        self._promising: list[Request] = []  # requests on which a changed rule has had an effect
 
     @property
     def tried(self) -> int:
-        """The number of different requests."""
-        return len(self.known)
+        """The number of different requests that were evaluated."""
+        return len(self._answers)
 
     def run(self) -> Counterexample | None:
-        """Return a request that differs, reduced to what matters; None if none was found.
-
-        One whose answers show this change alone is preferred.
-        """
-        first, *others = (list(self.boundaries.requests(minor)) for minor in self.new.minors)
-        ways = self.boundaries.transplanted, self.boundaries.rekeyed, self.boundaries.lengthened
-        reshaped = (islice(reshape(first), MAX_TRANSPLANTED) for reshape in ways)
-        found, least = None, len(self.others) + 5
-        for requests in (
-            chain(first, *reshaped, _in_turn(self.singles, first), _in_turn(self.singles, self.acting)),
-            chain(*others, self.in_other_minors()),
-            _in_turn(self.pairs, chain(self.acting, first)),
-        ):
-            most = self.tried + MAX_REQUESTS
-            for request in requests:
-                differs = self.caused(request)
-                if differs is not None and self.distraction(differs) < least:
-                    found, least = (request, differs), self.distraction(differs)
-                    most = min(most, self.tried + MAX_PREFERRED)
-                if not least or self.tried >= most:
-                    break
-            if found:
-                return self.smallest(*found)
+        """Return a request whose answers differ, reduced to what matters; None if none was found."""
+        seeds, *seeds_of_other_minors = (list(self._boundaries.requests(minor)) for minor in self._new.minors)
+        # The rounds are lazy, so each one sees the promising requests that were found before it.
+        rounds = (
+            self._propose_simple_requests(seeds),
+            chain(*seeds_of_other_minors, self._vary_minor()),
+            _interleave(self._vary_two_values, chain(self._promising, seeds)),
+        )
+        for requests in rounds:
+            if example := self._find_clearest(requests):
+                return self._minimize(example)
         return None
 
-    def distraction(self, found: Difference) -> int:
-        """Return how little a difference shows: 0 if only this change matters, and the outcome or order differs."""
-        rules = self.change.rules
-        is_named = any(rule in rules for one in (found.old, found.new) for rule, _ in one.texts)
-        is_decisive = found.old.outcome != found.new.outcome
-        is_alone = found.old.findings | found.new.findings <= rules
-        others = len(self.others.intersection(found.rules)) + (not is_alone)
-        if self.boundaries.is_ranking:
-            return others + 3 * (not found.reordered)
-        return others + (not is_named) + (not is_decisive)
+    def _find_clearest(self, requests: Iterable[Request]) -> Counterexample | None:
+        """Return the counter-example with the least noise, among as many requests as the limits allow."""
+        clearest = None
+        least_noise = math.inf
+        limit = self.tried + MAX_REQUESTS
+        for request in requests:
+            diff = self._compare(request)
+            if diff is not None and self._rate_noise(diff) < least_noise:
+                clearest = Counterexample(request, diff)
+                least_noise = self._rate_noise(diff)
+                limit = min(limit, self.tried + MAX_PREFERRED)
+            if least_noise == 0 or self.tried >= limit:
+                break
+        return clearest
 
-    def answers(self, request: Request) -> tuple[PolicyResult, PolicyResult]:
-        """Return both answers; equal requests are evaluated once."""
+    def _rate_noise(self, diff: Difference) -> int:
+        """Return how poorly a difference shows the change: 0 if the change alone alters the outcome or the order."""
+        noise = len(self._rules_of_other_changes.intersection(diff.rules))
+        unrelated_findings = (diff.old.findings | diff.new.findings) - self._rules
+        if unrelated_findings:
+            noise += 1
+
+        if self._boundaries.is_ranking:
+            return noise if diff.reordered else noise + 3
+        if not self._mentions_changed_rule(diff.old, diff.new):
+            noise += 1
+        if diff.old.outcome == diff.new.outcome:
+            noise += 1
+        return noise
+
+    def _mentions_changed_rule(self, *results: PolicyResult) -> bool:
+        return any(rule in self._rules for result in results for rule, _ in result.texts)
+
+    def _ask_both(self, request: Request) -> tuple[PolicyResult, PolicyResult]:
+        """Return the old and the new answer; equal requests are evaluated once."""
         key = repr(request)
-        if key not in self.known:
-            self.known[key] = found = answer(self.old, request), answer(self.new, request)
-            if len(self.acting) < MAX_ACTING and any(
-                rule in self.change.rules for one in found for rule, _ in one.texts
-            ):
-                self.acting.append(request)
-        return self.known[key]
+        if key not in self._answers:
+            before = answer(self._old, request)
+            now = answer(self._new, request)
+            self._answers[key] = before, now
+            if len(self._promising) < MAX_ACTING and self._mentions_changed_rule(before, now):
+                self._promising.append(request)
+        return self._answers[key]
 
-    def caused(self, request: Request) -> Difference | None:
+    def _compare(self, request: Request) -> Difference | None:
         """Return how the answers differ, None if they do not or if only other changes are the cause."""
-        before, now = self.answers(request)
+        before, now = self._ask_both(request)
         if are_alike(before, now):
             return None
-        found = difference(self.old, self.new, request, (before, now))
-        is_of_others = self.change.rules.isdisjoint(found.rules) and not self.others.isdisjoint(found.rules)
-        is_visible = before.outcome != now.outcome or found.old.texts or found.new.texts
-        return found if is_visible and not is_of_others else None
 
-    def smallest(self, request: Request, found: Difference) -> Counterexample:
+        diff = difference(self._old, self._new, request, (before, now))
+        if self._rules.isdisjoint(diff.rules) and self._rules_of_other_changes.intersection(diff.rules):
+            return None
+        is_visible = before.outcome != now.outcome or diff.old.texts or diff.new.texts
+        return diff if is_visible else None
+
+    def _minimize(self, example: Counterexample) -> Counterexample:
         """Return the smallest request with the same outcomes, for which no other rule finds anything."""
+        original = example.difference
 
-        def differs(inputs: Any) -> bool:
-            one = self.caused(replace(request, inputs=inputs))
-            if one is None or (found.reordered and not one.reordered):
+        def still_differs(inputs: Any) -> bool:
+            diff = self._compare(replace(example.request, inputs=inputs))
+            if diff is None:
                 return False
-            return all(
-                mine.outcome == before.outcome and mine.findings <= before.findings
-                for mine, before in ((one.old, found.old), (one.new, found.new))
-            )
+            if original.reordered and not diff.reordered:
+                return False
+            return _shows_nothing_new(diff.old, original.old) and _shows_nothing_new(diff.new, original.new)
 
-        request = replace(request, inputs=reduced(request.inputs, differs, shortens_texts=False))
-        request = realistic(request, self.boundaries.fact_schema.unit_of, lambda other: differs(other.inputs))
-        return Counterexample(request, self.caused(request) or found)
+        smallest_inputs = reduced(example.request.inputs, still_differs, shortens_texts=False)
+        request = replace(example.request, inputs=smallest_inputs)
+        request = realistic(request, self._boundaries.fact_schema.unit_of, lambda other: still_differs(other.inputs))
+        return Counterexample(request, self._compare(request) or original)
 
-    def singles(self, seed: Request) -> Iterator[Request]:
-        """Yield the request with one other value."""
-        for steps, values in self.boundaries.slots(seed):
-            yield from (changed(seed, steps, value, self.boundaries.bases) for value in values)
+    def _propose_simple_requests(self, seeds: list[Request]) -> Iterator[Request]:
+        """Yield the seeds as they are, then rearranged, then with one other value."""
+        yield from seeds
+        yield from islice(self._boundaries.transplant_elements(seeds), MAX_TRANSPLANTED)
+        yield from islice(self._boundaries.copy_between_resources(seeds), MAX_TRANSPLANTED)
+        yield from islice(self._boundaries.lengthen_lists(seeds), MAX_TRANSPLANTED)
+        yield from _interleave(self._vary_one_value, seeds)
+        yield from _interleave(self._vary_one_value, self._promising)
 
-    def in_other_minors(self) -> Iterator[Request]:
-        """Yield the requests on which a changed rule acts, for the other minor versions."""
-        yield from (replace(one, kubernetes=minor) for minor in self.new.minors[1:] for one in list(self.acting))
+    def _vary_minor(self) -> Iterator[Request]:
+        for minor in self._new.minors[1:]:
+            for request in self._promising.copy():  # the list can grow meanwhile
+                yield replace(request, kubernetes=minor)
 
-    def pairs(self, seed: Request) -> Iterator[Request]:
-        """Yield the request with two other values."""
-        for (one, values), (other, others) in combinations(self.boundaries.slots(seed), 2):
-            for value, beside in product(values, others):
-                if value is not None and beside is not None:
-                    bases = self.boundaries.bases
-                    yield changed(changed(seed, one, value, bases), other, beside, bases)
+    def _vary_one_value(self, seed: Request) -> Iterator[Request]:
+        for steps, values in self._boundaries.slots(seed):
+            for value in values:
+                yield changed(seed, steps, value, self._boundaries.bases)
+
+    def _vary_two_values(self, seed: Request) -> Iterator[Request]:
+        bases = self._boundaries.bases
+        for (first_steps, first_values), (second_steps, second_values) in combinations(self._boundaries.slots(seed), 2):
+            for first, second in product(first_values, second_values):
+                if first is not None and second is not None:
+                    with_first = changed(seed, first_steps, first, bases)
+                    yield changed(with_first, second_steps, second, bases)
 
 
-def _in_turn(vary: Callable[[Request], Iterator[Request]], seeds: Iterable[Request]) -> Iterator[Request]:
-    """Yield one variation of each request, then the next of each."""
-    waiting = [vary(seed) for seed in seeds]
-    while waiting:
-        found = [(one, next(one, None)) for one in waiting]
-        yield from (request for _, request in found if request is not None)
-        waiting = [one for one, request in found if request is not None]
+def _shows_nothing_new(result: PolicyResult, original: PolicyResult) -> bool:
+    return result.outcome == original.outcome and result.findings <= original.findings
+
+
+def _interleave(vary: Callable[[Request], Iterator[Request]], seeds: Iterable[Request]) -> Iterator[Request]:
+    """Yield one variation of each seed, then the next of each."""
+    variations = [vary(seed) for seed in seeds]
+    for batch in zip_longest(*variations):
+        yield from (request for request in batch if request is not None)

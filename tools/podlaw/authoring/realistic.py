@@ -16,32 +16,33 @@ _SMALL: Final = parse("999")
 def realistic(request: Request, unit_of: Mapping[str, str], holds: Callable[[Request], bool]) -> Request:
     """Return the request with realistic amounts, as far as a condition still holds with them."""
     for unit, (_, *typical, _) in _USUAL.items():
-        names = {name for name in unit_of if unit_of[name] == unit}
-        if _odd_places(request, names, unit):
-            request = next(filter(holds, _scaled(request, names, unit)), request)
-        for steps in _odd_places(request, names, unit):
+        resources = {name for name in unit_of if unit_of[name] == unit}
+        # Scale all amounts together if possible, then replace the remaining ones singly.
+        if _find_unrealistic(request, resources, unit):
+            request = next(filter(holds, _scale_up(request, resources, unit)), request)
+        for steps in _find_unrealistic(request, resources, unit):
             request = next(filter(holds, [changed(request, steps, text, {}) for text in typical]), request)
     return request
 
 
-def _amounts(request: Request, names: set[str]) -> dict[Steps, Quantity]:
-    leaves = leaves_of(request.inputs, ())
-    return {steps: amount for steps, value in leaves if steps[-1] in names and (amount := quantity(value)) is not None}
+def _find_amounts(request: Request, resources: set[str]) -> dict[Steps, Quantity]:
+    amounts = {steps: quantity(value) for steps, value in leaves_of(request.inputs, ()) if steps[-1] in resources}
+    return {steps: amount for steps, amount in amounts.items() if amount is not None}
 
 
-def _odd_places(request: Request, names: set[str], unit: str) -> list[Steps]:
+def _find_unrealistic(request: Request, resources: set[str], unit: str) -> list[Steps]:
     least, *_, most = map(parse, _USUAL[unit])
-    return [steps for steps, amount in _amounts(request, names).items() if not least <= amount <= most]
+    return [steps for steps, amount in _find_amounts(request, resources).items() if not least <= amount <= most]
 
 
-def _scaled(request: Request, names: set[str], unit: str) -> Iterator[Request]:
+def _scale_up(request: Request, resources: set[str], unit: str) -> Iterator[Request]:
     """Yield the request with all small amounts multiplied alike, which keeps their ratios."""
-    small = {steps: amount for steps, amount in _amounts(request, names).items() if amount <= _SMALL}
+    small = {steps: amount for steps, amount in _find_amounts(request, resources).items() if amount <= _SMALL}
     for factor, suffix in _SCALES[unit]:
         numbers = {steps: amount.exact * factor for steps, amount in small.items()}
         if all(number == int(number) for number in numbers.values()):
             scaled = request
             for steps, number in numbers.items():
                 scaled = changed(scaled, steps, f"{int(number)}{suffix}" if number else "0", {})
-            if len(_odd_places(scaled, names, unit)) < len(_odd_places(request, names, unit)):
+            if len(_find_unrealistic(scaled, resources, unit)) < len(_find_unrealistic(request, resources, unit)):
                 yield scaled

@@ -40,7 +40,7 @@ class _Reducer:
         """Return the root with the part at a path reduced."""
         part = json_path.at(root, path)
         if isinstance(part, str):
-            return self._shortened(root, path, part) if self.shortens_texts else root
+            return self._shorten(root, path, part) if self.shortens_texts else root
         if isinstance(part, dict):
             keys: list[str | int] = list(part)
         elif isinstance(part, list):
@@ -49,32 +49,34 @@ class _Reducer:
             return root
         for key in keys:
             place = (*path, key)
-            smaller = self._changed(root, place, _DROPPED)
+            smaller = self._try_change(root, place, _DROPPED)
             root = self.reduce(root, place) if smaller is None else smaller
         return root
 
-    def _shortened(self, root: Any, path: Path, text: str) -> Any:
-        for shorter in _shorter(text):
-            smaller = self._changed(root, path, shorter)
+    def _shorten(self, root: Any, path: Path, text: str) -> Any:
+        for shorter in _list_shorter_texts(text):
+            smaller = self._try_change(root, path, shorter)
             if smaller is not None:
-                return self._shortened(smaller, path, shorter)
+                return self._shorten(smaller, path, shorter)
         return root
 
-    def _changed(self, root: Any, path: Path, new: Any) -> Any:
+    def _try_change(self, root: Any, path: Path, new: Any) -> Any:
         """Return the root with a part replaced, alone or in both twins; None if the condition holds for neither."""
-        candidate = _replaced(root, path, new)
+        candidate = _replace_at(root, path, new)
         if self.condition(candidate):
             return candidate
-        first = str(path[0])
-        if first in self.twins and len(path) > 1:
-            twin = (self.twins[first], *path[1:])
-            is_equal = json_path.at(root, twin, _DROPPED) == json_path.at(root, path)
-            if is_equal and self.condition(both := _replaced(candidate, twin, new)):
-                return both
-        return None
+
+        top_key = str(path[0])
+        if top_key not in self.twins or len(path) == 1:
+            return None
+        twin_path = (self.twins[top_key], *path[1:])
+        if json_path.at(root, twin_path, _DROPPED) != json_path.at(root, path):
+            return None
+        candidate = _replace_at(candidate, twin_path, new)
+        return candidate if self.condition(candidate) else None
 
 
-def _shorter(text: str) -> Iterator[str]:
+def _list_shorter_texts(text: str) -> Iterator[str]:
     """Yield shorter texts: one letter, then the text without one part of it, the largest parts first."""
     if len(text) > 1:
         yield "a"
@@ -84,12 +86,12 @@ def _shorter(text: str) -> Iterator[str]:
         size //= 2
 
 
-def _replaced(root: Any, path: Path, new: Any) -> Any:
+def _replace_at(root: Any, path: Path, new: Any) -> Any:
     """Return a copy with the part at a path replaced or dropped."""
     if not path:
         return new
     copy = root.copy()
-    inner = _replaced(root[path[0]], path[1:], new)
+    inner = _replace_at(root[path[0]], path[1:], new)
     if inner is _DROPPED:
         del copy[path[0]]
     else:

@@ -1,7 +1,8 @@
 """Finds what differs between two policies: rules, and what they share."""
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, fields, is_dataclass
 from typing import Final
 
@@ -14,7 +15,7 @@ from podlaw.engine.syntax.expression_tree import Tree
 from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.rule_tree import Case, Rule, RuleSet, Source
 
-_SPACE: Final = re.compile(r"""("(?:[^"\\]|\\.)*")|\s+""")
+_QUOTED_TEXT_OR_SPACE: Final = re.compile(r"""("(?:[^"\\]|\\.)*")|\s+""")
 
 
 class _Message(str):
@@ -50,164 +51,247 @@ class RuleChange:
 
 def rule_changes(old: PolicyTree, new: PolicyTree) -> list[RuleChange]:
     """Return the parts that differ, in the order of the policies."""
-    before, now = dict(_parts(old)), dict(_parts(new))
-    differing = [name for name in {**now, **before} if _meaning(before, name) != _meaning(now, name)]
-    users = [_words(tree) for tree in (old, new)]
-    off = {one.name for one in new.switched_off}
-    found = []
+    old_parts = dict(_list_parts(old))
+    new_parts = dict(_list_parts(new))
+    differing = [
+        name
+        for name in new_parts | old_parts
+        if _normalize(old_parts.get(name, _NOTHING)) != _normalize(new_parts.get(name, _NOTHING))
+    ]
+    users_by_word = _index_users(old, new)
+
+    changes = []
     for name in differing:
-        word = name.rpartition(" ")[2].rpartition(".")[2]
-        is_shared = name in before and name in now  # rules that do not differ use nothing that only one policy has
-        using = {rule for used in users for rule, words in used.items() if is_shared and word in words}
-        rules = frozenset({name} if "/" in name else using.difference(differing))
-        if name in now:
-            kind = "changed" if name in before else "added"
+        before = old_parts.get(name, _NOTHING)
+        now = new_parts.get(name, _NOTHING)
+        kind = _classify_change(name, before, now, new)
+        if _is_rule(name):
+            rules = {name}
+        elif kind == "changed":
+            rules = users_by_word[_get_word(name)].difference(differing)
         else:
-            kind = "switched off" if name in off else "removed"
-        place = now.get(name, before.get(name, _NOTHING)).place
-        found.append(RuleChange(name, kind, place, _lines(before, name), _lines(now, name), rules))
-    return [*found, *_reordered(old, new)]
+            rules = set()  # rules that do not differ use nothing that only one policy has
+        place = before.place if now is _NOTHING else now.place
+        changes.append(RuleChange(name, kind, place, before.lines, now.lines, frozenset(rules)))
+    return [*changes, *_find_reorderings(old, new)]
 
 
-def _reordered(old: PolicyTree, new: PolicyTree) -> Iterator[RuleChange]:
-    """Yield a change if stages have another order, and for each rule set whose rules have one."""
-    stages = ([stage.name for stage in tree.policy.stages] for tree in (old, new))
-    yield from _order("stages", new.policy.stages[0].place, *stages)
+def _classify_change(name: str, before: Part, now: Part, new: PolicyTree) -> str:
+    if before is _NOTHING:
+        return "added"
+    if now is not _NOTHING:
+        return "changed"
+    if any(rule.name == name for rule in new.switched_off):
+        return "switched off"
+    return "removed"
+
+
+def _is_rule(name: str) -> bool:
+    """Whether a part is a rule. It has the name of its finding, ``RULESET/RULE``."""
+    return "/" in name
+
+
+def _get_word(name: str) -> str:
+    """Return the word by which rules refer to a shared part: ``limits`` for ``fact Container.limits``."""
+    return name.rpartition(" ")[2].rpartition(".")[2]
+
+
+def _normalize(part: Part) -> list[str]:
+    """Return the lines of a part without the spaces that mean nothing: those outside of quotes and messages."""
+    return [line if isinstance(line, _Message) else _QUOTED_TEXT_OR_SPACE.sub(r"\1", line) for line in part.lines]
+
+
+def _index_users(old: PolicyTree, new: PolicyTree) -> defaultdict[str, set[str]]:
+    """Return, for each word, the rules that use it in either policy."""
+    users = defaultdict(set)
+    for tree in (old, new):
+        for rule_name, words in _list_used_words(tree):
+            for word in words:
+                users[word].add(rule_name)
+    return users
+
+
+def _list_used_words(tree: PolicyTree) -> Iterator[tuple[str, set[str]]]:
+    """Yield the name of each rule with the words that it uses, directly or through definitions."""
+    words_by_definition: dict[str, set[str]] = defaultdict(set)
+    for rule_set in tree.visible_rule_sets:
+        for definition in rule_set.definitions:
+            words_by_definition[definition.name] |= words_in(definition)
+
+    for source in tree.sources():
+        direct_words = words_in(source.rule, source.rule_set.explain)
+        words = reached(direct_words, lambda word: words_by_definition.get(word, ()))
+        yield source.rule.finding(source.rule_set.name), words
+
+
+def _find_reorderings(old: PolicyTree, new: PolicyTree) -> Iterator[RuleChange]:
+    """Yield a change if the stages were reordered, and one for each rule set whose rules were."""
+    old_stages = [stage.name for stage in old.policy.stages]
+    new_stages = [stage.name for stage in new.policy.stages]
+    yield from _compare_order("stages", new.policy.stages[0].place, old_stages, new_stages)
+
     for name, rule_set in new.rule_sets.items():
         if name in old.rule_sets:
-            both = ([rule.finding(name) for rule in one.rules] for one in (old.rule_sets[name], rule_set))
-            yield from _order(f"rules in {name}", rule_set.place, *both)
+            old_rules = [rule.finding(name) for rule in old.rule_sets[name].rules]
+            new_rules = [rule.finding(name) for rule in rule_set.rules]
+            yield from _compare_order(f"rules in {name}", rule_set.place, old_rules, new_rules)
 
 
-def _order(what: str, place: Place, old: list[str], new: list[str]) -> Iterator[RuleChange]:
-    before, now = tuple(one for one in old if one in new), tuple(one for one in new if one in old)
+def _compare_order(what: str, place: Place, old_names: list[str], new_names: list[str]) -> Iterator[RuleChange]:
+    """Yield a change if the names that both lists have are in a different order."""
+    before = tuple(name for name in old_names if name in new_names)
+    now = tuple(name for name in new_names if name in old_names)
     if before != now:
-        yield RuleChange(f"order of {what}", "changed", place, before, now, frozenset(one for one in now if "/" in one))
+        yield RuleChange(f"order of {what}", "changed", place, before, now, frozenset(filter(_is_rule, now)))
 
 
-def _lines(parts: Mapping[str, Part], name: str) -> tuple[str, ...]:
-    return parts.get(name, _NOTHING).lines
+def _list_parts(tree: PolicyTree) -> Iterator[tuple[str, Part]]:
+    """Yield all parts of a policy with their names."""
+    yield from _list_stages(tree)
+    yield from _merge_versions(_list_rules(tree))
+    yield from _merge_versions(_list_definitions(tree))
+    yield from _list_tables(tree)
+    yield from _list_fields(tree)
 
 
-def _meaning(parts: Mapping[str, Part], name: str) -> list[str]:
-    """Return the lines of a part without the spaces that mean nothing: those outside of quotes and messages."""
-    return [line if isinstance(line, _Message) else _SPACE.sub(r"\1", line) for line in _lines(parts, name)]
+def _merge_versions(parts: Iterable[tuple[str, Part]]) -> Iterable[tuple[str, Part]]:
+    """Join the parts that have the same name. The first one gives the place."""
+    merged: dict[str, Part] = {}
+    for name, part in parts:
+        if earlier := merged.get(name):
+            merged[name] = Part(earlier.place, earlier.lines + part.lines)
+        else:
+            merged[name] = part
+    return merged.items()
 
 
-def _words(tree: PolicyTree) -> dict[str, set[str]]:
-    """Return the words that each rule uses, directly or through definitions, by the name of its finding."""
-    defined: dict[str, set[str]] = {}
-    for one in (one for rule_set in tree.visible_rule_sets for one in rule_set.definitions):
-        defined.setdefault(one.name, set()).update(words_in(one))
-    found: dict[str, set[str]] = {}
-    for source in tree.sources():
-        words = reached(words_in(source.rule, source.rule_set.explain), lambda word: defined.get(word, ()))
-        found.setdefault(source.rule.finding(source.rule_set.name), set()).update(words)
-    return found
-
-
-def _parts(tree: PolicyTree) -> Iterator[tuple[str, Part]]:
-    """Yield all parts of a policy with their names; the versions of a rule count as one part."""
+def _list_stages(tree: PolicyTree) -> Iterator[tuple[str, Part]]:
     for stage in tree.policy.stages:
-        yield f"stage {stage.name}", Part(stage.place, (f"code: {stage.code}", f"rulesets: {_text(stage.rule_sets)}"))
-    yield from _joined(
-        (one.rule.finding(one.rule_set.name), Part(one.rule.place, tuple(filter(None, _rule(one)))))
-        for one in tree.sources()
-    )
-    definitions = [one for rule_set in tree.rule_sets.values() for one in rule_set.definitions]
-    yield from _joined(  # a replacement gives the place; its original counts too, because it can use that
-        (f"definition {one.name}", Part(one.place, (_ranged(f"is: {one.body}", one.since, one.until),)))
-        for one in sorted(definitions, key=lambda one: not one.replaces)
-    )
+        lines = f"code: {stage.code}", f"rulesets: {_join_texts(stage.rule_sets)}"
+        yield f"stage {stage.name}", Part(stage.place, lines)
+
+
+def _list_rules(tree: PolicyTree) -> Iterator[tuple[str, Part]]:
+    for source in tree.sources():
+        yield source.rule.finding(source.rule_set.name), Part(source.rule.place, tuple(_format_rule(source)))
+
+
+def _list_definitions(tree: PolicyTree) -> Iterator[tuple[str, Part]]:
+    definitions = [definition for rule_set in tree.rule_sets.values() for definition in rule_set.definitions]
+    # A replacement comes first, so that it gives the place. Its original counts too, because it can use that.
+    for definition in sorted(definitions, key=lambda definition: not definition.replaces):
+        line = _append_versions(f"is: {definition.body}", definition.since, definition.until)
+        yield f"definition {definition.name}", Part(definition.place, (line,))
+
+
+def _list_tables(tree: PolicyTree) -> Iterator[tuple[str, Part]]:
+    """Yield a part for each table or, if it has columns, for each of these."""
     for rule_set in tree.rule_sets.values():
-        for table in (each for one in rule_set.tables for each in one.named_columns() or (one,)):
-            rows = (
-                f"{_text(keys)}: {_cell(value)}"
-                for keys, value in (*table.rows.items(), (("otherwise",), table.otherwise))
-            )
-            yield f"table {table.name}", Part(table.place, tuple(rows))
+        for table in rule_set.tables:
+            for column in table.named_columns() or (table,):
+                lines = [f"{_join_texts(keys)}: {_format_cell(value)}" for keys, value in column.rows.items()]
+                lines.append(f"otherwise: {_format_cell(column.otherwise)}")
+                yield f"table {column.name}", Part(column.place, tuple(lines))
+
+
+def _list_fields(tree: PolicyTree) -> Iterator[tuple[str, Part]]:
     for kind in tree.fact_schema.kinds.values():
         for field in kind.fields.values():
-            lines = f"type: {field.type}", f"path: {_text(field.path)}", f"reading: {_text(field.reading)}"
+            lines = f"type: {field.type}", f"path: {_join_texts(field.path)}", f"reading: {_join_texts(field.reading)}"
             yield f"fact {kind.name}.{field.name}", Part(kind.place, lines)
 
 
-def _cell(value: object) -> str:
+def _format_cell(value: object) -> str:
     if isinstance(value, dict):
         return ", ".join(f"{resource} {amount}" for resource, amount in value.items()) or "none"
-    return f"[{', '.join(value)}]" if isinstance(value, tuple) else str(value)
+    if isinstance(value, tuple):
+        return f"[{', '.join(value)}]"
+    return str(value)
 
 
-def _joined(parts: Iterable[tuple[str, Part]]) -> Iterable[tuple[str, Part]]:
-    """Return parts with different names; those with the same name become one."""
-    found: dict[str, Part] = {}
-    for name, part in parts:
-        found[name] = Part(found[name].place, (*found[name].lines, *part.lines)) if name in found else part
-    return found.items()
-
-
-def _rule(source: Source) -> Iterator[str]:
+def _format_rule(source: Source) -> Iterator[str]:
     """Yield the content of a rule, in the words of rule files."""
-    rule_set, rule = source.rule_set, source.rule
+    rule_set = source.rule_set
+    rule = source.rule
     yield f"stage: {source.stage}"
-    yield from _settings(rule_set, rule)
-    for one in rule.bindings:
-        where, order = f" where {one.where}" if one.where else "", ", last first" if one.backwards else ""
-        yield f"for each {one.loop.name}: {one.loop.source}{where}{order}"
-    yield from (f"let {name}: {tree}" for name, tree in rule.lets)
+    yield from _format_settings(rule_set, rule)
+
+    for binding in rule.bindings:
+        where = f" where {binding.where}" if binding.where else ""
+        order = ", last first" if binding.backwards else ""
+        yield f"for each {binding.loop.name}: {binding.loop.source}{where}{order}"
+    for name, expression in rule.lets:
+        yield f"let {name}: {expression}"
     if rule.when is not None:
         yield f"when: {rule.when}"
+
     for case in own_cases(rule):
-        yield from _case(case, is_on_trial=rule_set.mode == WARN)
-        yield from (f"explain {name}: {tree}" for name, tree in (*rule_set.explain, *case.explain))
+        yield from _format_case(case, is_in_warn_mode=rule_set.mode == WARN)
+        for name, expression in (*rule_set.explain, *case.explain):
+            yield f"explain {name}: {expression}"
     for exception in rule.exceptions:
         yield f"except: when {exception.when}, until {exception.until}, {exception.owner}: {exception.reason}"
 
 
 def own_cases(rule: Rule) -> tuple[Case[Tree], ...]:
     """Return the cases that the author of a rule wrote, without those that come from its exceptions."""
-    of_exceptions = {one.place for one in rule.exceptions}
-    return tuple(case for case in rule.cases if case.place not in of_exceptions)
+    exception_places = {exception.place for exception in rule.exceptions}
+    return tuple(case for case in rule.cases if case.place not in exception_places)
 
 
-def _settings(rule_set: RuleSet, rule: Rule) -> Iterator[str]:
-    is_message = any(isinstance(case.effect, Deny) for case in rule.cases)
-    settings = {
-        "mode": rule_set.mode if rule_set.mode == WARN and is_message else "",
-        "stop after": "this rule set" if rule_set.ends_stage else rule_set.stop_after,
-        "begin": "unless something was denied" if rule_set.only_if_clean else "",
-        "on": _text(rule.on),
-        "since": rule.since,
-        "until": rule.until,
-    }
-    yield from (f"{name}: {value}" for name, value in settings.items() if value)
+def _format_settings(rule_set: RuleSet, rule: Rule) -> Iterator[str]:
+    has_findings = any(isinstance(case.effect, Deny) for case in rule.cases)
+    if rule_set.mode == WARN and has_findings:
+        yield f"mode: {WARN}"
+    if rule_set.ends_stage:
+        yield "stop after: this rule set"
+    elif rule_set.stop_after:
+        yield f"stop after: {rule_set.stop_after}"
+    if rule_set.only_if_clean:
+        yield "begin: unless something was denied"
+
+    for key, value in (("on", _join_texts(rule.on)), ("since", rule.since), ("until", rule.until)):
+        if value:
+            yield f"{key}: {value}"
 
 
-def _case(case: Case[Tree], *, is_on_trial: bool) -> Iterator[str]:
+def _format_case(case: Case[Tree], *, is_in_warn_mode: bool) -> Iterator[str]:
     if case.when is not None:
-        yield _ranged(f"when: {case.when}", case.since, case.until)
+        yield _append_versions(f"when: {case.when}", case.since, case.until)
+
     effect = case.effect
     if isinstance(effect, Deny):
-        yield "" if is_on_trial else f"effect: {effect.kind}"
-        yield _Message(f"message: {_text(effect)}")
+        if not is_in_warn_mode:  # there, every finding is a warning
+            yield f"effect: {effect.kind}"
+        yield _Message(f"message: {_join_texts(effect)}")
     elif isinstance(effect, Rank):
-        yield f"rank: {_text((effect.value, effect.into, effect.ties))}"
+        yield f"rank: {_join_texts((effect.value, effect.into, effect.ties))}"
         for direction, key, name, wording in effect.labelled():
-            yield f"by {direction}: {key}{f', name: {name}' if name else ''}{f', says: {wording}' if wording else ''}"
+            line = f"by {direction}: {key}"
+            if name:
+                line += f", name: {name}"
+            if wording:
+                line += f", says: {wording}"
+            yield line
     else:
-        yield f"{effect.kind}: {_text(effect)}"
+        yield f"{effect.kind}: {_join_texts(effect)}"
 
 
-def _ranged(text: str, since: str, until: str) -> str:
-    return f"{text}{f' (since {since})' if since else ''}{f' (until {until})' if until else ''}"
+def _append_versions(line: str, since: str, until: str) -> str:
+    if since:
+        line += f" (since {since})"
+    if until:
+        line += f" (until {until})"
+    return line
 
 
-def _text(node: object) -> str:
-    """Return the texts in a part of a rule, as its author wrote them."""
+def _join_texts(node: object) -> str:
+    """Return the texts and expressions in a part of a rule as its author wrote them, separated by commas."""
     if isinstance(node, Tree | str):
         return str(node)
     if isinstance(node, tuple):
-        return ", ".join(filter(None, map(_text, node)))
+        return ", ".join(text for text in map(_join_texts, node) if text)
     if is_dataclass(node) and not isinstance(node, Place):
-        return ", ".join(filter(None, (_text(getattr(node, one.name)) for one in fields(node) if one.name != "kind")))
+        values = tuple(getattr(node, field.name) for field in fields(node) if field.name != "kind")
+        return _join_texts(values)
     return ""
