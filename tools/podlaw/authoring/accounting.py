@@ -38,80 +38,88 @@ class Evidence:
         """
         for number in self.of(mutant, was_active=was_active):
             case = self.cases[number]
-            question = _question(case, policy)
-            if not all(_as_recorded(question, case, facet) for facet in self.facets[number]):
+            question = _make_question(case, policy)
+            if not all(_answers_as_recorded(question, case, facet) for facet in self.facets[number]):
                 for rule in mutant.concerns:
-                    others = (one for one in self.judged.get(rule, ()) if one != number)
+                    others = (other for other in self.judged.get(rule, ()) if other != number)
                     self.judged[rule] = [number, *others]
                 return case.id
         return ""
 
     def of(self, mutant: Mutant, *, was_active: bool) -> list[int]:
-        """Return the cases that could kill a mutant, grouped by Kubernetes version and operation.
+        """Return the cases that could kill a mutant, grouped by Kubernetes version and operation."""
+        if was_active:
+            candidates = [number for rule in sorted(mutant.concerns) for number in self.judged.get(rule, ())]
+        else:
+            # No cases are listed for a rule that was inactive before the change, so any of them could.
+            candidates = list(range(len(self.cases)))
 
-        If a rule was inactive before the change, no cases are listed for it. Then all cases of these versions could.
-        """
-        found = dict.fromkeys(number for rule in sorted(mutant.concerns) for number in self.judged.get(rule, ()))
-        numbers: Iterable[int] = found if was_active else range(len(self.cases))
-        order: dict[tuple[str, str], list[int]] = defaultdict(list)
-        for number in numbers:
+        groups: dict[tuple[str, str], list[int]] = defaultdict(list)
+        for number in dict.fromkeys(candidates):
             case = self.cases[number]
             if case.kubernetes in mutant.minors:
-                order[case.kubernetes, case.operation].append(number)
-        return [number for group in order.values() for number in group]
+                groups[case.kubernetes, case.operation].append(number)
+        return [number for group in groups.values() for number in group]
 
 
 def evidence(mutation: Mutation, cases: Iterable[Case]) -> Evidence:
     """Evaluate all cases and observe which rules they involve."""
-    found = Evidence()
+    result = Evidence()
     observer = mutation.observer
-    spoke: dict[RuleName, list[int]] = defaultdict(list)
-    no_effect: dict[RuleName, list[int]] = defaultdict(list)
+    with_effect: dict[RuleName, list[int]] = defaultdict(list)
+    without_effect: dict[RuleName, list[int]] = defaultdict(list)
     for case in cases:
         observer.judged.clear()
         observer.spoke.clear()
-        question = _question(case, mutation.policy)
-        facets = [facet for facet in sorted(case.expect) if _as_recorded(question, case, facet)]
+        question = _make_question(case, mutation.policy)
+        facets = [facet for facet in sorted(case.expect) if _answers_as_recorded(question, case, facet)]
         if not facets:
-            continue
-        speakers = {(rule.ruleset, rule.rule) for rule, _ in observer.spoke}
+            continue  # a case that already fails says nothing about a mutant
+
+        number = len(result.cases)
+        result.cases.append(case)
+        result.facets.append(facets)
+
+        applied_rules = {(rule.ruleset, rule.rule) for rule, _ in observer.spoke}
         for name in dict.fromkeys((rule.ruleset, rule.rule) for rule in observer.judged):
-            (spoke if name in speakers else no_effect)[name].append(len(found.cases))
-        found.cases.append(case)
-        found.facets.append(facets)
-    found.judged = {name: spoke[name] + no_effect[name] for name in {**spoke, **no_effect}}
-    return found
+            if name in applied_rules:
+                with_effect[name].append(number)
+            else:
+                without_effect[name].append(number)
+
+    result.judged = {name: with_effect[name] + without_effect[name] for name in with_effect | without_effect}
+    return result
 
 
 def ask_all(policy: Policy, cases: Iterable[Case]) -> None:
     """Evaluate every facet of the cases and ignore the answers: the observer of the policy records what was used."""
     for case in cases:
-        question = _question(case, policy)
+        question = _make_question(case, policy)
         for facet in case.expect:
-            _as_recorded(question, case, facet)
+            _answers_as_recorded(question, case, facet)
 
 
-class _CountedCase:
+class _TimedEvaluator:
     """Evaluates one case with a time limit."""
 
     def __init__(self, policy: Policy) -> None:
         self.policy = policy
 
     def __call__(self, request: Request) -> Verdict:
-        end = time.process_time() + MAX_SECONDS
-        return self.policy.evaluate(request, lambda: time.process_time() > end)
+        deadline = time.process_time() + MAX_SECONDS
+        return self.policy.evaluate(request, lambda: time.process_time() > deadline)
 
     def call(self, message: pb.EvaluateRequest) -> pb.EvaluateResponse:
-        end = time.process_time() + MAX_SECONDS
-        return local_call(self.policy, lambda: time.process_time() > end)(message)
+        deadline = time.process_time() + MAX_SECONDS
+        return local_call(self.policy, lambda: time.process_time() > deadline)(message)
 
 
-def _question(case: Case, policy: Policy) -> Question:
-    timed = _CountedCase(policy)
+def _make_question(case: Case, policy: Policy) -> Question:
+    timed = _TimedEvaluator(policy)
     return Question(case.input, case.kubernetes, timed, timed.call)
 
 
-def _as_recorded(question: Question, case: Case, facet: str) -> bool:
+def _answers_as_recorded(question: Question, case: Case, facet: str) -> bool:
     try:
         answered = question.answer(facet)
     except (UnsupportedRequest, CaseError, RequestError, EvaluationFault, Cancelled):

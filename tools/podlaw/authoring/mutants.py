@@ -3,9 +3,18 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
-from typing import Any, TypeVar
+from typing import NamedTuple, TypeVar
 
-from podlaw.authoring.variations import Neighbours, Variation, of_definition, of_rule, of_value, trees, with_case
+from podlaw.authoring.variations import (
+    Neighbours,
+    Variation,
+    of_definition,
+    of_rule,
+    of_value,
+    splice,
+    trees,
+    with_case,
+)
 from podlaw.engine.checker import reachability
 from podlaw.engine.checker.dependencies import words_of
 from podlaw.engine.checker.expressions import Checker
@@ -55,15 +64,15 @@ class Mutant:
     def within(self, whole: PolicyTree) -> PolicyTree:
         """Return the policy with the change."""
         if self.part:
-            return replace(whole, parts={**whole.parts, self.part: self._in(whole.parts[self.part])})
-        main = self._in(whole)
-        return replace(main, parts={name: _sharing(main, part) for name, part in whole.parts.items()})
+            return replace(whole, parts={**whole.parts, self.part: self._apply_to(whole.parts[self.part])})
+        main = self._apply_to(whole)
+        return replace(main, parts={name: _refresh_shared(main, part) for name, part in whole.parts.items()})
 
-    def _in(self, tree: PolicyTree) -> PolicyTree:
+    def _apply_to(self, tree: PolicyTree) -> PolicyTree:
         return replace(tree, rule_sets={**tree.rule_sets, self.rule_set.name: self.rule_set})
 
 
-def _sharing(main: PolicyTree, part: PolicyTree) -> PolicyTree:
+def _refresh_shared(main: PolicyTree, part: PolicyTree) -> PolicyTree:
     """Return a subpolicy with the shared definitions of a changed main policy."""
     shared = shared_rule_sets(Reader(), part.policy, part.rule_sets.values(), main.rule_sets.values())
     return replace(part, shared=shared)
@@ -71,215 +80,278 @@ def _sharing(main: PolicyTree, part: PolicyTree) -> PolicyTree:
 
 def mutants(whole: PolicyTree) -> list[Mutant]:
     """Return all mutants of a policy and its subpolicies, but none of a policy that it extends."""
-    parts = ("", whole), *whole.parts.items()
-    found = [one for part, tree in parts for one in _Mutants(part, tree).all() if tree.is_own(one.place.file)]
-    seen: Counter[str] = Counter()
-    named = []
-    for mutant in found:
-        seen[mutant.key] += 1
-        again = f" ({seen[mutant.key]})" if seen[mutant.key] > 1 else ""
-        named.append(replace(mutant, key=mutant.key + again))
-    return named
+    own_mutants = []
+    for part, tree in (("", whole), *whole.parts.items()):
+        for mutant in _Mutator(part, tree).mutate():
+            if tree.is_own(mutant.place.file):
+                own_mutants.append(mutant)
+    return list(_number_repeated_keys(own_mutants))
+
+
+def _number_repeated_keys(all_mutants: list[Mutant]) -> Iterator[Mutant]:
+    counts: Counter[str] = Counter()
+    for mutant in all_mutants:
+        counts[mutant.key] += 1
+        if counts[mutant.key] == 1:
+            yield mutant
+        else:
+            yield replace(mutant, key=f"{mutant.key} ({counts[mutant.key]})")
 
 
 def refused(mutant: Mutant, whole: PolicyTree) -> bool:
     """Whether the changed policy has errors and cannot be loaded."""
     tree = mutant.within(whole)
-    tree = tree.parts[mutant.part] if mutant.part else tree
+    if mutant.part:
+        tree = tree.parts[mutant.part]
     try:
-        lowered = [lower_policy(tree, minor) for minor in tree.policy.minors]
+        reaches = [lower_policy(tree, minor).reach for minor in tree.policy.minors]
     except PolicyError:
         return True
-    return not mutant.part and bool(reachability.in_every(one.reach for one in lowered))
+    return not mutant.part and bool(reachability.in_every(reaches))
 
 
-class _Mutants:
-    """The mutants of one policy."""
+class _Edit(NamedTuple):
+    """Identifies a change in the text of a file, in whichever rule it ends up."""
+
+    kind: str
+    place: Place
+    change: str
+
+
+class _Mutator:
+    """Makes the mutants of one policy or subpolicy."""
 
     def __init__(self, part: str, tree: PolicyTree) -> None:
-        self.part = part
-        self.tree = tree
-        self.minors = tuple(sorted(tree.policy.minors, key=number))
-        self.neighbours = neighbours(tree)
-        self.used_by = users(tree)
+        self._part = part
+        self._tree = tree
+        self._minors = tuple(sorted(tree.policy.minors, key=number))
+        self._neighbours = neighbours(tree)
+        self._users = users(tree)
 
-    def all(self) -> Iterator[Mutant]:
-        for rule_set in self.tree.own_rule_sets:
-            yield from self.of_rules(rule_set)
-            yield from self.of_definitions(rule_set)
-            yield from self.of_tables(rule_set)
-            yield from self.of_settings(rule_set)
+    def mutate(self) -> Iterator[Mutant]:
+        for rule_set in self._tree.own_rule_sets:
+            yield from self._mutate_rule_structure(rule_set)
+            yield from self._mutate_rule_contents(rule_set)
+            yield from self._mutate_rule_versions(rule_set)
+            yield from self._mutate_definitions(rule_set)
+            yield from self._mutate_tables(rule_set)
+            yield from self._mutate_settings(rule_set)
 
-    def of_rules(self, rule_set: RuleSet) -> Iterator[Mutant]:
-        for at, rule in enumerate(rule_set.rules):
-            concerns = frozenset(((rule_set.name, rule.name),))
-            for variation in _whole(rule):
-                yield self.made(_whole_set(rule_set, "rules", at, variation), rule.name, concerns, self.active(rule))
-            for case in rule.cases if len(rule.cases) > 1 else ():
-                for variation, minors in self.shifted((case,)):
-                    varied = replace(variation, becomes=(with_case(rule, variation.becomes[0]),))
-                    yield self.made(_whole_set(rule_set, "rules", at, varied), rule.name, concerns, minors)
-        yield from self.of_words(rule_set)
+    def _mutate_rule_structure(self, rule_set: RuleSet) -> Iterator[Mutant]:
+        for index, rule in enumerate(rule_set.rules):
+            concerns = frozenset({(rule_set.name, rule.name)})
+            for variation, minors in self._vary_structure(rule):
+                mutated = replace(rule_set, rules=splice(rule_set.rules, index, *variation.becomes))
+                yield self._make_mutant(mutated, variation, rule.name, concerns, minors)
+
+    def _vary_structure(self, rule: Rule) -> Iterator[tuple[Variation, tuple[str, ...]]]:
+        """Yield variations that put no rule, one or several in the place of a rule, with the versions they affect."""
+        active_minors = self._find_active_minors(rule)
+        yield Variation("rule", rule.place, "the rule is left out", ()), active_minors
+        if len(rule.cases) <= 1:
+            return
+
+        rule_per_case = tuple(replace(rule, cases=(case,)) for case in rule.cases)
+        change = "cases speak, whatever those before them say"
+        yield Variation("order", rule.place, change, rule_per_case), active_minors
+
+        for case in rule.cases:
+            for variation, minors in self._shift_bounds((case,), [case]):
+                [shifted_case] = variation.becomes
+                yield replace(variation, becomes=(with_case(rule, shifted_case),)), minors
+
+    def _mutate_rule_contents(self, rule_set: RuleSet) -> Iterator[Mutant]:
+        for variations in self._group_by_edit(rule_set):
+            rules = list(rule_set.rules)
+            for index, variation in variations.items():
+                rules[index] = variation.becomes
+            mutated = replace(rule_set, rules=tuple(rules))
+
+            affected = [rule_set.rules[index] for index in variations]
+            concerns = frozenset((rule_set.name, rule.name) for rule in affected)
+            subject = affected[0].name if len(concerns) == 1 else SHARED
+            first_variation = next(iter(variations.values()))
+            yield self._make_mutant(mutated, first_variation, subject, concerns, self._find_active_minors(*affected))
+
+    def _group_by_edit(self, rule_set: RuleSet) -> Iterable[dict[int, Variation]]:
+        """Return the variations that each edit causes, by the index of their rule.
+
+        An edit at the top of a file changes all the rules that share this text.
+        """
+        groups: dict[tuple[_Edit, int], dict[int, Variation]] = defaultdict(dict)
+        for index, rule in enumerate(rule_set.rules):
+            repetitions: Counter[_Edit] = Counter()
+            for variation in of_rule(rule, self._neighbours):
+                edit = _Edit(variation.kind, variation.place, variation.change)
+                groups[edit, repetitions[edit]][index] = variation
+                repetitions[edit] += 1
+        return groups.values()
+
+    def _mutate_rule_versions(self, rule_set: RuleSet) -> Iterator[Mutant]:
         for name in dict.fromkeys(rule.name for rule in rule_set.rules):
-            for variation, minors in self.shifted(rule_set.rules, name):
-                whole = replace(variation, becomes=replace(rule_set, rules=variation.becomes))
-                yield self.made(whole, name, frozenset(((rule_set.name, name),)), minors)
+            versions = [rule for rule in rule_set.rules if rule.name == name]
+            for variation, minors in self._shift_bounds(rule_set.rules, versions):
+                mutated = replace(rule_set, rules=variation.becomes)
+                yield self._make_mutant(mutated, variation, name, frozenset({(rule_set.name, name)}), minors)
 
-    def of_words(self, rule_set: RuleSet) -> Iterator[Mutant]:
-        """Yield the mutants of rule contents; a change at the top of a file applies to all rules that share it."""
-        found: dict[tuple[str, Place, str, int], dict[int, Variation]] = defaultdict(dict)
-        for at, rule in enumerate(rule_set.rules):
-            seen: Counter[tuple[str, Place, str]] = Counter()
-            for variation in of_rule(rule, self.neighbours):
-                change = variation.kind, variation.place, variation.change
-                found[*change, seen[change]][at] = variation
-                seen[change] += 1
-        for changed in found.values():
-            rules = [rule_set.rules[at] for at in changed]
-            varied = tuple(changed[at].becomes if at in changed else rule for at, rule in enumerate(rule_set.rules))
-            variation = replace(next(iter(changed.values())), becomes=replace(rule_set, rules=varied))
-            names = dict.fromkeys(rule.name for rule in rules)
-            subject = next(iter(names)) if len(names) == 1 else SHARED
-            concerns = frozenset((rule_set.name, name) for name in names)
-            minors = [minor for minor in self.minors if any(minor in self.active(rule) for rule in rules)]
-            yield self.made(variation, subject, concerns, minors)
-
-    def of_definitions(self, rule_set: RuleSet) -> Iterator[Mutant]:
-        """Yield the mutants of definitions, except those that only explanations use: they decide nothing."""
-        for at, definition in enumerate(rule_set.definitions):
-            concerns = self.used_by.get(definition.name, frozenset())
+    def _mutate_definitions(self, rule_set: RuleSet) -> Iterator[Mutant]:
+        for index, definition in enumerate(rule_set.definitions):
+            concerns = self._users.get(definition.name)
             if not concerns:
-                continue
-            for variation in of_definition(definition, self.neighbours):
-                whole = _whole_set(rule_set, "definitions", at, replace(variation, becomes=(variation.becomes,)))
-                yield self.made(whole, definition.name, concerns, self.active(definition))
+                continue  # at most explanations use it, and they decide nothing
+            minors = self._find_active_minors(definition)
+            for variation in of_definition(definition, self._neighbours):
+                mutated = replace(rule_set, definitions=splice(rule_set.definitions, index, variation.becomes))
+                yield self._make_mutant(mutated, variation, definition.name, concerns, minors)
+
         for name in dict.fromkeys(definition.name for definition in rule_set.definitions):
-            for variation, minors in self.shifted(rule_set.definitions, name):
-                whole = replace(variation, becomes=replace(rule_set, definitions=variation.becomes))
-                yield self.made(whole, name, self.used_by.get(name, frozenset()), minors)
+            versions = [definition for definition in rule_set.definitions if definition.name == name]
+            for variation, minors in self._shift_bounds(rule_set.definitions, versions):
+                mutated = replace(rule_set, definitions=variation.becomes)
+                yield self._make_mutant(mutated, variation, name, self._users.get(name, frozenset()), minors)
 
-    def of_tables(self, rule_set: RuleSet) -> Iterator[Mutant]:
-        for at, table in enumerate(rule_set.tables):
-            concerns = self.used_by.get(table.name, frozenset())
+    def _mutate_tables(self, rule_set: RuleSet) -> Iterator[Mutant]:
+        for index, table in enumerate(rule_set.tables):
+            concerns = self._users.get(table.name, frozenset())
             for keys, value in table.rows.items():
-                for other in of_value(value):
-                    change = f"`{', '.join(keys)}` gives {other}, not {value}"
-                    becomes = (replace(table, rows={**table.rows, keys: other}),)
-                    whole = _whole_set(rule_set, "tables", at, Variation("table", table.place, change, becomes))
-                    yield self.made(whole, table.name, concerns, self.minors)
+                for new_value in of_value(value):
+                    change = f"`{', '.join(keys)}` gives {new_value}, not {value}"
+                    new_table = replace(table, rows={**table.rows, keys: new_value})
+                    variation = Variation("table", table.place, change, new_table)
+                    mutated = replace(rule_set, tables=splice(rule_set.tables, index, new_table))
+                    yield self._make_mutant(mutated, variation, table.name, concerns, self._minors)
 
-    def of_settings(self, rule_set: RuleSet) -> Iterator[Mutant]:
+    def _mutate_settings(self, rule_set: RuleSet) -> Iterator[Mutant]:
         concerns = frozenset((rule_set.name, rule.name) for rule in rule_set.rules)
-        without = {
+        without_setting = {
             "stop after": replace(rule_set, stop_after=""),
             "ends stage": replace(rule_set, ends_stage=False),
             "only if clean": replace(rule_set, only_if_clean=False),
         }
-        for name, becomes in without.items():
-            if becomes != rule_set:
-                varied = Variation("setting", rule_set.place, f"`{name}` is left out", becomes)
-                yield self.made(varied, rule_set.name, concerns, self.minors)
+        for setting, mutated in without_setting.items():
+            if mutated != rule_set:
+                variation = Variation("setting", rule_set.place, f"`{setting}` is left out", mutated)
+                yield self._make_mutant(mutated, variation, rule_set.name, concerns, self._minors)
 
-    def made(self, variation: Variation, subject: str, concerns: frozenset[RuleName], minors: Iterable[str]) -> Mutant:
-        key = f"{variation.becomes.name}: {subject}: {variation.change}"
-        about = variation.kind, variation.place, variation.change
-        return Mutant(key, *about, subject, concerns, tuple(minors), self.part, variation.becomes)
+    def _make_mutant(
+        self,
+        mutated: RuleSet,
+        variation: Variation,
+        subject: str,
+        concerns: frozenset[RuleName],
+        minors: tuple[str, ...],
+    ) -> Mutant:
+        return Mutant(
+            key=f"{mutated.name}: {subject}: {variation.change}",
+            kind=variation.kind,
+            place=variation.place,
+            change=variation.change,
+            subject=subject,
+            concerns=concerns,
+            minors=minors,
+            part=self._part,
+            rule_set=mutated,
+        )
 
-    def active(self, held: Rule | Definition) -> tuple[str, ...]:
-        return tuple(minor for minor in self.minors if covers(held.since, held.until, minor))
+    def _find_active_minors(self, *items: Rule | Definition) -> tuple[str, ...]:
+        """Return the minor versions on which at least one of the items applies."""
+        return tuple(minor for minor in self._minors if any(covers(item.since, item.until, minor) for item in items))
 
-    def shifted(self, all_: tuple[Ranged, ...], name: str | None = None) -> Iterator[tuple[Variation, tuple[str, ...]]]:
-        """Yield all items with one bound moved by a minor version, and the version on which this makes a difference.
+    def _shift_bounds(
+        self, items: tuple[Ranged, ...], versions: list[Ranged]
+    ) -> Iterator[tuple[Variation, tuple[str, ...]]]:
+        """Yield the items with a ``since`` or ``until`` moved by one minor version, and the version that this affects.
 
-        Versions of one name that share a bound move together.
+        Only the items in ``versions`` change. If one ends where the next begins, both move together.
         """
-        held = [one for one in all_ if name is None or getattr(one, "name", None) == name]
-        bounds = dict.fromkeys(bound for one in held for bound in (one.since, one.until) if bound in self.minors)
-        for bound in bounds:
-            at: int = self.minors.index(bound)
-            for to in (*self.minors[at - 1 : at], *(self.minors[at + 1 :] or (LATER,))[:1]):
-                moved = tuple(self.moved(one, bound, to) if one in held else one for one in all_)
-                if any(is_empty(one.since, one.until) for one in moved):
+        bounds = [bound for item in versions for bound in (item.since, item.until) if bound in self._minors]
+        for bound in dict.fromkeys(bounds):
+            first_item = next(item for item in versions if bound in (item.since, item.until))
+            keyword = "since" if first_item.since == bound else "until"
+
+            for new_bound in self._list_adjacent_minors(bound):
+                shifted = tuple(_move_bound(item, bound, new_bound) if item in versions else item for item in items)
+                if any(is_empty(item.since, item.until) for item in shifted):
                     continue
-                first = next(one for one in held if bound in (one.since, one.until))
-                word = "since" if first.since == bound else "until"
-                change = f"`{word}: {bound}` becomes {'a later minor' if to == LATER else to}"
-                yield Variation("minor", first.place, change, moved), (min(bound, to, key=number),)
+                change = f"`{keyword}: {bound}` becomes {'a later minor' if new_bound == LATER else new_bound}"
+                affected_minor = min(bound, new_bound, key=number)
+                yield Variation("minor", first_item.place, change, shifted), (affected_minor,)
 
-    @staticmethod
-    def moved(one: Ranged, bound: str, to: str) -> Ranged:
-        since, until = (to if held == bound else held for held in (one.since, one.until))
-        return replace(one, since=since, until=until)
+    def _list_adjacent_minors(self, minor: str) -> tuple[str, ...]:
+        return _map_to_adjacent([*self._minors, LATER])[minor]
 
 
-def _whole(rule: Rule) -> Iterator[Variation]:
-    """Yield changes to a whole rule: it is removed, or its cases no longer exclude one another."""
-    yield Variation("rule", rule.place, "the rule is left out", ())
-    if len(rule.cases) > 1:
-        alone = tuple(replace(rule, cases=(case,)) for case in rule.cases)
-        yield Variation("order", rule.place, "cases speak, whatever those before them say", alone)
-
-
-def _whole_set(rule_set: RuleSet, field: str, at: int, variation: Variation) -> Variation:
-    """Convert a variation of one rule, definition or table to a variation of its rule set."""
-    items = getattr(rule_set, field)
-    changes: dict[str, Any] = {field: (*items[:at], *variation.becomes, *items[at + 1 :])}
-    return replace(variation, becomes=replace(rule_set, **changes))
+def _move_bound(item: Ranged, bound: str, new_bound: str) -> Ranged:
+    since = new_bound if item.since == bound else item.since
+    until = new_bound if item.until == bound else item.until
+    return replace(item, since=since, until=until)
 
 
 def neighbours(tree: PolicyTree) -> Neighbours:
     """Return, for each amount that is read, similar ones declared next to it, such as requests for limits."""
-    found: dict[tuple[Place, str], tuple[str, ...]] = {}
+    alternatives: dict[tuple[Place, str], tuple[str, ...]] = {}
     for minor in tree.policy.minors:
         lowered = lower_policy(tree, minor)
-        bodies = [one.body for one in lowered.checker.definitions.values() if one is not None]
-        defined = _alike_definitions(tree, lowered.checker)
-        for term in (*(term for rule in lowered.rules for term in rule.terms()), *bodies):
-            for part in term.all():
-                if part.operation in ("field", "target") and part.type in AMOUNTS:
-                    found[part.tree.place, part.tree.written] = _beside(tree, *part.data)
-                elif part.operation == "apply" and part.type in AMOUNTS:
-                    found[part.tree.place, part.tree.written] = defined.get(part.data, ())
-    return found
+        adjacent_definitions = _find_adjacent_definitions(tree, lowered.checker)
+        roots = [term for rule in lowered.rules for term in rule.terms()]
+        roots += [definition.body for definition in lowered.checker.definitions.values() if definition is not None]
+
+        for root in roots:
+            for term in root.all():
+                if term.operation in ("field", "target") and term.type in AMOUNTS:
+                    alternatives[term.tree.place, term.tree.written] = _find_adjacent_fields(tree, *term.data)
+                elif term.operation == "apply" and term.type in AMOUNTS:
+                    alternatives[term.tree.place, term.tree.written] = adjacent_definitions.get(term.data, ())
+    return alternatives
 
 
-def _beside(tree: PolicyTree, kind: str, name: str) -> tuple[str, ...]:
+def _find_adjacent_fields(tree: PolicyTree, kind: str, name: str) -> tuple[str, ...]:
     """Return the fields of the same type that are declared directly before and after a field."""
     fields = tree.fact_schema.kinds[kind].fields
-    return _before_and_after([one.name for one in fields.values() if one.type == fields[name].type])[name]
+    of_same_type = [field.name for field in fields.values() if field.type == fields[name].type]
+    return _map_to_adjacent(of_same_type)[name]
 
 
-def _alike_definitions(tree: PolicyTree, checker: Checker) -> dict[str, tuple[str, ...]]:
+def _find_adjacent_definitions(tree: PolicyTree, checker: Checker) -> dict[str, tuple[str, ...]]:
     """Return, for each definition, its neighbours in the rule set with the same parameter and result types."""
-    found: dict[str, tuple[str, ...]] = {}
+    adjacent: dict[str, tuple[str, ...]] = {}
     for rule_set in tree.rule_sets.values():
-        alike: dict[object, list[str]] = defaultdict(list)
+        names_by_signature: dict[object, list[str]] = defaultdict(list)
         for name in dict.fromkeys(definition.name for definition in rule_set.definitions):
             checked = checker.definitions.get(name)
             if checked is not None:
-                alike[checked.kinds, checked.body.type].append(name)
-        for names in alike.values():
-            found.update(_before_and_after(names))
-    return found
+                names_by_signature[checked.kinds, checked.body.type].append(name)
+        for names in names_by_signature.values():
+            adjacent.update(_map_to_adjacent(names))
+    return adjacent
 
 
-def _before_and_after(names: list[str]) -> dict[str, tuple[str, ...]]:
-    return {name: (*names[max(at - 1, 0) : at], *names[at + 1 : at + 2]) for at, name in enumerate(names)}
+def _map_to_adjacent(names: list[str]) -> dict[str, tuple[str, ...]]:
+    """Return, for each name, the one before it and the one after it, as far as they exist."""
+    adjacent = {}
+    for index, name in enumerate(names):
+        previous = names[max(index - 1, 0) : index]
+        following = names[index + 1 : index + 2]
+        adjacent[name] = tuple(previous + following)
+    return adjacent
 
 
 def users(tree: PolicyTree) -> Mapping[str, frozenset[RuleName]]:
     """Return the rules that use each definition or table, directly or through other definitions, in subpolicies too."""
-    used: dict[str, set[str]] = {}
+    words_by_definition: dict[str, set[str]] = defaultdict(set)
     for rule_set in tree.visible_rule_sets:
         for definition in rule_set.definitions:
-            used.setdefault(definition.name, set()).update(words_of((definition.body,)))
-    found: dict[str, set[RuleName]] = {}
+            words_by_definition[definition.name].update(words_of((definition.body,)))
+
+    rules_by_word: dict[str, set[RuleName]] = defaultdict(set)
     for rule_set in tree.rule_sets.values():
         for rule in rule_set.rules:
-            for name in reached(words_of(trees(rule)), lambda name: used.get(name, ())):
-                found.setdefault(name, set()).add((rule_set.name, rule.name))
+            for word in reached(words_of(trees(rule)), lambda name: words_by_definition.get(name, ())):
+                rules_by_word[word].add((rule_set.name, rule.name))
+
     for part in tree.parts.values():
-        of_part = users(part)
-        for name in {definition.name for rule_set in part.shared for definition in rule_set.definitions}:
-            found.setdefault(name, set()).update(of_part.get(name, ()))
-    return {name: frozenset(rules) for name, rules in found.items()}
+        users_in_part = users(part)
+        shared_names = {definition.name for rule_set in part.shared for definition in rule_set.definitions}
+        for name in shared_names:
+            rules_by_word[name].update(users_in_part.get(name, ()))
+    return {word: frozenset(rules) for word, rules in rules_by_word.items()}

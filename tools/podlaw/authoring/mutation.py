@@ -1,6 +1,5 @@
 """Mutation testing: runs each mutant against the rules' own examples and tests."""
 
-from collections.abc import Iterator
 from pathlib import Path
 
 from podlaw.authoring.checks import check
@@ -17,25 +16,33 @@ from podlaw.engine.syntax.effects import Leave
 from podlaw.engine.syntax.rule_tree import Example, Source
 
 
-def _relevant_examples(mutant: Mutant, tree: PolicyTree, minor: str) -> list[tuple[Source, Example]]:
+def _select_examples(mutant: Mutant, tree: PolicyTree, minor: str) -> list[tuple[Source, Example]]:
     """Return the examples of the changed rules. If one leaves a note, which any rule may read, the others follow."""
-    own: list[tuple[Source, Example]] = []
-    others: list[tuple[Source, Example]] = []
+    affected = []
+    others = []
     for source, example in examples_of(tree, minor):
-        (own if (source.rule_set.name, source.rule.name) in mutant.concerns else others).append((source, example))
-    leaves_note = any(isinstance(case.effect, Leave) for source, _ in own for case in source.rule.cases)
-    return own + others if leaves_note else own
+        if (source.rule_set.name, source.rule.name) in mutant.concerns:
+            affected.append((source, example))
+        else:
+            others.append((source, example))
+    leaves_note = any(isinstance(case.effect, Leave) for source, _ in affected for case in source.rule.cases)
+    return affected + others if leaves_note else affected
 
 
-def _failed_examples(mutant: Mutant, tree: PolicyTree, changed: Policy) -> Iterator[str]:
-    """Yield the places of the examples of one policy or subpolicy that fail after a change."""
+def _find_failing_example(mutant: Mutant, tree: PolicyTree, changed: Policy) -> str:
+    """Return the place of the first example of one policy or subpolicy that fails after a change, or ""."""
     if not any(rule_set in tree.rule_sets for rule_set, _ in mutant.concerns):
-        return
-    asked = ExamplePolicies(changed, tree.house_files)
-    for minor in (minor for minor in tree.policy.minors if minor in mutant.minors):
-        for source, example in _relevant_examples(mutant, tree, minor):
-            if example.kubernetes or not needs_later_version(tree, example.given, minor):
-                yield from (f"{one.file}:{one.line}" for one in run_example(asked, tree, source, example, minor))
+        return ""
+
+    policies = ExamplePolicies(changed, tree.house_files)
+    minors = [minor for minor in tree.policy.minors if minor in mutant.minors]
+    for minor in minors:
+        for source, example in _select_examples(mutant, tree, minor):
+            if not example.kubernetes and needs_later_version(tree, example.given, minor):
+                continue
+            if problems := run_example(policies, tree, source, example, minor):
+                return f"{problems[0].file}:{problems[0].line}"
+    return ""
 
 
 class Mutation:
@@ -67,8 +74,8 @@ class Mutation:
         """Whether the rules that a mutant concerns exist in the original policy on the mutant's minor versions."""
         tree = self.of(mutant)
         parts = tree, *tree.parts.values()
-        sources = (one for part in parts for minor in mutant.minors for one in part.sources(minor))
-        return mutant.concerns <= {(one.rule_set.name, one.rule.name) for one in sources}
+        sources = (source for part in parts for minor in mutant.minors for source in part.sources(minor))
+        return mutant.concerns <= {(source.rule_set.name, source.rule.name) for source in sources}
 
     def by_example(self, mutant: Mutant, policy: Policy) -> str:
         """Return the place of an example that fails with the changed policy, "" if none does.
@@ -77,16 +84,22 @@ class Mutation:
         """
         tree = self.of(mutant)
         changed = policy.parts[mutant.part] if mutant.part else policy
-        policies = (tree, changed), *((part, changed.parts[name]) for name, part in tree.parts.items())
-        return next((place for pair in policies for place in _failed_examples(mutant, *pair)), "")
+        if place := _find_failing_example(mutant, tree, changed):
+            return place
+        for name, part in tree.parts.items():  # a subpolicy may share the changed definition
+            if place := _find_failing_example(mutant, part, changed.parts[name]):
+                return place
+        return ""
 
     def by_test(self, policy: Policy) -> str:
         """Return the place of a test in the rules folder that fails with the changed policy, "" if none does.
 
         :raises PolicyError: if the change causes an error in the rules.
         """
-        failed: Iterator[str] = (f"{one.file}:{one.line}" for one in run_tests(policy, self.folder) if one.failure)
-        return next(failed, "")
+        for result in run_tests(policy, self.folder):
+            if result.failure:
+                return f"{result.file}:{result.line}"
+        return ""
 
     def of(self, mutant: Mutant) -> PolicyTree:
         """Return the original policy or subpolicy that a mutant belongs to."""

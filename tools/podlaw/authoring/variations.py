@@ -3,7 +3,8 @@
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, fields, is_dataclass, replace
-from typing import Any, Final
+from itertools import pairwise
+from typing import Any, Final, TypeVar
 
 from podlaw.engine.errors import Place
 from podlaw.engine.syntax.effects import Conclude
@@ -24,6 +25,8 @@ LEFT_ALONE: Final = frozenset(
 
 _AMOUNT: Final = re.compile(r"(-?)([0-9]+)((?:\.[0-9]+)?[A-Za-z]*)")
 
+_Item = TypeVar("_Item")
+
 Neighbours = Mapping[tuple[Place, str], tuple[str, ...]]
 """For each amount that is read, by place and text: similar fields or definitions declared next to it."""
 
@@ -40,20 +43,17 @@ class Variation:
 
 def of_rule(rule: Rule, neighbours: Neighbours) -> Iterator[Variation]:
     """Yield the variations of a rule, except for its version range."""
-    needed = needed_lets(rule)
-    for variation in _within(replace(rule, lets=()), neighbours):
+    # The named values are varied separately, to skip those that only explanations use.
+    for variation in _vary(replace(rule, lets=()), neighbours):
         yield replace(variation, becomes=replace(variation.becomes, lets=rule.lets))
-    for at, (name, tree) in enumerate(rule.lets):
-        for variation in _within(tree, neighbours) if name in needed else ():
-            lets = (*rule.lets[:at], (name, variation.becomes), *rule.lets[at + 1 :])
-            yield replace(variation, becomes=replace(rule, lets=lets))
+    yield from _vary_lets(rule, neighbours)
     if len(rule.cases) > 1:
-        yield from _of_cases(rule)
+        yield from _vary_cases(rule)
 
 
 def of_definition(definition: Definition, neighbours: Neighbours) -> Iterator[Variation]:
     """Yield the variations of a definition."""
-    return _within(definition, neighbours)
+    return _vary(definition, neighbours)
 
 
 def of_value(value: Any) -> Iterator[Any]:
@@ -64,19 +64,27 @@ def of_value(value: Any) -> Iterator[Any]:
         yield from (value + 1, value - 1)
 
 
+def splice(items: tuple[_Item, ...], index: int, *replacements: _Item) -> tuple[_Item, ...]:
+    """Return a tuple in which one item is replaced by any number of others."""
+    return (*items[:index], *replacements, *items[index + 1 :])
+
+
 def with_case(rule: Rule, case: Case[Tree]) -> Rule:
     """Return a rule in which a case replaces the one with the same number."""
-    return replace(rule, cases=tuple(case if one.number == case.number else one for one in rule.cases))
+    cases = tuple(case if existing.number == case.number else existing for existing in rule.cases)
+    return replace(rule, cases=cases)
 
 
 def needed_lets(rule: Rule) -> set[str]:
     """Return the named values that affect what a rule does, not those that only explanations use."""
     lets = dict(rule.lets)
 
-    def used_in(found: Iterable[Tree]) -> set[str]:
-        return {part.word for tree in found for part in tree.walk() if part.form == "name"} & lets.keys()
+    def find_lets(roots: Iterable[Tree]) -> set[str]:
+        names = {node.word for root in roots for node in root.walk() if node.form == "name"}
+        return names & lets.keys()
 
-    return reached(used_in(trees(replace(rule, lets=()))), lambda name: used_in((lets[name],)))
+    used_directly = find_lets(trees(replace(rule, lets=())))
+    return reached(used_directly, lambda name: find_lets([lets[name]]))
 
 
 def trees(node: object) -> list[Tree]:
@@ -84,92 +92,115 @@ def trees(node: object) -> list[Tree]:
     return expressions(node, Tree, LEFT_ALONE)
 
 
-def _of_cases(rule: Rule) -> Iterator[Variation]:
-    for at, case in enumerate(rule.cases):
-        left = (*rule.cases[:at], *rule.cases[at + 1 :])
-        yield Variation("case", case.place, f"case {case.number} is left out", replace(rule, cases=left))
-    for at, (one, other) in enumerate(zip(rule.cases, rule.cases[1:], strict=False)):
-        swapped = replace(other, number=one.number), replace(one, number=other.number)
-        cases = (*rule.cases[:at], *swapped, *rule.cases[at + 2 :])
-        change = f"case {other.number} comes before the one before it"
-        yield Variation("order", other.place, change, replace(rule, cases=cases))
+def _vary_lets(rule: Rule, neighbours: Neighbours) -> Iterator[Variation]:
+    needed = needed_lets(rule)
+    for index, (name, expression) in enumerate(rule.lets):
+        if name in needed:
+            for variation in _vary(expression, neighbours):
+                lets = splice(rule.lets, index, (name, variation.becomes))
+                yield replace(variation, becomes=replace(rule, lets=lets))
 
 
-def _within(node: Any, neighbours: Neighbours) -> Iterator[Variation]:
+def _vary_cases(rule: Rule) -> Iterator[Variation]:
+    """Leave out each case, then swap each with the next."""
+    for index, case in enumerate(rule.cases):
+        remaining = splice(rule.cases, index)
+        yield Variation("case", case.place, f"case {case.number} is left out", replace(rule, cases=remaining))
+
+    for index, (first, second) in enumerate(pairwise(rule.cases)):
+        cases = list(rule.cases)
+        cases[index] = replace(second, number=first.number)
+        cases[index + 1] = replace(first, number=second.number)
+        change = f"case {second.number} comes before the one before it"
+        yield Variation("order", second.place, change, replace(rule, cases=tuple(cases)))
+
+
+def _vary(node: Any, neighbours: Neighbours) -> Iterator[Variation]:
     """Yield every copy of a node in which one part is changed."""
     if isinstance(node, tuple):
-        for at, item in enumerate(node):
-            for variation in _within(item, neighbours):
-                yield replace(variation, becomes=(*node[:at], variation.becomes, *node[at + 1 :]))
-        return
-    if not is_dataclass(node):
-        return
-    for vary in VARIED.get(type(node), ()):
-        yield from vary(node, neighbours)
+        for index, item in enumerate(node):
+            for variation in _vary(item, neighbours):
+                yield replace(variation, becomes=splice(node, index, variation.becomes))
+    elif is_dataclass(node):
+        for vary_node in VARIED.get(type(node), ()):
+            yield from vary_node(node, neighbours)
+        yield from _vary_fields(node, neighbours)
+
+
+def _vary_fields(node: Any, neighbours: Neighbours) -> Iterator[Variation]:
     for field in fields(node):
-        held = getattr(node, field.name)
-        for variation in _within(held, neighbours) if field.name not in LEFT_ALONE else ():
-            whole = replace(node, **{field.name: variation.becomes})  # type: ignore[type-var]
-            yield replace(variation, becomes=_with_text(whole, variation.change) if isinstance(whole, Tree) else whole)
+        if field.name in LEFT_ALONE:
+            continue
+        for variation in _vary(getattr(node, field.name), neighbours):
+            new_node = replace(node, **{field.name: variation.becomes})
+            if isinstance(new_node, Tree):
+                # Trees with equal text count as equal, so the text must change too.
+                new_node = replace(new_node, written=f"{new_node.written} ({variation.change})")
+            yield replace(variation, becomes=new_node)
 
 
-def _with_text(tree: Tree, change: str) -> Tree:
-    """Return a tree with changed text, because trees with equal text count as equal."""
-    return replace(tree, written=f"{tree.written} ({change})")
-
-
-def _changed(kind: str, tree: Tree, written: str, **parts: Any) -> Variation:
-    becomes = replace(tree, written=written, **parts)
+def _rewrite(kind: str, tree: Tree, written: str, **changes: Any) -> Variation:
+    """Return the variation that gives an expression a new text, and the fields that go with it."""
+    becomes = replace(tree, written=written, **changes)
     return Variation(kind, tree.named or tree.place, f"`{tree.written}` becomes `{written}`", becomes)
 
 
-def _comparisons(tree: Tree, _: Neighbours) -> Iterator[Variation]:
+def _flip_comparison(tree: Tree, _: Neighbours) -> Iterator[Variation]:
+    """Change the operator of a comparison or test; negate one that has no counterpart, such as ``in``."""
     if tree.form not in ("compare", "test"):
         return
     left = tree.parts[0].written
-    negated = tree.written.endswith(f" is not {tree.word}") or tree.written.startswith(f"{left} not in ")
+    is_negated = tree.written.endswith(f" is not {tree.word}") or tree.written.startswith(f"{left} not in ")
+
     if tree.word in FLIPPED:
         word = FLIPPED[tree.word]
-        end = tree.written.index(left) + len(left)
-        flipped = tree.written[:end] + tree.written[end:].replace(tree.word, word, 1)
-        yield _changed("comparison", tree, flipped, word=word)
+        left_end = tree.written.index(left) + len(left)  # the left side may contain the same operator
+        written = tree.written[:left_end] + tree.written[left_end:].replace(tree.word, word, 1)
+        yield _rewrite("comparison", tree, written, word=word)
     elif tree.word in SWAPPED:
         word = SWAPPED[tree.word]
-        yield _changed("comparison", tree, f"{left} is {'not ' if negated else ''}{word}", word=word)
+        negation = "not " if is_negated else ""
+        yield _rewrite("comparison", tree, f"{left} is {negation}{word}", word=word)
     else:
-        text = f"is{'' if negated else ' not'} {tree.word}"
+        negation = "" if is_negated else "not "
         if tree.form == "compare":
-            text = f"{'' if negated else 'not '}in {tree.parts[1].written}"
-        yield _changed("comparison", tree, f"{left} {text}", form="not", word="not", parts=(tree,))
+            written = f"{left} {negation}in {tree.parts[1].written}"
+        else:
+            written = f"{left} is {negation}{tree.word}"
+        yield _rewrite("comparison", tree, written, form="not", word="not", parts=(tree,))
 
 
-def _amounts(tree: Tree, neighbours: Neighbours) -> Iterator[Variation]:
+def _swap_amount(tree: Tree, neighbours: Neighbours) -> Iterator[Variation]:
+    """Read a similar field or definition instead, such as requests for limits."""
     for other in neighbours.get((tree.place, tree.written), ()):
         if tree.form == "field":
-            yield _changed("amount", tree, f"{tree.parts[0].written}.{other}", word=other)
+            yield _rewrite("amount", tree, f"{tree.parts[0].written}.{other}", word=other)
         elif tree.form == "call":
-            yield _changed("amount", tree, tree.written.replace(tree.word, other, 1), word=other)
+            yield _rewrite("amount", tree, tree.written.replace(tree.word, other, 1), word=other)
 
 
-def _constants(tree: Tree, _: Neighbours) -> Iterator[Variation]:
+def _change_constant(tree: Tree, _: Neighbours) -> Iterator[Variation]:
+    """Negate a boolean, or count a number up and down: 2Gi becomes 3Gi and 1Gi."""
     if tree.form == "boolean":
         word = "false" if tree.word == "true" else "true"
-        yield _changed("constant", tree, word, word=word)
-    found = _AMOUNT.fullmatch(tree.word) if tree.form in ("number", "quantity") else None
-    if found is not None:
-        sign, digits, rest = found.groups()
+        yield _rewrite("constant", tree, word, word=word)
+    elif tree.form in ("number", "quantity"):
+        match = _AMOUNT.fullmatch(tree.word)
+        if match is None:
+            return
+        sign, digits, suffix = match.groups()
         for step in (1, -1):
-            word = f"{int(sign + digits) + step}{rest}"
-            yield _changed("constant", tree, word, word=word)
+            word = f"{int(sign + digits) + step}{suffix}"
+            yield _rewrite("constant", tree, word, word=word)
 
 
-def _directions(binding: Binding, _: Neighbours) -> Iterator[Variation]:
+def _reverse_loop(binding: Binding, _: Neighbours) -> Iterator[Variation]:
     if binding.backwards:
         change = f"`{binding.loop.name}` is taken first to last"
         yield Variation("order", binding.place, change, replace(binding, backwards=False))
 
 
-def _keeping(effect: Conclude[Tree], _: Neighbours) -> Iterator[Variation]:
+def _flip_keep(effect: Conclude[Tree], _: Neighbours) -> Iterator[Variation]:
     if effect.keep in KEPT:
         other = KEPT[effect.keep]
         yield Variation("order", effect.place, f"`keep: {effect.keep}` becomes `{other}`", replace(effect, keep=other))
@@ -177,7 +208,7 @@ def _keeping(effect: Conclude[Tree], _: Neighbours) -> Iterator[Variation]:
 
 Vary = Callable[[Any, Neighbours], Iterator[Variation]]
 VARIED: Final[dict[type, tuple[Vary, ...]]] = {
-    Binding: (_directions,),
-    Tree: (_comparisons, _amounts, _constants),
-    Conclude: (_keeping,),
+    Binding: (_reverse_loop,),
+    Tree: (_flip_comparison, _swap_amount, _change_constant),
+    Conclude: (_flip_keep,),
 }
