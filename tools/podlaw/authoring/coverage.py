@@ -20,7 +20,9 @@ SIDES = {
     ">": (frozenset(">"), frozenset("<=")),
     ">=": (frozenset(">="), frozenset("<")),
 }
+"""For each operator: the outcomes (``<``, ``=``, ``>``) with which it holds, and those with which it fails."""
 TRUTHS = (frozenset(("true",)), frozenset(("false",)))
+"""The same for all other comparisons and tests."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,52 +46,65 @@ class Coverage:
     @property
     def percent(self) -> float:
         """Return the covered share of everything counted, from 0 to 100."""
-        tried, all_ = (sum(pair[at] for pair in (self.rules, self.cases, self.sides)) for at in (0, 1))
-        return 100.0 * tried / all_ if all_ else 100.0
+        counts = self.rules, self.cases, self.sides
+        covered = sum(count for count, _ in counts)
+        total = sum(count for _, count in counts)
+        return 100.0 * covered / total if total else 100.0
 
 
 def coverage(policy: Policy, observer: Observer) -> Coverage:
     """Return the coverage of a policy and its subpolicies; it was loaded with the observer."""
-    trees = (policy.rules.tree, *policy.rules.tree.parts.values())
-    found = [one for tree in trees for one in (*_cases(tree, observer), *_sides(tree, observer))]
-    tried = Counter(one.what for was_tried, one in found if was_tried)
-    counted = Counter(one.what for _, one in found)
-    missing = (one for was_tried, one in found if not was_tried)
-    in_order = sorted(
-        missing, key=lambda one: (one.place.file, one.place.line, one.place.column, one.what, one.description)
+    total: Counter[str] = Counter()
+    covered: Counter[str] = Counter()
+    gaps = []
+    for tree in (policy.rules.tree, *policy.rules.tree.parts.values()):
+        for is_covered, item in (*_check_cases(tree, observer), *_check_comparisons(tree, observer)):
+            total[item.what] += 1
+            if is_covered:
+                covered[item.what] += 1
+            else:
+                gaps.append(item)
+
+    gaps.sort(key=lambda gap: (gap.place.file, gap.place.line, gap.place.column, gap.what, gap.description))
+    return Coverage(
+        rules=(covered["rule"], total["rule"]),
+        cases=(covered["case"], total["case"]),
+        sides=(covered["comparison"], total["comparison"]),
+        uncovered=tuple(gaps),
     )
-    rules, cases, sides = ((tried[what], counted[what]) for what in ("rule", "case", "comparison"))
-    return Coverage(rules, cases, sides, tuple(in_order))
 
 
-def _cases(tree: PolicyTree, observer: Observer) -> Iterator[tuple[bool, Uncovered]]:
+def _check_cases(tree: PolicyTree, observer: Observer) -> Iterator[tuple[bool, Uncovered]]:
     """Yield each rule and case, and whether it was covered."""
     for rule_set in tree.own_rule_sets:
         for rule in tree.own_rules(rule_set):
             key = RuleKey(rule_set.name, rule.name, rule.place.line)
             yield key in observer.judged, Uncovered(rule.place, "rule", f"`{rule.name}` had no facts to judge")
             for case in rule.cases:
-                called = f"case {case.number} of `{rule.name}`" if len(rule.cases) > 1 else f"`{rule.name}`"
-                yield (key, case.number) in observer.spoke, Uncovered(case.place, "case", f"{called} never spoke")
+                label = f"case {case.number} of `{rule.name}`" if len(rule.cases) > 1 else f"`{rule.name}`"
+                yield (key, case.number) in observer.spoke, Uncovered(case.place, "case", f"{label} never spoke")
 
 
-def _sides(tree: PolicyTree, observer: Observer) -> Iterator[tuple[bool, Uncovered]]:
+def _check_comparisons(tree: PolicyTree, observer: Observer) -> Iterator[tuple[bool, Uncovered]]:
     """Yield both outcomes of each comparison and test, and whether each outcome occurred."""
-    terms: list[Term] = []
+    roots: list[Term] = []
     for minor in tree.policy.minors:
         lowered = lower_policy(tree, minor)
-        bodies = (one.body for one in lowered.checker.definitions.values() if one is not None)
-        terms += [*_deciding(lowered.rules), *bodies]
-    parts = (part for term in terms for part in term.all() if part.operation in ("compare", "test"))
-    found = dict.fromkeys(site for site in map(site_of, parts) if tree.is_own(site.file))
-    for site in found:
+        roots += _list_deciding_terms(lowered.rules)
+        roots += [definition.body for definition in lowered.checker.definitions.values() if definition is not None]
+    comparisons = (term for root in roots for term in root.all() if term.operation in ("compare", "test"))
+
+    for site in dict.fromkeys(map(site_of, comparisons)):
+        if not tree.is_own(site.file):
+            continue
         seen = observer.outcomes.get(site, set())
+        holding, failing = SIDES.get(site.word, TRUTHS)
         place = Place(site.file, site.line, site.column)
-        for wanted, words in zip(SIDES.get(site.word, TRUTHS), ("never held", "never failed"), strict=True):
-            yield bool(seen & wanted), Uncovered(place, "comparison", f"`{site.text}` {words}")
+        yield bool(seen & holding), Uncovered(place, "comparison", f"`{site.text}` never held")
+        yield bool(seen & failing), Uncovered(place, "comparison", f"`{site.text}` never failed")
 
 
-def _deciding(rules: Iterable[CheckedRule]) -> Iterator[Term]:
+def _list_deciding_terms(rules: Iterable[CheckedRule]) -> Iterator[Term]:
     """Yield the terms that affect what rules do; ``explain`` only adds details to a message."""
     for rule in rules:
         terms = expressions((rule.shape.bindings, rule.cases), Term, ("explain",))

@@ -61,17 +61,21 @@ class Observer:
         """Return compiled rules that give the same answers and report to this observer."""
         lowered = lower_needed(tree, compiled.minor, question, operation)
         writer = ObservingWriter(lowered.checker, question is not None and question.as_given)
-        names = [
-            [writer.observer(f"watch_{number}_{at}", rule) for at, rule in enumerate(plan.rules)]
-            for number, plan in enumerate(lowered.plans)
-        ]
+        names_by_pass = []
+        for number, plan in enumerate(lowered.plans):
+            names = [writer.observer(f"watch_{number}_{index}", rule) for index, rule in enumerate(plan.rules)]
+            names_by_pass.append(names)
+
         source = compile(writer.functions(), "<rules>", "exec")
         functions = {**writer.code.namespace, OBSERVER: self}
         exec(source, functions)  # noqa: S102 - the source is ours: slots, constants, operators
+
         passes = []
-        for one, own in zip((*compiled.cached_passes, *compiled.passes), names, strict=True):
-            observers = [functions[name] for name in own]
-            passes.append(ObservedPass(one.shapes, one.shape_of, one.matcher, one.matches, one.cases, observers))
+        for plain, names in zip((*compiled.cached_passes, *compiled.passes), names_by_pass, strict=True):
+            observers = [functions[name] for name in names]
+            passes.append(
+                ObservedPass(plain.shapes, plain.shape_of, plain.matcher, plain.matches, plain.cases, observers)
+            )
         # No passes are cached: the observer must see every rule.
         return replace(compiled, cached_passes=(), cached_input="", passes=tuple(passes), unknowns=Unknowns())
 
@@ -157,23 +161,29 @@ class ObservingWriter(FunctionWriter):
         line = self.writer.line
         line(0, f"def {name}(e):")
         line(1, f"if not {self.code.constant(rule.shape.inputs)}.isdisjoint(e.absent): return")
-        line(1, "for _ in (0,):")
+
+        line(1, "for _ in (0,):")  # so that `continue` also works in a rule without loops
         depth = 2
         for binding in rule.shape.bindings:
             source = self.code.of(binding.source)
-            line(depth, f"for {binding.slot} in {f'reversed({source})' if binding.backwards else source}:")
+            if binding.backwards:
+                source = f"reversed({source})"
+            line(depth, f"for {binding.slot} in {source}:")
             depth += 1
             if binding.where is not None:
                 line(depth, f"if not {self.code.of(binding.where)}: continue")
         line(depth, f"{OBSERVER}.row({key})")
+
         known: set[str] = set()
         for case in rule.cases:
             self.bind(rule, case.when, known, depth)
-            line(depth, f"if {self.code.of(case.when) if case.when is not None else 'True'}:")
+            condition = "True" if case.when is None else self.code.of(case.when)
+            line(depth, f"if {condition}:")
             line(depth + 1, f"{OBSERVER}.case({key}, {case.number})")
-            plain = replace(case, explain=(), when=None)
-            self.bind(rule, plain, set(known), depth + 1)
-            line(depth + 1, self.needs(plain))
+            # The values of the effect are computed too, because they can contain comparisons.
+            effect_only = replace(case, explain=(), when=None)
+            self.bind(rule, effect_only, set(known), depth + 1)
+            line(depth + 1, self.needs(effect_only))
             line(depth + 1, "continue")
         return name
 
