@@ -22,19 +22,22 @@ def default_hints(policy: Policy) -> Iterator[Problem]:
     tree = policy.rules.tree
     sources = list(enumerate(tree.sources(operation=policy.operations[0])))
     shipped = [(number, source) for number, source in sources if not tree.is_house(source.rule)]
+    # Webhooks run between these two rules.
     first = max((number for number, source in shipped if source.stage == _BEFORE_WEBHOOKS), default=-1)
     last = next((number for number, source in shipped if MUTATIONS in words_in(source.rule.bindings)), len(sources))
-    files = tree.house_files
+
+    house_files = tree.house_files
     for number, source in sources:
-        if source.rule_set.place.file in files and any(isinstance(case.effect, Fill) for case in source.rule.cases):
+        sets_value = any(isinstance(case.effect, Fill) for case in source.rule.cases)
+        if sets_value and source.rule_set.place.file in house_files:
             if not first < number < last:
                 message = f"hint: a mutating webhook cannot set a value in stage `{source.stage}`"
                 yield source.rule.place.problem(message, f"run the rule in a stage with `after: {_BEFORE_WEBHOOKS}`")
             for example in all_examples(tree, source.rule):
-                yield from _second_changes(policy, example)
+                yield from _check_idempotence(policy, example)
 
 
-def _second_changes(policy: Policy, example: Example) -> Iterator[Problem]:
+def _check_idempotence(policy: Policy, example: Example) -> Iterator[Problem]:
     inputs, _ = given_inputs(policy.rules.tree.fact_schema, example.given)
     with suppress(RequestError, UnsupportedRequest, EvaluationFault):  # the check of the examples reports these
         once = policy.evaluate(Request(inputs))

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 from pathlib import Path
-from typing import Final
+from typing import Final, NamedTuple
 
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.errors import PolicyError, Problem
@@ -15,30 +15,40 @@ from podlaw.engine.simulations import gaps_of
 from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.rule_files import RuleFiles, rule_files
 from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet
+from podlaw.engine.syntax.tables import Table
 
 _FULL_COPY: Final = "see `A copy of all rules` in docs/extending.md"
 
 
+class _Original(NamedTuple):
+    """A definition of the extended policy. ``folder`` is its subpolicy, "" for the main policy."""
+
+    definition: Definition
+    rule_set: RuleSet
+    folder: str
+
+
 def edit_hints(tree: PolicyTree, files: RuleFiles) -> Iterator[Problem]:
-    """Yield the hints about a folder."""
+    """Yield the hints about a folder that extends another policy."""
     if not tree.extends:
         return
-    extended = {
-        rule_set.name: rule_set
-        for part in (tree, *tree.parts.values())
-        for rule_set in part.rule_sets.values()
-        if not tree.is_own(rule_set.place.file)
-    }
+    loaded = [rule_set for part in (tree, *tree.parts.values()) for rule_set in part.rule_sets.values()]
+    loaded_files = {rule_set.place.file for rule_set in loaded}
+    extended = {rule_set.name: rule_set for rule_set in loaded if not tree.is_own(rule_set.place.file)}
+
     # The tree lacks what had no effect, so the files are read as they were written.
     written = [file.rule_set for file in map(parse_file, files.files) if file.rule_set]
-    separate = {one.place.file for part in (tree, *tree.parts.values()) for one in part.rule_sets.values()}
-    added = [one for one in written if one.place.file in separate]
-    for copy in (one for one in written if one.place.file not in separate and one.name in extended):
-        yield from _left_out(tree, copy, extended[copy.name])
-        yield from _ignored_settings(copy, extended[copy.name])
-    yield from _added_twins(tree, added, extended.values())
-    yield from _namesakes(tree, written, added)
-    yield from _gaps(tree)
+    added = []
+    for rule_set in written:
+        if rule_set.place.file in loaded_files:
+            added.append(rule_set)
+        elif rule_set.name in extended:  # the loader has merged it into the rule set of this name
+            yield from _check_omissions(tree, rule_set, extended[rule_set.name])
+            yield from _check_settings(rule_set, extended[rule_set.name])
+
+    yield from _check_copied_rules(tree, added, extended.values())
+    yield from _check_reused_names(tree, written, added)
+    yield from _check_gaps(tree)
 
 
 def likely_causes(folder: Path) -> list[Problem]:
@@ -50,7 +60,7 @@ def likely_causes(folder: Path) -> list[Problem]:
         return []
 
 
-def _gaps(tree: PolicyTree) -> Iterator[Problem]:
+def _check_gaps(tree: PolicyTree) -> Iterator[Problem]:
     """Yield a hint for each replacement that applies less often than its original."""
     for gap in gaps_of(tree):
         steps = []
@@ -61,10 +71,10 @@ def _gaps(tree: PolicyTree) -> Iterator[Problem]:
         yield gap.place.problem(f"hint: neither this rule nor its original applies {gap}", ", and ".join(steps))
 
 
-def _left_out(tree: PolicyTree, copy: RuleSet, merged: RuleSet) -> Iterator[Problem]:
+def _check_omissions(tree: PolicyTree, copy: RuleSet, merged: RuleSet) -> Iterator[Problem]:
     """Yield a hint if a file seems to be a whole copy with parts deleted: it repeats a rule unchanged, or has none."""
-    originals = {_meaning(rule) for off in tree.switched_off for rule in off.originals}
-    if copy.rules and originals.isdisjoint(map(_meaning, explained_rules(copy))):
+    originals = {_digest(rule) for off in tree.switched_off for rule in off.originals}
+    if copy.rules and originals.isdisjoint(map(_digest, explained_rules(copy))):
         return
     if staying := staying_rules(tree, merged):
         message = f"hint: what this file leaves out stays in force: {', '.join(staying)}"
@@ -78,7 +88,7 @@ def staying_rules(tree: PolicyTree, merged: RuleSet) -> list[str]:
     return list(dict.fromkeys(rule.finding(merged.name) for rule in merged.rules if not tree.is_own(rule.place.file)))
 
 
-def _ignored_settings(copy: RuleSet, merged: RuleSet) -> Iterator[Problem]:
+def _check_settings(copy: RuleSet, merged: RuleSet) -> Iterator[Problem]:
     for key, written, kept in (
         ("stop after", copy.stop_after, merged.stop_after),
         ("stop after", copy.ends_stage, merged.ends_stage),
@@ -88,81 +98,109 @@ def _ignored_settings(copy: RuleSet, merged: RuleSet) -> Iterator[Problem]:
             yield copy.place.problem(f"hint: `{key}` has no effect in a file that replaces rules", _FULL_COPY)
 
 
-def _added_twins(tree: PolicyTree, added: list[RuleSet], extended: Iterable[RuleSet]) -> Iterator[Problem]:
-    """Yield a hint for each copy of a rule that is in a new rule set; it has kept the name and the source."""
-    sets = {
-        (rule.name, rule.source): rule_set.name
-        for rule_set in extended
-        for rule in rule_set.rules
-        if rule.source and not tree.is_added(rule.place.file)
-    }
-    for rule in (rule for rule_set in added for rule in rule_set.rules):
-        if name := sets.get((rule.name, rule.source)):
-            message = f"hint: this does not replace {rule.finding(name)}, which stays in force"
-            yield rule.place.problem(message, f"to replace it, write `ruleset: {name}`, and give the file no stage")
+def _check_copied_rules(tree: PolicyTree, added: list[RuleSet], extended: Iterable[RuleSet]) -> Iterator[Problem]:
+    """Yield a hint for each shipped rule that was copied into a new rule set, with its name and its source."""
+    shipped_in = {}
+    for rule_set in extended:
+        for rule in rule_set.rules:
+            if rule.source and not tree.is_added(rule.place.file):
+                shipped_in[rule.name, rule.source] = rule_set.name
+
+    for rule_set in added:
+        for rule in rule_set.rules:
+            if name := shipped_in.get((rule.name, rule.source)):
+                message = f"hint: this does not replace {rule.finding(name)}, which stays in force"
+                yield rule.place.problem(message, f"to replace it, write `ruleset: {name}`, and give the file no stage")
 
 
-def _namesakes(tree: PolicyTree, written: list[RuleSet], added: list[RuleSet]) -> Iterator[Problem]:
-    """Yield a hint for each definition or table that seems meant to change the one of its name.
+def _check_reused_names(tree: PolicyTree, written: list[RuleSet], added: list[RuleSet]) -> Iterator[Problem]:
+    """Yield a hint for each definition or table that seems meant to change the extended policy's one of that name."""
+    # What new rules use was written for them, and has the same name by chance.
+    new_rules = [(rule_set.rules, rule_set.explain, tuple(rule_set.replacements)) for rule_set in added]
+    used_by_new_rules = _find_used_words(written, *new_rules)
 
-    One that new rules use has that name by chance.
-    """
-    of_new_rules = _used(written, *((one.rules, one.explain, tuple(one.replacements)) for one in added))
-    for own in written:
-        for definition in own.definitions:
-            if not definition.replaces and definition.name not in of_new_rules:
-                yield from _definition_hint(tree, own, definition)
-        for table in (table for table in own.tables if table.name not in of_new_rules):
-            old = next(filter(None, (part.tables().get(table.name) for part in (*tree.parts.values(), tree))), None)
-            if old is None or tree.is_added(old.place.file) or published_digest(old) == published_digest(table):
-                continue
-            if _is_still_used(tree, table.name):
-                yield table.place.problem(f"hint: the shipped rules keep their own table `{table.name}`", _FULL_COPY)
+    for rule_set in written:
+        for definition in rule_set.definitions:
+            if not definition.replaces and definition.name not in used_by_new_rules:
+                yield from _check_definition(tree, rule_set, definition)
+        for table in rule_set.tables:
+            if table.name not in used_by_new_rules:
+                yield from _check_table(tree, table)
 
 
-def _definition_hint(tree: PolicyTree, own: RuleSet, new: Definition) -> Iterator[Problem]:
-    originals = [
-        (folder, rule_set, old)
-        for folder, part in (("", tree), *tree.parts.items())
-        for rule_set in part.rule_sets.values()
-        for old in rule_set.definitions
-        if old.name == new.name and not tree.is_own(old.place.file)
-        if rule_set.name == own.name or [*dict(old.given).values()] == [*dict(new.given).values()]
-    ]
-    if not originals or any(_meaning(old) == _meaning(new) for _, _, old in originals):
+def _check_table(tree: PolicyTree, table: Table) -> Iterator[Problem]:
+    candidates = (part.tables().get(table.name) for part in (*tree.parts.values(), tree))
+    original = next(filter(None, candidates), None)
+    if original is None or tree.is_added(original.place.file):
         return
-    if _is_still_used(tree, new.name):
-        beside = [one for one in originals if f"/{one[0]}/" in new.place.file]
-        folder, rule_set, old = (beside or originals)[0]
-        message = f"hint: the {'extended' if tree.is_added(old.place.file) else 'shipped'} rules keep their own"
-        yield new.place.problem(f"{message} `{new.name}`", _how_to_replace(old, rule_set, folder))
+    is_edited = published_digest(original) != published_digest(table)
+    if is_edited and _is_still_used(tree, table.name):
+        yield table.place.problem(f"hint: the shipped rules keep their own table `{table.name}`", _FULL_COPY)
 
 
-def _how_to_replace(old: Definition, rule_set: RuleSet, folder: str) -> str:
+def _check_definition(tree: PolicyTree, rule_set: RuleSet, definition: Definition) -> Iterator[Problem]:
+    originals = list(_find_originals(tree, rule_set.name, definition))
+    is_unchanged = any(_digest(original.definition) == _digest(definition) for original in originals)
+    if not originals or is_unchanged or not _is_still_used(tree, definition.name):
+        return
+
+    # Several subpolicies can define a name. The folder of the copy tells which one is meant.
+    in_same_folder = [original for original in originals if f"/{original.folder}/" in definition.place.file]
+    original = (in_same_folder or originals)[0]
+    whose = "extended" if tree.is_added(original.definition.place.file) else "shipped"
+    message = f"hint: the {whose} rules keep their own `{definition.name}`"
+    yield definition.place.problem(message, _explain_how_to_replace(original))
+
+
+def _find_originals(tree: PolicyTree, rule_set_name: str, copy: Definition) -> Iterator[_Original]:
+    """Yield the extended policy's definitions with the name of a copy, and with its rule set or its parameter types."""
+    for folder, part in (("", tree), *tree.parts.items()):
+        for rule_set in part.rule_sets.values():
+            for definition in rule_set.definitions:
+                if definition.name != copy.name or tree.is_own(definition.place.file):
+                    continue
+                if rule_set.name == rule_set_name or _list_parameter_types(definition) == _list_parameter_types(copy):
+                    yield _Original(definition, rule_set, folder)
+
+
+def _list_parameter_types(definition: Definition) -> list[str]:
+    return list(dict(definition.given).values())
+
+
+def _explain_how_to_replace(original: _Original) -> str:
+    definition, rule_set, folder = original
     where = f"alone in a file in {folder}/" if folder else "alone in a file"
-    if not old.internal_to:
+    if not definition.internal_to:
         return f"to change it, move it under `replace`, {where}"
-    public = (one for one in rule_set.definitions if not one.internal_to and one.place.file == old.place.file)
-    if users := dict.fromkeys(f"`{one.name}`" for one in public if old.name in _used([rule_set], one)):
-        return f"it is internal: instead, write {' or '.join(users)} under `replace`, {where}"
+
+    public_users = []
+    for other in rule_set.definitions:
+        if other.internal_to or other.place.file != definition.place.file:
+            continue
+        if definition.name in _find_used_words([rule_set], other):
+            public_users.append(f"`{other.name}`")
+    if public_users:
+        return f"it is internal: instead, write {' or '.join(dict.fromkeys(public_users))} under `replace`, {where}"
     return f"it is internal, so `replace` cannot change it: {_FULL_COPY}"
 
 
 def _is_still_used(tree: PolicyTree, name: str) -> bool:
     """Whether a word is used by a rule of the extended policy that the folder has left in force."""
-    return any(
-        name in _used(part.visible_rule_sets, *(rule for rule in part.rules() if not tree.is_own(rule.place.file)))
-        for part in (tree, *tree.parts.values())
-    )
+    for part in (tree, *tree.parts.values()):
+        inherited_rules = [rule for rule in part.rules() if not tree.is_own(rule.place.file)]
+        if name in _find_used_words(part.visible_rule_sets, *inherited_rules):
+            return True
+    return False
 
 
-def _used(rule_sets: Iterable[RuleSet], *users: object) -> set[str]:
-    """Return the words in parts of rules, and in the definitions that these lead to."""
+def _find_used_words(rule_sets: Iterable[RuleSet], *users: object) -> set[str]:
+    """Return the words that some rules or definitions use, directly or through the definitions of ``rule_sets``."""
     definitions: dict[str, list[Definition]] = {}
-    for definition in (one for rule_set in rule_sets for one in rule_set.definitions):
-        definitions.setdefault(definition.name, []).append(definition)
-    return set(reached(words_in(*users), lambda name: words_in(*definitions.get(name, ()))))
+    for rule_set in rule_sets:
+        for definition in rule_set.definitions:
+            definitions.setdefault(definition.name, []).append(definition)
+    return reached(words_in(*users), lambda name: words_in(*definitions.get(name, ())))
 
 
-def _meaning(declared: Rule | Definition) -> str:
+def _digest(declared: Rule | Definition) -> str:
     return published_digest(declared, declared.since, declared.until)

@@ -23,11 +23,14 @@ def unreported_rules(tree: PolicyTree) -> Iterator[Problem]:
 def finding_hints(tree: PolicyTree) -> Iterator[Problem]:
     """Yield a hint for rules that share the name of their findings."""
     for part in (tree, *tree.parts.values()):
-        first: dict[str, Rule] = {}
-        own = [source for source in part.sources() if part.is_house(source.rule) and _has_findings(source.rule)]
-        for source in own:
-            rule, finding = source.rule, source.rule.finding(source.rule_set.name)
-            if (other := first.setdefault(finding, rule)).name != rule.name:
+        first_by_finding: dict[str, Rule] = {}
+        for source in part.sources():
+            rule = source.rule
+            if not part.is_house(rule) or not _has_findings(rule):
+                continue
+            finding = rule.finding(source.rule_set.name)
+            other = first_by_finding.setdefault(finding, rule)
+            if other.name != rule.name:
                 message = f"hint: `{other.name}` and `{rule.name}` both have the finding `{finding}`"
                 yield rule.place.problem(message, "let their names differ in a letter or digit")
 

@@ -6,32 +6,47 @@ from podlaw.authoring.variations import trees
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.errors import Problem
 from podlaw.engine.loading.loader import PolicyTree
-from podlaw.engine.syntax.facts import reached
+from podlaw.engine.syntax.facts import FactSchema, Field, reached
+from podlaw.engine.syntax.rule_tree import Definition, Rule
 
 
 def status_hints(tree: PolicyTree) -> Iterator[Problem]:
     """Yield a hint for each such place, unless the rule tests whether the field is empty."""
-    schema = tree.fact_schema
-    updated = {declared.type for declared in schema.inputs.values() if declared.needed_on and declared.type.kind}
-    fields = {
-        f"{name}.{field.name}": field
-        for name, declared in schema.inputs.items()
-        if declared.type in updated and not declared.needed_on
-        for field in schema.kinds[declared.type.name].fields.values()
-        if field.path[:1] == ("status",)
-    }
+    if not tree.extends:
+        return
+    status_fields = _find_status_fields(tree.fact_schema)
     definitions = tree.definitions(tree.policy.minors[0])
-    own = {name: definition for name, definition in definitions.items() if tree.is_own(definition.place.file)}
-    for source in tree.sources(operation=tree.policy.operations[0]) if tree.extends else ():
-        if not tree.is_own(source.rule.place.file):
-            continue
-        words = reached(words_in(source.rule), lambda name: words_in(own[name]) if name in own else ())
-        parts = [
-            part for top in trees((source.rule, *(own[name] for name in words & own.keys()))) for part in top.walk()
-        ]
-        tested = {part.parts[0].written for part in parts if part.form == "test"}
-        for part in parts:
-            if part.form == "field" and part.written in fields.keys() - tested:
-                yield part.place.problem(
-                    f"hint: `{part.written}` is empty on creation", fields[part.written].about, written=part.written
-                )
+    own_definitions = {
+        name: definition for name, definition in definitions.items() if tree.is_own(definition.place.file)
+    }
+
+    for source in tree.sources(operation=tree.policy.operations[0]):
+        if tree.is_own(source.rule.place.file):
+            yield from _check_rule(source.rule, own_definitions, status_fields)
+
+
+def _find_status_fields(schema: FactSchema) -> dict[str, Field]:
+    """Return the fields in the status of the objects that get admitted, by ``INPUT.FIELD``."""
+    # Such an object has a stored version, such as `oldPod`, which only some operations need.
+    admitted_types = {declared.type for declared in schema.inputs.values() if declared.needed_on and declared.type.kind}
+    fields = {}
+    for name, declared in schema.inputs.items():
+        if declared.type in admitted_types and not declared.needed_on:
+            for field in schema.kinds[declared.type.name].fields.values():
+                if field.path[:1] == ("status",):
+                    fields[f"{name}.{field.name}"] = field
+    return fields
+
+
+def _check_rule(rule: Rule, definitions: dict[str, Definition], status_fields: dict[str, Field]) -> Iterator[Problem]:
+    """Yield the hints about a rule, and about those of the definitions that it uses."""
+    words = reached(words_in(rule), lambda name: words_in(definitions[name]) if name in definitions else ())
+    used_definitions = [definitions[name] for name in words & definitions.keys()]
+    nodes = [node for expression in trees((rule, *used_definitions)) for node in expression.walk()]
+
+    tested = {node.parts[0].written for node in nodes if node.form == "test"}
+    untested_fields = status_fields.keys() - tested
+    for node in nodes:
+        if node.form == "field" and node.written in untested_fields:
+            message = f"hint: `{node.written}` is empty on creation"
+            yield node.place.problem(message, status_fields[node.written].about, written=node.written)

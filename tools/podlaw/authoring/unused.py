@@ -21,102 +21,134 @@ def problems(fact_schema: FactSchema, rule_sets: Iterable[RuleSet], supplied: Co
 
     Only fields, and the definitions and tables that say ``internal: false``, may be declared without being used.
     """
-    sets = list(rule_sets)
-    read = words_in(*sets)
-    return [
-        *(unsupplied_inputs(fact_schema, supplied) if supplied else ()),
-        *_lets(sets),
-        *_definitions(sets),
-        *_tables(sets, read),
-        *_left(fact_schema, sets, read),
-        *_kinds(fact_schema, sets, read),
-    ]
+    rule_sets = list(rule_sets)
+    cases = [case for rule_set in rule_sets for rule in rule_set.rules for case in rule.cases]
+    names_read = words_in(*rule_sets)
+    names_written = {name for case in cases for name in names_left(case.effect)}
+
+    unused: list[Problem] = []
+    if supplied:
+        unused += unsupplied_inputs(fact_schema, supplied)
+    for rule_set in rule_sets:
+        unused += _check_lets(rule_set)
+    unused += _check_definitions(rule_sets)
+    unused += _check_tables(rule_sets, names_read)
+    unused += _check_notes(fact_schema, names_read, names_written)
+    unused += _check_memories(fact_schema, names_read, names_written)
+    unused += _check_conclusions(fact_schema, names_written)
+    unused += _check_kinds(fact_schema, rule_sets, names_read)
+    return unused
 
 
 def unsupplied_inputs(fact_schema: FactSchema, supplied: Collection[str]) -> Iterator[Problem]:
     """Yield a problem for each input that is absent in every request."""
-    for one in fact_schema.inputs.values():
-        if one.name not in supplied and one.name not in fact_schema.memories:
-            hint = nearest(one.name, supplied) or f"callers supply {', '.join(sorted(supplied))}"
-            yield one.place.problem(f"no request can supply the input `{unqualified(one.name)}`", hint)
+    for declared in fact_schema.inputs.values():
+        if declared.name not in supplied and declared.name not in fact_schema.memories:
+            hint = nearest(declared.name, supplied) or f"callers supply {', '.join(sorted(supplied))}"
+            yield declared.place.problem(f"no request can supply the input `{unqualified(declared.name)}`", hint)
 
 
-def _lets(sets: list[RuleSet]) -> Iterator[Problem]:
-    for rule_set in sets:
-        unused: dict[Place, str] = {}
-        used: set[Place] = set()
-        for rule in rule_set.rules:
-            needed = words_in(replace(rule, lets=()), rule_set.explain)
-            for name, tree in reversed(rule.lets):
-                if name in needed:
-                    used.add(tree.place)
-                    needed |= words_in(tree)
-                else:
-                    unused[tree.place] = name
-        for place, name in unused.items():
-            if place not in used:
-                yield place.problem(f"nothing uses `{name}`", "use it, or leave it out of `let`")
+def _check_lets(rule_set: RuleSet) -> Iterator[Problem]:
+    unused: dict[Place, str] = {}
+    used: set[Place] = set()
+    for rule in rule_set.rules:
+        needed = words_in(replace(rule, lets=()), rule_set.explain)
+        for name, expression in reversed(rule.lets):  # a value can only use those before it
+            if name in needed:
+                used.add(expression.place)
+                needed |= words_in(expression)
+            else:
+                unused[expression.place] = name
+
+    # A `let` at the top of the file is part of every rule, and it is enough that one of them uses it.
+    for place, name in unused.items():
+        if place not in used:
+            yield place.problem(f"nothing uses `{name}`", "use it, or leave it out of `let`")
 
 
-def _definitions(sets: list[RuleSet]) -> Iterator[Problem]:
-    by_name: dict[str, list[Definition]] = {}
-    for definition in (one for rule_set in sets for one in rule_set.definitions):
-        by_name.setdefault(definition.name, []).append(definition)
-    words = words_in(*((rule_set.rules, rule_set.explain) for rule_set in sets))
-    words |= {one.name for rule_set in sets for one in rule_set.definitions if rule_set.is_retired or one.is_offered}
-    used = reached(words, lambda name: words_in(*by_name.get(name, ())))
-    for name, definitions in by_name.items():
-        if name not in used:
+def _check_definitions(rule_sets: list[RuleSet]) -> Iterator[Problem]:
+    versions_by_name: dict[str, list[Definition]] = {}
+    roots: set[str] = set()
+    for rule_set in rule_sets:
+        roots |= words_in(rule_set.rules, rule_set.explain)
+        for definition in rule_set.definitions:
+            versions_by_name.setdefault(definition.name, []).append(definition)
+            if rule_set.is_retired or definition.is_offered:  # other folders may use it
+                roots.add(definition.name)
+    used = reached(roots, lambda name: words_in(*versions_by_name.get(name, ())))
+
+    for name, versions in versions_by_name.items():
+        if name in used:
+            continue
+        if _shadows_extended_policy(name):
+            hint = "leave it out of `define`: only `replace` changes the extended policy's definition"
+        else:
             hint = f"use it, leave it out of `define`, {_OFFER}"
-            if name != unqualified(name):
-                hint = "leave it out of `define`: only `replace` changes the extended policy's definition"
-            yield definitions[0].place.problem(f"no rule uses `{name}`", hint)
+        yield versions[0].place.problem(f"no rule uses `{name}`", hint)
 
 
-def _tables(sets: list[RuleSet], read: set[str]) -> Iterator[Problem]:
-    for table in (one for rule_set in sets if not rule_set.is_retired for one in rule_set.tables):
-        if table.name not in read and not table.is_offered:
-            name, hint = unqualified(table.name), f"read it, leave it out, {_OFFER}"
-            if name != table.name:
-                hint = "to change the values of an extended folder's table, write them under `tables` in policy.yaml"
-            yield table.place.problem(f"nothing reads the table `{name}`", hint)
+def _check_tables(rule_sets: list[RuleSet], names_read: set[str]) -> Iterator[Problem]:
+    tables = [table for rule_set in rule_sets if not rule_set.is_retired for table in rule_set.tables]
+    for table in tables:
+        if table.name in names_read or table.is_offered:
+            continue
+        if _shadows_extended_policy(table.name):
+            hint = "to change the values of an extended folder's table, write them under `tables` in policy.yaml"
+        else:
+            hint = f"read it, leave it out, {_OFFER}"
+        yield table.place.problem(f"nothing reads the table `{unqualified(table.name)}`", hint)
 
 
-def _left(fact_schema: FactSchema, sets: list[RuleSet], read: set[str]) -> Iterator[Problem]:
-    """Yield the notes, memories and conclusions that no rule writes, and the notes and memories that none reads."""
-    left = {n for rule_set in sets for rule in rule_set.rules for case in rule.cases for n in names_left(case.effect)}
+def _shadows_extended_policy(name: str) -> bool:
+    """Whether the loader has qualified a name, because the extended policy declares it too."""
+    return name != unqualified(name)
+
+
+def _check_notes(fact_schema: FactSchema, names_read: set[str], names_written: set[str]) -> Iterator[Problem]:
     for name, note in fact_schema.notes.items():
-        if name in read and name not in left:
+        if name in names_read and name not in names_written:
             hint = "leave some by `note` or `rank`"
             yield note.place.problem(f"rules read the notes `{name}`, but none leaves any", hint)
-        elif name in left and name not in read:
+        elif name in names_written and name not in names_read:
             hint = "read them, or leave none"
             yield note.place.problem(f"rules leave the notes `{name}`, but none reads them", hint)
-        elif name not in left:
+        elif name not in names_written:
             yield note.place.problem(f"no rule leaves or reads the notes `{name}`", "leave them out of facts.yaml")
+
+
+def _check_memories(fact_schema: FactSchema, names_read: set[str], names_written: set[str]) -> Iterator[Problem]:
     for name, memory in fact_schema.memories.items():
-        if name not in left:
+        if name not in names_written:
             yield memory.place.problem(f"no rule remembers `{name}`", "leave facts there by `remember`")
-        elif name not in read:
+        elif name not in names_read:
             yield memory.place.problem(f"rules remember `{name}`, but none reads it", "read it, or leave it out")
+
+
+def _check_conclusions(fact_schema: FactSchema, names_written: set[str]) -> Iterator[Problem]:
     for name, conclusion in fact_schema.conclusions.items():
-        if name not in left:
+        if name not in names_written:
             hint = "draw it by `conclude`, or leave it out of facts.yaml"
             yield conclusion.place.problem(f"no rule draws the conclusion `{name}`", hint)
 
 
-def _kinds(fact_schema: FactSchema, sets: list[RuleSet], read: set[str]) -> Iterator[Problem]:
-    declared = [*fact_schema.inputs.values(), *fact_schema.notes.values(), *fact_schema.conclusions.values()]
-    used = read | {_kind_of(one.type) for one in declared}
+def _check_kinds(fact_schema: FactSchema, rule_sets: list[RuleSet], names_read: set[str]) -> Iterator[Problem]:
+    facts = [*fact_schema.inputs.values(), *fact_schema.notes.values(), *fact_schema.conclusions.values()]
+    used = names_read | {_get_element_name(fact.type) for fact in facts}
     for kind in fact_schema.kinds.values():
-        used |= {_kind_of(field.type) for field in kind.fields.values()} - {kind.name}
-    used |= {words.rpartition(" ")[2] for rule_set in sets for one in rule_set.definitions for _, words in one.given}
+        field_kinds = {_get_element_name(field.type) for field in kind.fields.values()}
+        used |= field_kinds - {kind.name}  # containing itself does not make a kind used
+    for rule_set in rule_sets:
+        for definition in rule_set.definitions:
+            # The kind is the last word of a parameter's type, as in `list of Container`.
+            used |= {type_text.rpartition(" ")[2] for _, type_text in definition.given}
+
     for kind in fact_schema.kinds.values():
         if kind.name not in used:
             hint = "give it as the type of an input, note or field, or leave it out"
             yield kind.place.problem(f"nothing is a {kind.name}", hint)
 
 
-def _kind_of(type_: Type) -> str:
+def _get_element_name(type_: Type) -> str:
+    """Return the name of a type, without the lists and maps around it."""
     inner = type_.of or type_.entry
-    return _kind_of(inner) if inner is not None else type_.name
+    return _get_element_name(inner) if inner is not None else type_.name
