@@ -29,32 +29,61 @@ class Search:
 
 def search(tree: PolicyTree, text: str) -> Search:
     """Return the words that have all parts of a text in their name, place in the object or meaning, in any case."""
-    wanted, matches, names = text.casefold().split(), [], set()
-    seen: set[str] = set()
-    for name, policy in {"": tree, **public_parts(tree)}.items():
-        words = [word for word in _words(Vocabulary(policy)) if not word.internal_to and word.signature not in seen]
-        seen = seen or {word.signature for word in words}
-        names |= {word.name.rpartition(".")[2] for word in words}
-        found = (word for word in words if all(part in f"{word.name} {word.about}".casefold() for part in wanted))
-        matches += [Match(word, name) for word in sorted(found, key=lambda word: _distance(word, "".join(wanted)))]
-    return Search(tuple(matches), "" if matches else nearest(text, sorted(names)))
+    terms = text.casefold().split()
+    words_by_policy = _collect_public_words(tree)
+
+    matches = []
+    for subpolicy, words in words_by_policy.items():
+        matching = [word for word in words if _mentions_all(word, terms)]
+        matching.sort(key=lambda word: _rank(word, "".join(terms)))
+        matches += [Match(word, subpolicy) for word in matching]
+    if matches:
+        return Search(tuple(matches))
+
+    names = {word.name.rpartition(".")[2] for words in words_by_policy.values() for word in words}
+    return Search((), hint=nearest(text, sorted(names)))
 
 
-def _distance(word: Word, wanted: str) -> tuple[bool, bool]:
+def _mentions_all(word: Word, terms: list[str]) -> bool:
+    description = f"{word.name} {word.about}".casefold()
+    return all(term in description for term in terms)
+
+
+def _rank(word: Word, wanted: str) -> int:
+    """Return a sort key: an exact name comes first, then a part of the name, then all other matches."""
     name = word.name.casefold()
-    return wanted not in (name, name.rpartition(".")[2]), wanted not in name
+    if wanted in (name, name.rpartition(".")[2]):
+        return 0
+    return 1 if wanted in name else 2
 
 
-def _words(vocabulary: Vocabulary) -> Iterator[Word]:
+def _collect_public_words(tree: PolicyTree) -> dict[str, list[Word]]:
+    """Return the words of the main policy under "", and for each subpolicy those that the main policy lacks."""
+    main_words = [word for word in _list_words(tree) if not word.internal_to]
+    main_signatures = {word.signature for word in main_words}
+    words = {"": main_words}
+    for name, part in public_parts(tree).items():
+        words[name] = [
+            word for word in _list_words(part) if not word.internal_to and word.signature not in main_signatures
+        ]
+    return words
+
+
+def _list_words(tree: PolicyTree) -> Iterator[Word]:
     """Yield each word once; one that follows a fact has its kind in its name, such as ``Container.limits``."""
-    members = set()
-    kinds = public_kinds(vocabulary.tree)
+    vocabulary = Vocabulary(tree)
+    kinds = public_kinds(tree)
+    member_places = set()
     for kind in vocabulary.schema.kinds:
         for word in vocabulary.members(types.kind(kind)):
-            if word.place is not None:
-                members.add(word.place)
-                if kind in kinds:
-                    yield replace(word, name=f"{unqualified(kind)}.{unqualified(word.name)}")
-    for word in (*vocabulary.names(), *(kind for kind in vocabulary.kinds() if kind.name in kinds)):
-        if word.role is not Role.DEFINITION or word.place not in members:
+            if word.place is None:
+                continue  # every kind has `path` and `position`
+            member_places.add(word.place)
+            if kind in kinds:
+                yield replace(word, name=f"{unqualified(kind)}.{unqualified(word.name)}")
+
+    kind_words = [word for word in vocabulary.kinds() if word.name in kinds]
+    for word in (*vocabulary.names(), *kind_words):
+        is_member = word.role is Role.DEFINITION and word.place in member_places
+        if not is_member:
             yield replace(word, name=unqualified(word.name))
