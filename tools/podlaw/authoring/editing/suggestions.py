@@ -2,8 +2,6 @@
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
-from functools import reduce
-from operator import getitem
 from typing import Any, Final
 
 from podlaw.authoring.editing.cursor import MARK, Cursor, cursor_at, word_span
@@ -37,181 +35,260 @@ class Suggestion:
 
 def suggestions(folder: OpenFolder, file: str, lines: list[str], line: int, column: int) -> list[Suggestion]:
     """Return the words that fit at a line and column (from 0) of a file, which is named as in problems."""
-    found = _candidates(folder, file, lines, line, column)
-    return [each for each in found if is_shown(each.word.internal_to, file)]
-
-
-def _candidates(folder: OpenFolder, file: str, lines: list[str], line: int, column: int) -> list[Suggestion]:
-    """Return the same with the internal words of other folders, which a rule may have used since a release."""
-    cursor = cursor_at(lines, line, column) if folder.tree and 0 <= line < len(lines) else None
-    if folder.tree is None or cursor is None:
-        return []
-    words = {word.name: word for word in _Words(folder, folder.tree, file, cursor).all()}
-    own = {unqualified(name): word for name, word in words.items() if name != unqualified(name)}
-    spans = {role: word_span(lines[line], column, _PATTERNS.get(role, _NAME)) for role in Role}
-    return [
-        Suggestion(replace(word, name=name), *spans[word.role])
-        for name, word in (words | own).items()
-        if name == unqualified(name) and MARK not in name
-    ]
+    candidates = _find_candidates(folder, file, lines, line, column)
+    return [candidate for candidate in candidates if is_shown(candidate.word.internal_to, file)]
 
 
 def word_at(folder: OpenFolder, file: str, lines: list[str], line: int, column: int) -> list[Suggestion]:
-    """Return the word that is at a place; none if nothing is known about it."""
-    found = _candidates(folder, file, lines, line, column)
-    return [each for each in found if lines[line][each.start : each.end] == each.word.name]
+    """Return the word that is at a place; none if nothing is known about it.
+
+    That can be an internal word of another folder, which a rule may have used since a release.
+    """
+    candidates = _find_candidates(folder, file, lines, line, column)
+    return [
+        candidate for candidate in candidates if lines[line][candidate.start : candidate.end] == candidate.word.name
+    ]
 
 
-class _Words:
-    """Tells from the JSON Schema of a file what belongs at the cursor."""
+def _find_candidates(folder: OpenFolder, file: str, lines: list[str], line: int, column: int) -> list[Suggestion]:
+    """Return all words that fit at a place, including internal ones."""
+    if folder.tree is None or not 0 <= line < len(lines):
+        return []
+    cursor = cursor_at(lines, line, column)
+    if cursor is None:
+        return []
+
+    words = _apply_shadowing(_Completer(folder, folder.tree, file, cursor).suggest())
+    spans = {role: word_span(lines[line], column, _PATTERNS.get(role, _NAME)) for role in Role}
+    return [Suggestion(word, *spans[word.role]) for word in words if MARK not in word.name]
+
+
+def _apply_shadowing(words: Iterable[Word]) -> Iterable[Word]:
+    """Keep one word for each name. A folder's word that the loader has qualified hides the extended policy's."""
+    by_name = {word.name: word for word in words}
+    for name in list(by_name):
+        written_name = unqualified(name)
+        if written_name != name:
+            by_name[written_name] = replace(by_name.pop(name), name=written_name)
+    return by_name.values()
+
+
+class _Completer:
+    """Uses the JSON Schema of a file, and the declarations of the policy, to find what belongs at the cursor."""
 
     def __init__(self, folder: OpenFolder, tree: PolicyTree, file: str, cursor: Cursor) -> None:
-        self.file, self.cursor, self.whole = file, cursor, tree
-        part = _part_of(tree, file)
-        self.tree = tree.parts.get(part, tree)
-        self.vocabulary = Vocabulary(self.tree, folder.documents(f"{part}/facts.yaml".lstrip("/")))
-        self.kind = SCHEMAS.get(file.rpartition("/")[2].replace(".yml", ".yaml"), "ruleset")
-        top = cursor.mappings[0].keys() if cursor.mappings else ()
-        if self.kind == "policy" and tree.extends:
-            self.kind = "extension"
-        elif self.kind == "ruleset" and "ruleset" not in top:
-            by_name = "examples" if rule_file_of(file) else self.kind
-            self.kind = next((key for key in ("tests", "kinds") if key in top), by_name)
-        self.root = schema_named(self.kind)
+        subpolicy = _find_subpolicy(tree, file)
+        facts_file = f"{subpolicy}/facts.yaml" if subpolicy else "facts.yaml"
+        self._file = file
+        self._cursor = cursor
+        self._main = tree
+        self._tree = tree.parts.get(subpolicy, tree)
+        self._vocabulary = Vocabulary(self._tree, folder.documents(facts_file))
+        self._file_kind = _classify_file(tree, file, cursor)
 
-    def all(self) -> Iterator[Word]:
-        yield from table_words(self.vocabulary, self.cursor)
-        schemas = self._resolved(self.root)
-        for step in self.cursor.steps:
-            schemas = [inner for schema in schemas for inner in self._resolved(_below(schema, step))]
+    def suggest(self) -> Iterator[Word]:
+        yield from table_words(self._vocabulary, self._cursor)
+
+        schemas = self._find_schemas_at_cursor()
+        # Until its colon is typed, the first key of a mapping looks like a scalar.
+        may_be_key = self._cursor.is_key or (len(schemas) == 1 and " " not in self._cursor.text)
         for schema in schemas:
-            is_mapping = schema.get("type") == "object"
-            if is_mapping and (self.cursor.is_key or (len(schemas) == 1 and " " not in self.cursor.text)):
-                yield from self._keys(schema)
-            elif not self.cursor.is_key:
-                yield from self._values(schema)
+            if may_be_key and schema.get("type") == "object":
+                yield from self._suggest_schema_keys(schema)
+                yield from self._suggest_fact_keys()
+                yield from self._suggest_reference_keys()
+            elif not self._cursor.is_key:
+                yield from self._suggest_schema_values(schema)
+                yield from self._suggest_declared_values()
 
-    def _resolved(self, schema: object) -> list[_Schema]:
-        """Return the alternatives that a schema stands for."""
+    def _find_schemas_at_cursor(self) -> list[_Schema]:
+        schemas = self._list_alternatives(schema_named(self._file_kind))
+        for step in self._cursor.steps:
+            children = [_get_child_schema(schema, step) for schema in schemas]
+            schemas = [schema for child in children for schema in self._list_alternatives(child)]
+        return schemas
+
+    def _list_alternatives(self, schema: object) -> list[_Schema]:
+        """Return the schemas that one stands for, following ``$ref``, ``oneOf`` and ``anyOf``."""
         if not isinstance(schema, dict):
             return []
         if "$ref" in schema:
-            root = schema_named("ruleset") if self.kind == "examples" else self.root
-            return self._resolved(reduce(getitem, schema["$ref"].split("/")[1:], root))
-        alternatives = schema.get("oneOf") or schema.get("anyOf")
-        return [inner for each in alternatives for inner in self._resolved(each)] if alternatives else [schema]
+            # The schema for files of examples refers to that for rule sets.
+            target = schema_named("ruleset" if self._file_kind == "examples" else self._file_kind)
+            for key in schema["$ref"].split("/")[1:]:
+                target = target[key]
+            return self._list_alternatives(target)
 
-    def _keys(self, schema: _Schema) -> Iterator[Word]:
-        present = self.cursor.mappings[-1].keys() if self.cursor.is_key else ()
-        for key, value in schema.get("properties", {}).items():
-            meant = [value, *self._resolved(value)]
-            about = next((each["description"] for each in meant if "description" in each), "")
-            if key not in present:
-                yield Word(key, Role.KEY, about=about)
-        yield from self._named_keys()
-        yield from self._references()
+        options = schema.get("oneOf") or schema.get("anyOf")
+        if not options:
+            return [schema]
+        return [alternative for option in options for alternative in self._list_alternatives(option)]
 
-    def _references(self) -> Iterable[Word]:
-        """Return the keys that name a rule or a definition."""
-        match self.cursor.steps:
-            case ("switch off",):
-                return self._rules()
-            case ("examples of",):
-                rules = (one for one in self.tree.rules() if stem_of(one.place.file) == rule_file_of(self.file))
-                return (Word(one.name, Role.KEY, "rule", one.about, one.place) for one in rules)
-            case ("replace",):
-                known = (one for rule_set in self.tree.rule_sets.values() for one in rule_set.definitions)
-                public = (one for one in known if not one.internal_to and not self.tree.is_own(one.place.file))
-                return (Word(one.name, Role.KEY, "definition", one.about, one.place) for one in public)
-        return ()
+    def _suggest_schema_keys(self, schema: _Schema) -> Iterator[Word]:
+        written_keys = self._cursor.mappings[-1].keys() if self._cursor.is_key else ()
+        for key, child in schema.get("properties", {}).items():
+            if key not in written_keys:
+                yield Word(key, Role.KEY, about=self._find_description(child))
 
-    def _named_keys(self) -> Iterable[Word]:
-        """Return the keys that the policy declares."""
-        vocabulary, facts = self.vocabulary, self.tree.fact_schema
-        match self.cursor.steps:
+    def _find_description(self, schema: _Schema) -> str:
+        for candidate in (schema, *self._list_alternatives(schema)):
+            if "description" in candidate:
+                return str(candidate["description"])
+        return ""
+
+    def _suggest_fact_keys(self) -> Iterator[Word]:
+        """Yield the keys that ``facts.yaml`` declares."""
+        facts = self._tree.fact_schema
+        notes_and_memories = facts.notes | facts.memories
+        match self._cursor.steps:
             case ("rules" | "cases" | "examples of", _, *_, "given"):
-                places = facts.shorthands.items()
-                shorthands = (Word(name, Role.FACT, about=f"Sets `{'.'.join(path)}`.") for name, path in places)
-                return *vocabulary.facts(facts.inputs), *shorthands
+                yield from self._vocabulary.facts(facts.inputs)
+                for shorthand, path in facts.shorthands.items():
+                    yield Word(shorthand, Role.FACT, about=f"Sets `{'.'.join(path)}`.")
             case (*_, "conclude" | "concludes"):
-                return vocabulary.facts(facts.conclusions)
-            case (*_, "note" | "remember" as effect):
-                return vocabulary.facts(facts.notes if effect == "note" else facts.memories)
-            case (*_, "note" | "remember", name) if name in facts.notes | facts.memories:
-                return vocabulary.fields(types.innermost((facts.notes | facts.memories)[str(name)].type))
-            case ("kinds",) if self.kind == "facts":
-                return vocabulary.kinds()
-            case ("tables",) if self.kind == "extension":
-                tables = (one for one in self.tree.tables().values() if self.tree.is_added(one.place.file))
-                return (Word(one.name, Role.KEY, "table", one.about, one.place, "", one.internal_to) for one in tables)
+                yield from self._vocabulary.facts(facts.conclusions)
+            case (*_, "note"):
+                yield from self._vocabulary.facts(facts.notes)
+            case (*_, "remember"):
+                yield from self._vocabulary.facts(facts.memories)
+            case (*_, "note" | "remember", str(name)) if name in notes_and_memories:
+                yield from self._vocabulary.fields(types.innermost(notes_and_memories[name].type))
+            case ("kinds",) if self._file_kind == "facts":
+                yield from self._vocabulary.kinds()
+
+    def _suggest_reference_keys(self) -> Iterable[Word]:
+        """Return the keys that name a rule, a definition or a table."""
+        match self._cursor.steps:
+            case ("switch off",):
+                return self._list_inherited_rules()
+            case ("examples of",):
+                rules = (rule for rule in self._tree.rules() if stem_of(rule.place.file) == rule_file_of(self._file))
+                return (Word(rule.name, Role.KEY, "rule", rule.about, rule.place) for rule in rules)
+            case ("replace",):
+                return self._list_replaceable_definitions()
+            case ("tables",) if self._file_kind == "extension":
+                return self._list_added_tables()
         return ()
 
-    def _rules(self) -> Iterator[Word]:
-        for part in (self.whole, *self.whole.parts.values()):
-            for source in (source for source in part.sources() if not part.is_own(source.rule.place.file)):
-                rule = source.rule
-                yield Word(rule.finding(source.rule_set.name), Role.KEY, "", rule.about, rule.place)
-        yield from (Word(off.name, Role.KEY, place=off.place) for off in self.whole.switched_off)
+    def _suggest_schema_values(self, schema: _Schema) -> Iterator[Word]:
+        title = schema.get("title")
+        cursor = self._cursor
+        if title == "a message":
+            yield from ExpressionWords(self._vocabulary, cursor, self._file).suggest_in_message(cursor.text)
+        elif title in ("an expression", "a source"):
+            yield from ExpressionWords(self._vocabulary, cursor, self._file).suggest_in_expression(cursor.text)
 
-    def _stages(self) -> Iterator[Word]:
-        for name, part in {**self.whole.parts, "": self.whole}.items():
+        choices = _list_choices(schema)
+        if title == "a minor":
+            choices += sorted(self._tree.policy.minors)
+        for choice in choices:
+            yield Word(choice, Role.VALUE)
+
+    def _suggest_declared_values(self) -> Iterator[Word]:
+        """Yield the values that the policy declares."""
+        facts = self._tree.fact_schema
+        keys = tuple(step for step in self._cursor.steps if step is not None)
+        match keys:
+            case ("stage",) | ("stages", "stage" | "after" | "before") | (*_, "expect", "stage") | (_, "stages"):
+                yield from self._list_stages()
+            case ("stages", "rulesets"):
+                yield from self._list_rule_sets()
+            case (*_, "on" | "needed on"):
+                yield from (Word(operation, Role.VALUE, "operation") for operation in self._tree.policy.operations)
+            case (*_, "examples", "question") | ("examples of" | "cases", *_, "question"):
+                yield from self._list_questions()
+            case ("rules", *_, "into" | "ties"):
+                yield from self._vocabulary.facts(facts.notes, facts.conclusions)
+            case ("rules", *_, "conclude", name) if name in facts.conclusions:
+                yield from (Word(word, Role.VALUE) for word in facts.conclusions[name].words)
+            case ("define" | "replace", _, "given", _):
+                yield from self._list_types()
+            case ("kinds" | "inputs" | "notes" | "conclusions" | "memories", *_, "type"):
+                yield from self._list_types()
+
+    def _list_inherited_rules(self) -> Iterator[Word]:
+        for part in (self._main, *self._main.parts.values()):
+            for source in part.sources():
+                rule = source.rule
+                if not part.is_own(rule.place.file):
+                    yield Word(rule.finding(source.rule_set.name), Role.KEY, about=rule.about, place=rule.place)
+        for switched_off in self._main.switched_off:
+            yield Word(switched_off.name, Role.KEY, place=switched_off.place)
+
+    def _list_replaceable_definitions(self) -> Iterator[Word]:
+        for rule_set in self._tree.rule_sets.values():
+            for definition in rule_set.definitions:
+                if not definition.internal_to and not self._tree.is_own(definition.place.file):
+                    yield Word(definition.name, Role.KEY, "definition", definition.about, definition.place)
+
+    def _list_added_tables(self) -> Iterator[Word]:
+        for table in self._tree.tables().values():
+            if self._tree.is_added(table.place.file):
+                yield Word(table.name, Role.KEY, "table", table.about, table.place, internal_to=table.internal_to)
+
+    def _list_stages(self) -> Iterator[Word]:
+        for name, part in {**self._main.parts, "": self._main}.items():
             type_ = f"stage of {name}/" if name else "stage"
             for stage in part.policy.stages:
                 yield Word(stage.name, Role.VALUE, type_, stage.about, stage.place, internal_to=stage.internal_to)
 
-    def _values(self, schema: _Schema) -> Iterator[Word]:
-        title, cursor = schema.get("title"), self.cursor
-        if title == "a message":
-            yield from ExpressionWords(self.vocabulary, cursor, self.file).in_message(cursor.text)
-        elif title in ("an expression", "a source"):
-            yield from ExpressionWords(self.vocabulary, cursor, self.file).in_expression(cursor.text)
-        fixed = schema.get("enum", (True, False) if schema.get("type") == "boolean" else ())
-        yield from (Word(str(each).lower() if isinstance(each, bool) else str(each), Role.VALUE) for each in fixed)
-        if title == "a minor":
-            yield from (Word(minor, Role.VALUE) for minor in sorted(self.tree.policy.minors))
-        yield from self._named_values()
+    def _list_rule_sets(self) -> Iterator[Word]:
+        for part in (*self._main.parts.values(), self._main):
+            for rule_set in part.rule_sets.values():
+                yield Word(rule_set.name, Role.VALUE, "rule set", rule_set.about, rule_set.place)
 
-    def _named_values(self) -> Iterable[Word]:
-        """Return the values that the policy declares."""
-        parts: tuple[PolicyTree, ...] = (*self.whole.parts.values(), self.whole)
-        facts = self.tree.fact_schema
-        match tuple(step for step in self.cursor.steps if step is not None):
-            case ("stage",) | ("stages", "stage" | "after" | "before") | (*_, "expect", "stage") | (_, "stages"):
-                return self._stages()
-            case ("stages", "rulesets"):
-                rule_sets = (rule_set for part in parts for rule_set in part.rule_sets.values())
-                return (Word(each.name, Role.VALUE, "rule set", each.about, each.place) for each in rule_sets)
-            case (*_, "on" | "needed on"):
-                return (Word(operation, Role.VALUE, "operation") for operation in self.tree.policy.operations)
-            case (*_, "examples", "question") | ("examples of" | "cases", *_, "question"):
-                asked = parts if self.kind == "tests" else (self.tree,)
-                questions = (question for part in asked for question in part.policy.questions)
-                return (Word(each.name, Role.VALUE, "question", each.about, each.place) for each in questions)
-            case ("rules", *_, "into" | "ties"):
-                return self.vocabulary.facts(facts.notes, facts.conclusions)
-            case ("rules", *_, "conclude", name) if name in facts.conclusions:
-                return (Word(word, Role.VALUE) for word in facts.conclusions[name].words)
-            case ("define" | "replace", _, "given", _) | (
-                "kinds" | "inputs" | "notes" | "conclusions" | "memories",
-                *_,
-                "type",
-            ):
-                return *(Word(word, Role.KEYWORD) for word in _TYPE_WORDS), *self.vocabulary.kinds()
-        return ()
+    def _list_questions(self) -> Iterator[Word]:
+        # A test can ask any subpolicy, but an example only that of its rule.
+        parts = [*self._main.parts.values(), self._main] if self._file_kind == "tests" else [self._tree]
+        for part in parts:
+            for question in part.policy.questions:
+                yield Word(question.name, Role.VALUE, "question", question.about, question.place)
+
+    def _list_types(self) -> Iterator[Word]:
+        yield from (Word(word, Role.KEYWORD) for word in _TYPE_WORDS)
+        yield from self._vocabulary.kinds()
 
 
-def _below(schema: _Schema, step: str | None) -> object:
+def _classify_file(tree: PolicyTree, file: str, cursor: Cursor) -> str:
+    """Return the name of the JSON Schema for a file, going by its name and then by its top-level keys."""
+    file_name = file.rpartition("/")[2].replace(".yml", ".yaml")
+    kind = SCHEMAS.get(file_name, "ruleset")
+    if kind == "policy" and tree.extends:
+        return "extension"
+    if kind != "ruleset":
+        return kind
+
+    top_keys = cursor.mappings[0].keys() if cursor.mappings else ()
+    for key in ("ruleset", "tests", "kinds"):
+        if key in top_keys:
+            return key
+    return "examples" if rule_file_of(file) else "ruleset"
+
+
+def _get_child_schema(schema: _Schema, step: str | None) -> object:
     if step is None:
         return schema.get("items")
     return schema.get("properties", {}).get(step, schema.get("additionalProperties"))
 
 
-def _part_of(tree: PolicyTree, file: str) -> str:
+def _list_choices(schema: _Schema) -> list[str]:
+    """Return the values of an enum or a boolean, as YAML spells them."""
+    if "enum" in schema:
+        return [str(value).lower() if isinstance(value, bool) else str(value) for value in schema["enum"]]
+    if schema.get("type") == "boolean":
+        return ["true", "false"]
+    return []
+
+
+def _find_subpolicy(tree: PolicyTree, file: str) -> str:
     """Return the subpolicy that a file belongs to, "" for the main policy."""
-    beside = rule_file_of(file)
+    rule_file = rule_file_of(file)  # a file of examples belongs where its rules do
     for name, part in {"": tree, **tree.parts}.items():
-        places = (*(rule_set.place for rule_set in part.rule_sets.values()), *(rule.place for rule in part.rules()))
-        if any(place.file == file or stem_of(place.file) == beside for place in places):
+        places = [rule_set.place for rule_set in part.rule_sets.values()]
+        places += [rule.place for rule in part.rules()]
+        if any(place.file == file or stem_of(place.file) == rule_file for place in places):
             return name
+
+    # No rule comes from this file, so only its folder can tell.
     folder = file.split("/")[1]
     return folder if folder in tree.parts else ""

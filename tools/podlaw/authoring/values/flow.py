@@ -1,12 +1,17 @@
 """Computes, for each expression of a rule, which written texts and amounts can reach it.
 
-Conditions are not followed: a value that can reach a place in some case counts for that place. The result is a list of
-uses, which :mod:`hints` judges.
+    for each: {resource: '["cpu", "memroy"]'}
+    when: container.limits[resource] > 2Gi
+
+Here both texts reach a place that expects a resource, and 2Gi meets an amount of these resources. :class:`Flow`
+collects such *uses*, and :mod:`hints` judges them. Conditions are not followed: a value that can reach a place in some
+case counts for that place.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from typing import NamedTuple
 
 from podlaw.authoring.values.sets import ValueSets
 from podlaw.engine.checker.checked_rules import CheckedRule
@@ -32,50 +37,72 @@ _BY_RESOURCES = frozenset(("only", "without"))
 
 @dataclass(frozen=True, slots=True)
 class WrittenText:
-    """A text in a rule file. It ``may_be_other``, such as "none", if it is a fallback or stands for one.
-
-    ``keys`` are those of its row, if it is in a table.
-    """
+    """A text in a rule file."""
 
     text: str
     place: Place
-    may_be_other: bool = False
+    is_fallback: bool = False
+    """A fallback, such as "none", need not be in the set that is expected."""
     keys: tuple[str, ...] | None = None
+    """The keys of its row; None outside of tables."""
+
+    @property
+    def is_in_table(self) -> bool:
+        """Whether the text is a key or a value of a table, as opposed to a literal in an expression."""
+        return self.keys is not None
 
 
 @dataclass(frozen=True, slots=True)
 class WrittenAmount:
-    """An amount in a rule file. It is for the texts ``when``, such as the keys of its row, and not for ``unless``."""
+    """An amount in a rule file."""
 
     amount: Quantity
     written: str
     place: Place
     when: tuple[str, ...] = ()
+    """The texts that select it: the keys of its row, or "cpu" in ``if resource = "cpu" then 2``."""
     unless: tuple[str, ...] = ()
+    """The texts that select another branch."""
+
+
+class Cells(NamedTuple):
+    """The values of a table or, with an index, one of its keys in all rows."""
+
+    table: str
+    key_index: int | None = None
 
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Value:
-    """What is known about a value, or about the elements of a list or map. Each use of a variable has the same one.
-
-    A text is a ``member`` of a set, or ``is_choice`` among its ``texts`` alone; ``parts`` are the values that it can
-    come from. An amount has a ``unit``, or that of the ``resource`` by which it was read. ``keys`` are those of a map.
-    ``cells`` names the values or the keys of a table: its name, and the number of the key or None.
-    """
+    """What is known about a value, or about the elements of a list or map. Each use of a variable has the same one."""
 
     texts: tuple[WrittenText, ...] = ()
     member: ValueSet | None = None
+    """The set that a text is a member of."""
     is_choice: bool = False
+    """Whether it can only be one of the texts in a list or an ``if``."""
     parts: tuple["Value", ...] = ()
+    """The values that it can come from."""
+
     amounts: tuple[WrittenAmount, ...] = ()
     unit: str = ""
     resource: "Value | None" = None
+    """The key by which an amount was read. It tells the unit if none is declared."""
+
     keys: "Value | None" = None
-    cells: tuple[str, int | None] | None = None
+    """The keys of a map."""
+    cells: Cells | None = None
+    """The part of a table that it comes from."""
+
+    @property
+    def is_literal(self) -> bool:
+        """Whether it is a text that is written in an expression."""
+        return bool(self.texts) and not self.texts[0].is_in_table
 
     def sources(self) -> Iterator["Value"]:
         """Yield this value and those that it can come from, each once."""
-        seen, waiting = set[Value](), [self]
+        seen: set[Value] = set()
+        waiting = [self]
         while waiting:
             value = waiting.pop()
             if value not in seen:
@@ -83,50 +110,70 @@ class Value:
                 yield value
                 waiting += value.parts
 
+    def all_texts(self) -> list[WrittenText]:
+        """Return every written text that can reach this value."""
+        return [written for source in self.sources() for written in source.texts]
+
 
 @dataclass(slots=True)
 class Uses:
-    """What a rule does with values: texts that it compares, texts that must be in a set, and amounts that meet."""
+    """What a rule does with values."""
 
     compared: list[tuple[Value, Value]] = field(default_factory=list)
+    """Texts that are compared with each other."""
     expected: list[tuple[Value, ValueSet]] = field(default_factory=list)
-    met: list[tuple[Value, Value]] = field(default_factory=list)
+    """Texts that must be in a set."""
+    same_unit: list[tuple[Value, Value]] = field(default_factory=list)
+    """Amounts that meet, as in a comparison or a sum."""
 
 
 Known = Mapping[str, Value]
 
 
 class Flow(TermWalker[Value]):
-    """Follows the values of one rule."""
+    """Follows the values of one rule or definition. Visiting a term with ``of`` adds what it does to ``uses``."""
 
     def __init__(self, checker: Checker, sets: ValueSets) -> None:
-        self._checker, self._schema, self._sets = checker, checker.fact_schema, sets
-        self._applied: dict[tuple[object, ...], Value] = {}
+        self._checker = checker
+        self._schema = checker.fact_schema
+        self._sets = sets
+        self._definition_results: dict[tuple[object, ...], Value] = {}
         self.uses = Uses()
 
-    def rule(self, rule: CheckedRule) -> Uses:
+    def follow_rule(self, rule: CheckedRule) -> Uses:
         """Return the uses in a rule, and in the definitions that it applies."""
         known = self.variables_of(rule)
         for case in rule.cases:
             effect = case.effect
             if isinstance(effect, Deny) and effect.each is not None:
-                known[effect.each[0]] = self.element(effect.each[1], known)
+                slot, source = effect.each
+                known[slot] = self.element(source, known)
             for term in expressions(case, Term):
                 self.of(term, known)
+
             if isinstance(effect, Fill):
-                self.uses.met.append((self.of(effect.target, known), self.of(effect.value, known)))
-            for line in effect.conclusions if isinstance(effect, Conclude) else ():
-                if words := self._sets.of(line.name, self._schema.conclusions[line.name].words):
-                    self.uses.expected.append((self.of(line.value, known), words))
+                self.uses.same_unit.append((self.of(effect.target, known), self.of(effect.value, known)))
+            elif isinstance(effect, Conclude):
+                self._follow_conclusions(effect, known)
         return self.uses
 
-    def definition(self, name: str) -> Uses:
+    def _follow_conclusions(self, effect: Conclude[Term], known: Known) -> None:
+        for conclusion in effect.conclusions:
+            declared = self._schema.conclusions[conclusion.name]
+            if value_set := self._sets.of(conclusion.name, declared.words):
+                self.uses.expected.append((self.of(conclusion.value, known), value_set))
+
+    def follow_definition(self, name: str) -> Uses:
         """Return the uses in a definition, whatever its arguments are."""
-        if definition := self._checker.definitions.get(name):
-            value = self.of(definition.body, {slot: Value() for slot in definition.slots})
-            if declared := self._sets.of(name):
-                texts = tuple(replace(one, may_be_other=False) for source in value.sources() for one in source.texts)
-                self.uses.expected.append((Value(texts), declared))
+        definition = self._checker.definitions.get(name)
+        if definition is None:
+            return self.uses
+
+        result = self.of(definition.body, {slot: Value() for slot in definition.slots})
+        if value_set := self._sets.of(name):
+            # If the definition has a declared set, even its fallbacks must be in it.
+            texts = tuple(replace(written, is_fallback=False) for written in result.all_texts())
+            self.uses.expected.append((Value(texts), value_set))
         return self.uses
 
     def unknown(self) -> Value:
@@ -134,27 +181,48 @@ class Flow(TermWalker[Value]):
         return Value()
 
     def folded(self, term: Term, parts: list[Value]) -> Value:
-        """Return the elements; those of a map of amounts with their keys."""
-        if term.data == "map":
-            return replace(parts[1], keys=parts[0], resource=None) if term.type == QUANTITIES else Value()
-        return parts[0]
+        """Return the value of ``sum of``, ``list of`` and the like: that of their elements."""
+        if term.data != "map":
+            return parts[0]
+        if term.type == QUANTITIES:
+            return replace(parts[1], keys=parts[0], resource=None)
+        return Value()
 
     def element(self, source: Term, known: Known) -> Value:
         """Return the variable of a loop."""
         value = self.of(source, known)
-        is_choice = bool(value.parts) and all(part.texts and part.texts[0].keys is None for part in value.parts)
-        return replace(value, is_choice=source.operation == "list" and is_choice) if is_choice else value
+        if value.parts and all(part.is_literal for part in value.parts):
+            return replace(value, is_choice=source.operation == "list")
+        return value
 
-    # One method for each operation of a term
+    def _visit_parts(self, term: Term, known: Known) -> list[Value]:
+        return [self.of(part, known) for part in term.parts]
+
+    def _read_resource(self, resource_list: Value, key: Value) -> Value:
+        """Record that a key must name a resource, and return the amount under it."""
+        if resource_list.keys is not None and resource_list.keys.member is not None:
+            self.uses.expected.append((key, resource_list.keys.member))
+        self.uses.expected.append((key, self._sets.resources))
+
+        amounts = resource_list.amounts
+        if key.is_literal:
+            resource = key.texts[0].text
+            amounts = tuple(amount for amount in amounts if not amount.when or resource in amount.when)
+        return Value(amounts=amounts, unit=resource_list.unit, resource=key)
+
+    # TermWalker calls the following methods by the operation of a term.
 
     def _constant(self, term: Term, _: Known) -> Value:
         if term.type == QUANTITY and term.data is not None:
             return Value(amounts=(WrittenAmount(term.data, term.data.text, term.tree.place),))
-        return Value((WrittenText(term.data, term.tree.place),)) if term.type == TEXT and term.data else Value()
+        if term.type == TEXT and term.data:
+            return Value(texts=(WrittenText(term.data, term.tree.place),))
+        return Value()
 
     def _input(self, term: Term, _: Known) -> Value:
-        declared = getattr(self._schema, "inputs" if term.operation == "input" else term.operation)[term.data]
-        return self._declared(term.type, self._sets.of(term.data, declared.words), declared.unit)
+        sections = {"input": self._schema.inputs, "notes": self._schema.notes, "conclusions": self._schema.conclusions}
+        declared = sections[term.operation][term.data]
+        return _make_declared_value(term.type, self._sets.of(term.data, declared.words), declared.unit)
 
     _notes = _conclusions = _input
 
@@ -162,170 +230,212 @@ class Flow(TermWalker[Value]):
         self.of(term.parts[0], known)
         kind, name = term.data
         declared = self._schema.kinds[kind].fields[name]
-        return self._declared(declared.type, self._sets.of(f"{kind}.{name}", declared.words), declared.unit)
-
-    def _declared(self, type_: Type, values: ValueSet | None, unit: str) -> Value:
-        if type_ == QUANTITIES:
-            return Value(unit=unit, keys=Value(member=values))
-        return Value(member=values, unit=unit)
+        return _make_declared_value(declared.type, self._sets.of(f"{kind}.{name}", declared.words), declared.unit)
 
     def _index(self, term: Term, known: Known) -> Value:
-        owner, key = (self.of(part, known) for part in term.parts)
-        return (
-            self._entry(owner, key) if term.parts[0].type == QUANTITIES else Value(member=owner.member, unit=owner.unit)
-        )
+        owner, key = self._visit_parts(term, known)
+        if term.parts[0].type == QUANTITIES:
+            return self._read_resource(owner, key)
+        return Value(member=owner.member, unit=owner.unit)
 
     def _target(self, term: Term, known: Known) -> Value:
-        whole = self._field(term, known)
+        whole_field = self._field(term, known)
         if len(term.parts) == 1:
-            return whole
-        return self._entry(whole, self.of(term.parts[1], known)) if whole.keys else Value()
-
-    def _entry(self, owner: Value, key: Value) -> Value:
-        """Return an amount that is read by the name of a resource."""
-        if owner.keys is not None and owner.keys.member is not None:
-            self.uses.expected.append((key, owner.keys.member))
-        self.uses.expected.append((key, self._sets.resources))
-        name = key.texts[0].text if len(key.texts) == 1 and key.texts[0].keys is None else ""
-        amounts = tuple(one for one in owner.amounts if not name or not one.when or name in one.when)
-        return Value(amounts=amounts, unit=owner.unit, resource=key)
+            return whole_field
+        if whole_field.keys:
+            return self._read_resource(whole_field, self.of(term.parts[1], known))
+        return Value()
 
     def _keys(self, term: Term, known: Known) -> Value:
-        maps = [self.of(part, known) for part in term.parts]
+        all_keys = [value.keys for value in self._visit_parts(term, known)]
+        written_keys = tuple(keys for keys in all_keys if keys is not None and keys.member is None)
         are_resources = all(part.type == QUANTITIES for part in term.parts)
-        written = tuple(one.keys for one in maps if one.keys is not None and one.keys.member is None)
-        return Value(member=self._sets.resources if are_resources else None, parts=written)
+        return Value(member=self._sets.resources if are_resources else None, parts=written_keys)
 
     def _list(self, term: Term, known: Known) -> Value:
-        if term.tree.form == "keys" and (table := self._checker.tables.get(term.tree.parts[0].word)):
-            return _key_column(table, 0)
-        return _either([self.of(part, known) for part in term.parts])
+        if term.tree.form == "keys":  # the checker turns `keys of TABLE` into a list
+            table = self._checker.tables.get(term.tree.parts[0].word)
+            if table is not None:
+                return _read_table_keys(table, 0)
+        return _merge(self._visit_parts(term, known))
 
     def _otherwise(self, term: Term, known: Known) -> Value:
-        first, second = (self.of(part, known) for part in term.parts)
-        self.uses.met.append((first, second))
-        value = _either([first, _as_fallback(second)])
-        others = tuple(written.text for source in second.sources() for written in source.texts)
-        if first.member is not None and others:
-            return replace(value, member=replace(first.member, members=(*first.member.members, *others)), parts=())
-        return replace(value, member=first.member)
+        preferred, fallback = self._visit_parts(term, known)
+        self.uses.same_unit.append((preferred, fallback))
+        merged = _merge([preferred, _mark_as_fallback(fallback)])
+        fallback_texts = [written.text for written in fallback.all_texts()]
+        if preferred.member is None or not fallback_texts:
+            return replace(merged, member=preferred.member)
+
+        # After `x otherwise "none"`, it is right to compare with "none" too.
+        wider_set = replace(preferred.member, members=(*preferred.member.members, *fallback_texts))
+        return replace(merged, member=wider_set, parts=())
 
     def _if(self, term: Term, known: Known) -> Value:
         condition = term.parts[0]
-        _, yes, no = (self.of(part, known) for part in term.parts)
-        if condition.operation == "compare" and condition.data in ("=", "!="):
-            named = tuple(part.data for part in condition.parts if (part.operation, part.type) == ("constant", TEXT))
-            equal, other = (yes, no) if condition.data == "=" else (no, yes)
-            yes = replace(equal, amounts=tuple(replace(one, when=(*one.when, *named)) for one in equal.amounts))
-            no = replace(other, amounts=tuple(replace(one, unless=(*one.unless, *named)) for one in other.amounts))
-        is_choice = all(one.is_choice or (one.texts and one.texts[0].keys is None) for one in (yes, no))
-        value = _either([_as_fallback(yes), _as_fallback(no)])
-        return replace(value, is_choice=is_choice, unit=yes.unit if yes.unit == no.unit else "", resource=None)
+        _, first, second = self._visit_parts(term, known)
+        if condition.operation == "compare" and condition.data == "=":
+            first, second = _label_branches(condition, if_equal=first, if_unequal=second)
+        elif condition.operation == "compare" and condition.data == "!=":
+            first, second = _label_branches(condition, if_equal=second, if_unequal=first)
+
+        is_choice = all(branch.is_choice or branch.is_literal for branch in (first, second))
+        unit = first.unit if first.unit == second.unit else ""
+        merged = _merge([_mark_as_fallback(first), _mark_as_fallback(second)])
+        return replace(merged, is_choice=is_choice, unit=unit, resource=None)
 
     def _binary(self, term: Term, known: Known) -> Value:
-        left, right = (self.of(part, known) for part in term.parts)
+        left, right = self._visit_parts(term, known)
         if term.type == TEXT:
             return Value()
         if term.data in ("+", "-"):
-            self.uses.met.append((left, right))
-            return _either([left, right])
-        return Value(unit=left.unit, resource=left.resource) if term.type == QUANTITY else Value()
+            self.uses.same_unit.append((left, right))
+            return _merge([left, right])
+        if term.type == QUANTITY:  # a multiple or a fraction keeps its unit
+            return Value(unit=left.unit, resource=left.resource)
+        return Value()
 
     def _compare(self, term: Term, known: Known) -> Value:
-        left, right = (self.of(part, known) for part in term.parts)
-        if term.parts[0].type != TEXT:
-            self.uses.met.append((left, right))
-        elif term.parts[1].type == QUANTITIES:
-            self._entry(right, left)
-        elif term.parts[1].type.entry is None:
+        left, right = self._visit_parts(term, known)
+        left_type, right_type = (part.type for part in term.parts)
+        if left_type != TEXT:
+            self.uses.same_unit.append((left, right))
+        elif right_type == QUANTITIES:  # as in `"cpu" in container.limits`
+            self._read_resource(right, left)
+        elif right_type.entry is None:  # nothing is known about the keys of other maps
             self.uses.compared.append((left, right))
         return Value()
 
     def _call(self, term: Term, known: Known) -> Value:
-        given = [self.of(part, known) for part in term.parts]
-        if term.data in _BY_RESOURCES:
-            self.uses.expected.append((given[1], self._sets.resources))
-            return given[0]
-        if term.data == "quantity":
-            texts = (written for source in given[0].sources() for written in source.texts)
-            return Value(amounts=tuple(_amounts((one.text, one.place, one.keys or ()) for one in texts)))
-        counts = FUNCTIONS[term.data].counts
-        if counts == "both":
-            self.uses.met.append((given[0], given[1]))
-            return _either(given)
-        return given[0] if term.data in _SAME_TEXTS or counts == "same" else Value()
+        function = term.data
+        arguments = self._visit_parts(term, known)
+        if function in _BY_RESOURCES:
+            self.uses.expected.append((arguments[1], self._sets.resources))
+            return arguments[0]
+        if function == "quantity":
+            return Value(amounts=_parse_amounts(arguments[0].all_texts()))
+
+        unit_rule = FUNCTIONS[function].counts
+        if unit_rule == "both":
+            self.uses.same_unit.append((arguments[0], arguments[1]))
+            return _merge(arguments)
+        if unit_rule == "same" or function in _SAME_TEXTS:
+            return arguments[0]
+        return Value()
 
     def _apply(self, term: Term, known: Known) -> Value:
-        given = [self.of(part, known) for part in term.parts]
-        definition = self._checker.definitions.get(term.data)
+        name = term.data
+        arguments = self._visit_parts(term, known)
+        definition = self._checker.definitions.get(name)
         if definition is None:
             return Value()
-        key = term.data, *(value for value, part in zip(given, term.parts, strict=True) if not part.type.kind)
-        if key not in self._applied:
-            value = self.of(definition.body, dict(zip(definition.slots, given, strict=True)))
-            declared = self._sets.of(term.data)
-            self._applied[key] = self._declared(term.type, declared, value.unit) if declared else value
-        return self._applied[key]
+
+        # What is known about a field follows from its declaration, so it does not matter which fact is passed.
+        relevant_arguments = [value for value, part in zip(arguments, term.parts, strict=True) if not part.type.kind]
+        key = (name, *relevant_arguments)
+        if key not in self._definition_results:
+            result = self.of(definition.body, dict(zip(definition.slots, arguments, strict=True)))
+            if value_set := self._sets.of(name):
+                result = _make_declared_value(term.type, value_set, result.unit)
+            self._definition_results[key] = result
+        return self._definition_results[key]
 
     def _lookup(self, term: Term, known: Known) -> Value:
         table = self._checker.tables[term.data]
-        for number, part in enumerate(term.parts):
-            self.uses.compared.append((self.of(part, known), _key_column(table, number, self._checker.fixed_keys)))
-        fixed = {number: part.data for number, part in enumerate(term.parts) if part.operation == "constant"}
-        cells = [
-            (tuple(key.value for key in keys), node)
-            for keys, node in table.cells()
-            if not keys or all(keys[number].value == text for number, text in fixed.items())
-        ]
-        value = replace(_cell_values(table, cells), cells=(table.name, None))
+        for index, key in enumerate(term.parts):
+            table_keys = _read_table_keys(table, index, self._checker.fixed_keys)
+            self.uses.compared.append((self.of(key, known), table_keys))
+
+        value = _read_cells(table, _select_cells(table, term))
         if value.keys is not None:
             self.uses.expected.append((value.keys, self._sets.resources))
-        return value
+        return replace(value, cells=Cells(table.name))
 
 
-def _either(values: list[Value]) -> Value:
+def _make_declared_value(type_: Type, value_set: ValueSet | None, unit: str) -> Value:
+    """Return what a declaration says about a value. The set of a resource list is that of its keys."""
+    if type_ == QUANTITIES:
+        return Value(unit=unit, keys=Value(member=value_set))
+    return Value(member=value_set, unit=unit)
+
+
+def _merge(values: list[Value]) -> Value:
     """Return a value that is one of several."""
     return Value(
         parts=tuple(values),
-        amounts=tuple(dict.fromkeys(one for value in values for one in value.amounts)),
+        amounts=tuple(dict.fromkeys(amount for value in values for amount in value.amounts)),
         unit=next((value.unit for value in values if value.unit), ""),
         resource=next((value.resource for value in values if value.resource), None),
     )
 
 
-def _as_fallback(value: Value) -> Value:
+def _mark_as_fallback(value: Value) -> Value:
     if not value.texts or value.cells:
         return value
-    return replace(value, texts=tuple(replace(one, may_be_other=True) for one in value.texts))
+    return replace(value, texts=tuple(replace(written, is_fallback=True) for written in value.texts))
 
 
-def _key_column(table: Table, number: int, fixed: Iterable[tuple[str, str]] = ()) -> Value:
-    """Return the keys of a table. One that a rule names itself, such as "default", may be meant as a fallback."""
-    whole = table.name.partition(".")[0]
-    named = {text for name, text in fixed if name == whole}
-    keys = {keys[number].place: keys[number].value for keys, _ in table.cells() if keys}
-    return Value(tuple(WrittenText(text, at, text in named, ()) for at, text in keys.items()), cells=(whole, number))
+def _label_branches(comparison: Term, *, if_equal: Value, if_unequal: Value) -> tuple[Value, Value]:
+    """Note on the amounts of both branches which text selects them, as in ``if resource = "cpu" then 2 else 1Gi``."""
+    texts = tuple(side.data for side in comparison.parts if side.operation == "constant" and side.type == TEXT)
+    selected = tuple(replace(amount, when=amount.when + texts) for amount in if_equal.amounts)
+    excluded = tuple(replace(amount, unless=amount.unless + texts) for amount in if_unequal.amounts)
+    return replace(if_equal, amounts=selected), replace(if_unequal, amounts=excluded)
 
 
-def _cell_values(table: Table, cells: list[tuple[tuple[str, ...], Node]]) -> Value:
-    """Return the values in the cells of a table, which are given with their keys."""
+def _read_table_keys(table: Table, index: int, fixed_keys: Iterable[tuple[str, str]] = ()) -> Value:
+    """Return one key of every row. A key that a rule names itself, such as "default", may be meant as a fallback."""
+    table_name = table.name.partition(".")[0]  # without the column
+    named_by_rules = {text for name, text in fixed_keys if name == table_name}
+    keys_by_place = {keys[index].place: keys[index].value for keys, _ in table.cells() if keys}
+    texts = [
+        WrittenText(key, place, is_fallback=key in named_by_rules, keys=()) for place, key in keys_by_place.items()
+    ]
+    return Value(tuple(texts), cells=Cells(table_name, index))
+
+
+def _select_cells(table: Table, lookup: Term) -> Iterator[tuple[tuple[str, ...], Node]]:
+    """Yield the cells that a lookup can reach, with their keys. The cell of ``otherwise`` has none."""
+    constant_keys = {index: key.data for index, key in enumerate(lookup.parts) if key.operation == "constant"}
+    for key_nodes, cell in table.cells():
+        keys = tuple(node.value for node in key_nodes)
+        if not keys or all(keys[index] == text for index, text in constant_keys.items()):
+            yield keys, cell
+
+
+def _read_cells(table: Table, cells: Iterable[tuple[tuple[str, ...], Node]]) -> Value:
+    """Return the value that some cells of a table can give."""
     texts: list[WrittenText] = []
     resources: list[WrittenText] = []
-    for keys, node in cells:
-        if isinstance(node, Keys):
-            resources += [WrittenText(key.value, key.place, keys=keys) for key, _ in node.entries]
-            items = [(item, (*keys, key.value)) for key, item in node.entries]
-        else:
-            items = [(item, keys) for item in (node.items if isinstance(node, Sequence) else (node,))]
+    for keys, cell in cells:
         is_fallback = not keys and table.gives == TEXT and not table.column_name
-        texts += [WrittenText(one.value, one.place, is_fallback, row) for one, row in items if isinstance(one, Text)]
-    if table.gives not in (QUANTITY, QUANTITIES):
-        return Value(tuple(texts) if TEXT in (table.gives, table.gives.of) else ())
-    amounts = tuple(_amounts((one.text, one.place, one.keys or ()) for one in texts))
-    return Value(amounts=amounts, keys=Value(tuple(resources)) if table.gives == QUANTITIES else None)
+        for item_keys, item in _list_items(keys, cell):
+            if isinstance(item, Text):
+                texts.append(WrittenText(item.value, item.place, is_fallback, item_keys))
+        if isinstance(cell, Keys):
+            resources += [WrittenText(resource.value, resource.place, keys=keys) for resource, _ in cell.entries]
+
+    if table.gives == QUANTITIES:
+        return Value(amounts=_parse_amounts(texts), keys=Value(tuple(resources)))
+    if table.gives == QUANTITY:
+        return Value(amounts=_parse_amounts(texts))
+    if TEXT in (table.gives, table.gives.of):
+        return Value(tuple(texts))
+    return Value()
 
 
-def _amounts(texts: Iterable[tuple[str, Place, tuple[str, ...]]]) -> Iterator[WrittenAmount]:
-    for text, place, when in texts:
+def _list_items(keys: tuple[str, ...], cell: Node) -> list[tuple[tuple[str, ...], Node]]:
+    """Return the values in a cell with their keys. In a resource list, the resource is one more key."""
+    if isinstance(cell, Keys):
+        return [((*keys, resource.value), amount) for resource, amount in cell.entries]
+    if isinstance(cell, Sequence):
+        return [(keys, item) for item in cell.items]
+    return [(keys, cell)]
+
+
+def _parse_amounts(texts: Iterable[WrittenText]) -> tuple[WrittenAmount, ...]:
+    amounts = []
+    for written in texts:
         with suppress(QuantityError):
-            yield WrittenAmount(parse(text), text, place, when)
+            amounts.append(WrittenAmount(parse(written.text), written.text, written.place, when=written.keys or ()))
+    return tuple(amounts)

@@ -17,17 +17,20 @@ from podlaw.engine.syntax.minors import distinct
 from podlaw.engine.syntax.reader import nearest
 
 _BRACED: Final = re.compile(r"\{\s*([A-Za-z]\w*(?:\.\w+|\[[^]{}]*\])*)\s*\}")
-"""A name or a path in braces, as they are left of `{{...}}`."""
+"""A name or a path in braces, which is what remains of `{{...}}` in a parsed message."""
 
 
 def value_hints(tree: PolicyTree) -> set[Problem]:
     """Return the hints about the house rules of a policy without errors, and of its subpolicies."""
-    found: set[Problem] = set()
+    hints: set[Problem] = set()
     for part in (tree, *tree.parts.values()):
-        found.update(hint for lowered in house_rules_of(part) for hint in hints_in(lowered))
-        for minor in part.policy.minors if part.replacements else ():
-            found.update(hints_in(lower_policy(part.with_rules(()), minor, definitions=sorted(part.replacements))))
-    return found
+        for lowered in house_rules_of(part):
+            hints.update(hints_in(lowered))
+        if part.replacements:  # they are checked even if no house rule uses them
+            for minor in part.policy.minors:
+                lowered = lower_policy(part.with_rules(()), minor, definitions=sorted(part.replacements))
+                hints.update(hints_in(lowered))
+    return hints
 
 
 def house_rules_of(tree: PolicyTree) -> Iterator[Lowered]:
@@ -36,120 +39,161 @@ def house_rules_of(tree: PolicyTree) -> Iterator[Lowered]:
     :raises PolicyError: if they have errors.
     """
     rules = list(filter(tree.is_house, tree.rules()))
+    if not rules:
+        return
     cases = [case for rule in rules for case in rule.cases]
-    for minor in distinct(tree.policy.minors, (*rules, *cases)) if rules else ():
+    for minor in distinct(tree.policy.minors, (*rules, *cases)):
         yield lower_needed(tree.with_rules(rules), minor, None, "")
 
 
 def hints_in(lowered: Lowered) -> Iterator[Problem]:
     """Yield the hints about house rules and replacements, for what is written in the folder itself."""
-    tree, sets = lowered.tree, ValueSets(lowered.tree)
+    tree = lowered.tree
+    sets = ValueSets(tree)
     rules = [rule for rule in lowered.rules if tree.is_house(rule.rule)]
-    found = [hint for rule in rules for hint in _braces(rule)]
-    for uses in (
-        *(Flow(lowered.checker, sets).rule(rule) for rule in rules),
-        *(Flow(lowered.checker, sets).definition(name) for name in tree.replacements),
-    ):
-        found += *_texts(uses, sets, tree), *_choices(uses), *_amounts(uses, sets, tree)
-    yield from (hint for hint in found if tree.is_own(hint.file))
+    all_uses = [Flow(lowered.checker, sets).follow_rule(rule) for rule in rules]
+    all_uses += [Flow(lowered.checker, sets).follow_definition(name) for name in tree.replacements]
+
+    hints: list[Problem] = []
+    for rule in rules:
+        hints += _check_double_braces(rule)
+    for uses in all_uses:
+        hints += _check_set_members(uses, sets, tree)
+        hints += _check_choices(uses)
+        hints += _check_units(uses, sets, tree)
+    yield from (hint for hint in hints if tree.is_own(hint.file))
 
 
-def memberships(uses: Uses, sets: ValueSets, tree: PolicyTree) -> dict[Value, ValueSet]:
+def infer_sets(uses: Uses, sets: ValueSets, tree: PolicyTree) -> dict[Value, ValueSet]:
     """Return the set of each value: a text that is compared with a member of a set is meant to be one, too."""
-    found: dict[Value, ValueSet] = {}
+    inferred: dict[Value, ValueSet] = {}
 
-    def expect(value: Value, values: ValueSet) -> None:
-        sources = [source for source in value.sources() if source not in found]
+    def assign(value: Value, value_set: ValueSet) -> None:
+        sources = [source for source in value.sources() if source not in inferred]
         # If a shipped text does not fit, it is the guess of the set that is wrong.
-        texts = (one for source in sources for one in source.texts if not tree.is_own(one.place.file))
-        if all(tree.is_added(one.place.file) or sets.has(values, one.text) for one in texts):
-            found.update({source: source.member or values for source in sources})
+        shipped_texts = [written for source in sources for written in source.texts if _is_shipped(written, tree)]
+        if all(sets.has(value_set, written.text) for written in shipped_texts):
+            for source in sources:
+                inferred[source] = source.member or value_set
 
-    for value, values in uses.expected:
-        expect(value, sets.resources if sets.are_resources(values) else values)
-    count = -1
-    while count != len(found):
-        count = len(found)
-        for one, other in (pair for pair in uses.compared for pair in (pair, pair[::-1])):
-            if known := one.member or found.get(one):
-                expect(other, known)
-    return found
+    for value, value_set in uses.expected:
+        assign(value, sets.resources if sets.are_resources(value_set) else value_set)
 
-
-def _texts(uses: Uses, sets: ValueSets, tree: PolicyTree) -> Iterator[Problem]:
-    expected = [(one, values) for value, values in memberships(uses, sets, tree).items() for one in value.texts]
-    # A table can serve Pods and claims alike, so only the texts of the rule itself must be in the narrower set.
-    narrower = [
-        (one, values)
-        for value, values in uses.expected
-        for source in value.sources()
-        for one in source.texts
-        if one.keys is None and sets.are_resources(values)
-    ]
-    wrong: dict[WrittenText, ValueSet] = {}
-    for written, values in (*narrower, *expected):
-        if not sets.has(values, written.text):
-            wrong.setdefault(written, values)
-    for written, values in wrong.items():
-        if (close := _close(written.text, values.names)) or not written.may_be_other:
-            known = sets.offered(values)
-            yield _hint(written, f"`{written.text}` is not {values.name}", close or f"such as {', '.join(known)}")
+    # Sets spread along comparisons, until no further value gets one.
+    while True:
+        count_before = len(inferred)
+        for value, other in _in_both_directions(uses.compared):
+            if known_set := value.member or inferred.get(value):
+                assign(other, known_set)
+        if len(inferred) == count_before:
+            return inferred
 
 
-def _choices(uses: Uses) -> Iterator[Problem]:
+def _is_shipped(written: WrittenText, tree: PolicyTree) -> bool:
+    return not tree.is_own(written.place.file) and not tree.is_added(written.place.file)
+
+
+def _in_both_directions(pairs: list[tuple[Value, Value]]) -> Iterator[tuple[Value, Value]]:
+    for left, right in pairs:
+        yield left, right
+        yield right, left
+
+
+def _check_set_members(uses: Uses, sets: ValueSets, tree: PolicyTree) -> Iterator[Problem]:
+    """Yield a hint for each text that is not in the set that it should be in."""
+    missing_from: dict[WrittenText, ValueSet] = {}
+    for written, value_set in _list_expectations(uses, sets, tree):
+        if not sets.has(value_set, written.text):
+            missing_from.setdefault(written, value_set)
+
+    for written, value_set in missing_from.items():
+        correction = _suggest_spelling(written.text, value_set.names)
+        if written.is_fallback and not correction:
+            continue  # a text such as "none" is outside the set on purpose
+        advice = correction or f"such as {', '.join(sets.offered(value_set))}"
+        yield _make_hint(written, f"`{written.text}` is not {value_set.name}", advice)
+
+
+def _list_expectations(uses: Uses, sets: ValueSets, tree: PolicyTree) -> Iterator[tuple[WrittenText, ValueSet]]:
+    """Yield each text with the sets that it should be in, the narrower one first."""
+    for value, value_set in uses.expected:
+        for written in value.all_texts():
+            # A table can serve Pods and claims alike, so only the texts of the rule itself must be in the narrower set.
+            if not written.is_in_table and sets.are_resources(value_set):
+                yield written, value_set
+
+    for value, value_set in infer_sets(uses, sets, tree).items():
+        for written in value.texts:
+            yield written, value_set
+
+
+def _check_choices(uses: Uses) -> Iterator[Problem]:
     """Yield a hint for a text that is nearly, but never, equal to what a list or an `if` of the author gives."""
-    for choice, other in (pair for pair in uses.compared for pair in (pair, pair[::-1])):
+    for choice, other in _in_both_directions(uses.compared):
         if not choice.is_choice or any(source.is_choice for source in other.sources()):
             continue
-        texts = [one for source in other.sources() for one in source.texts]
-        possible = {one.text for source in choice.sources() for one in source.texts}
-        unnamed = sorted(possible - {one.text for one in texts})  # a text that is there, too, is not the meant one
-        for written in texts:
-            if written.text not in possible and (close := _close(written.text, unnamed)):
-                yield _hint(written, f"`{written.text}` is compared with a value that is never that", close)
+        possible = {written.text for written in choice.all_texts()}
+        compared = other.all_texts()
+        # A text that is already spelt right in this comparison is not the one that was meant.
+        candidates = sorted(possible - {written.text for written in compared})
+
+        for written in compared:
+            if written.text in possible:
+                continue
+            if correction := _suggest_spelling(written.text, candidates):
+                yield _make_hint(written, f"`{written.text}` is compared with a value that is never that", correction)
 
 
-def _close(text: str, known: Collection[str]) -> str:
-    same = next((name for name in known if name.lower() == text.lower()), None)
-    return f"did you mean `{same}`?" if same else nearest(text, known)
+def _suggest_spelling(text: str, candidates: Collection[str]) -> str:
+    for candidate in candidates:
+        if candidate.lower() == text.lower():
+            return f"did you mean `{candidate}`?"
+    return nearest(text, candidates)
 
 
-def _hint(written: WrittenText, message: str, hint: str) -> Problem:
-    return written.place.problem(f"hint: {message}", hint, written=written.text)
+def _make_hint(written: WrittenText, message: str, advice: str) -> Problem:
+    return written.place.problem(f"hint: {message}", advice, written=written.text)
 
 
-def _amounts(uses: Uses, sets: ValueSets, tree: PolicyTree) -> Iterator[Problem]:
+def _check_units(uses: Uses, sets: ValueSets, tree: PolicyTree) -> Iterator[Problem]:
+    """Yield a hint for each amount that makes no sense in any unit that it can have, such as 512m of memory."""
     schema = tree.fact_schema
-    for measured, other in (pair for pair in uses.met for pair in (pair, pair[::-1])):
-        for written in other.amounts:
-            units = _units(written, measured, sets)
-            if units and not any(is_sensible(schema, unit, written.amount) for unit in units):
-                message = f"hint: `{written.written}` makes no sense as a number of {' or '.join(units)}"
-                yield written.place.problem(message, schema.units[units[0]], written=written.written)
+    for measured, other in _in_both_directions(uses.same_unit):
+        for literal in other.amounts:
+            units = _infer_units(literal, measured, sets)
+            if units and not any(is_sensible(schema, unit, literal.amount) for unit in units):
+                message = f"hint: `{literal.written}` makes no sense as a number of {' or '.join(units)}"
+                yield literal.place.problem(message, schema.units[units[0]], written=literal.written)
 
 
-def _units(written: WrittenAmount, measured: Value, sets: ValueSets) -> list[str]:
+def _infer_units(literal: WrittenAmount, measured: Value, sets: ValueSets) -> list[str]:
     """Return the units that an amount can have where it meets a value; none if that is not known."""
     if not measured.unit and measured.resource is None:
         return []
-    if own := [unit for unit in map(sets.unit, written.when) if unit]:
-        return own[-1:]
-    if measured.resource is None or measured.unit:
+    # An amount that is written for a resource, as in a row of a table, has the unit of that resource.
+    for selector in reversed(literal.when):
+        if unit := sets.unit(selector):
+            return [unit]
+    if measured.unit or measured.resource is None:
         return [measured.unit]
-    sources = list(measured.resource.sources())
-    if any("/" in text for text in written.when) or not all(source.texts or source.parts for source in sources):
+
+    is_for_extended_resource = any("/" in selector for selector in literal.when)
+    are_resources_known = all(source.texts or source.parts for source in measured.resource.sources())
+    if is_for_extended_resource or not are_resources_known:
         return []
-    units = {sets.unit(one.text) for source in sources for one in source.texts if one.text not in written.unless}
+    resources = {written.text for written in measured.resource.all_texts()}
+    units = {sets.unit(resource) for resource in resources.difference(literal.unless)}
     return [] if "" in units else sorted(units)
 
 
-def _braces(rule: CheckedRule) -> Iterator[Problem]:
+def _check_double_braces(rule: CheckedRule) -> Iterator[Problem]:
     """Yield a hint for `{{name}}`, which other engines replace by a value."""
-    trees = expressions((rule.rule.cases, rule.rule.lets, rule.rule_set.explain), Tree)
-    for part in (part for tree in trees for part in tree.walk()):
-        if part.form == "message":
-            for match in (
-                match for piece in part.parts if piece.form == "text" for match in _BRACED.finditer(piece.word)
-            ):
-                message = f"hint: `{{{match[0]}}}` prints the text `{match[0]}`, not a value"
-                yield part.place.problem(message, f"write single braces: `{{{match[1]}}}`")
+    roots = expressions((rule.rule.cases, rule.rule.lets, rule.rule_set.explain), Tree)
+    messages = [node for root in roots for node in root.walk() if node.form == "message"]
+    for message in messages:
+        plain_texts = [part.word for part in message.parts if part.form == "text"]
+        for text in plain_texts:
+            for match in _BRACED.finditer(text):
+                printed, name = match.group(0, 1)
+                hint = f"hint: `{{{printed}}}` prints the text `{printed}`, not a value"
+                yield message.place.problem(hint, f"write single braces: `{{{name}}}`")

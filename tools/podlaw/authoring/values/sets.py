@@ -12,9 +12,10 @@ class ValueSets:
     """The sets of one policy or subpolicy."""
 
     def __init__(self, tree: PolicyTree) -> None:
-        self._schema, self._operations = tree.fact_schema, tree.policy.operations
+        self._schema = tree.fact_schema
+        self._operations = tree.policy.operations
         self.resources = ValueSet("a resource", (*self._schema.unit_of, "*/*"))
-        self._found: dict[str, ValueSet | None] = {}
+        self._sets_by_word: dict[str, ValueSet | None] = {}
 
     def all(self) -> list[ValueSet]:
         """Return the declared sets, then the resources."""
@@ -35,21 +36,30 @@ class ValueSets:
 
     def of(self, word: str, words: tuple[str, ...] = ()) -> ValueSet | None:
         """Return the set of a fact, a definition or a ``Kind.field``; ``words`` are those of its declaration."""
-        if word not in self._found:
-            declared = (one for one in self._schema.sets if any(fnmatchcase(word, pattern) for pattern in one.of))
-            words = self._operations if word == "operation" else words
-            name = unqualified(word.rpartition(".")[2])
-            self._found[word] = next(declared, ValueSet(f"a value of `{name}`", words) if words else None)
-        return self._found[word]
+        if word not in self._sets_by_word:
+            self._sets_by_word[word] = self._find_set(word, words)
+        return self._sets_by_word[word]
+
+    def _find_set(self, word: str, members: tuple[str, ...]) -> ValueSet | None:
+        for declared in self._schema.sets:
+            if any(fnmatchcase(word, pattern) for pattern in declared.of):
+                return declared
+
+        if word == "operation":  # policy.yaml lists these
+            members = self._operations
+        if not members:
+            return None
+        name = unqualified(word.rpartition(".")[2])
+        return ValueSet(f"a value of `{name}`", members)
 
     def has(self, values: ValueSet, text: str) -> bool:
         """Whether a set has a text. The empty one stands for none, and belongs to all."""
         if not text or any(fnmatchcase(text, member) for member in values.members):
             return True
+        if values is not self.resources:
+            return False
         # An older copy of the rules may know fewer resources.
-        return values is self.resources and (
-            not self._schema.unit_of or any(text in schema.unit_of for schema in shipped_facts())
-        )
+        return not self._schema.unit_of or any(text in schema.unit_of for schema in shipped_facts())
 
     def unit(self, resource: str) -> str:
         """Return the unit of a resource, "" if it is not known."""
