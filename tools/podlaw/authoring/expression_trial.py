@@ -17,7 +17,7 @@ from podlaw.engine.syntax.facts import Input
 from podlaw.engine.syntax.outline import Stage
 from podlaw.engine.syntax.reader import Reader
 from podlaw.engine.syntax.rule_parser import read_rule_set
-from podlaw.engine.syntax.types import list_of
+from podlaw.engine.syntax.types import Type, list_of
 from podlaw.engine.verdict import Request
 
 _NAME: Final = "podlawTried"
@@ -56,18 +56,28 @@ class ExpressionTrial:
 
         :raises PolicyError: with the problems that it would have in a rule.
         """
-        tree, self._minor = policy.rules.tree, minor_of(policy.outline, minor)
-        lets = {_NAME: _text(expression)}
-        rule = {"name": _NAME, "for each": {name: _text(source) for name, source in loops}, "let": lets}
-        alone = _with_rule(tree.with_rules(()), {**rule, "warn": _NAME})
-        [checked] = lower_needed(alone, self._minor, None, tree.policy.operations[0]).rules
-        term = checked.lets[0].term
-        self.type, self.type_text, self.needs = term.type, type_text(term), checked.shape.inputs
-        conclusions = {**tree.fact_schema.conclusions, _NAME: Input(_NAME, list_of(list_of(term.type)), False, "")}
-        effective = (rule for rule in tree.rules() if not all(isinstance(case.effect, Deny) for case in rule.cases))
-        tree = replace(tree.with_rules(effective), fact_schema=replace(tree.fact_schema, conclusions=conclusions))
-        values = _AS_LIST + (f" where {_NAME} is present" if term.optional else "")
-        self.policy = policy_of(_with_rule(tree, {**rule, "conclude": {_NAME: values}, "keep": "each"}))
+        tree = policy.rules.tree
+        self._minor = minor_of(policy.outline, minor)
+        rule = {
+            "name": _NAME,
+            "for each": {name: _make_text_node(source) for name, source in loops},
+            "let": {_NAME: _make_text_node(expression)},
+        }
+
+        # A conclusion must declare its type, so the expression is first checked in a rule that only warns.
+        probe = _append_rule(tree.with_rules(()), {**rule, "warn": _NAME})
+        [checked_rule] = lower_needed(probe, self._minor, None, tree.policy.operations[0]).rules
+        term = checked_rule.lets[0].term
+        self.type = term.type
+        self.type_text = type_text(term)
+        self.needs = checked_rule.shape.inputs
+
+        conclusion = _AS_LIST
+        if term.optional:
+            conclusion += f" where {_NAME} is present"
+        tree = _declare_conclusion(_drop_findings(tree), term.type)
+        tree = _append_rule(tree, {**rule, "conclude": {_NAME: conclusion}, "keep": "each"})
+        self.policy = policy_of(tree)
 
     def results(self, request: Request) -> list[Result]:
         """Return the value for each combination of facts; the errors are those of :meth:`Policy.evaluate`.
@@ -75,33 +85,58 @@ class ExpressionTrial:
         :raises NoValueError: for an object with a quantity that Kubernetes cannot parse.
         """
         verdict = self.policy.evaluate(replace(request, kubernetes=self._minor, trace=True))
-        firings = [firing for firing in verdict.trace if firing.stage == _NAME]
-        if not firings and verdict.refusals and not verdict.trace:
+        if verdict.refusals and not verdict.trace:
             raise NoValueError(verdict.refusals[0].summary)
-        values: Any = verdict.conclusions.get(_NAME, ())
-        pairs = zip(firings, values, strict=True)
-        return [Result(dict(firing.bindings), next(iter(value), None)) for firing, value in pairs]
+
+        firings = [firing for firing in verdict.trace if firing.stage == _NAME]
+        conclusions: Any = verdict.conclusions.get(_NAME, ())
+        results = []
+        for firing, as_list in zip(firings, conclusions, strict=True):
+            value = as_list[0] if as_list else None
+            results.append(Result(dict(firing.bindings), value))
+        return results
 
 
-def _text(source: Source) -> yaml_nodes.Text:
-    return yaml_nodes.Text(source.text, Place(source.name, 1, 1))
+def _drop_findings(tree: PolicyTree) -> PolicyTree:
+    """Return the policy without the rules that only reject or warn, so that an invalid object gets a value too."""
+    rules = []
+    for rule in tree.rules():
+        if not all(isinstance(case.effect, Deny) for case in rule.cases):
+            rules.append(rule)
+    return tree.with_rules(rules)
 
 
-def _node(value: Any) -> yaml_nodes.Node:
-    if isinstance(value, dict):
-        entries = ((yaml_nodes.Text(key, NOWHERE), _node(inner)) for key, inner in value.items())
-        return yaml_nodes.Mapping(tuple(entries), NOWHERE)
-    if isinstance(value, list):
-        return yaml_nodes.Sequence(tuple(map(_node, value)), NOWHERE)
-    return value if isinstance(value, yaml_nodes.Text) else yaml_nodes.Text(value, NOWHERE)
+def _declare_conclusion(tree: PolicyTree, value_type: Type) -> PolicyTree:
+    """Return the policy with the conclusion that collects the values, each wrapped in a list."""
+    declaration = Input(_NAME, list_of(list_of(value_type)), optional=False, about="")
+    conclusions = {**tree.fact_schema.conclusions, _NAME: declaration}
+    return replace(tree, fact_schema=replace(tree.fact_schema, conclusions=conclusions))
 
 
-def _with_rule(tree: PolicyTree, rule: dict[str, Any]) -> PolicyTree:
+def _append_rule(tree: PolicyTree, rule: dict[str, Any]) -> PolicyTree:
     """Return the policy with a last stage that runs one rule, which is given as its YAML."""
     reader = Reader()
-    rule_set = Vocabulary(tree).as_own(read_rule_set(reader, _node({"ruleset": _NAME, "rules": [rule]})))
+    document = _make_node({"ruleset": _NAME, "rules": [rule]})
+    rule_set = Vocabulary(tree).resolve_names(read_rule_set(reader, document))
     if reader.problems:
         raise PolicyError(reader.problems)
+
     stages = *tree.policy.stages, Stage(_NAME, "", 0, "", (_NAME,), NOWHERE)
     rule_sets = {**tree.rule_sets, _NAME: rule_set}
     return replace(tree, policy=replace(tree.policy, stages=stages), rule_sets=rule_sets, unread=frozenset())
+
+
+def _make_text_node(source: Source) -> yaml_nodes.Text:
+    return yaml_nodes.Text(source.text, Place(source.name, 1, 1))
+
+
+def _make_node(value: Any) -> yaml_nodes.Node:
+    """Convert plain data to what the YAML reader would return for it."""
+    if isinstance(value, dict):
+        entries = ((yaml_nodes.Text(key, NOWHERE), _make_node(inner)) for key, inner in value.items())
+        return yaml_nodes.Mapping(tuple(entries), NOWHERE)
+    if isinstance(value, list):
+        return yaml_nodes.Sequence(tuple(map(_make_node, value)), NOWHERE)
+    if isinstance(value, yaml_nodes.Text):
+        return value
+    return yaml_nodes.Text(value, NOWHERE)

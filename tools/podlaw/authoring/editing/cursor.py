@@ -11,6 +11,9 @@ MARK: Final = "podlawCursor"
 """A name that is put in the place of the word under the cursor, to find that place again in the parsed text."""
 
 _CLOSERS: Final = {"(": ")", "[": "]", "{": "}", '"': '"', "'": "'"}
+_BRACKET_OR_QUOTE: Final = re.compile(r"""[][(){}"]|(?<![A-Za-z])'|'(?![A-Za-z])""")
+"""An apostrophe within a word is no quote."""
+_MAX_CLOSERS: Final = 20
 _MAX_REPAIRS: Final = 4
 
 
@@ -29,59 +32,83 @@ class Cursor:
 
 def word_span(line: str, column: int, pattern: str = "[A-Za-z0-9]+") -> tuple[int, int]:
     """Return where the word at a column begins and ends; without one, the column twice."""
-    spans = (word.span() for word in re.finditer(pattern, line))
-    return next((span for span in spans if span[0] <= column <= span[1]), (column, column))
+    for word in re.finditer(pattern, line):
+        if word.start() <= column <= word.end():
+            return word.span()
+    return column, column
 
 
 def cursor_at(lines: list[str], line: int, column: int) -> Cursor | None:
     """Return the cursor at a line and column (from 0); None in a comment, or if the text makes no sense."""
     start, end = word_span(lines[line], column)
-    before, after = lines[line][:start] + MARK, lines[line][end:]
-    others = lines.copy()
+    up_to_mark = lines[line][:start] + MARK
+    endings = dict.fromkeys(_propose_endings(up_to_mark, lines[line][end:]))
+    above = lines[:line]
+    below = lines[line + 1 :]
+
     for _ in range(_MAX_REPAIRS):
-        broken = set()
-        for ending in dict.fromkeys(_endings(before, after)):
-            text = "\n".join([*others[:line], before + ending, *others[line + 1 :]])
+        error_lines = set()
+        for ending in endings:
+            text = "\n".join([*above, up_to_mark + ending, *below])
             node, problems = read(text.encode(errors="replace"), "")
             if node is not None:
-                return _find(node, (), ())
-            broken.add(problems[-1].line - 1)
-        if others[line + 1 :]:
-            del others[line + 1 :]
+                return _find_mark(node, (), ())
+            error_lines.add(problems[-1].line - 1)
+
+        # No ending helps, so another line must be broken. Those below the cursor matter least.
+        if below:
+            below = []
         else:
-            unclosed = (number for number in reversed(range(line)) if _unclosed(others[number]))
-            others[min(broken) if min(broken) < line else next(unclosed, line)] = ""
+            _clear_broken_line(above, min(error_lines))
     return None
 
 
-def _endings(before: str, after: str) -> Iterator[str]:
+def _clear_broken_line(lines: list[str], error_line: int) -> None:
+    """Empty the line of an error or, if it comes after these lines, the last one that leaves something open."""
+    if error_line < len(lines):
+        lines[error_line] = ""
+        return
+    for index in reversed(range(len(lines))):
+        if _find_missing_closers(lines[index]):
+            lines[index] = ""
+            return
+
+
+def _propose_endings(before: str, after: str) -> Iterator[str]:
     """Yield the rest of the line as it is, and what would make it YAML: a colon, closing quotes and brackets."""
-    yield from (after, f"{after}:")
+    yield after
+    yield f"{after}:"
     for rest in (after, ""):
-        closers = _unclosed(before + rest)
-        yield from (rest + closers[count:] for count in range(len(closers) + 1))
+        closers = _find_missing_closers(before + rest)
+        for skipped in range(len(closers) + 1):
+            yield rest + closers[skipped:]
 
 
-def _unclosed(line: str) -> str:
+def _find_missing_closers(line: str) -> str:
     """Return the signs that close what is open at the end of a line, innermost first."""
-    waiting: list[str] = []
-    for sign in re.findall(r"""[][(){}"]|(?<![A-Za-z])'|'(?![A-Za-z])""", line):
-        if sign in waiting:
-            while waiting.pop() != sign:
-                pass
+    expected: list[str] = []
+    for sign in _BRACKET_OR_QUOTE.findall(line):
+        if sign in expected:
+            while expected.pop() != sign:
+                pass  # it also ends what was left open inside
         elif sign in _CLOSERS:
-            waiting.append(_CLOSERS[sign])
-    return "".join(reversed(waiting[-20:]))
+            expected.append(_CLOSERS[sign])
+    return "".join(reversed(expected[-_MAX_CLOSERS:]))
 
 
-def _find(node: Node, steps: tuple[str | None, ...], mappings: tuple[Mapping, ...]) -> Cursor | None:
+def _find_mark(node: Node, steps: tuple[str | None, ...], mappings: tuple[Mapping, ...]) -> Cursor | None:
     if isinstance(node, Text):
         return Cursor(steps, mappings, node.value) if MARK in node.value else None
+
     if isinstance(node, Sequence):
-        return next(filter(None, (_find(item, (*steps, None), mappings) for item in node.items)), None)
+        for item in node.items:
+            if cursor := _find_mark(item, (*steps, None), mappings):
+                return cursor
+        return None
+
     for key, value in node.entries:
         if MARK in key.value:
             return Cursor(steps, (*mappings, node), key.value, is_key=True)
-        if found := _find(value, (*steps, key.value), (*mappings, node)):
-            return found
+        if cursor := _find_mark(value, (*steps, key.value), (*mappings, node)):
+            return cursor
     return None

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 from podlaw.authoring import unused
 from podlaw.authoring.lost_findings import unreported_rules
@@ -21,16 +21,19 @@ Definitions = Mapping[str, list[Definition]]
 
 
 @dataclass(frozen=True, slots=True)
-class _Sound:
-    """A rule set without problems, and what each of its words was defined as; most words are not definitions."""
+class _Result:
+    """The result of checking a rule set, with what it depends on."""
 
     rule_set: RuleSet
-    words: Mapping[str, list[Definition] | None]
-    hints: set[Problem] = field(default_factory=set)
+    meanings: Mapping[str, list[Definition] | None]
+    """The definitions of each word that it uses; None for the many words that are not definitions."""
+    problems: list[Problem]
+    hints: set[Problem]
 
-    def holds_for(self, rule_set: RuleSet, definitions: Definitions) -> bool:
+    def is_current(self, rule_set: RuleSet, definitions: Definitions) -> bool:
+        """Whether neither the rule set nor the meaning of its words has changed."""
         is_same = self.rule_set is rule_set or self.rule_set == rule_set
-        return is_same and all(definitions.get(word) == meaning for word, meaning in self.words.items())
+        return is_same and all(definitions.get(word) == meaning for word, meaning in self.meanings.items())
 
 
 class IncrementalCheck:
@@ -41,80 +44,108 @@ class IncrementalCheck:
     """
 
     def __init__(self) -> None:
+        # Both are by subpolicy, with "" for the main policy.
         self._contexts: dict[str, object] = {}
-        self._sound: dict[str, dict[str, _Sound]] = {}
+        self._sound_results: dict[str, dict[str, _Result]] = {}
 
     def problems(self, tree: PolicyTree) -> list[Problem]:
         """Return the problems of a policy and its subpolicies, sorted by place."""
-        found: set[Problem] = set()
+        problems: set[Problem] = set()
         for name, part in {"": tree, **tree.parts}.items():
-            found.update(part.problems, self._in_part(name, part) if part.facts_are_sound else ())
-        return sorted(found or unreported_rules(tree))
+            problems.update(part.problems)
+            if part.facts_are_sound:
+                problems.update(self._check_part(name, part))
+        return sorted(problems or unreported_rules(tree))
 
     def hints(self) -> set[Problem]:
         """Return the hints about the values in the rule sets that were sound in the last check."""
-        return {hint for part in self._sound.values() for sound in part.values() for hint in sound.hints}
+        hints: set[Problem] = set()
+        for results in self._sound_results.values():
+            for result in results.values():
+                hints |= result.hints
+        return hints
 
     def unused(self, tree: PolicyTree) -> list[Problem]:
-        """Return the unused declarations of an extension; in a copy of all rules, finding them takes too long."""
-        found = (
-            problem
-            for part in (tree, *tree.parts.values())
-            if tree.extends and part.own_rule_sets
-            for problem in unused.problems(part.fact_schema, _own(part))
-        )
-        return [problem for problem in found if tree.is_own(problem.file)]
+        """Return the unused declarations of a folder that extends another policy."""
+        if not tree.extends:
+            return []  # in a copy of all rules, finding them takes too long
+        problems = []
+        for part in (tree, *tree.parts.values()):
+            if part.own_rule_sets:
+                problems += unused.problems(part.fact_schema, _list_own_rule_sets(part))
+        return [problem for problem in problems if tree.is_own(problem.file)]
 
-    def _in_part(self, name: str, part: PolicyTree) -> list[Problem]:
+    def _check_part(self, name: str, part: PolicyTree) -> list[Problem]:
+        # Any rule set can depend on the stages, facts and tables, so a change there discards all results.
         context = part.policy, part.fact_schema, part.tables()
-        before = self._sound[name] if self._contexts.get(name) == context else {}
-        definitions: dict[str, list[Definition]] = defaultdict(list)
-        for definition in (each for rule_set in part.visible_rule_sets for each in rule_set.definitions):
-            definitions[definition.name].append(definition)
-        problems, sound = [], {}
-        for rule_set in _checked(part):
-            known = before.get(rule_set.name)
-            if known is None or not known.holds_for(rule_set, definitions):
-                used = reached(words_in(rule_set), lambda word: words_in(*definitions.get(word, ())))
-                known = _Sound(rule_set, {word: definitions.get(word) for word in used})
-                if found := _problems(part, known):
-                    problems += found
-                    continue
-            sound[rule_set.name] = known
-        self._contexts[name], self._sound[name] = context, sound
+        previous_results = self._sound_results[name] if self._contexts.get(name) == context else {}
+        definitions = _index_definitions(part)
+
+        problems = []
+        sound_results = {}
+        for rule_set in _list_rule_sets_to_check(part):
+            result = previous_results.get(rule_set.name)
+            if result is None or not result.is_current(rule_set, definitions):
+                result = _check_rule_set(part, rule_set, definitions)
+            if result.problems:
+                problems += result.problems
+            else:
+                sound_results[rule_set.name] = result
+
+        self._contexts[name] = context
+        self._sound_results[name] = sound_results
         return problems
 
 
-def _own(part: PolicyTree) -> list[RuleSet]:
-    """Return the folder's rule sets in a policy or subpolicy, and those of its definitions that a subpolicy shares."""
-    shared = (each for each in part.shared if any(part.is_own(word.place.file) for word in each.definitions))
-    return [*(each for each in shared if each.name not in part.rule_sets), *part.own_rule_sets]
+def _index_definitions(part: PolicyTree) -> Definitions:
+    definitions = defaultdict(list)
+    for rule_set in part.visible_rule_sets:
+        for definition in rule_set.definitions:
+            definitions[definition.name].append(definition)
+    return definitions
 
 
-def _checked(part: PolicyTree) -> list[RuleSet]:
-    """Return the same with the rule sets of extended folders, whose tables may have values from this one."""
-    own = {each.name: each for each in _own(part)}
-    return [
-        *own.values(),
-        *(each for each in part.rule_sets.values() if each.name not in own and part.is_added(each.place.file)),
-    ]
+def _list_own_rule_sets(part: PolicyTree) -> list[RuleSet]:
+    """Return the folder's rule sets in a policy or subpolicy, and those whose definitions a subpolicy shares."""
+    shared = []
+    for rule_set in part.shared:
+        has_own_definition = any(part.is_own(definition.place.file) for definition in rule_set.definitions)
+        if has_own_definition and rule_set.name not in part.rule_sets:
+            shared.append(rule_set)
+    return [*shared, *part.own_rule_sets]
 
 
-def _problems(part: PolicyTree, checked: _Sound) -> list[Problem]:
-    """Check a rule set on each minor version on which it differs, and collect its hints."""
-    rules = [rule for rule in checked.rule_set.rules if part.is_own(rule.place.file) or part.is_added(rule.place.file)]
-    used = [definition for versions in checked.words.values() for definition in versions or ()]
-    definitions = [*checked.rule_set.definitions, *used]
-    alone, names = part.with_rules(rules), sorted({definition.name for definition in definitions})
+def _list_rule_sets_to_check(part: PolicyTree) -> list[RuleSet]:
+    """Return the folder's rule sets, and those of extended folders, whose tables may have values from this one."""
+    by_name = {rule_set.name: rule_set for rule_set in _list_own_rule_sets(part)}
+    for rule_set in part.rule_sets.values():
+        if part.is_added(rule_set.place.file):
+            by_name.setdefault(rule_set.name, rule_set)
+    return list(by_name.values())
+
+
+def _check_rule_set(part: PolicyTree, rule_set: RuleSet, all_definitions: Definitions) -> _Result:
+    """Check a rule set and the definitions that it uses, on each minor version on which they differ."""
+    words = reached(words_in(rule_set), lambda word: words_in(*all_definitions.get(word, ())))
+    meanings = {word: all_definitions.get(word) for word in words}
+    definitions = list(rule_set.definitions)
+    for word in words:
+        definitions += all_definitions.get(word, ())
+    definition_names = sorted({definition.name for definition in definitions})
+
+    rules = [rule for rule in rule_set.rules if part.is_own(rule.place.file) or part.is_added(rule.place.file)]
     cases = [case for rule in rules for case in rule.cases]
+    reduced_policy = part.with_rules(rules)
+
     problems: list[Problem] = []
+    hints: set[Problem] = set()
     reaches = []
     for minor in distinct(part.policy.minors, (*rules, *cases, *definitions)):
         try:
-            lowered = lower_policy(alone, minor, definitions=names)
+            lowered = lower_policy(reduced_policy, minor, definitions=definition_names)
         except PolicyError as error:
             problems += error.problems
-            continue
-        reaches.append(lowered.reach)
-        checked.hints.update(hints_in(lowered))
-    return problems or reachability.in_every(reaches)
+        else:
+            reaches.append(lowered.reach)
+            hints.update(hints_in(lowered))
+    return _Result(rule_set, meanings, problems or reachability.in_every(reaches), hints)

@@ -34,13 +34,14 @@ _POLICY_KEY: Final = re.compile(rb"^(?:policy|extends|stages):", re.MULTILINE)
 def folder_of(file: Path, unsaved: Unsaved) -> Path | None:
     """Return the rules folder that a file belongs to; for a file of a subpolicy, that of the main policy."""
     for folder in file.parents:
-        if manifest := _manifest(folder, unsaved):
-            above = _manifest(folder.parent, unsaved)
-            return folder.parent if above and not EXTENDS.search(above + b"\n" + manifest) else folder
+        if manifest := _read_manifest(folder, unsaved):
+            parent_manifest = _read_manifest(folder.parent, unsaved)
+            is_subpolicy = parent_manifest and not EXTENDS.search(parent_manifest + b"\n" + manifest)
+            return folder.parent if is_subpolicy else folder
     return None
 
 
-def _manifest(folder: Path, unsaved: Unsaved) -> bytes:
+def _read_manifest(folder: Path, unsaved: Unsaved) -> bytes:
     """Return the text of a folder's ``policy.yaml``; nothing if there is none, or if it is for another program."""
     for path in (folder / MANIFEST, (folder / MANIFEST).with_suffix(".yml")):
         for data in (unsaved.get(path, b""), saved_text(path).encode()):
@@ -79,7 +80,7 @@ class OpenFolder:
                 self.tree = self._read()
                 return [*self._check.problems(self.tree), *example_file_problems(self.tree)]
         except PolicyError as error:
-            self.tree = self.tree or self._without({problem.file for problem in error.problems})
+            self.tree = self.tree or self._read_without({problem.file for problem in error.problems})
             return list(error.problems)
 
     def hints(self) -> list[Problem]:
@@ -91,15 +92,17 @@ class OpenFolder:
         return self._check.unused(self.tree) if self.tree else []
 
     def _read(self) -> PolicyTree:
-        before, self._parsed = self._parsed, {}
+        """Load the files, and parse only those that have changed."""
+        parsed_before = self._parsed
+        self._parsed = {}
 
         def parse(file: RuleFile) -> ParsedFile:
-            self._parsed[file] = before.get(file) or parse_file(file)
+            self._parsed[file] = parsed_before.get(file) or parse_file(file)
             return self._parsed[file]
 
         return tree_of(self.files, parse)
 
-    def _without(self, broken: set[str]) -> PolicyTree | None:
+    def _read_without(self, broken: set[str]) -> PolicyTree | None:
         """Return the tree of the other files, None if they are not a policy."""
         files = replace(self.files, files=tuple(file for file in self.files.files if file.name not in broken))
         with suppress(PolicyError):
@@ -108,19 +111,25 @@ class OpenFolder:
 
     def name_of(self, path: Path) -> str:
         """Return the name of a file in problems, "" if it is not a rule file of this folder."""
-        name = f"{self.files.folder}/{path.relative_to(self.path).as_posix()}" if self.path in path.parents else ""
+        if self.path not in path.parents:
+            return ""
+        name = f"{self.files.folder}/{path.relative_to(self.path).as_posix()}"
         return name if any(file.name == name for file in self.files.files) else ""
 
     def path_of(self, name: str) -> Path:
         """Return the file that a problem names; ``policy.yaml`` stands for the folder itself."""
-        folders = {each.folder: each.path or shipped_folder() for each in self.files.extended}
-        prefix, _, path = name.partition("/")
-        if path and (folder := {**folders, self.files.folder: self.path}.get(prefix)):
+        folders = {extended.folder: extended.path or shipped_folder() for extended in self.files.extended}
+        folders[self.files.folder] = self.path
+        folder_name, _, path = name.partition("/")
+        folder = folders.get(folder_name)
+        if folder and path:
             return folder / path
         return self.path / MANIFEST
 
     def documents(self, path: str) -> Iterator[Node]:
         """Yield the YAML of a ``policy.yaml`` or ``facts.yaml``: the folder's own, then the extended ones."""
         for file in (*self.files.files, *self.files.base):
-            if file.path == path and file in self._parsed and (node := self._parsed[file].node):
+            if file.path != path or file not in self._parsed:
+                continue
+            if node := self._parsed[file].node:
                 yield node

@@ -16,10 +16,11 @@ from podlaw.engine.loading.qualifying import rewritten
 from podlaw.engine.syntax.expression_parser import parse
 from podlaw.engine.syntax.expression_tree import ExpressionError, Tree
 from podlaw.engine.syntax.facts import Field, Input
+from podlaw.engine.syntax.reader import Reader
 from podlaw.engine.syntax.rule_tree import Definition, RuleSet
 from podlaw.engine.syntax.tables import Table
 from podlaw.engine.syntax.types import Type
-from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Text
+from podlaw.engine.syntax.yaml_nodes import Node, Text
 from podlaw.engine.values.own_names import resolved, unqualified
 
 _Parsed = TypeVar("_Parsed", Tree, RuleSet)
@@ -65,59 +66,71 @@ class Vocabulary:
     """The words of a policy or subpolicy on all its minor versions; ``facts`` are the files that declare its facts."""
 
     def __init__(self, tree: PolicyTree, facts: Iterable[Node] = ()) -> None:
-        self.tree, self._facts = tree, tuple(facts)
-        schema = self.schema = tree.fact_schema
-        definitions = {
-            name: each for minor in tree.policy.minors[::-1] for name, each in tree.definitions(minor).items()
-        }
-        self.checker = Checker(schema, definitions, tree.tables(), tree.replacing_files)
-        self.checker.unsure = 1  # a value has its type, whether or not the rule has tested that it is present
-        fields = (name for kind in schema.kinds.values() for name in kind.fields)
-        self._declared = {*schema.inputs, *schema.notes, *schema.conclusions, *definitions, *tree.tables(), *fields}
+        self.tree = tree
+        self.schema = tree.fact_schema
+        self._fact_files = tuple(facts)
 
-    def as_own(self, parsed: _Parsed) -> _Parsed:
+        definitions: dict[str, Definition] = {}
+        for minor in reversed(tree.policy.minors):  # the default version is listed first, and takes precedence
+            definitions.update(tree.definitions(minor))
+        self.checker = Checker(self.schema, definitions, tree.tables(), tree.replacing_files)
+        self.checker.unsure = 1  # a value has its type, whether or not the rule has tested that it is present
+
+        fact_names = [*self.schema.inputs, *self.schema.notes, *self.schema.conclusions]
+        field_names = [name for kind in self.schema.kinds.values() for name in kind.fields]
+        self._declared_names = {*fact_names, *definitions, *tree.tables(), *field_names}
+
+    def resolve_names(self, parsed: _Parsed) -> _Parsed:
         """Return parsed text in which a name means the folder's declaration, if the extended policy has one too."""
 
-        def changes(node: object) -> dict[str, Any]:
+        def rename(node: object) -> dict[str, Any]:
             if isinstance(node, Tree) and node.form in ("name", "field", "call"):
-                return {"word": resolved(node.word, self._declared)}
+                return {"word": resolved(node.word, self._declared_names)}
             return {}
 
-        own: _Parsed = rewritten(parsed, changes)
-        return own
+        renamed: _Parsed = rewritten(parsed, rename)
+        return renamed
 
     def term(self, expression: str, scope: Scope) -> Term | None:
         """Return an expression with its type, None if it has errors."""
         try:
-            return settle(self.checker.term(self.as_own(parse(Text(expression, NOWHERE))), scope))
+            parsed = self.resolve_names(parse(Text(expression, NOWHERE)))
+            return settle(self.checker.term(parsed, scope))
         except ExpressionError:
             return None
 
     def facts(self, *sections: dict[str, Input]) -> Iterator[Word]:
         """Yield the declarations of some sections of ``facts.yaml``."""
-        for fact in (fact for section in sections for fact in section.values()):
-            yield Word(fact.name, Role.FACT, type_text(fact), _about(fact), fact.place, "", fact.internal_to)
+        for section in sections:
+            for fact in section.values():
+                about = _describe(fact)
+                yield Word(fact.name, Role.FACT, type_text(fact), about, fact.place, internal_to=fact.internal_to)
 
     def names(self) -> Iterator[Word]:
         """Yield what an expression can begin with, except for its variables."""
         yield from self.facts(self.schema.inputs, self.schema.notes, self.schema.conclusions)
+
         for definition in self.checker.sources.values():
-            given = ", ".join(f"{name}: {kind}" for name, kind in definition.given)
-            yield self._defined(definition, f"({given})" if given else "")
+            parameters = ", ".join(f"{name}: {kind}" for name, kind in definition.given)
+            yield self._make_definition_word(definition, f"({parameters})" if parameters else "")
+
         for table in self.tree.tables().values():
-            gives = "columns" if table.columns else _gives(table)
+            type_ = "columns" if table.columns else _format_cell_type(table)
             keys = f"[{', '.join(table.keys)}]"
-            yield Word(table.name, Role.DEFINITION, gives, table.about, table.place, keys, table.internal_to)
+            yield Word(table.name, Role.DEFINITION, type_, table.about, table.place, keys, table.internal_to)
+
         for function in FUNCTIONS.values():
-            gives = f"{'optional ' if function.may_be_absent else ''}{function.gives}"
-            takes = f"({', '.join(map(str, function.takes))})"
-            yield Word(function.name, Role.FUNCTION, gives, function.about, parameters=takes)
+            type_ = f"{'optional ' if function.may_be_absent else ''}{function.gives}"
+            parameters = ", ".join(map(str, function.takes))
+            yield Word(function.name, Role.FUNCTION, type_, function.about, parameters=f"({parameters})")
 
     def columns(self, name: str) -> Iterator[Word]:
         """Yield the columns of a table; none if the name is not that of a table."""
         table = self.checker.tables.get(resolved(name, self.checker.tables))
-        for column in table.columns if table else ():
-            yield Word(column.column_name, Role.FIELD, _gives(column), place=column.place)
+        if table is None:
+            return
+        for column in table.columns:
+            yield Word(column.column_name, Role.FIELD, _format_cell_type(column), place=column.place)
 
     def kinds(self) -> Iterator[Word]:
         """Yield the kinds of facts."""
@@ -125,10 +138,14 @@ class Vocabulary:
 
     def fields(self, owner: Type) -> Iterator[Word]:
         """Yield the declared fields of a fact."""
-        for field in self.schema.kinds[owner.name].fields.values() if owner.kind else ():
-            about = _about(field) + (f" In the object: `{'.'.join(field.path)}`." if field.path else "")
-            place = self._field_place(owner.name, field.name)
-            yield Word(field.name, Role.FIELD, type_text(field), about, place, "", field.internal_to)
+        if not owner.kind:
+            return
+        for field in self.schema.kinds[owner.name].fields.values():
+            about = _describe(field)
+            if field.path:
+                about += f" In the object: `{'.'.join(field.path)}`."
+            place = self._locate_field(owner.name, field.name)
+            yield Word(field.name, Role.FIELD, type_text(field), about, place, internal_to=field.internal_to)
 
     def members(self, owner: Type) -> Iterator[Word]:
         """Yield what can follow a value and a dot."""
@@ -137,11 +154,13 @@ class Vocabulary:
         yield Word("path", Role.FIELD, "text", "Where the fact is in its object, such as `spec.containers[0]`.")
         yield Word("position", Role.FIELD, "int64", "The number of the fact in its list, from 0.")
         for definition in self.checker.sources.values():
-            if [kind.removeprefix("optional ") for _, kind in definition.given] == [owner.name]:
-                yield self._defined(definition, "")
+            # A definition that takes only this fact can be written like a field.
+            parameter_types = [kind.removeprefix("optional ") for _, kind in definition.given]
+            if parameter_types == [owner.name]:
+                yield self._make_definition_word(definition, parameters="")
         yield from self.fields(owner)
 
-    def _defined(self, definition: Definition, parameters: str) -> Word:
+    def _make_definition_word(self, definition: Definition, parameters: str) -> Word:
         try:
             type_ = type_text(self.checker.definition(definition.name, definition.body).body)
         except ExpressionError:
@@ -156,20 +175,22 @@ class Vocabulary:
             definition.internal_to,
         )
 
-    def _field_place(self, kind: str, field: str) -> Place:
-        for top in self._facts:
-            node: Node | None = top
-            for key in ("kinds", unqualified(kind), "fields"):
-                node = node.get(key) if isinstance(node, Mapping) else None
-            if isinstance(node, Mapping) and node.get(unqualified(field)) is not None:
-                return node.key_place(unqualified(field))
+    def _locate_field(self, kind: str, field: str) -> Place:
+        """Find the declaration of a field in the files of facts; without it, return the place of its kind."""
+        reader = Reader()
+        for document in self._fact_files:
+            kinds = reader.mapping(reader.mapping(document).get("kinds"))
+            declaration = reader.mapping(kinds.get(unqualified(kind)))
+            fields = reader.mapping(declaration.get("fields"))
+            if fields.get(unqualified(field)) is not None:
+                return fields.key_place(unqualified(field))
         return self.schema.kinds[kind].place
 
 
-def _gives(table: Table) -> str:
+def _format_cell_type(table: Table) -> str:
     return f"{'optional ' if table.may_be_absent else ''}{table.gives}"
 
 
-def _about(declared: Field | Input) -> str:
+def _describe(declared: Field | Input) -> str:
     words = ", ".join(f"`{word}`" for word in declared.words)
     return f"{declared.about} One of: {words}." if words else declared.about
