@@ -12,19 +12,25 @@ from podlaw.conformance.audit_events import Event
 from podlaw.conformance.limit_history import REQUEST_SECONDS
 from podlaw.manifests.json_path import at, changed, text_at
 
-_WRITES: Final = frozenset({"create", "update", "patch", "delete"})
-_STORING: Final = frozenset({"", "resize", "status", "binding", "eviction", "ephemeralcontainers"})
+_WRITING_VERBS: Final = frozenset({"create", "update", "patch", "delete"})
+_STORING_SUBRESOURCES: Final = frozenset({"", "resize", "status", "binding", "eviction", "ephemeralcontainers"})
 """The subresources that change the stored object."""
 _VERSION: Final = ("metadata", "resourceVersion")
-_KEPT: Final = (("metadata", "uid"), ("spec", "nodeName"), ("status",))
+_UNCHANGED_BY_UPDATES: Final = (("metadata", "uid"), ("spec", "nodeName"), ("status",))
 """What an update leaves as it is, so a difference shows a write that the log lacks."""
 _UNKNOWN: Final = "an update or patch: the log does not show the object before it"
 
 
 class _Write(NamedTuple):
+    """The times of a write, and where the file has the resulting object. Writes sort by their end."""
+
     end: float
     begin: float
     offset: int
+
+    @property
+    def times(self) -> tuple[float, float]:
+        return self.begin, self.end
 
 
 class ObjectHistory:
@@ -38,36 +44,55 @@ class ObjectHistory:
 
     def add(self, event: Event) -> None:
         """Note what an event about a Pod or claim has stored."""
-        is_write = event.verb in _WRITES and event.target.subresource in _STORING
+        is_write = event.verb in _WRITING_VERBS and event.target.subresource in _STORING_SUBRESOURCES
         if is_write and event.has_succeeded and not event.is_dry_run:
             self._has_statuses |= event.target.subresource == "status"
             offset = self._file.seek(0, os.SEEK_END)
-            insort(self._writes[_key(event)], _Write(event.end.timestamp(), event.begin.timestamp(), offset))
+            insort(self._writes[_object_key(event)], _Write(event.end.timestamp(), event.begin.timestamp(), offset))
             self._file.write(msgspec.json.encode(event.response_object) + b"\n")
 
     def before(self, event: Event) -> Any:
         """Return the object that an update met; raise :class:`NotComparableError` if the log does not tell."""
-        begin, end = event.begin.timestamp(), event.end.timestamp()
-        history = self._writes[_key(event)]
-        now, later = (bisect_left(history, (time,)) for time in (begin, end + REQUEST_SECONDS))
-        earlier = bisect_left(history, (history[now - 1].begin,)) if now else 0
-        writes = [write for write in history[earlier:later] if write.begin < end and write[:2] != (end, begin)]
-        if not writes:
-            raise NotComparableError(_UNKNOWN)
-        last = max(writes)
-        if last.end > begin or any(write.end > last.begin and write[:2] != last[:2] for write in writes):
-            raise NotComparableError("an update or patch among simultaneous writes of the object")
-        self._file.seek(last.offset)
+        self._file.seek(self._previous_write(event).offset)
         stored = msgspec.json.decode(self._file.readline())
-        if version := text_at(event.request_object, *_VERSION):
-            is_current = version == text_at(stored, *_VERSION)
-        elif event.has_succeeded:
-            is_current = all(at(stored, path) == at(event.response_object, path) for path in _KEPT)
-        else:
-            is_current = self._has_statuses
-        if not is_current or not is_object(stored):
+        if not self._is_current(stored, event) or not is_object(stored):
             raise NotComparableError(_UNKNOWN)
         return stored
+
+    def _previous_write(self, event: Event) -> _Write:
+        """Return the last write before an update; raise :class:`NotComparableError` if the order is uncertain."""
+        begin = event.begin.timestamp()
+        end = event.end.timestamp()
+        nearby = _writes_around(self._writes[_object_key(event)], begin, end)
+        others = [write for write in nearby if write.begin < end and write.times != (begin, end)]
+        if not others:
+            raise NotComparableError(_UNKNOWN)
+
+        last = max(others)
+        overlaps_update = last.end > begin
+        overlaps_another = any(write.end > last.begin and write.times != last.times for write in others)
+        if overlaps_update or overlaps_another:
+            raise NotComparableError("an update or patch among simultaneous writes of the object")
+        return last
+
+    def _is_current(self, stored: Any, event: Event) -> bool:
+        """Whether the log seems to lack no write between a stored object and its update."""
+        if version := text_at(event.request_object, *_VERSION):
+            return version == text_at(stored, *_VERSION)
+        if event.has_succeeded:
+            return all(at(stored, path) == at(event.response_object, path) for path in _UNCHANGED_BY_UPDATES)
+        # A rejection has nothing to compare with, so trust only a log that also records changes of status.
+        return self._has_statuses
+
+
+def _writes_around(history: list[_Write], begin: float, end: float) -> list[_Write]:
+    """Return the last write that ended before a request, and all that can overlap that write or the request."""
+    start = 0
+    if finished_count := bisect_left(history, (begin,)):
+        last_finished = history[finished_count - 1]
+        start = bisect_left(history, (last_finished.begin,))
+    stop = bisect_left(history, (end + REQUEST_SECONDS,))
+    return history[start:stop]
 
 
 def is_object(value: Any) -> bool:
@@ -83,7 +108,7 @@ def requested_object(event: Event, stored: Any) -> Any:
     if event.has_succeeded:
         return event.response_object
     try:
-        patched = _json_patched(stored, body) if isinstance(body, list) else _merged(stored, body)
+        patched = _apply_json_patch(stored, body) if isinstance(body, list) else _apply_merge_patch(stored, body)
     except (LookupError, TypeError, ValueError, RecursionError):
         patched = None
     if not is_object(patched) or text_at(body, "kind"):  # server-side apply also removes fields
@@ -91,12 +116,12 @@ def requested_object(event: Event, stored: Any) -> Any:
     return patched
 
 
-def _key(event: Event) -> tuple[str, str, str]:
+def _object_key(event: Event) -> tuple[str, str, str]:
     target = event.target
     return target.resource, target.namespace, target.name or text_at(event.response_object, "metadata", "name")
 
 
-def _json_patched(value: Any, operations: list[Any]) -> Any:
+def _apply_json_patch(value: Any, operations: list[Any]) -> Any:
     """Apply a JSON Patch that sets and removes fields."""
     for operation in operations:
         *parents, key = (step.replace("~1", "/").replace("~0", "~") for step in text_at(operation, "path").split("/"))
@@ -107,28 +132,28 @@ def _json_patched(value: Any, operations: list[Any]) -> Any:
     return value
 
 
-def _merged(value: Any, patch: Any) -> Any:
+def _apply_merge_patch(value: Any, patch: Any) -> Any:
     """Apply a merge patch; the log does not say whether it is strategic, which matters only for lists."""
     if not isinstance(patch, dict):
         return patch
     merged = dict(value or {})
     for key, inner in patch.items():
         if key in ("containers", "initContainers"):
-            merged[key] = _merged_containers(merged[key], inner, patch.get(f"$setElementOrder/{key}"))
+            merged[key] = _merge_containers(merged[key], inner, patch.get(f"$setElementOrder/{key}"))
         elif key.startswith("$setElementOrder/") and key.partition("/")[2] in patch:
             continue
         elif key.startswith("$") or isinstance(inner, list):
             raise ValueError(key)
         else:
-            merged = changed(merged, (key,), _merged(merged.get(key), inner))
+            merged = changed(merged, (key,), _apply_merge_patch(merged.get(key), inner))
     return merged
 
 
-def _merged_containers(stored: Any, patches: Any, order: Any) -> list[Any]:
+def _merge_containers(stored: Any, patches: Any, order: Any) -> list[Any]:
     """Merge containers by name. Had the patch replaced the list, the server would have missed the images."""
     by_name = {patch["name"]: patch for patch in patches}
     names = [container["name"] for container in order or patches]
     is_strategic = order or any("image" not in patch for patch in patches)
     if not is_strategic or names != [container["name"] for container in stored if container["name"] in names]:
         raise ValueError(names)
-    return [_merged(container, by_name.get(container["name"], {})) for container in stored]
+    return [_apply_merge_patch(container, by_name.get(container["name"], {})) for container in stored]

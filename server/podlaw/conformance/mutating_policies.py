@@ -6,9 +6,9 @@ one shows nothing, so it is uncertain if the log has a matching policy, or unexp
 
 import math
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from podlaw.conformance.audit_events import Event
 from podlaw.manifests.json_path import at, items_at, text_at
@@ -19,18 +19,30 @@ _RESOURCE: Final = ("admissionregistration.k8s.io", "mutatingadmissionpolicies")
 _CACHE_SECONDS: Final = 10
 """How long admission may still use a deleted policy; it looks for changes once a second."""
 
-_DEFAULTS: Final = {"requests": "defaultRequest", "limits": "default"}
-_KEPT: Final = ("runtimeClassName", "activeDeadlineSeconds")
+_DEFAULT_FIELDS: Final = {"requests": "defaultRequest", "limits": "default"}
+"""The fields of a LimitRange item that hold the default requests and limits."""
+
+_UNTOUCHED_FIELDS: Final = ("runtimeClassName", "activeDeadlineSeconds")
 """Fields of a Pod that answers depend on, and that no built-in plugin sets."""
 
 
 @dataclass(frozen=True, slots=True)
 class _Version:
-    """A policy that the log shows at some time, and that may exist ``since`` an earlier one; None if it has no body."""
+    """A policy as the log shows it at one moment."""
 
-    since: float
-    seen: float
     policy: Any
+    """None if the log lacks its body."""
+    seen: float = -math.inf
+    created: float = -math.inf
+    """Known only if the event is the creation itself."""
+
+
+class _Amount(NamedTuple):
+    """One request or limit, such as ``("limits", "cpu", "500m")``."""
+
+    side: str
+    resource: str
+    quantity: str
 
 
 class MutatingPolicies:
@@ -42,67 +54,101 @@ class MutatingPolicies:
     def __init__(self) -> None:
         self._versions: defaultdict[str, list[_Version]] = defaultdict(list)
         self._deletions: defaultdict[str, list[float]] = defaultdict(list)
-        self._suspected: set[str] = set()
+        self._suspected_resources: set[str] = set()
 
     def begin_with(self, objects: Iterable[Any]) -> None:
         """Add the policies among the objects that the cluster had before the log."""
         for policy in objects:
             if text_at(policy, "kind") == POLICY:
-                self._add(policy, "", -math.inf, -math.inf)
+                self._add_version(_Version(policy))
 
     def add(self, event: Event) -> None:
         """Note what an event tells about policies."""
-        target, response = event.target, event.response_object
-        if (target.api_group, target.resource) != _RESOURCE or not event.has_succeeded or event.is_dry_run:
+        is_about_policies = (event.target.api_group, event.target.resource) == _RESOURCE
+        if not is_about_policies or not event.has_succeeded or event.is_dry_run:
             return
-        begin, end = event.begin.timestamp(), event.end.timestamp()
-        if event.verb in ("list", "deletecollection"):
-            for policy in items_at(response, "items"):
-                self._add(policy, "", -math.inf, begin)
-        elif event.verb != "watch":
-            policy = response if text_at(response, "kind") == POLICY else None
-            if policy is not None or event.verb != "delete":
-                self._add(policy, target.name, begin if event.verb == "create" else -math.inf, begin)
-            if event.verb == "delete" and not at(policy, ("metadata", "finalizers")):
-                self._deletions[target.name].append(end)
 
-    def _add(self, policy: Any, name: str, since: float, seen: float) -> None:
-        self._versions[name or text_at(policy, "metadata", "name")].append(_Version(since, seen, policy))
+        if event.verb in ("list", "deletecollection"):
+            for policy in items_at(event.response_object, "items"):
+                self._add_version(_Version(policy, seen=event.begin.timestamp()))
+        elif event.verb != "watch":
+            self._add_single(event)
+
+    def _add_single(self, event: Event) -> None:
+        """Note an event that reads, writes or deletes one policy."""
+        name = event.target.name
+        time = event.begin.timestamp()
+        has_body = text_at(event.response_object, "kind") == POLICY
+        policy = event.response_object if has_body else None
+
+        if event.verb == "create":
+            self._add_version(_Version(policy, seen=time, created=time), name)
+        elif has_body or event.verb != "delete":
+            self._add_version(_Version(policy, seen=time), name)
+
+        # A policy with finalizers outlives the request to delete it.
+        if event.verb == "delete" and not at(policy, ("metadata", "finalizers")):
+            self._deletions[name].append(event.end.timestamp())
+
+    def _add_version(self, version: _Version, name: str = "") -> None:
+        name = name or text_at(version.policy, "metadata", "name")
+        self._versions[name].append(version)
 
     def suspect(self, event: Event) -> None:
         """Note that something which the log does not name has changed an object."""
         if not self.is_known_for(event):
-            self._suspected.add(event.target.resource)
+            self._suspected_resources.add(event.target.resource)
 
     def may_apply(self, event: Event) -> bool:
         """Whether a known or a suspected policy may have changed the object of a request."""
-        return event.target.resource in self._suspected or self.is_known_for(event)
+        return event.target.resource in self._suspected_resources or self.is_known_for(event)
 
     def is_known_for(self, event: Event) -> bool:
         """Whether the log shows a policy that matches a request and may have existed at its time."""
         for name in self._versions.keys() | self._deletions.keys():
-            versions, deletions = self._versions.get(name), self._deletions.get(name, [])
-            for version in versions or [_Version(-math.inf, -math.inf, None)]:
-                created = max(other.since for other in versions or [version] if other.seen <= version.seen)
-                deleted = min((time for time in deletions if time >= version.seen), default=math.inf)
-                is_in_time = created <= event.end.timestamp() and event.begin.timestamp() <= deleted + _CACHE_SECONDS
-                if is_in_time and _matches(version.policy, event):
+            # If the log shows only its deletion, the policy existed before, with unknown content.
+            versions = self._versions.get(name) or [_Version(policy=None)]
+            deletions = self._deletions.get(name, [])
+            for version in versions:
+                start, end = _lifetime(version, versions, deletions)
+                overlaps_request = start <= event.end.timestamp() and event.begin.timestamp() <= end
+                if overlaps_request and _matches(version.policy, event):
                     return True
         return False
 
 
+def _lifetime(version: _Version, versions: list[_Version], deletions: list[float]) -> tuple[float, float]:
+    """Return when admission may have used a version: from the policy's last creation to its next deletion."""
+    created = max(other.created for other in versions if other.seen <= version.seen)
+    deleted = min((time for time in deletions if time >= version.seen), default=math.inf)
+    return created, deleted + _CACHE_SECONDS
+
+
 def _matches(policy: Any, event: Event) -> bool:
-    resource, subresource = event.target.resource, event.target.subresource
-    names = (f"{resource}/{subresource}", f"*/{subresource}") if subresource else (resource, "*")
-    wanted = {
-        "apiGroups": ("", "*"),
-        "operations": ("CREATE" if event.verb == "create" else "UPDATE", "*"),
-        "resources": (*names, f"{resource}/*", "*/*"),
-    }
-    return policy is None or any(
-        all(any(value in values for value in items_at(rule, field)) for field, values in wanted.items())
-        for rule in items_at(policy, "spec", "matchConstraints", "resourceRules")
+    """Whether a policy may apply to a request; one with unknown content may apply to all."""
+    if policy is None:
+        return True
+    return any(_rule_matches(rule, event) for rule in items_at(policy, "spec", "matchConstraints", "resourceRules"))
+
+
+def _rule_matches(rule: Any, event: Event) -> bool:
+    operation = "CREATE" if event.verb == "create" else "UPDATE"
+    resource = event.target.resource
+    resource_patterns = [f"{resource}/*", "*/*"]
+    if subresource := event.target.subresource:
+        resource_patterns += [f"{resource}/{subresource}", f"*/{subresource}"]
+    else:
+        resource_patterns += [resource, "*"]
+
+    return (
+        _lists_any(rule, "apiGroups", ["", "*"])
+        and _lists_any(rule, "operations", [operation, "*"])
+        and _lists_any(rule, "resources", resource_patterns)
     )
+
+
+def _lists_any(rule: Any, field: str, patterns: list[str]) -> bool:
+    return any(value in patterns for value in items_at(rule, field))
 
 
 def is_changed(event: Event, limit_ranges: Iterable[Any], runtime_classes: Iterable[Any], has_policy: bool) -> bool:
@@ -111,39 +157,76 @@ def is_changed(event: Event, limit_ranges: Iterable[Any], runtime_classes: Itera
     Any default of any of the LimitRanges explains a new value, so this does not depend on podlaw's answer. Kubernetes
     also adds pod-level amounts; they count as a change only if a policy is known.
     """
-    asked, stored = (at(value, ("spec",)) for value in (event.request_object, event.response_object))
+    requested = at(event.request_object, ("spec",))
+    stored = at(event.response_object, ("spec",))
     if event.target.resource != "pods":
-        return bool(at(asked, ("resources",), {}) != at(stored, ("resources",), {}))
-    items = [item for limit_range in limit_ranges for item in items_at(limit_range, "spec", "limits")]
-    for field in ("containers", "initContainers"):
-        before, after = items_at(asked, field), items_at(stored, field)
-        if len(before) != len(after) or any(
-            _is_other_container(*pair, items) for pair in zip(before, after, strict=True)
-        ):
-            return True
+        return bool(at(requested, ("resources",), {}) != at(stored, ("resources",), {}))
+
+    if _are_containers_changed(requested, stored, limit_ranges):
+        return True
     if event.verb != "create":
         return False
-    overheads = [at(asked, ("overhead",)), *(at(known, ("overhead", "podFixed")) for known in runtime_classes)]
-    written, final = (set(_amounts(spec)) for spec in (asked, stored))
     return (
-        any(at(asked, (field,)) != at(stored, (field,)) for field in _KEPT)
-        or at(stored, ("overhead",)) not in (None, *overheads)
-        or not written <= final
-        or (written != final and (has_policy or at(asked, ("resources",)) is None))
+        any(at(requested, (field,)) != at(stored, (field,)) for field in _UNTOUCHED_FIELDS)
+        or _is_overhead_changed(requested, stored, runtime_classes)
+        or _are_pod_resources_changed(requested, stored, has_policy)
     )
 
 
-def _is_other_container(before: Any, after: Any, items: list[Any]) -> bool:
+def _are_containers_changed(requested_spec: Any, stored_spec: Any, limit_ranges: Iterable[Any]) -> bool:
+    range_items = [item for limit_range in limit_ranges for item in items_at(limit_range, "spec", "limits")]
+    for field in ("containers", "initContainers"):
+        requested = items_at(requested_spec, field)
+        stored = items_at(stored_spec, field)
+        if len(requested) != len(stored):
+            return True
+        for before, after in zip(requested, stored, strict=True):
+            if _is_container_changed(before, after, range_items):
+                return True
+    return False
+
+
+def _is_container_changed(before: Any, after: Any, range_items: list[Any]) -> bool:
     if any(text_at(before, field) != text_at(after, field) for field in ("name", "restartPolicy")):
         return True
-    written, final = set(_amounts(before)), set(_amounts(after))
-    return not written <= final or any(
-        all(at(item, (_DEFAULTS[side], resource)) != amount for item in items)
-        for side, resource, amount in final - written
-    )
+
+    requested = _amounts(before)
+    stored = _amounts(after)
+    if not requested.issubset(stored):
+        return True
+    return not all(_is_default(added, range_items) for added in stored - requested)
 
 
-def _amounts(holder: Any) -> Iterator[tuple[str, str, str]]:
-    for side in _DEFAULTS:
-        if isinstance(amounts := at(holder, ("resources", side)), dict):
-            yield from ((side, resource, str(amount)) for resource, amount in amounts.items())
+def _is_default(amount: _Amount, range_items: list[Any]) -> bool:
+    path = (_DEFAULT_FIELDS[amount.side], amount.resource)
+    return any(at(item, path) == amount.quantity for item in range_items)
+
+
+def _is_overhead_changed(requested_spec: Any, stored_spec: Any, runtime_classes: Iterable[Any]) -> bool:
+    """Whether a stored Pod has an overhead that is neither from its request nor from its RuntimeClass."""
+    overhead = at(stored_spec, ("overhead",))
+    if overhead is None or overhead == at(requested_spec, ("overhead",)):
+        return False
+    return all(overhead != at(runtime_class, ("overhead", "podFixed")) for runtime_class in runtime_classes)
+
+
+def _are_pod_resources_changed(requested_spec: Any, stored_spec: Any, has_policy: bool) -> bool:
+    requested = _amounts(requested_spec)
+    stored = _amounts(stored_spec)
+    if requested == stored:
+        return False
+    if not requested.issubset(stored):
+        return True
+
+    # Amounts were added. Kubernetes does that too, but only if the request has pod-level resources.
+    return has_policy or at(requested_spec, ("resources",)) is None
+
+
+def _amounts(container_or_spec: Any) -> set[_Amount]:
+    amounts = set()
+    for side in ("requests", "limits"):
+        quantities = at(container_or_spec, ("resources", side))
+        if isinstance(quantities, dict):
+            for resource, quantity in quantities.items():
+                amounts.add(_Amount(side, resource, str(quantity)))
+    return amounts
