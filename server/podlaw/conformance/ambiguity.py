@@ -1,6 +1,6 @@
 """Tells whether an API server can answer a request in several ways, because it takes limits in a random order."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from itertools import islice, permutations
 from typing import Any, Final
 
@@ -24,26 +24,34 @@ def certain_parts(
 
     :raises NotComparableError: if more than the annotation varies.
     """
-    orders = (
-        {**inputs, "limitRanges": list(ranges), "resourceQuotas": list(quotas)}
-        for inputs in candidates
-        for ranges in permutations(inputs.get("limitRanges", ()))
-        for quotas in permutations(inputs.get("resourceQuotas", ()))
-    )
-    variants = list(islice(orders, MAX_VARIANTS + 1))
+    variants = list(islice(_in_every_order(candidates), MAX_VARIANTS + 1))
     if len(variants) == 1:
         return dict(admission)
     if len(variants) > MAX_VARIANTS:
         raise NotComparableError("the limits have too many possible orders or states")
+
     try:
-        first, *others = (Question(inputs, minor, ask).answer("admission") for inputs in variants)
+        answers = [Question(inputs, minor, ask).answer("admission") for inputs in variants]
     except (RequestError, UnsupportedRequest):
         raise NotComparableError("the rules cannot tell whether the order of the limits matters") from None
-    varying = {
-        part
-        for part in admission.keys() & first.keys()
-        if any(differences("admission", {part: first[part]}, other, {}) for other in others)
-    }
+
+    varying = {part for part in admission if _varies(part, answers)}
     if varying - {"annotation"}:
         raise NotComparableError("the answer depends on the order or timing of the limits")
     return {part: value for part, value in admission.items() if part not in varying}
+
+
+def _in_every_order(candidates: Iterable[Mapping[str, Any]]) -> Iterator[dict[str, Any]]:
+    """Yield each input once for every order of its LimitRanges and ResourceQuotas."""
+    for inputs in candidates:
+        for limit_ranges in permutations(inputs.get("limitRanges", ())):
+            for quotas in permutations(inputs.get("resourceQuotas", ())):
+                yield {**inputs, "limitRanges": list(limit_ranges), "resourceQuotas": list(quotas)}
+
+
+def _varies(part: str, answers: list[dict[str, Any]]) -> bool:
+    """Whether a part of the first answer, such as its errors, is different in any other answer."""
+    first, *others = answers
+    if part not in first:
+        return False
+    return any(differences("admission", {part: first[part]}, other, {}) for other in others)

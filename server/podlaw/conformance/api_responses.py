@@ -41,13 +41,24 @@ def rejection(status: Any) -> dict[str, Any] | None:
     """Return the facet ``admission`` for a Status; None if it is from something else, such as a webhook."""
     if errors := field_errors(status):
         return {"allowed": False, "stage": "validation", "errors": errors}
-    prefix = _PREFIX.match(text_at(status, "message"))
-    message = prefix.string[prefix.end() :] if prefix else ""
+
+    message = text_at(status, "message")
+    prefix = _PREFIX.match(message)
+    if not prefix:
+        return None
+
+    reason = message.removeprefix(prefix[0])
     for stage, pattern in _STAGES.items():
-        if re.match(pattern, message):
-            messages = re.split(f", (?={_LIMIT_ERROR})", message[1:-1]) if message.startswith("[") else [message]
-            return {"allowed": False, "stage": stage, "errors": messages, "distinctErrors": True}
+        if re.match(pattern, reason):
+            return {"allowed": False, "stage": stage, "errors": _split_errors(reason), "distinctErrors": True}
     return None
+
+
+def _split_errors(reason: str) -> list[str]:
+    """Split ``[first, second]``, the form in which LimitRanger reports several errors. They contain commas too."""
+    if not reason.startswith("["):
+        return [reason]
+    return re.split(f", (?={_LIMIT_ERROR})", reason[1:-1])
 
 
 def field_errors(status: Any) -> list[dict[str, str]]:
@@ -70,6 +81,7 @@ def _detail(cause: Any) -> str:
     text = text_at(cause, "message").partition(": ")[2]
     if text_at(cause, "reason") not in _WITHOUT_VALUE:
         with suppress(ValueError):  # before Kubernetes 1.34, structures are in Go's syntax
-            text = text[json.JSONDecoder().raw_decode(text)[1] :]
+            _, value_end = json.JSONDecoder().raw_decode(text)
+            text = text[value_end:]
         text = text.partition(": ")[2]
     return text.partition("\n")[0]

@@ -15,6 +15,7 @@ from typing import Annotated, Any, Final
 import msgspec
 
 MAX_LINE: Final = 64 * 1024 * 1024
+_GZIP_MAGIC: Final = b"\x1f\x8b"
 _Time = Annotated[datetime, msgspec.Meta(tz=True)]
 
 
@@ -63,29 +64,34 @@ class Event(msgspec.Struct, rename="camel", kw_only=True):
 
 def read_events(name: str, errors: list[str]) -> Iterator[Event]:
     """Yield the completed requests in a file, which can be compressed with gzip; "-" is standard input."""
-    damaged = 0
+    damaged_lines = 0
     try:
-        for number, line in enumerate(_lines(name), 1):
+        for number, line in enumerate(_read_lines(name), 1):
+            if not line.strip():
+                continue
             try:
-                if line.strip() and (event := msgspec.json.decode(line, type=Event)).stage == "ResponseComplete":
+                event = msgspec.json.decode(line, type=Event)
+                if event.stage == "ResponseComplete":
                     yield event
             except (msgspec.DecodeError, RecursionError) as error:
-                damaged += 1
-                if damaged == 1:
+                damaged_lines += 1
+                if damaged_lines == 1:
                     errors.append(f"{name}:{number}: not an audit event in one line of JSON: {error}")
     except (OSError, EOFError, zlib.error) as error:
         errors.append(f"{name}: {getattr(error, 'strerror', None) or error}")
-    if damaged > 1:
-        errors.append(f"{name}: {damaged} lines in all are not audit events")
+    if damaged_lines > 1:
+        errors.append(f"{name}: {damaged_lines} lines in all are not audit events")
 
 
-def _lines(name: str) -> Iterator[str]:
+def _read_lines(name: str) -> Iterator[str]:
     with ExitStack() as stack:
         stream: Any = sys.stdin.buffer if name == "-" else stack.enter_context(Path(name).open("rb"))
-        if stream.peek(2).startswith(b"\x1f\x8b"):
+        if stream.peek(2).startswith(_GZIP_MAGIC):
             stream = stack.enter_context(gzip.open(stream))
-        is_wide = stream.peek(2).startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-        text = stack.enter_context(io.TextIOWrapper(stream, "utf-16" if is_wide else "utf-8-sig", "replace"))
+        is_utf16 = stream.peek(2).startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+        encoding = "utf-16" if is_utf16 else "utf-8-sig"
+        text = stack.enter_context(io.TextIOWrapper(stream, encoding, errors="replace"))
+
         while line := text.readline(MAX_LINE):
             if len(line) == MAX_LINE:
                 raise OSError(f"a line has more than {MAX_LINE >> 20} MiB")
