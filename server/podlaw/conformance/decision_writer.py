@@ -31,27 +31,36 @@ def main(file: Path, folder: Path, max_bytes: int, *others: Path) -> None:
     for number in (signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, signal.SIG_IGN)
     os.nice(_NICE)
+
     maker = CaseMaker(*(partial(Policy.load, rules) for rules in (folder, *others)))
     write = _print if file == STANDARD_OUTPUT else partial(append, file, max_bytes=max_bytes)
-    while (entry := _received()) is not None:
+    while (entry := _receive()) is not None:
         if isinstance(entry, bytes):
-            policies = [Policy.from_files(files) for files in pickle.loads(entry)]  # noqa: S301 - from the server
-            maker.use(policies)
-            if fields := dict.fromkeys(field for policy in policies for field in secret_fields(policy)):
-                _tell(f"{SECRETS}{', '.join(fields)}")
+            _switch_rules(maker, entry)
             continue
         try:
             for case in maker.cases(entry):
                 write(encode(case) + b"\n")
         except OSError as error:
-            _complain(f"{file}: {error.strerror}")
+            _report_failure(f"{file}: {error.strerror}")
         except NodeTooLargeError as error:
-            _complain(str(error))
+            _report_failure(str(error))
         except Exception as error:  # one call must not stop the others; the message could contain a manifest
-            _complain(type(error).__name__)
+            _report_failure(type(error).__name__)
 
 
-def _received() -> Entry | bytes | None:
+def _switch_rules(maker: CaseMaker, pickled_files: bytes) -> None:
+    """Use the rules that the server has sent, and tell it which secrets they keep from being masked."""
+    policies = [Policy.from_files(files) for files in pickle.loads(pickled_files)]  # noqa: S301 - from the server
+    maker.use(policies)
+
+    fields = dict.fromkeys(field for policy in policies for field in secret_fields(policy))
+    if fields:
+        _send_to_server(f"{SECRETS}{', '.join(fields)}")
+
+
+def _receive() -> Entry | bytes | None:
+    """Return the next call, or the pickled files of new rules; None when the server has closed the socket."""
     try:
         message = pickle.load(sys.stdin.buffer)  # noqa: S301 - from the server that started this process
     except (EOFError, OSError, pickle.UnpicklingError):
@@ -59,12 +68,13 @@ def _received() -> Entry | bytes | None:
     return message if isinstance(message, bytes) else Entry(*message)
 
 
-def _complain(reason: str) -> None:
+def _report_failure(reason: str) -> None:
     """Tell the server that a call could not be written."""
-    _tell(repr(reason))
+    _send_to_server(repr(reason))
 
 
-def _tell(line: str) -> None:
+def _send_to_server(line: str) -> None:
+    """Write a line to standard input, which is a socket to the server."""
     with suppress(OSError):  # the server has ended
         os.write(0, f"{line}\n".encode())
 
@@ -81,14 +91,14 @@ def append(file: Path, line: bytes, max_bytes: int) -> None:
     """
     if file.exists() and file.stat().st_size + len(line) > max_bytes:
         file.replace(f"{file}.1")
-    number = open_private(file)
+    descriptor = open_private(file)
     try:
-        before = os.fstat(number).st_size
-        if os.write(number, line) < len(line):
-            os.ftruncate(number, before)
+        old_size = os.fstat(descriptor).st_size
+        if os.write(descriptor, line) < len(line):
+            os.ftruncate(descriptor, old_size)
             raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
     finally:
-        os.close(number)
+        os.close(descriptor)
 
 
 if __name__ == "__main__":

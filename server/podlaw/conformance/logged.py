@@ -3,7 +3,6 @@
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import chain
 from typing import Any, Final
 
 from podlaw.analysis.binding import BIND
@@ -23,12 +22,12 @@ from podlaw.messages.request import admission_inputs, engine_request, request_of
 from podlaw.server.decision_log import Entry
 from podlaw.v1 import policy_pb2 as pb
 
-_PERSONAL: Final = frozenset({"user"})
+_PERSONAL_INPUTS: Final = frozenset({"user"})
 """Inputs about people: they are left out unless a rule reads them."""
 
-_BESIDE_PODS: Final = ("pod", "node", "summaryAfterReclaim", "at", "fillIn", "onlyPod")
-_UNUSED: Final = {"ranking": _BESIDE_PODS, "localStorage": (*_BESIDE_PODS, "signal")}
-"""What the facets of these questions do without; the Pod of the request is among the node's Pods by then."""
+_UNUSED_FOR_EVICTION: Final = ("pod", "node", "summaryAfterReclaim", "at", "fillIn", "onlyPod")
+_UNUSED_INPUTS: Final = {"ranking": _UNUSED_FOR_EVICTION, "localStorage": (*_UNUSED_FOR_EVICTION, "signal")}
+"""The inputs that a case leaves out, by question. The Pod of the request is already among the node's Pods."""
 
 MAX_NODE_BYTES: Final = 512 * 1024
 """The largest state of a node that a line contains, as JSON and after masking."""
@@ -39,7 +38,7 @@ WITHOUT_NODE: Final = f"logged without its node, which is larger than {MAX_NODE_
 UNDER_LOAD: Final = "logged without its node, because the log could not keep up"
 """The note of a case whose node the server has taken out."""
 
-_EARLIER_POLICIES: Final = 8
+_MAX_EARLIER_POLICIES: Final = 8
 """How many replaced policies are kept, for calls that began before a reload."""
 
 
@@ -47,155 +46,235 @@ class NodeTooLargeError(Exception):
     """A request that is only about a node which is too large for the log."""
 
 
+class _NodeNeededError(Exception):
+    """The node of a request cannot be logged, and without it there is nothing to compare."""
+
+
 class CaseMaker:
     """Makes cases, and masks what the rules that answered cannot read."""
 
     def __init__(self, load: Callable[[], Policy], *others: Callable[[], Policy]) -> None:
-        """The functions load each served policy; they are called again when other rules have answered."""
+        """Each function loads one served policy. They are called again when a response has an unknown digest."""
         self._loaders = [load, *others]
         self._loaded: dict[str, tuple[Policy, Masking]] = {}
-        self._digests: set[str] = set()
+        self._tried_digests: set[str] = set()
 
     def use(self, policies: Sequence[Policy]) -> None:
         """Use these policies from now on; the functions that load them are not called again."""
         self._loaders.clear()
         current = {policy.digest: (policy, Masking(policy)) for policy in policies}
-        earlier = [item for item in self._loaded.items() if item[0] not in current]
-        self._loaded = current | dict(earlier[:_EARLIER_POLICIES])
+        earlier = [(digest, rules) for digest, rules in self._loaded.items() if digest not in current]
+        self._loaded = current | dict(earlier[:_MAX_EARLIER_POLICIES])
 
     def cases(self, entry: Entry) -> Iterator[dict[str, Any]]:
         """Yield a case for each request in a call that has an answer which replay can compare.
 
         :raises NodeTooLargeError: after the other cases, if a request has none for that reason.
         """
-        is_lost = False
-        moment = f"{time.strftime('%Y-%m-%dT%H:%M:%S', time.gmtime(entry.seconds))}.{int(entry.seconds % 1 * 1e6):06d}Z"
+        timestamp = _format_time(entry.seconds)
+        has_lost_case = False
         for number, (request, response) in enumerate(exchanges(entry)):
-            lost_node = entry.lost_nodes and request.HasField("node")
-            case = self._without_node(request, response) if lost_node else self._case(request, response)
-            is_lost = is_lost or (bool(case) and not case["expect"])
-            if case.get("expect"):
-                item = f"/{number}" if entry.method == "BatchEvaluate" else ""
-                yield {
-                    "id": f"{moment}/{entry.request_id}{item}",
-                    "time": moment,
-                    "requestId": entry.request_id,
-                    **case,
-                }
-        if is_lost and entry.lost_nodes:
+            case: dict[str, Any] | None
+            try:
+                if entry.lost_nodes and request.HasField("node"):
+                    case = self._make_case_under_load(request, response)
+                else:
+                    case = self._make_case(request, response)
+            except _NodeNeededError:
+                has_lost_case = True
+                continue
+            if case is None:
+                continue
+
+            case_id = f"{timestamp}/{entry.request_id}"
+            if entry.method == "BatchEvaluate":
+                case_id += f"/{number}"
+            yield {"id": case_id, "time": timestamp, "requestId": entry.request_id, **case}
+
+        if has_lost_case and entry.lost_nodes:
             raise NodeTooLargeError("the writer is too slow for calls that are only about a node")
-        if is_lost:
+        if has_lost_case:
             raise NodeTooLargeError(f"the node is larger than {MAX_NODE_BYTES // 1024} KiB")
 
-    def _follow(self, digest: str) -> None:
-        if self._loaders and digest not in self._digests:
+    def _select_policy(self, digest: str) -> None:
+        """Switch to the policy with a digest, or to the first policy if even loading again does not find it."""
+        if self._loaders and digest not in self._tried_digests:
             policies = [load() for load in self._loaders]
             self._loaded = {policy.digest: (policy, Masking(policy)) for policy in policies}
-            self._digests = {digest, *self._loaded}
+            self._tried_digests = {digest, *self._loaded}
         self._policy, self._masking = self._loaded.get(digest) or next(iter(self._loaded.values()))
 
-    def _without_node(self, message: pb.EvaluateRequest, response: pb.EvaluateResponse) -> dict[str, Any]:
+    def _make_case_under_load(self, message: pb.EvaluateRequest, response: pb.EvaluateResponse) -> dict[str, Any]:
         """Return the case of a request whose node the server has taken out: it expects only admission."""
-        needs_node = message.question or message.operation == pb.OPERATION_BIND
-        case = {} if needs_node else self._case(message, response, has_node=False)
-        return case | {"note": UNDER_LOAD} if case else {"expect": {}}
+        if message.question or message.operation == pb.OPERATION_BIND:
+            raise _NodeNeededError
+        case = self._make_case(message, response, has_node=False)
+        if case is None:
+            raise _NodeNeededError
+        return case | {"note": UNDER_LOAD}
 
-    def _case(
+    def _make_case(
         self, message: pb.EvaluateRequest, response: pb.EvaluateResponse, *, has_node: bool = True
-    ) -> dict[str, Any]:
-        """Return what the case contains about the request, nothing if it has no comparable answer."""
-        verdicts = chain([response.verdict], (answer.verdict for answer in response.answers))
-        verdict = next((verdict for verdict in verdicts if verdict.policy_digest), response)
-        if not verdict.policy_digest:
-            return {}
-        self._follow(verdict.policy_digest)
-        facets = message.facets[:]
-        if ON_NODE in facets:
-            message.node.SetInParent()
+    ) -> dict[str, Any] | None:
+        """Return the case of a request, without id and time; None if replay could compare nothing in the response."""
+        digest, kubernetes = _policy_and_version(response)
+        if not digest:
+            return None
+        self._select_policy(digest)
+
+        # Rebuilding the request overwrites these fields of the message.
+        facets = list(message.facets)
         names_version = bool(message.kubernetes)
-        message.kubernetes, message.time = verdict.kubernetes, message.time or response.time
-        for field in ("policy", "facets"):  # the rules can have changed since
-            message.ClearField(field)
+        request = self._rebuild_request(message, kubernetes, response.time)
+        inputs = _case_inputs(request, message.node)
+
+        is_whole_call = message.HasField("node") and not request.question
+        node = node_input(request.inputs, message.node) if is_whole_call else {}
+        if not names_version:
+            node |= self._older_kubelet(node.get("node"), kubernetes)
+
+        expect = {}
+        if response.HasField("verdict") and request.operation != BIND:
+            expect = _verdict_facets(inputs, request, response.verdict, wanted(facets))
+            _drop_unrepeatable(expect, facets, is_stored=bool(node.get("stored")))
+        expect_on_node = _call_facets(response) if is_whole_call and has_node else {}
+        if not expect and not expect_on_node:
+            return None
+
+        case = {"kubernetes": kubernetes, "policy": digest}
+        case_input = self._mask_input(inputs, node if expect_on_node else {}, request)
+        if _node_bytes(case_input) <= MAX_NODE_BYTES:
+            return case | {"input": case_input, "expect": expect | expect_on_node}
+
+        # The node is too large, and only admission can be replayed without it.
+        if request.question or not expect:
+            raise _NodeNeededError
+        return case | {"note": WITHOUT_NODE, "input": self._mask_input(inputs, {}, request), "expect": expect}
+
+    def _rebuild_request(self, message: pb.EvaluateRequest, kubernetes: str, answer_time: str) -> Request:
+        """Fill in a message with what the server chose, and return the request that the engine got for it."""
+        if ON_NODE in message.facets:
+            message.node.SetInParent()
+        message.kubernetes = kubernetes
+        message.time = message.time or answer_time
+
+        # The rules can have changed since, and may not know these names any more.
+        message.ClearField("policy")
+        message.ClearField("facets")
+
         request = engine_request(message, self._policy)
         if request.question and not message.node.stored:
             request, _ = for_question(self._policy, request)
-        inputs = request.inputs if request.question else admission_inputs(request.inputs)
-        unused = {*message.node.memories, *_UNUSED.get(request.question, ())}
-        inputs = {name: value for name, value in inputs.items() if name not in unused}
-        is_whole_call = message.HasField("node") and not request.question
-        node = node_input(request.inputs, message.node) if is_whole_call else {}
-        node |= {} if names_version else self._older_kubelet(node.get("node"), verdict.kubernetes)
-        has_admission = response.HasField("verdict") and request.operation != BIND
-        expect = _of_verdict(inputs, request, response.verdict, wanted(facets)) if has_admission else {}
-        if node.get("stored"):  # a replay would ask another question for these
-            expect = {facet: answer for facet, answer in expect.items() if facet not in TOTALS}
-        if ON_NODE in facets or DECISION in facets:  # one mixes in warnings about the node, the other has none
-            expect.pop("warnings", None)
-        on_node = {facet: read(response) for facet, read in CALL_FACETS.items()} if is_whole_call and has_node else {}
-        on_node = {facet: answer for facet, answer in on_node.items() if answer}
-        if not expect and not on_node:
-            return {}
-        case = {"kubernetes": verdict.kubernetes, "policy": verdict.policy_digest}
-        given = self._input(inputs, node if on_node else {}, request)
-        if sum(len(encode(given[name])) for name in NODE_OBJECTS if name in given) <= MAX_NODE_BYTES:
-            return case | {"input": given, "expect": expect | on_node}
-        if request.question or request.operation == BIND:
-            return case | {"expect": {}}
-        return case | {"note": WITHOUT_NODE, "input": self._input(inputs, {}, request), "expect": expect}
+        return request
 
     def _older_kubelet(self, node: Any, kubernetes: str) -> dict[str, str]:
         """Return the input that names the version of the kubelet's rules, if admission had another."""
         kubelet, _ = nearest_version(kubelet_version(node), self._policy.minors)
         return {} if kubelet in ("", kubernetes) else {"olderKubelet": kubelet}
 
-    def _input(self, inputs: Mapping[str, Any], node: Mapping[str, Any], request: Request) -> dict[str, Any]:
-        """Return the masked input of a case; ``node`` is that of a whole call."""
-        left_out = _PERSONAL & inputs.keys() and _PERSONAL - inputs_needed(self._policy, request)
-        objects = {name: value for name, value in inputs.items() if name not in left_out}
+    def _mask_input(self, inputs: Mapping[str, Any], node: Mapping[str, Any], request: Request) -> dict[str, Any]:
+        """Return the input of a case: masked objects, and the request's settings. Only a whole call has a ``node``."""
+        objects = dict(inputs)
+        for name in _PERSONAL_INPUTS.intersection(inputs):
+            if name not in inputs_needed(self._policy, request):
+                del objects[name]
         objects |= {name: node[name] for name in NODE_OBJECTS if name in node}
-        masked = {**node, **self._masking.masked(objects, NODE_OBJECTS)}
+        case_input = {**node, **self._masking.masked(objects, NODE_OBJECTS)}
+
         if "summary" in inputs and "diskInfo" not in inputs:
-            masked["detectLayout"] = True
+            case_input["detectLayout"] = True  # otherwise a replay assumes one file system for everything
         if request.without_house_values:
-            masked["withoutHouseValues"] = True
-        more = {"operation": request.operation, "subresource": request.subresource}
-        return masked | {name: value for name, value in more.items() if value not in ("", "CREATE")}
+            case_input["withoutHouseValues"] = True
+
+        settings = {"operation": request.operation, "subresource": request.subresource}
+        defaults = ("", "CREATE")
+        return case_input | {name: value for name, value in settings.items() if value not in defaults}
 
 
-def _of_verdict(inputs: Mapping[str, Any], request: Request, verdict: pb.Verdict, wants: Wanted) -> dict[str, Any]:
+def _format_time(seconds: float) -> str:
+    """Return a Unix time in the form ``2025-01-31T12:00:00.000000Z``."""
+    date_and_time = time.strftime("%Y-%m-%dT%H:%M:%S", time.gmtime(seconds))
+    microseconds = int(seconds % 1 * 1e6)
+    return f"{date_and_time}.{microseconds:06d}Z"
+
+
+def _policy_and_version(response: pb.EvaluateResponse) -> tuple[str, str]:
+    """Return the digest of the policy that answered, "" if none did, and the Kubernetes version that it used."""
+    verdicts = [response.verdict, *(answer.verdict for answer in response.answers)]
+    for verdict in verdicts:
+        if verdict.policy_digest:
+            return verdict.policy_digest, verdict.kubernetes
+    return response.policy_digest, response.kubernetes
+
+
+def _case_inputs(request: Request, node: pb.NodeState) -> dict[str, Any]:
+    """Return the inputs that a replay needs for the question of a request, or else for admission."""
+    inputs = request.inputs if request.question else admission_inputs(request.inputs)
+    unused = {*node.memories, *_UNUSED_INPUTS.get(request.question, ())}
+    return {name: value for name, value in inputs.items() if name not in unused}
+
+
+def _node_bytes(case_input: Mapping[str, Any]) -> int:
+    return sum(len(encode(case_input[name])) for name in NODE_OBJECTS if name in case_input)
+
+
+def _drop_unrepeatable(expect: dict[str, Any], requested_facets: list[str], *, is_stored: bool) -> None:
+    """Remove the facets that a replay would answer differently, even with the same rules."""
+    # For the totals of a stored Pod, a replay asks another question.
+    if is_stored:
+        for facet in TOTALS:
+            expect.pop(facet, None)
+
+    # The first adds warnings about the node, and the second has no warnings.
+    if ON_NODE in requested_facets or DECISION in requested_facets:
+        expect.pop("warnings", None)
+
+
+def _call_facets(response: pb.EvaluateResponse) -> dict[str, Any]:
+    """Return the facets of a whole call that the response contains."""
+    answers = {facet: read(response) for facet, read in CALL_FACETS.items()}
+    return {facet: answer for facet, answer in answers.items() if answer}
+
+
+def _verdict_facets(inputs: Mapping[str, Any], request: Request, verdict: pb.Verdict, wants: Wanted) -> dict[str, Any]:
     """Return the facets of admission, or those of the question."""
     answer = read_verdict(verdict)
-    answer = replace(answer, conclusions={name: one for name, one in answer.conclusions.items() if wants(name)})
-    subject = next((name for name in OF_INPUT if name in inputs), "")
-    facets = OF_QUESTION.get(request.question, ()) if request.question else (*OF_INPUT.get(subject, ()), "warnings")
-    return _expectation(inputs, request, facets, _recorded(request.question, inputs, answer))
+    conclusions = {name: value for name, value in answer.conclusions.items() if wants(name)}
+    ask = _ask_recorded(request.question, inputs, replace(answer, conclusions=conclusions))
+
+    if request.question:
+        facets = OF_QUESTION.get(request.question, ())
+    else:
+        subject = next((name for name in OF_INPUT if name in inputs), "")
+        facets = (*OF_INPUT.get(subject, ()), "warnings")
+    return _expectation(inputs, request, facets, ask)
 
 
 def exchanges(entry: Entry) -> Iterator[tuple[pb.EvaluateRequest, pb.EvaluateResponse]]:
     """Yield the requests in a call with their responses; requests of a batch get its shared LimitRanges."""
-    answered = type(entry.request)(entry.response)  # in the same encoding
+    response = type(entry.request)(entry.response)  # the type tells ``decode`` the encoding, which both share
     if entry.method == "Evaluate":
-        yield decode(entry.request, pb.EvaluateRequest()), decode(answered, pb.EvaluateResponse())
+        yield decode(entry.request, pb.EvaluateRequest()), decode(response, pb.EvaluateResponse())
         return
     batch = decode(entry.request, pb.BatchEvaluateRequest())
-    results = decode(answered, pb.BatchEvaluateResponse()).results
+    results = decode(response, pb.BatchEvaluateResponse()).results
     for number, result in zip(range(len(batch.requests)), results, strict=True):
         yield request_of(batch, number), result.response
 
 
-def _recorded(question: str, inputs: Mapping[str, Any], verdict: Answered) -> Ask:
+def _ask_recorded(question: str, inputs: Mapping[str, Any], verdict: Answered) -> Ask:
     """Return a function that knows the answer to one request only."""
-    known = question, _present(inputs)
+    known = question, _nonempty_names(inputs)
 
     def ask(request: Request) -> Answered:
-        if (request.question, _present(request.inputs)) != known:
+        if (request.question, _nonempty_names(request.inputs)) != known:
             raise UnsupportedRequest(request.question)
         return verdict
 
     return ask
 
 
-def _present(inputs: Mapping[str, Any]) -> frozenset[str]:
+def _nonempty_names(inputs: Mapping[str, Any]) -> frozenset[str]:
     return frozenset(name for name, value in inputs.items() if value not in ([], {}, None))
 
 

@@ -56,18 +56,23 @@ class Masking:
         """Return the inputs of one request with masks; those in ``reduced`` lose the fields that no rule can read."""
         masks: dict[Any, str] = {}
         inputs = {
-            name: self._reduced(value, self._input(name)) if name in reduced else value
+            name: self._drop_unread(value, self._place_of_input(name)) if name in reduced else value
             for name, value in inputs.items()
         }
-        masked = {name: self._masked(value, self._input(name), masks) for name, value in inputs.items()}
-        for name, value in () if any(map(inputs.get, _NODE_INPUTS)) else inputs.items():
-            if (node := text_at(value, *_NODE_NAME)) and not self._reads_node_name:
-                masked[name] = changed(masked[name], _NODE_NAME, self._masked(node, _NOTHING, masks))
+        masked = {name: self._mask(value, self._place_of_input(name), masks) for name, value in inputs.items()}
+        if any(inputs.get(name) for name in _NODE_INPUTS):
+            return masked
+
+        # The name of a Pod's node is a fact, but a request without a node keeps it only if a rule needs it.
+        for name, value in inputs.items():
+            node = text_at(value, *_NODE_NAME)
+            if node and not self._reads_node_name:
+                masked[name] = changed(masked[name], _NODE_NAME, self._mask(node, _NOTHING, masks))
         return masked
 
     def can_read(self, name: str, path: tuple[str, ...]) -> bool:
         """Whether the value at a path of an input stays as it is; the path has no steps for lists."""
-        place = self._input(name)
+        place = self._place_of_input(name)
         for step in path:
             if not place.is_read:
                 place = self._below(place, step)
@@ -84,46 +89,50 @@ class Masking:
         rules = self._policy.rules.check()[0].touched.values()
         return any(fields & (reads - moved) and not reads & node for reads, moved in rules)
 
-    def _masked(self, value: Any, place: _Place, masks: dict[Any, str]) -> Any:
+    def _mask(self, value: Any, place: _Place, masks: dict[Any, str]) -> Any:
         if place.is_read:
             return value
         if isinstance(value, dict):
-            return {name: self._masked(inner, self._below(place, name), masks) for name, inner in value.items()}
+            return {name: self._mask(inner, self._below(place, name), masks) for name, inner in value.items()}
         if isinstance(value, list):
-            return [self._masked(item, place, masks) for item in value]
+            return [self._mask(item, place, masks) for item in value]
         if value is None or value == "" or isinstance(value, bool):
             return value
         return masks.setdefault(value, f"masked {len(masks) + 1}")
 
-    def _reduced(self, value: Any, place: _Place) -> Any:
+    def _drop_unread(self, value: Any, place: _Place) -> Any:
         if place.is_read:
             return value
         if isinstance(value, dict):
             places = ((name, self._below(place, name)) for name in value)
-            return {name: self._reduced(value[name], below) for name, below in places if below is not _NOTHING}
-        return [self._reduced(item, place) for item in value] if isinstance(value, list) else value
+            return {name: self._drop_unread(value[name], below) for name, below in places if below is not _NOTHING}
+        return [self._drop_unread(item, place) for item in value] if isinstance(value, list) else value
 
-    def _input(self, name: str) -> _Place:
+    def _place_of_input(self, name: str) -> _Place:
+        """Return the root of an input, with the facts of the policy and of all its subpolicies."""
         if name not in self._inputs:
-            names = name, _updated(name)  # an update compares its objects, so both need the same masks
-            declared = ((at, schema.inputs.get(alike)) for at, schema in enumerate(self._schemas) for alike in names)
-            facts = (self._inside(number, (), one.type) for number, one in declared if one)
-            self._inputs[name] = _Place(_TYPE_OF_OBJECT.union(*facts))
+            names = name, _new_input_name(name)  # an update compares its objects, so both need the same masks
+            facts = set(_TYPE_OF_OBJECT)
+            for number, schema in enumerate(self._schemas):
+                for input_name in names:
+                    if declared := schema.inputs.get(input_name):
+                        facts.update(self._expand_fact(number, (), declared.type))
+            self._inputs[name] = _Place(frozenset(facts))
         return self._inputs[name]
 
     def _below(self, place: _Place, step: str) -> _Place:
         """Return the place after one more step."""
         if place.below is None:
             steps = {steps[0] for _, steps, _ in place.facts}
-            place.below = {known: _Place(frozenset(self._after(place, known))) for known in steps}
+            place.below = {known: _Place(frozenset(self._facts_after(place, known))) for known in steps}
         return place.below.get(step, _NOTHING)
 
-    def _after(self, place: _Place, step: str) -> Iterator[_Fact]:
+    def _facts_after(self, place: _Place, step: str) -> Iterator[_Fact]:
         for number, steps, type_ in place.facts:
             if steps[0] == step:
-                yield from self._inside(number, steps[1:], type_)
+                yield from self._expand_fact(number, steps[1:], type_)
 
-    def _inside(self, number: int, steps: tuple[str, ...], type_: Type) -> Iterator[_Fact]:
+    def _expand_fact(self, number: int, steps: tuple[str, ...], type_: Type) -> Iterator[_Fact]:
         """Yield a fact itself, or its fields if it is an object or a list of objects."""
         element = type_.of or type_
         if steps or not element.kind:
@@ -134,24 +143,26 @@ class Masking:
                 yield number, field.path, field.type
 
 
-def _updated(name: str) -> str:
-    """Return the input with the new object for that with the old one, such as ``pod`` for ``oldPod``."""
+def _new_input_name(name: str) -> str:
+    """Return ``pod`` for ``oldPod``, and so on; other names stay as they are."""
     return re.sub("^old([A-Z])", lambda match: match[1].lower(), name)
 
 
 def evenly_masked(inputs: Mapping[str, Any]) -> dict[str, Any]:
     """Return logged inputs in which a field counts as unchanged if only the old object has it masked, as in 0.1.0."""
-    return {name: _unmasked(value, inputs.get(_updated(name))) for name, value in inputs.items()}
+    return {name: _unmask_old(value, inputs.get(_new_input_name(name))) for name, value in inputs.items()}
 
 
-def _unmasked(old: Any, new: Any) -> Any:
+def _unmask_old(old: Any, new: Any) -> Any:
+    """Return the old value with the parts of the new one wherever only the old one is masked."""
     if old is new:
         return old
     if isinstance(old, dict) and isinstance(new, dict):
-        return {name: _unmasked(inner, new.get(name)) for name, inner in old.items()}
+        return {name: _unmask_old(inner, new.get(name)) for name, inner in old.items()}
     if isinstance(old, list) and isinstance(new, list):
-        return [*map(_unmasked, old, new), *old[len(new) :]]
-    return new if set(_are_masks(old)) == {True} and set(_are_masks(new)) == {False} else old
+        return [*map(_unmask_old, old, new), *old[len(new) :]]
+    is_only_old_masked = set(_mask_flags(old)) == {True} and set(_mask_flags(new)) == {False}
+    return new if is_only_old_masked else old
 
 
 def without_masks(value: Any) -> Any:
@@ -164,15 +175,18 @@ def without_masks(value: Any) -> Any:
 
 
 def _is_lost(name: str, value: Any) -> bool:
-    are_masks = set(_are_masks(value))
-    return True in are_masks and (name in _INDIVISIBLE or False not in are_masks)
+    """Whether masking has left nothing of a field that Kubernetes would accept."""
+    are_masks = set(_mask_flags(value))
+    if name in _INDIVISIBLE:
+        return any(are_masks)
+    return are_masks == {True}
 
 
-def _are_masks(value: Any) -> Iterator[bool]:
+def _mask_flags(value: Any) -> Iterator[bool]:
     """Yield for each value that could be a mask whether it is one."""
     if isinstance(value, dict | list):
         for inner in value.values() if isinstance(value, dict) else value:
-            yield from _are_masks(inner)
+            yield from _mask_flags(inner)
     elif value not in (None, "") and not isinstance(value, bool):
         yield isinstance(value, str) and bool(_MASK.fullmatch(value))
 

@@ -35,22 +35,29 @@ class Message:
 def read_verdict(verdict: pb.Verdict) -> Message:
     """Return the verdict; the objects in it are converted to JSON."""
     beyond_admission = {*_NOT_FROM_RULES, *(finding.name for finding in verdict.on_node.findings)}
+    refusals = [finding for finding in verdict.findings if finding.severity == pb.SEVERITY_REFUSED]
+    warnings = [finding for finding in verdict.findings if finding.severity == pb.SEVERITY_WARNING]
     return Message(
-        not is_rejected(verdict),
-        verdict.stage,
-        tuple(one for one in verdict.findings if one.severity == pb.SEVERITY_REFUSED and one.reported),
-        tuple(
-            one for one in verdict.findings if one.severity == pb.SEVERITY_WARNING and one.name not in beyond_admission
-        ),
-        _concluded(verdict.conclusions) if verdict.HasField("conclusions") else {},
-        {
-            name: read(getattr(verdict, at), name, kind, [])
-            for at, (name, kind) in OBJECTS.items()
-            if verdict.HasField(at)
-        },
+        allowed=not is_rejected(verdict),
+        stage=verdict.stage,
+        refusals=tuple(refusal for refusal in refusals if refusal.reported),
+        warnings=tuple(warning for warning in warnings if warning.name not in beyond_admission),
+        conclusions=_read_conclusions(verdict),
+        objects=_read_objects(verdict),
     )
 
 
-def _concluded(conclusions: pb.Conclusions) -> dict[str, Any]:
-    conclusions_json = json_format.MessageToDict(conclusions, always_print_fields_with_no_presence=True)
-    return conclusions_json | {name: json.loads(one.json) for name, one in conclusions.more.items()}
+def _read_conclusions(verdict: pb.Verdict) -> dict[str, Any]:
+    if not verdict.HasField("conclusions"):
+        return {}
+    typed = json_format.MessageToDict(verdict.conclusions, always_print_fields_with_no_presence=True)
+    others = {name: json.loads(conclusion.json) for name, conclusion in verdict.conclusions.more.items()}
+    return typed | others
+
+
+def _read_objects(verdict: pb.Verdict) -> dict[str, Any]:
+    objects = {}
+    for field, (input_name, kind) in OBJECTS.items():
+        if verdict.HasField(field):
+            objects[input_name] = read(getattr(verdict, field), input_name, kind, [])
+    return objects
