@@ -25,7 +25,7 @@ LINE: Final = Limits(size=16 * 1024 * 1024, nodes=1_000_000)
 
 MAX_CASES: Final = 1_000_000
 MAX_MISTAKES: Final = 100
-_SHOWN: Final = 300
+_MAX_QUOTED_CHARS: Final = 300
 
 SCHEMA: Final[dict[str, Any]] = json.loads(files("podlaw.conformance").joinpath("case.schema.json").read_text("utf-8"))
 FACETS: Final = frozenset(SCHEMA["properties"]["expect"]["properties"])
@@ -73,7 +73,8 @@ class Case:
     @property
     def operation(self) -> str:
         """Return the operation, with the subresource after a slash."""
-        operation, subresource = self.input.get("operation", "CREATE"), self.input.get("subresource", "")
+        operation: str = self.input.get("operation", "CREATE")
+        subresource = self.input.get("subresource", "")
         return f"{operation}/{subresource}" if subresource else operation
 
 
@@ -109,37 +110,47 @@ def read_corpus(paths: Iterable[Path]) -> Corpus:
 
     :raises CasesError: if a file cannot be read, a line is not a case, or an id is used twice.
     """
-    found: dict[str, Case] = {}
+    cases_by_id: dict[str, Case] = {}
     errors: list[str] = []
-    sums: list[tuple[str, str]] = []
-    read: set[Path] = set()
-    for name, file in _files(paths, errors):
+    checksums: list[tuple[str, str]] = []
+    real_paths: set[Path] = set()
+
+    for name, file in _find_files(paths, errors):
         checksum = hashlib.sha256()  # while reading, because a pipe can be read only once
-        for case in _cases(name, file, errors, checksum.update):
-            before = found.setdefault(case.id, case)
-            if before is not case:
-                errors.append(f"{case.place}: the id {case.id[:_SHOWN]!r} is that of {before.place}, too")
-            if len(found) > MAX_CASES:
+        for case in _read_file(name, file, errors, checksum.update):
+            first = cases_by_id.setdefault(case.id, case)
+            if first is not case:
+                errors.append(f"{case.place}: the id {case.id[:_MAX_QUOTED_CHARS]!r} is that of {first.place}, too")
+            if len(cases_by_id) > MAX_CASES:
                 raise CasesError([f"{case.place}: more than {MAX_CASES} cases"])
             if len(errors) >= MAX_MISTAKES:
                 raise CasesError([*errors, "and perhaps more"])
-        sums.append((file.name.removesuffix(".gz"), checksum.hexdigest()))
-        read.add(Path(os.path.realpath(file)))
-    if not found and not errors:
+        checksums.append((file.name.removesuffix(".gz"), checksum.hexdigest()))
+        real_paths.add(Path(os.path.realpath(file)))
+
+    if not cases_by_id and not errors:
         errors.append("there is no case in what was given")
     if errors:
         raise CasesError(errors)
-    listing = b"".join(os.fsencode(f"{checksum}  {name}\n") for name, checksum in sorted(sums))
-    is_shipped = read == {file.resolve() for file in shipped_files().values()}
-    return Corpus(list(found.values()), f"sha256:{hashlib.sha256(listing).hexdigest()}", is_shipped)
+
+    is_shipped = real_paths == {file.resolve() for file in shipped_files().values()}
+    return Corpus(list(cases_by_id.values()), _corpus_digest(checksums), is_shipped)
 
 
-def _files(paths: Iterable[Path], errors: list[str]) -> Iterator[tuple[str, Path]]:
+def _corpus_digest(checksums: Iterable[tuple[str, str]]) -> str:
+    """Return the digest of a :class:`Corpus`, from the name and checksum of each file."""
+    listing = "".join(f"{checksum}  {name}\n" for name, checksum in sorted(checksums))
+    return f"sha256:{hashlib.sha256(os.fsencode(listing)).hexdigest()}"
+
+
+def _find_files(paths: Iterable[Path], errors: list[str]) -> Iterator[tuple[str, Path]]:
     """Yield each file with the name by which a command finds it again."""
     for path in paths:
-        if inside := sorted(path.glob("*.jsonl")) or sorted(path.glob("*.jsonl.gz")):
-            yield from ((str(file), file) for file in inside)
-        elif shipped := _shipped(path):
+        folder_files = sorted(path.glob("*.jsonl")) or sorted(path.glob("*.jsonl.gz"))
+        if folder_files:
+            for file in folder_files:
+                yield str(file), file
+        elif shipped := _find_shipped(path):
             yield from shipped
         elif path.is_dir():
             errors.append(f"{path}: has no .jsonl file")
@@ -149,67 +160,97 @@ def _files(paths: Iterable[Path], errors: list[str]) -> Iterator[tuple[str, Path
             yield str(path), path
 
 
-def _shipped(path: Path) -> list[tuple[str, Path]]:
+def _find_shipped(path: Path) -> list[tuple[str, Path]]:
+    """Return all shipped files for the path ``shipped``, or one for a path such as ``shipped/qos.jsonl``."""
     if path.parts[:1] != (SHIPPED,) or path.is_file():
         return []
     return [(name, file) for name, file in shipped_files().items() if str(path) in (SHIPPED, name)]
 
 
-def _cases(name: str, file: Path, errors: list[str], on_line: Callable[[bytes], None]) -> Iterator[Case]:
-    is_checked = name != str(file)  # podlaw's tests check the shipped cases, which takes longer than to read them
+def _read_file(name: str, file: Path, errors: list[str], on_line: Callable[[bytes], None]) -> Iterator[Case]:
+    """Yield the cases in a file, and add its problems to ``errors``. ``on_line`` gets every line as it is."""
+    is_shipped = name != str(file)  # all other files are named by their paths
     try:
-        with gzip.open(file) if file.suffix == ".gz" else file.open("rb") as stream:
-            number = 0
-            while line := stream.readline(LINE.size + 2):
-                number += 1
-                on_line(line)
-                text = _KUBECTL_PREFIX.sub(b"", line, count=1)
-                if text.strip() and not _LOG_LINE.match(text):
-                    yield from _case(text, name, number, errors, is_checked=is_checked)
-                if len(line) > LINE.size + 1:
-                    return  # the start of the next line is unknown
+        for number, line in enumerate(_read_lines(file), start=1):
+            on_line(line)
+            text = _KUBECTL_PREFIX.sub(b"", line, count=1)
+            if not text.strip() or _LOG_LINE.match(text):
+                continue
+            if case := _parse_case(text, name, number, errors, is_shipped=is_shipped):
+                yield case
     except OSError as error:
         errors.append(f"{name}: {error.strerror or error}")
     except (EOFError, zlib.error) as error:
         errors.append(f"{name}: cannot be decompressed: {error}")
 
 
-def _case(line: bytes, file: str, number: int, errors: list[str], *, is_checked: bool) -> Iterator[Case]:
+def _read_lines(file: Path) -> Iterator[bytes]:
+    """Yield the lines of a file. A line that is too long is cut off, and ends the reading."""
+    max_length = LINE.size + len(b"\n")
+    with gzip.open(file) if file.suffix == ".gz" else file.open("rb") as stream:
+        while line := stream.readline(max_length + 1):
+            yield line
+            if len(line) > max_length:
+                return  # the start of the next line is unknown
+
+
+def _parse_case(line: bytes, file: str, number: int, errors: list[str], *, is_shipped: bool) -> Case | None:
+    """Return the case in a line; if it is invalid, add the reason to ``errors`` and return None."""
     try:
-        value = decode(line, LINE)
+        fields = decode(line, LINE)
     except ManifestError as error:
         errors.append(f"{file}:{number}: {error.message}")
-        return
-    if "auditID" in value:
+        return None
+    if "auditID" in fields:
         raise CasesError([f"{file}: this is an audit log: make cases of it with `podlaw cases record --audit-log`"])
-    wrong = None if is_checked else next(_VALIDATOR.iter_errors(value), None)
-    if wrong is not None:
-        place = ".".join(map(str, wrong.absolute_path)) or "the case"
-        text = unknown_tag(wrong.instance) if place.startswith("tags.") else wrong.message[:_SHOWN]
-        errors.append(f"{file}:{number}: {place}: {text}")
-        return
-    inputs = evenly_masked(value["input"]) if "time" in value else value["input"]
-    tags = frozenset((*value.get("tags", ()), *(() if is_checked else tags_of(inputs, value["expect"]))))
-    time, note = value.get("time", ""), value.get("note", "")
-    yield Case(
-        id=value["id"],
-        kubernetes=value["kubernetes"],
+
+    # Checking a case takes longer than reading it, so the shipped ones are left to podlaw's tests.
+    problem = "" if is_shipped else _schema_error(fields)
+    if problem:
+        errors.append(f"{file}:{number}: {problem}")
+        return None
+
+    inputs = fields["input"]
+    is_from_decision_log = "time" in fields
+    if is_from_decision_log:
+        inputs = evenly_masked(inputs)
+
+    tags = list(fields.get("tags", ()))
+    if not is_shipped:
+        tags += tags_of(inputs, fields["expect"])
+
+    return Case(
+        id=fields["id"],
+        kubernetes=fields["kubernetes"],
         input=inputs,
-        expect=value["expect"],
+        expect=fields["expect"],
         file=file,
         line=number,
-        time=time,
-        tags=tags,
-        note=note,
+        time=fields.get("time", ""),
+        tags=frozenset(tags),
+        note=fields.get("note", ""),
     )
+
+
+def _schema_error(fields: dict[str, Any]) -> str:
+    """Describe the first place where a case violates the schema; "" if it is valid."""
+    error = next(_VALIDATOR.iter_errors(fields), None)
+    if error is None:
+        return ""
+
+    place = ".".join(map(str, error.absolute_path)) or "the case"
+    if place.startswith("tags."):
+        return f"{place}: {unknown_tag(error.instance)}"
+    return f"{place}: {error.message[:_MAX_QUOTED_CHARS]}"
 
 
 def unknown_tag(tag: object) -> str:
     """Return the message for a tag that is neither known nor the user's own."""
     known = ", ".join(sorted(TAGS))
-    return f"the tag {repr(tag)[:_SHOWN]} is unknown; expected one of {known}, or x-NAME that a case lists"
+    return f"the tag {repr(tag)[:_MAX_QUOTED_CHARS]} is unknown; expected one of {known}, or x-NAME that a case lists"
 
 
 def in_shard(case: Case, shard: int, shards: int) -> bool:
     """Whether a case belongs to a shard, counted from 1; this depends only on its id."""
-    return int.from_bytes(hashlib.sha256(case.id.encode()).digest()[:8], "big") % shards == shard - 1
+    id_hash = hashlib.sha256(case.id.encode()).digest()
+    return int.from_bytes(id_hash[:8], "big") % shards == shard - 1

@@ -27,14 +27,17 @@ class Profile:
         return next((facets for prefix, facets in self.facets_by_prefix.items() if case.id.startswith(prefix)), ())
 
 
-def _profile(name: str, entries: Mapping[str, Any]) -> Profile:
+def _read_profile(name: str, entries: Mapping[str, Any]) -> Profile:
     parts = [entries[part] for part in entries[name].get("includes", [name])]
     rules: set[tuple[str, str]] = set()
     for part in parts:
         for file, names in part["rules"].items():
-            rules.update((file, one) for one in ([""] if names == "all" else names))
+            if names == "all":
+                rules.add((file, ""))
+            else:
+                rules.update((file, rule) for rule in names)
     return Profile(name, {part["prefix"]: tuple(part["facets"]) for part in parts}, frozenset(rules))
 
 
 _ENTRIES: Final = yaml.safe_load(files("podlaw.conformance").joinpath("profiles.yaml").read_text("utf-8"))
-PROFILES: Final = {name: _profile(name, _ENTRIES) for name in _ENTRIES}
+PROFILES: Final = {name: _read_profile(name, _ENTRIES) for name in _ENTRIES}

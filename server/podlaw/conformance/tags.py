@@ -36,7 +36,7 @@ _INPUTS: Final = {
     "assumed-usage": ("assumedUsage",),
     "feature-gates": ("kubeletConfig", "featureGates"),
 }
-_OF_ADMISSION: Final = frozenset({"limit-ranges", "quotas", "volume-claims", "updates"})
+_ADMISSION_TAGS: Final = frozenset({"limit-ranges", "quotas", "volume-claims", "updates"})
 """The features that the facet ``admission`` shows by itself."""
 
 _POD_FIELDS: Final = {"pod-level-resources": "resources", "overhead": "overhead"}
@@ -45,13 +45,13 @@ _AMOUNT_LISTS: Final = frozenset(
     | {"min", "max", "default", "defaultRequest", "maxLimitRequestRatio"}
 )
 _PLAIN_AMOUNT: Final = re.compile(r"\d{1,15}m?|\d{1,12}(k|Ki)|\d{1,9}Mi?|\d{1,6}Gi?|\d{1,3}Ti?", re.ASCII)
-_STATIC: Final = ("kubernetes.io/config.mirror", "kubernetes.io/config.source")
+_STATIC_POD_ANNOTATIONS: Final = ("kubernetes.io/config.mirror", "kubernetes.io/config.source")
 _MAX_USER_PRIORITY: Final = 1_000_000_000
 
 
 def tags_of(given: Mapping[str, Any], expect: Mapping[str, Any]) -> list[str]:
     """Return the sorted tags for the input and the answers of a case; the input can be damaged."""
-    checked = set(_checked(expect))
+    checked = set(_checked_parts(expect))
     tags = {tag for tag, facets in _CHECKS.items() if not checked.isdisjoint(facets)}
     tags |= {tag for tag, path in _INPUTS.items() if at(given, path)}
     if given.get("operation") == "UPDATE":
@@ -59,44 +59,51 @@ def tags_of(given: Mapping[str, Any], expect: Mapping[str, Any]) -> list[str]:
     if given.get("subresource") == "resize":
         tags.add("resize")
     for pod in (given.get("pod"), given.get("oldPod"), *items_at(given, "nodePods")):
-        tags.update(_of_pod(pod))
+        tags.update(_pod_tags(pod))
     for name, value in given.items():
         if name not in ("summary", "summaryAfterReclaim", "steps"):
-            tags.update(_of_amounts(value))
+            tags.update(_nested_amount_tags(value))
     return sorted(tags)
 
 
 def facets_showing(tag: str, expect: Mapping[str, Any], compared: Collection[str]) -> list[str]:
     """Return those of the compared facets of a case that say something about one of its tags."""
     if tag in _CHECKS:
-        return [facet for facet in compared if not set(_checked({facet: expect[facet]})).isdisjoint(_CHECKS[tag])]
+        return [facet for facet in compared if not set(_checked_parts({facet: expect[facet]})).isdisjoint(_CHECKS[tag])]
     if expect.keys() <= set(compared):
         return list(compared)
     # The feature may matter only to a facet that was left out.
-    return ["admission"] if tag in _OF_ADMISSION and "admission" in compared else []
+    return ["admission"] if tag in _ADMISSION_TAGS and "admission" in compared else []
 
 
-def _checked(expect: Mapping[str, Any]) -> Iterator[str]:
+def _checked_parts(expect: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the facets that a case expects, and the parts of ``onNode``, named as in ``_CHECKS``."""
     yield from expect
     yield from (f"onNode.{part}" for part in _fields(expect.get("onNode")))
     for container in _fields(at(expect, ("onNode", "containers"))).values():
         yield from (f"onNode.containers.{part}" for part in _fields(container))
 
 
-def _of_pod(pod: Any) -> Iterator[str]:
+def _pod_tags(pod: Any) -> Iterator[str]:
     spec = _fields(at(pod, ("spec",)))
     yield from (tag for tag, field in _POD_FIELDS.items() if spec.get(field) is not None)
     for container in items_at(spec, "initContainers"):
         yield "sidecars" if text_at(container, "restartPolicy") == "Always" else "init-containers"
     if _is_resizing(pod):
         yield "resize"
+    if _is_critical(pod):
+        yield "critical-pods"
+
+
+def _is_critical(pod: Any) -> bool:
+    """Whether a Pod has a system priority, or is a static or mirror Pod."""
+    spec = _fields(at(pod, ("spec",)))
     priority = spec.get("priority")
-    if (
+    return (
         (isinstance(priority, int) and priority > _MAX_USER_PRIORITY)
         or text_at(spec, "priorityClassName").startswith("system-")
-        or any(at(pod, ("metadata", "annotations", name)) not in (None, "api") for name in _STATIC)
-    ):
-        yield "critical-pods"
+        or any(at(pod, ("metadata", "annotations", name)) not in (None, "api") for name in _STATIC_POD_ANNOTATIONS)
+    )
 
 
 def _is_resizing(pod: Any) -> bool:
@@ -111,25 +118,26 @@ def _is_resizing(pod: Any) -> bool:
         }
         for container in items_at(status, statuses):
             amounts = at(container, ("allocatedResources",)), at(container, ("resources", "requests"))
-            if any(held and held != requests.get(text_at(container, "name")) for held in amounts):
+            if any(reported and reported != requests.get(text_at(container, "name")) for reported in amounts):
                 return True
     return False
 
 
-def _of_amounts(value: Any) -> Iterator[str]:
+def _nested_amount_tags(value: Any) -> Iterator[str]:
+    """Yield the tags of all amounts in a JSON value, at any depth."""
     for item in items_at(value):
-        yield from _of_amounts(item)
+        yield from _nested_amount_tags(item)
     for key, inner in _fields(value).items():
         if key in _AMOUNT_LISTS and isinstance(inner, dict):
             for resource, amount in inner.items():
-                yield from _of_amount(resource, amount)
+                yield from _amount_tags(resource, amount)
         elif key == "sizeLimit":
-            yield from _of_amount("", inner)
+            yield from _amount_tags("", inner)
         elif isinstance(inner, dict | list):
-            yield from _of_amounts(inner)
+            yield from _nested_amount_tags(inner)
 
 
-def _of_amount(resource: str, amount: Any) -> Iterator[str]:
+def _amount_tags(resource: str, amount: Any) -> Iterator[str]:
     is_plain = isinstance(amount, str) and _PLAIN_AMOUNT.fullmatch(amount)
     if not is_plain or (amount.endswith("m") and not resource.endswith("cpu")):
         yield "unusual-quantities"
