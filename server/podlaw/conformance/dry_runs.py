@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections.abc import Mapping
+from collections.abc import Container, Mapping
 from dataclasses import replace
 from typing import Any, Final
 
@@ -23,7 +23,7 @@ _VALIDATIONS: Final = {
     "limitRangeValidation": ("limitRanges", LIMIT_RANGES),
     "resourceQuotaValidation": ("resourceQuotas", QUOTAS),
 }
-_ADMISSION: Final = frozenset({"admission", "qosClass"})
+_ADMISSION_FACETS: Final = frozenset({"admission", "qosClass"})
 _MISSING_CLASS: Final = re.compile(r"is forbidden: (no PriorityClass with name|the integer value of priority)")
 _ATTEMPTS: Final = 4
 
@@ -32,7 +32,7 @@ class DryRuns:
     """Asks a cluster for the facets that its responses show."""
 
     def __init__(self, cluster: Connection, ask: Ask) -> None:
-        """Take the cluster, and the rules that tell whether the order of limits matters."""
+        """``ask`` evaluates podlaw's rules, only to find out whether the order of the limits matters to a case."""
         self._cluster = cluster
         self._ask = ask
         self._namespace = ScratchNamespace(cluster)
@@ -40,7 +40,7 @@ class DryRuns:
     def outcome(self, case: Case, facets: list[str]) -> CaseResult:
         """Return the result of a case; raise :class:`TargetError` if the cluster cannot be used."""
         try:
-            return self._outcome(case, facets)
+            return self._replay(case, facets)
         except NotComparableError as error:
             return CaseResult(case, [], skipped=str(error))
         except ClusterError as error:
@@ -53,44 +53,56 @@ class DryRuns:
         except ClusterError as error:
             raise TargetError(str(error)) from None
 
-    def _outcome(self, case: Case, facets: list[str]) -> CaseResult:
+    def _replay(self, case: Case, facets: list[str]) -> CaseResult:
         if case.operation != "CREATE" or case.input.get("stored"):
             raise NotComparableError("it needs a stored Pod or claim")
+
         inputs = without_masks(case.input)
-        answers: dict[str, Any] = {facet: self._validate(inputs, facet) for facet in facets if facet in _VALIDATIONS}
-        if _ADMISSION.intersection(facets):
-            is_admitted, response = self._create(inputs)
-            admission = admitted_facets(response) if is_admitted else {"admission": rejection(response)}
-            if admission["admission"] is None:
-                asked = [facet for facet in facets if facet in _ADMISSION or facet in answers]
-                return compared(case, asked, answers, text_at(response, "message"))
-            if inputs != case.input and is_about_other_fields(response):
-                raise NotComparableError("it is invalid without its masked fields")
-            answers |= admission
-            parts = certain_parts(answers["admission"], [inputs], case.kubernetes, self._ask)
-            visible = {part: value for part, value in case.expect.get("admission", {}).items() if part in parts}
-            case = replace(case, expect=case.expect | {"admission": visible})
-        if answers.keys().isdisjoint(facets):
-            raise NotComparableError("a dry run shows none of its facets")
-        return compared(case, [facet for facet in facets if facet in answers], answers)
+        validations = {facet: self._validate(inputs, facet) for facet in facets if facet in _VALIDATIONS}
+        if _ADMISSION_FACETS.isdisjoint(facets):
+            return _compare_answered(case, facets, validations)
+
+        is_admitted, response = self._create(inputs)
+        if is_admitted:
+            answers = admitted_facets(response)
+        elif admission := rejection(response):
+            answers = {"admission": admission}
+        else:
+            # Something else has rejected it, such as a webhook: the case fails with that message.
+            attempted = [facet for facet in facets if facet in _ADMISSION_FACETS or facet in validations]
+            return compared(case, attempted, validations, error=text_at(response, "message"))
+
+        had_masks = inputs != case.input
+        if had_masks and is_about_other_fields(response):
+            raise NotComparableError("it is invalid without its masked fields")
+
+        parts = certain_parts(answers["admission"], [inputs], case.kubernetes, self._ask)
+        return _compare_answered(_keep_admission_parts(case, parts), facets, validations | answers)
 
     def _validate(self, inputs: Mapping[str, Any], facet: str) -> list[list[Any]]:
-        key, resource = _VALIDATIONS[facet]
+        """Return the cluster's errors for each LimitRange or each ResourceQuota of a case."""
+        input_name, resource = _VALIDATIONS[facet]
         self._namespace.prepare({})
-        errors: list[list[Any]] = []
-        for limit in inputs.get(key, ()):
-            is_valid, response = self._cluster.try_to_create(relocated(limit), self._namespace.name, resource)
-            errors.append([] if is_valid else at(rejection(response), ("errors",)) or [text_at(response, "message")])
-        return errors
+        return [self._errors_of(limit, resource) for limit in inputs.get(input_name, ())]
+
+    def _errors_of(self, limit: Mapping[str, Any], resource: Resource) -> list[Any]:
+        is_valid, response = self._cluster.try_to_create(relocated(limit), self._namespace.name, resource)
+        if is_valid:
+            return []
+        return at(rejection(response), ("errors",)) or [text_at(response, "message")]
 
     def _create(self, inputs: Mapping[str, Any]) -> tuple[bool, Any]:
+        """Try to create the Pod or claim under the case's limits. Return whether it is admitted, and the response."""
         self._check_runtime_class(inputs)
-        key, resource = ("pod", PODS) if "pod" in inputs else ("persistentVolumeClaim", _CLAIMS)
-        manifest = relocated(inputs.get(key, {}))
-        for field in ("serviceAccountName", "serviceAccount"):  # the namespace has only the default account
-            if text_at(manifest, "spec", field):
-                manifest = changed(manifest, ("spec", field), None)
+        if "pod" in inputs:
+            resource = PODS
+            manifest = _for_scratch_namespace(inputs["pod"])
+        else:
+            resource = _CLAIMS
+            manifest = _for_scratch_namespace(inputs.get("persistentVolumeClaim", {}))
         self._namespace.prepare(inputs)
+
+        # The quota controller can overwrite the case's usage at any moment, which spoils the attempt.
         for _ in range(_ATTEMPTS):
             is_admitted, response = self._cluster.try_to_create(manifest, self._namespace.name, resource)
             if _MISSING_CLASS.search(text_at(response, "message")):
@@ -101,15 +113,43 @@ class DryRuns:
         raise ClusterError("something else in the cluster adds or changes the limits of scratch namespaces")
 
     def _check_runtime_class(self, inputs: Mapping[str, Any]) -> None:
-        """Classes affect all namespaces, so they are never created."""
-        name, recorded = text_at(inputs, "pod", "spec", "runtimeClassName"), inputs.get("runtimeClass")
-        if recorded is None and (name or at(inputs, ("pod", "spec", "overhead"))):
+        """Skip a case whose RuntimeClass the cluster lacks. Classes affect all namespaces, so none is created."""
+        name = text_at(inputs, "pod", "spec", "runtimeClassName")
+        overhead = at(inputs, ("pod", "spec", "overhead"))
+        recorded = inputs.get("runtimeClass")
+        if recorded is None and (name or overhead):
             raise NotComparableError("it was recorded without the RuntimeClass plugin")
         if not name:
             return
+
         try:
             stored = json.loads(self._cluster.one(CLASS_RESOURCES["RuntimeClass"], name))
         except NotFoundError:
             stored = None
-        if any(at(stored, path) != at(recorded, path) for path in (("metadata", "name"), ("overhead",))):
-            raise NotComparableError("the cluster lacks its RuntimeClass")
+        for path in (("metadata", "name"), ("overhead",)):
+            if at(stored, path) != at(recorded, path):
+                raise NotComparableError("the cluster lacks its RuntimeClass")
+
+
+def _for_scratch_namespace(original: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a copy of an object that fits a scratch namespace, which has only the default service account."""
+    manifest = relocated(original)
+    for field in ("serviceAccountName", "serviceAccount"):
+        if text_at(manifest, "spec", field):
+            manifest = changed(manifest, ("spec", field), None)
+    return manifest
+
+
+def _keep_admission_parts(case: Case, parts: Container[str]) -> Case:
+    """Return a copy of a case that expects only these parts of the facet ``admission``."""
+    recorded = case.expect.get("admission", {})
+    admission = {part: value for part, value in recorded.items() if part in parts}
+    return replace(case, expect=case.expect | {"admission": admission})
+
+
+def _compare_answered(case: Case, facets: list[str], answers: Mapping[str, Any]) -> CaseResult:
+    """Compare the facets that the cluster has answered, and ignore the others."""
+    answered_facets = [facet for facet in facets if facet in answers]
+    if not answered_facets:
+        raise NotComparableError("a dry run shows none of its facets")
+    return compared(case, answered_facets, answers)

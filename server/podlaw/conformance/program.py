@@ -28,7 +28,7 @@ class Program:
     """A program that answers cases; it is started again after each crash, timeout or invalid line."""
 
     def __init__(self, command: Sequence[str], seconds: float) -> None:
-        """Take the command, and the time for each case, which includes the start."""
+        """``seconds`` is the time limit for each case, and includes the start of the program."""
         self._command = command
         self._seconds = seconds
         self._process: subprocess.Popen[bytes] | None = None
@@ -39,17 +39,20 @@ class Program:
         """Return the result of a case; raise :class:`TargetError` if the program does not work at all."""
         if self._failures >= MAX_FAILURES:
             raise TargetError(f"{self._command[0]} failed on {MAX_FAILURES} cases in a row")
+
         needs_masks = case.operation != "CREATE" or "warnings" in facets  # both depend on fields that no rule reads
         inputs = case.input if needs_masks else without_masks(case.input)
         request = {"id": case.id, "kubernetes": case.kubernetes, "input": inputs, "facets": facets}
         try:
-            answer = _answer(self._exchange(encode(request) + b"\n"), case)
+            answer = _parse_answer(self._exchange(encode(request) + b"\n"), case)
         except _ProtocolError as error:
             self._failures += 1
             self.close(0)
             return compared(case, facets, {}, f"the program {error}")
+
         self._failures = 0
-        return compared(case, facets, answer.get("expect") or {}, str(answer.get("error") or "the answer lacks it"))
+        reason = str(answer.get("error") or "the answer lacks it")
+        return compared(case, facets, answer.get("expect") or {}, reason)
 
     def close(self, grace: float = 2) -> None:
         """Close the input of the program, wait up to ``grace`` seconds, then kill its process group."""
@@ -76,29 +79,38 @@ class Program:
 
     def _exchange(self, request: bytes) -> bytes:
         """Write and read at the same time, so that a full pipe cannot outlast the time limit."""
-        process = self._process = self._process or self._start()
+        if self._process is None:
+            self._process = self._start()
+        process = self._process
         stdin, stdout = (stream.fileno() for stream in (process.stdin, process.stdout) if stream)
         os.set_blocking(stdin, False)
-        deadline, unsent = time.monotonic() + self._seconds, memoryview(request)
+
+        deadline = time.monotonic() + self._seconds
+        unsent = memoryview(request)
         while unsent or b"\n" not in self._output:
             if (seconds := deadline - time.monotonic()) <= 0:
                 raise _ProtocolError(f"took more than {self._seconds:g} s (it must flush each line; see --timeout)")
             readable, writable, _ = select.select([stdout], [stdin] if unsent else [], [], seconds)
-            try:
-                unsent = unsent[os.write(stdin, unsent) :] if writable else unsent
-            except BrokenPipeError:
-                raise _ProtocolError(_ending(process)) from None
+
+            if writable:
+                try:
+                    written = os.write(stdin, unsent)
+                except BrokenPipeError:
+                    raise _ProtocolError(_describe_end(process)) from None
+                unsent = unsent[written:]
+
             if readable:
                 if not (chunk := os.read(stdout, _CHUNK)):
-                    raise _ProtocolError(_ending(process))
+                    raise _ProtocolError(_describe_end(process))
                 self._output += chunk
             if len(self._output) > LINE.size:
                 raise _ProtocolError(f"wrote more than {LINE.size >> 20} MiB")
+
         line, self._output = self._output.split(b"\n", 1)
         return bytes(line)
 
 
-def _ending(process: "subprocess.Popen[bytes]") -> str:
+def _describe_end(process: "subprocess.Popen[bytes]") -> str:
     try:
         status = process.wait(2)
     except subprocess.TimeoutExpired:
@@ -106,7 +118,7 @@ def _ending(process: "subprocess.Popen[bytes]") -> str:
     return f"crashed with signal {-status}" if status < 0 else f"exited with status {status}"
 
 
-def _answer(line: bytes, case: Case) -> dict[str, Any]:
+def _parse_answer(line: bytes, case: Case) -> dict[str, Any]:
     with suppress(ManifestError):
         answer = decode(line, LINE)
         if answer.get("id") == case.id and isinstance(answer.get("expect"), dict | None):

@@ -83,7 +83,8 @@ def compared(case: Case, facets: list[str], answers: Mapping[str, Any], error: s
 
 def evaluated(case: Case, facets: list[str], ask: Ask, call: Call | None = None) -> CaseResult:
     """Return the result of a case with the verdicts of ``ask``, and the responses of ``call`` for whole calls."""
-    outcome, question = CaseResult(case, facets), Question(case.input, case.kubernetes, ask, call)
+    outcome = CaseResult(case, facets)
+    question = Question(case.input, case.kubernetes, ask, call)
     for facet in facets:
         _answer(outcome, facet, question)
     return outcome

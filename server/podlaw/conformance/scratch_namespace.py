@@ -71,7 +71,8 @@ class ScratchNamespace:
 
     def close(self) -> None:
         """Delete the namespace; raise :class:`ClusterError` with its name if that fails."""
-        self._limits, self._versions = None, {}
+        self._limits = None
+        self._versions = {}
         if not self.name:
             return
         try:
@@ -88,18 +89,23 @@ class ScratchNamespace:
         self._write("POST", resource.path(self.name), manifest)
 
     def _write(self, method: str, path: str, manifest: Mapping[str, Any]) -> None:
+        """Store the namespace or one of its limits; remember the version of a limit for :meth:`is_unchanged`."""
         code, data = self._cluster.send(method, path, {}, manifest)
-        answer, is_limit = _json(data), path != NAMESPACES.path()
-        if code >= HTTPStatus.MULTIPLE_CHOICES:
-            self._limits = None
-            is_invalid = field_errors(answer) or code in (HTTPStatus.BAD_REQUEST, HTTPStatus.CONFLICT)
-            if is_limit and (is_invalid or " quota: " in text_at(answer, "message")):
-                raise NotComparableError("a cluster cannot store these limits")
-            if not is_limit and code < HTTPStatus.INTERNAL_SERVER_ERROR:
-                self.name = ""
-            raise ClusterError(f"cannot prepare a scratch namespace: {_message(code, data)}")
-        if is_limit:
-            self._versions[text_at(answer, "metadata", "uid")] = text_at(answer, "metadata", "resourceVersion")
+        answer = _json(data)
+        is_limit = path != NAMESPACES.path()
+        if code < HTTPStatus.MULTIPLE_CHOICES:
+            if is_limit:
+                self._versions[text_at(answer, "metadata", "uid")] = text_at(answer, "metadata", "resourceVersion")
+            return
+
+        self._limits = None
+        is_invalid = field_errors(answer) or code in (HTTPStatus.BAD_REQUEST, HTTPStatus.CONFLICT)
+        is_rejected_by_quota = " quota: " in text_at(answer, "message")
+        if is_limit and (is_invalid or is_rejected_by_quota):
+            raise NotComparableError("a cluster cannot store these limits")
+        if not is_limit and code < HTTPStatus.INTERNAL_SERVER_ERROR:
+            self.name = ""  # the namespace was not created, so there is nothing to delete
+        raise ClusterError(f"cannot prepare a scratch namespace: {_message(code, data)}")
 
 
 def _json(data: bytes) -> Any:
