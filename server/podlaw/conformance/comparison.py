@@ -11,11 +11,11 @@ from decimal import Decimal
 from itertools import groupby, zip_longest
 from typing import Any, Final
 
-_CLOSE: Final = 1e-6
-_KEEPS_ORDER: Final = 12
+_RELATIVE_TOLERANCE: Final = 1e-6
+_MAX_STABLY_SORTED: Final = 12
 """Kubernetes' sort keeps the order of equal pods up to this number of pods; beyond it, their order is undefined."""
 
-_ANNOTATION: Final = "LimitRanger plugin set: "
+_ANNOTATION_PREFIX: Final = "LimitRanger plugin set: "
 _ABSENT: Final = "(absent)"
 _AMOUNTS: Final = ("requests", "limits", "memoryVolumes")
 
@@ -35,8 +35,8 @@ def differences(facet: str, recorded: Any, answered: Any, expect: Mapping[str, A
     In ``admission``, ``steps``, ``onNode`` and ``evictionOrder``, only the recorded parts are compared.
     """
     try:
-        same = _NORMAL.get(facet, _as_it_is)
-        return list(differing_paths(facet, *same(recorded, answered, expect)))
+        normalize = _NORMALIZERS.get(facet, _keep_unchanged)
+        return list(differing_paths(facet, *normalize(recorded, answered, expect)))
     except (AttributeError, LookupError, StopIteration, TypeError, ValueError):  # an answer of another shape
         return [Difference(facet, _text(recorded), _text(answered))]
 
@@ -45,19 +45,19 @@ def differing_paths(place: str, recorded: Any, answered: Any, by_element: bool =
     """Yield where two JSON values differ. Lists of different lengths differ as a whole, unless ``by_element``."""
     if isinstance(recorded, dict) and isinstance(answered, dict):
         for key in sorted(recorded.keys() | answered.keys()):
-            inner = f"{place}.{key}" if place else key
-            yield from differing_paths(inner, recorded.get(key, _ABSENT), answered.get(key, _ABSENT), by_element)
+            path = f"{place}.{key}" if place else key
+            yield from differing_paths(path, recorded.get(key, _ABSENT), answered.get(key, _ABSENT), by_element)
     elif isinstance(recorded, list) and isinstance(answered, list) and (by_element or len(recorded) == len(answered)):
-        for number, (one, other) in enumerate(zip_longest(recorded, answered, fillvalue=_ABSENT)):
-            yield from differing_paths(f"{place}[{number}]", one, other, by_element)
-    elif not _same(recorded, answered):
+        for number, (expected, actual) in enumerate(zip_longest(recorded, answered, fillvalue=_ABSENT)):
+            yield from differing_paths(f"{place}[{number}]", expected, actual, by_element)
+    elif not _is_equal(recorded, answered):
         yield Difference(place, _text(recorded), _text(answered))
 
 
-def _same(recorded: Any, answered: Any) -> bool:
+def _is_equal(recorded: Any, answered: Any) -> bool:
     if isinstance(recorded, float | Decimal) or isinstance(answered, float | Decimal):
         numbers = isinstance(recorded, int | float | Decimal) and isinstance(answered, int | float | Decimal)
-        return numbers and math.isclose(float(recorded), float(answered), rel_tol=_CLOSE)
+        return numbers and math.isclose(float(recorded), float(answered), rel_tol=_RELATIVE_TOLERANCE)
     return type(recorded) is type(answered) and bool(recorded == answered)
 
 
@@ -67,37 +67,48 @@ def _text(value: Any) -> str:
 
 Pair = tuple[Any, Any]
 Normal = Callable[[Any, Any, Mapping[str, Any]], Pair]
+"""A normalizer: it rewrites the recorded and the answered value of a facet so that equivalent ones become equal.
+
+Its third argument holds all recorded facets of the case.
+"""
 
 
-def _as_it_is(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
+def _keep_unchanged(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
     return recorded, answered
 
 
-def _unordered(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
-    return _multiset(recorded), _multiset(answered)
+def _ignore_order(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
+    return _sort_as_json(recorded), _sort_as_json(answered)
 
 
-def _multiset(items: Iterable[Any]) -> list[Any]:
+def _sort_as_json(items: Iterable[Any]) -> list[Any]:
     return sorted(items, key=lambda item: json.dumps(item, sort_keys=True, default=str))
 
 
 def _clauses(text: str) -> Any:
     """Return the clauses of an annotation, sorted, each with its sorted resources."""
-    if not text.startswith(_ANNOTATION):
+    if not text.startswith(_ANNOTATION_PREFIX):
         return text
-    clauses = []
-    for clause in text.removeprefix(_ANNOTATION).split("; "):
-        what = next((word for word in (" request for ", " limit for ") if word in clause), "")
-        resources, _, subject = clause.partition(what) if what else (clause, "", "")
-        clauses.append([sorted(resources.split(", ")) if what else resources, what, subject])
-    return _multiset(clauses)
+    clauses = text.removeprefix(_ANNOTATION_PREFIX).split("; ")
+    return _sort_as_json(_split_clause(clause) for clause in clauses)
 
 
-def _admission(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
+def _split_clause(clause: str) -> list[Any]:
+    """Split a clause such as ``memory, cpu request for container app``, and sort its resources."""
+    for separator in (" request for ", " limit for "):
+        if separator in clause:
+            resources, _, container = clause.partition(separator)
+            return [sorted(resources.split(", ")), separator, container]
+    return [clause, "", ""]
+
+
+def _normalize_admission(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
     if any(isinstance(error, dict) and not error["type"] for error in recorded.get("errors", ())):
         errors = [error | {"type": ""} if isinstance(error, dict) else error for error in answered["errors"]]
         answered = answered | {"errors": errors}  # the short answer of the service has no types
-    pair = _admitted(recorded, recorded), _admitted(answered, recorded)
+    pair = _admission_parts(recorded, recorded), _admission_parts(answered, recorded)
+
+    # If one side reports equal errors only once, as an API server does, drop the duplicates of both.
     if recorded.get("distinctErrors") or answered.get("distinctErrors"):
         for parts in pair:
             parts.pop("distinctErrors", None)
@@ -105,80 +116,85 @@ def _admission(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
     return pair
 
 
-def _admitted(value: Any, recorded: Any) -> dict[str, Any]:
+def _admission_parts(value: Any, recorded: Any) -> dict[str, Any]:
     """Return the parts that were recorded."""
     parts = {key: value[key] for key in recorded if key in value}
     if "errors" in parts:
-        parts["errors"] = _multiset(parts["errors"])
+        parts["errors"] = _sort_as_json(parts["errors"])
     if "annotation" in parts:
         parts["annotation"] = _clauses(parts["annotation"])
     return parts
 
 
-def _injection(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
+def _normalize_injection(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
     return (
         {"resources": recorded["resources"], "annotation": _clauses(recorded["annotation"])},
         {"resources": answered.get("resources"), "annotation": _clauses(answered.get("annotation", ""))},
     )
 
 
-def _validation(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
-    return [_multiset(errors) for errors in recorded], [_multiset(errors) for errors in answered]
+def _normalize_validation(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
+    return [_sort_as_json(errors) for errors in recorded], [_sort_as_json(errors) for errors in answered]
 
 
-def _ties(expect: Mapping[str, Any]) -> dict[str, str]:
+def _tie_names(expect: Mapping[str, Any]) -> dict[str, str]:
     """Return the name of the tie for each pod whose order is undefined."""
-    if len(expect.get("ranking", ())) <= _KEEPS_ORDER:
+    if len(expect.get("ranking", ())) <= _MAX_STABLY_SORTED:
         return {}
     return {pod: f"one of {', '.join(sorted(tie))}" for tie in expect.get("rankingTies", ()) for pod in tie}
 
 
-def _ranking(recorded: Any, answered: Any, expect: Mapping[str, Any]) -> Pair:
-    ties = _ties({**expect, "ranking": recorded})
+def _normalize_ranking(recorded: Any, answered: Any, expect: Mapping[str, Any]) -> Pair:
+    ties = _tie_names({**expect, "ranking": recorded})
     if not ties or sorted(recorded) != sorted(answered):
         return recorded, answered
     return [ties.get(pod, pod) for pod in recorded], [ties.get(pod, pod) for pod in answered]
 
 
-def _evicted(recorded: Any, answered: Any, expect: Mapping[str, Any]) -> Pair:
-    ties = _ties(expect)
+def _normalize_evicted(recorded: Any, answered: Any, expect: Mapping[str, Any]) -> Pair:
+    ties = _tie_names(expect)
     return ties.get(recorded, recorded), ties.get(answered, answered)
 
 
-def _ranking_ties(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
+def _normalize_ties(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
     return sorted(map(sorted, recorded)), sorted(map(sorted, answered))
 
 
-def _skipped(recorded: Any, answered: Any, expect: Mapping[str, Any]) -> Pair:
+def _normalize_skipped(recorded: Any, answered: Any, expect: Mapping[str, Any]) -> Pair:
     """Ignore pods that tie with the evicted one: they can come before or after it."""
-    ties = _ties(expect)
-    of_evicted = ties.get(expect.get("evicted", ""))
-    free = {pod for pod, tie in ties.items() if tie == of_evicted}
-    return sorted(set(recorded) - free), sorted(set(answered) - free)
+    ties = _tie_names(expect)
+    evicted_tie = ties.get(expect.get("evicted", ""))
+    ignored = {pod for pod, tie in ties.items() if tie == evicted_tie}
+    return sorted(set(recorded) - ignored), sorted(set(answered) - ignored)
 
 
-def _steps(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
+def _normalize_steps(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
     if len(recorded) != len(answered):
         return recorded, answered
-    pairs = [(_step(a, a), _step(b, a)) for a, b in zip(recorded, answered, strict=True)]
-    return [one for one, _ in pairs], [other for _, other in pairs]
+    recorded_steps = [_step_parts(step, step) for step in recorded]
+    answered_steps = [_step_parts(answer, step) for answer, step in zip(answered, recorded, strict=True)]
+    return recorded_steps, answered_steps
 
 
-def _step(value: Any, recorded: Any) -> dict[str, Any]:
+def _step_parts(value: Any, recorded: Any) -> dict[str, Any]:
     """Return the recorded parts; where Kubernetes iterates over a map, the possible outcomes are sorted."""
     parts = {}
     for key in recorded:
         part = value.get(key, _ABSENT)
         if key in ("signals", "starved"):
-            part = _multiset([] if part in (_ABSENT, None) else part)
+            part = _sort_as_json([] if part in (_ABSENT, None) else part)
         elif key == "evictions":
             outcomes = {} if part in (_ABSENT, None) else part
-            part = {signal: {name: _multiset(held) for name, held in one.items()} for signal, one in outcomes.items()}
+            part = {signal: _sort_each_list(outcome) for signal, outcome in outcomes.items()}
         parts[key] = part
     return parts
 
 
-def _on_node(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
+def _sort_each_list(lists: Mapping[str, Any]) -> dict[str, list[Any]]:
+    return {name: _sort_as_json(items) for name, items in lists.items()}
+
+
+def _normalize_on_node(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
     return recorded, _recorded_parts(answered, recorded, "")
 
 
@@ -193,32 +209,37 @@ def _recorded_parts(value: Any, recorded: Any, name: str) -> Any:
     }
 
 
-def _eviction_order(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
+def _normalize_eviction_order(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
     """Return each order that differs as one string, from the first place that differs."""
-    before, now = {}, {}
+    recorded_orders = {}
+    answered_orders = {}
     for signal, pods in recorded.items():
         if signal not in answered:
-            before[signal] = pods
-        elif (others := answered[signal]) != pods:
-            start = next(place for place, (a, b) in enumerate(zip_longest(pods, others)) if a != b)
-            before[signal], now[signal] = (
-                f"from place {start + 1}: {', '.join(order[start:]) or 'none'}" for order in (pods, others)
-            )
-    return before, now
+            recorded_orders[signal] = pods
+        elif answered[signal] != pods:
+            pairs = zip_longest(pods, answered[signal])
+            start = next(place for place, (expected, actual) in enumerate(pairs) if expected != actual)
+            recorded_orders[signal] = _describe_order(pods, start)
+            answered_orders[signal] = _describe_order(answered[signal], start)
+    return recorded_orders, answered_orders
 
 
-_NORMAL: Final[dict[str, Normal]] = {
-    "onNode": _on_node,
-    "evictionOrder": _eviction_order,
-    "admission": _admission,
-    "warnings": _unordered,
-    "limitRangerInject": _injection,
-    "limitRangerCheck": _unordered,
-    "limitRangeValidation": _validation,
-    "resourceQuotaValidation": _validation,
-    "ranking": _ranking,
-    "evicted": _evicted,
-    "rankingTies": _ranking_ties,
-    "skipped": _skipped,
-    "steps": _steps,
+def _describe_order(pods: list[str], start: int) -> str:
+    return f"from place {start + 1}: {', '.join(pods[start:]) or 'none'}"
+
+
+_NORMALIZERS: Final[dict[str, Normal]] = {
+    "onNode": _normalize_on_node,
+    "evictionOrder": _normalize_eviction_order,
+    "admission": _normalize_admission,
+    "warnings": _ignore_order,
+    "limitRangerInject": _normalize_injection,
+    "limitRangerCheck": _ignore_order,
+    "limitRangeValidation": _normalize_validation,
+    "resourceQuotaValidation": _normalize_validation,
+    "ranking": _normalize_ranking,
+    "evicted": _normalize_evicted,
+    "rankingTies": _normalize_ties,
+    "skipped": _normalize_skipped,
+    "steps": _normalize_steps,
 }

@@ -132,13 +132,17 @@ def _check(case: Question) -> list[str]:
     return [refusal.message for refusal in case.judged("check").refusals]
 
 
-def _validation(name: str) -> Callable[[Question], list[list[Any]]]:
-    """Return what answers with the errors of each object in an input."""
+def _validation_facet(name: str) -> Callable[[Question], list[list[Any]]]:
+    """Return a function that lists the errors of each object in an input, such as ``limitRanges``."""
 
     def validation(case: Question) -> list[list[Any]]:
         verdict = case.verdict((name,))
-        objects = range(len(case.given.get(name) or ()))
-        return [[_error(v) for v in verdict.refusals if v.root == f"{name}[{at}]"] for at in objects]
+        objects = case.given.get(name) or ()
+        errors = []
+        for index in range(len(objects)):
+            root = f"{name}[{index}]"
+            errors.append([_error(refusal) for refusal in verdict.refusals if refusal.root == root])
+        return errors
 
     return validation
 
@@ -153,21 +157,26 @@ def resources_of(pod: Mapping[str, Any]) -> dict[str, Any]:
     """Return the resources of a Pod in the format of cases."""
     spec = pod.get("spec") or {}
     return {
-        "containers": _of_containers(spec.get("containers")),
-        "initContainers": _of_containers(spec.get("initContainers")),
-        "pod": _lists(spec["resources"]) if spec.get("resources") is not None else {},
+        "containers": _resources_by_container(spec.get("containers")),
+        "initContainers": _resources_by_container(spec.get("initContainers")),
+        "pod": _requests_and_limits(spec["resources"]) if spec.get("resources") is not None else {},
     }
 
 
-def _of_containers(containers: list[Mapping[str, Any]] | None) -> dict[str, Any]:
-    return {container.get("name", ""): _lists(container.get("resources") or {}) for container in containers or ()}
+def _resources_by_container(containers: list[Mapping[str, Any]] | None) -> dict[str, Any]:
+    return {
+        container.get("name", ""): _requests_and_limits(container.get("resources") or {})
+        for container in containers or ()
+    }
 
 
-def _lists(resources: Mapping[str, Any]) -> dict[str, Any]:
+def _requests_and_limits(resources: Mapping[str, Any]) -> dict[str, Any]:
     return {name: dict(resources.get(name) or {}) for name in ("requests", "limits")}
 
 
-def _of_call(facet: str) -> Callable[[Question], Any]:
+def _call_facet(facet: str) -> Callable[[Question], Any]:
+    """Return a function that reads a facet from the response to a whole call."""
+
     def answer(case: Question) -> Any:
         if case.call is None:
             raise UnsupportedRequest(facet)
@@ -180,7 +189,9 @@ def _of_call(facet: str) -> Callable[[Question], Any]:
     return answer
 
 
-def _conclusion(name: str) -> Callable[[Question], Any]:
+def _conclusion_facet(name: str) -> Callable[[Question], Any]:
+    """Return a function that answers a facet with the conclusion of the same name."""
+
     def conclusion(case: Question) -> Any:
         verdict = totals(case) if name in TOTALS and is_stored(case) else case.judged()
         if "pod" in case.given and not verdict.conclusions and not verdict.allowed:
@@ -195,23 +206,23 @@ def _conclusion(name: str) -> Callable[[Question], Any]:
 VALIDATIONS: Final = ("limitRangeValidation", "resourceQuotaValidation")
 """The facets with the errors of objects that are not judged by others."""
 
-_CONCLUDED: Final = ("qosClass", "podRequests", "podLimits", "limitRangerPodRequests", "limitRangerPodLimits")
+_CONCLUSIONS: Final = ("qosClass", "podRequests", "podLimits", "limitRangerPodRequests", "limitRangerPodLimits")
 
 # The facets that podlaw supports, by their names in the case format.
 FACETS: Final[dict[str, Callable[[Question], Any]]] = {
     "admission": _admission,
     "warnings": _warnings,
-    "limitRangeValidation": _validation("limitRanges"),
-    "resourceQuotaValidation": _validation("resourceQuotas"),
+    "limitRangeValidation": _validation_facet("limitRanges"),
+    "resourceQuotaValidation": _validation_facet("resourceQuotas"),
     "limitRangerInject": _inject,
     "limitRangerCheck": _check,
-    **{name: _conclusion(name) for name in _CONCLUDED},
+    **{name: _conclusion_facet(name) for name in _CONCLUSIONS},
     **NODE_FACETS,
-    **{facet: _of_call(facet) for facet in CALL_FACETS},
+    **{facet: _call_facet(facet) for facet in CALL_FACETS},
 }
 
 OF_INPUT: Final[dict[str, tuple[str, ...]]] = {
-    "pod": ("admission", *_CONCLUDED),
+    "pod": ("admission", *_CONCLUSIONS),
     "persistentVolumeClaim": ("admission",),
     "limitRanges": ("limitRangeValidation",),
     "resourceQuotas": ("resourceQuotaValidation",),

@@ -30,9 +30,9 @@ class Case(Protocol):
 SURROUNDINGS: Final = ("namespace", "time", "user", "owner", "priorityClass", "runtimeClass", "resourceQuotas")
 """The inputs beside the object that admission can depend on."""
 
-_POD: Final = ("pod", "node", "kubeletConfig")
-_NEW_POD: Final = ("pod", "limitRanges", "node", "nodePods", *SURROUNDINGS)
-_PODS: Final = ("nodePods", "summary", "kubeletConfig", "diskInfo")
+_STORED_POD_INPUTS: Final = ("pod", "node", "kubeletConfig")
+_NEW_POD_INPUTS: Final = ("pod", "limitRanges", "node", "nodePods", *SURROUNDINGS)
+_EVICTION_INPUTS: Final = ("nodePods", "summary", "kubeletConfig", "diskInfo")
 
 
 TOTALS: Final = ("qosClass", "podRequests", "podLimits")
@@ -49,12 +49,12 @@ def totals(case: Case) -> HasConclusions:
 
 
 def _oom_scores(case: Case) -> Any:
-    return case.verdict(_POD, "oomScore").conclusions.get("oomScoreAdj", {})
+    return case.verdict(_STORED_POD_INPUTS, "oomScore").conclusions.get("oomScoreAdj", {})
 
 
 def _cgroup(case: Case) -> dict[str, Any]:
-    found = case.verdict(_POD, "cgroup").conclusions
-    return {"pod": found.get("podCgroup", {}), "containers": found.get("containerCgroups", {})}
+    conclusions = case.verdict(_STORED_POD_INPUTS, "cgroup").conclusions
+    return {"pod": conclusions.get("podCgroup", {}), "containers": conclusions.get("containerCgroups", {})}
 
 
 def _layout(case: Case) -> dict[str, Any]:
@@ -66,8 +66,8 @@ def _storage(case: Case) -> tuple[Mapping[str, Any], Mapping[str, Any]]:
     """Return the causes and the messages for pods that are evicted because they exceed their own limits."""
     pods = [case.given["pod"]] if "pod" in case.given else case.given.get("nodePods", [])
     instead = {"nodePods": pods, "summary": case.given.get("summary") or {}, **_layout(case)}
-    found = case.verdict(_PODS, "localStorage", instead).conclusions
-    return found.get("localStorageCause", {}), found.get("localStorageMessage", {})
+    conclusions = case.verdict(_EVICTION_INPUTS, "localStorage", instead).conclusions
+    return conclusions.get("localStorageCause", {}), conclusions.get("localStorageMessage", {})
 
 
 def _storage_verdict(name: str, causes: Mapping[str, Any], messages: Mapping[str, Any]) -> dict[str, Any]:
@@ -88,15 +88,18 @@ def _storage_evictions(case: Case) -> dict[str, Any]:
 
 
 def _storage_evicted(case: Case) -> list[str]:
-    return list(_storage(case)[1])
+    _, messages = _storage(case)
+    return list(messages)
 
 
-def _ranking(name: str, none: Any) -> Callable[[Case], Any]:
-    def told(case: Case) -> Any:
+def _ranking(name: str, default: Any) -> Callable[[Case], Any]:
+    """Return a function that answers with one conclusion of the question ``ranking``."""
+
+    def answer(case: Case) -> Any:
         instead = {"summary": case.given.get("summary") or {}, **_layout(case)}
-        return case.verdict((*_PODS, "signal"), "ranking", instead).conclusions.get(name, none)
+        return case.verdict((*_EVICTION_INPUTS, "signal"), "ranking", instead).conclusions.get(name, default)
 
-    return told
+    return answer
 
 
 def _ties(case: Case) -> list[Any]:
@@ -108,8 +111,9 @@ def _name(pod: Mapping[str, Any]) -> str:
     return str((pod.get("metadata") or {}).get("name") or "")
 
 
-def _config(name: str, none: Any) -> Callable[[Case], Any]:
-    return lambda case: case.verdict(("kubeletConfig",), "thresholds").conclusions.get(name, none)
+def _config(name: str, default: Any) -> Callable[[Case], Any]:
+    """Return a function that answers with one conclusion about the kubelet's configuration."""
+    return lambda case: case.verdict(("kubeletConfig",), "thresholds").conclusions.get(name, default)
 
 
 def _thresholds(case: Case) -> Any:
@@ -117,22 +121,24 @@ def _thresholds(case: Case) -> Any:
 
 
 def _fit(case: Case) -> dict[str, Any]:
-    found = case.verdict(_NEW_POD, "fit").conclusions
-    return {"fits": found.get("fits", False), "reasons": sorted(found.get("fitReasons", []))}
+    conclusions = case.verdict(_NEW_POD_INPUTS, "fit").conclusions
+    return {"fits": conclusions.get("fits", False), "reasons": sorted(conclusions.get("fitReasons", []))}
 
 
 def _memory_sizes(case: Case) -> Any:
     """Return the sizes of emptyDirs in memory; for a stored Pod, those that the kubelet sets."""
     if is_stored(case):
-        return case.verdict(_POD, "cgroup").conclusions.get("emptyDirMemorySize", {})
-    return case.verdict(_NEW_POD, "memoryVolumes").conclusions.get("emptyDirMemorySize", {})
+        return case.verdict(_STORED_POD_INPUTS, "cgroup").conclusions.get("emptyDirMemorySize", {})
+    return case.verdict(_NEW_POD_INPUTS, "memoryVolumes").conclusions.get("emptyDirMemorySize", {})
 
 
 def _steps(case: Case) -> list[dict[str, Any]]:
-    always = {name: case.given[name] for name in ("nodePods", "kubeletConfig", "diskInfo") if name in case.given}
+    constant_inputs = {
+        name: case.given[name] for name in ("nodePods", "kubeletConfig", "diskInfo") if name in case.given
+    }
 
     def ask(given: Mapping[str, Any]) -> Mapping[str, Any]:
-        return case.answer_to({"nodePods": [], **always, **_layout(case), **given}, "nodePressure").conclusions
+        return case.answer_to({"nodePods": [], **constant_inputs, **_layout(case), **given}, "nodePressure").conclusions
 
     steps = case.given.get("steps") or []
     if not isinstance(steps, list) or not all(isinstance(step, dict) for step in steps):

@@ -11,7 +11,7 @@ from podlaw.manifests.decoder import encode
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.v1 import policy_pb2 as pb
 
-_FIELDS: Final = {
+_OBJECT_FIELDS: Final = {
     "pod": "pod",
     "persistentVolumeClaim": "persistent_volume_claim",
     "oldPod": "old_object",
@@ -26,7 +26,7 @@ _DOCUMENTS: Final = {
     "kubeletConfig": "kubelet_config",
     "summaryAfterReclaim": "summary_after_reclaim",
 }
-_OTHERS: Final = frozenset({"limitRanges", "resourceQuotas", "time", "user"})
+_OTHER_ADMISSION_INPUTS: Final = frozenset({"limitRanges", "resourceQuotas", "time", "user"})
 _OPERATIONS: Final = {"CREATE": pb.OPERATION_CREATE, "UPDATE": pb.OPERATION_UPDATE, "BIND": pb.OPERATION_BIND}
 
 
@@ -43,10 +43,13 @@ def request_message(request: Request) -> pb.EvaluateRequest:
         time=request.inputs.get("time", ""),
         user=pb.User(**request.inputs["user"]) if "user" in request.inputs else None,
     )
-    for name, field in _FIELDS.items():
+    for name, field in _OBJECT_FIELDS.items():
         if name in request.inputs:
             getattr(message, field).manifest = encode(request.inputs[name])
-    state = {name: value for name, value in request.inputs.items() if name not in (*_FIELDS, *_OTHERS)}
+
+    # All remaining inputs describe the node.
+    written = {*_OBJECT_FIELDS, *_OTHER_ADMISSION_INPUTS}
+    state = {name: value for name, value in request.inputs.items() if name not in written}
     if state.get("metrics") is not None:
         state.pop("summary", None)  # podlaw makes it from them
     if state:
@@ -60,18 +63,18 @@ def _objects(request: Request, name: str) -> list[pb.KubernetesObject]:
     return [pb.KubernetesObject(manifest=encode(value)) for value in request.inputs.get(name, ())]
 
 
-def _counts(pod: Any, inputs: Mapping[str, Any]) -> bool:
+def _is_on_node(pod: Any, inputs: Mapping[str, Any]) -> bool:
     """Whether a logged Pod is on the node. The service ignores the note that says so, so the others are left out."""
     presence = at(pod, PRESENCE)
     if presence in ("new", "unbound"):  # such a Pod is there only if it is measured
         measured = (at(entry, ("podRef",)) for entry in items_at(inputs, "summary", "pods"))
-        return any(_is_same(reference, at(pod, ("metadata",))) for reference in measured)
+        return any(_is_same_pod(reference, at(pod, ("metadata",))) for reference in measured)
     return presence not in ("duplicate", "elsewhere")
 
 
-def _is_same(one: Any, other: Any) -> bool:
-    key = "uid" if text_at(one, "uid") and text_at(other, "uid") else "name"
-    return text_at(one, key) == text_at(other, key)
+def _is_same_pod(reference: Any, metadata: Any) -> bool:
+    key = "uid" if text_at(reference, "uid") and text_at(metadata, "uid") else "name"
+    return text_at(reference, key) == text_at(metadata, key)
 
 
 def _write_state(state: pb.NodeState, inputs: Mapping[str, Any]) -> None:
@@ -82,7 +85,8 @@ def _write_state(state: pb.NodeState, inputs: Mapping[str, Any]) -> None:
             case "node":
                 state.node.manifest = encode(value)
             case "nodePods":
-                state.pods.extend(pb.KubernetesObject(manifest=encode(pod)) for pod in value if _counts(pod, inputs))
+                pods = (pod for pod in value if _is_on_node(pod, inputs))
+                state.pods.extend(pb.KubernetesObject(manifest=encode(pod)) for pod in pods)
             case "diskInfo":
                 state.disk_info.SetInParent()
                 json_format.ParseDict(value, state.disk_info)

@@ -8,10 +8,14 @@ from typing import Any, Final
 MEMORIES: Final = ("history", "conditionsSeen", "observationsSeen")
 """The state that one cycle returns and the next one needs."""
 
-_BETWEEN: Final = ("at", "summary", "summaryAfterReclaim")
-_FEWEST_DIGITS, _MAX_DIGITS = 1, 9
-_PLAIN: Final = (-6, 21)
-"""The exponents of ten between which a number is written without an exponent."""
+_CYCLE_INPUTS: Final = ("at", "summary", "summaryAfterReclaim")
+_THRESHOLD_FIELDS: Final = ("signal", "kind", "gracePeriod", "value", "minReclaim")
+
+_FLOAT32_DIGITS: Final = 9
+"""So many significant digits identify any 32-bit float."""
+
+_PLAIN_EXPONENTS: Final = range(-6, 21)
+"""The powers of ten at which Go writes a number without an exponent."""
 
 Conclusions = Mapping[str, Any]
 
@@ -20,17 +24,20 @@ def looks(steps: Sequence[Mapping[str, Any]], ask: Callable[[Conclusions], Concl
     """Yield the conclusions of each sync cycle; ``ask`` gets the inputs that change between cycles."""
     state: dict[str, Any] = {}
     for step in steps:
-        given = {name: step[name] for name in _BETWEEN if step.get(name) is not None}
-        conclusions = ask({"at": "0s", "summary": {}, **given, **state})
+        inputs = {name: step[name] for name in _CYCLE_INPUTS if step.get(name) is not None}
+        conclusions = ask({"at": "0s", "summary": {}, **inputs, **state})
         state = {name: conclusions.get(name, []) for name in MEMORIES}
         yield conclusions
 
 
 def step_of(conclusions: Conclusions) -> dict[str, Any]:
     """Return the conclusions of one sync cycle in the case format."""
-    seen = conclusions.get("observations", {})
+    observations = {
+        signal: {"available": observation["available"], "capacity": observation["capacity"]}
+        for signal, observation in conclusions.get("observations", {}).items()
+    }
     return {
-        "observations": {name: {part: one[part] for part in ("available", "capacity")} for name, one in seen.items()},
+        "observations": observations,
         "quantities": conclusions.get("quantities", {}),
         "observed": conclusions.get("observed", []),
         "met": conclusions.get("met", []),
@@ -48,37 +55,50 @@ def step_of(conclusions: Conclusions) -> dict[str, Any]:
 
 def outcomes(evictions: Sequence[Mapping[str, Any]]) -> dict[str, dict[str, list[Any]]]:
     """Return the possible pods, messages and grace periods of evictions by signal, without duplicates."""
-    found: dict[str, dict[str, list[Any]]] = {}
-    for one in evictions:
-        held = found.setdefault(one["signal"], {"pods": [], "messages": [], "gracePeriodSeconds": []})
-        for name, part in (("pods", "pod"), ("messages", "message"), ("gracePeriodSeconds", "gracePeriodSeconds")):
-            if one[part] not in held[name]:
-                held[name].append(one[part])
-    return found
+    by_signal: dict[str, dict[str, list[Any]]] = {}
+    for eviction in evictions:
+        possible = by_signal.setdefault(eviction["signal"], {"pods": [], "messages": [], "gracePeriodSeconds": []})
+        _append_once(possible["pods"], eviction["pod"])
+        _append_once(possible["messages"], eviction["message"])
+        _append_once(possible["gracePeriodSeconds"], eviction["gracePeriodSeconds"])
+    return by_signal
+
+
+def _append_once(values: list[Any], value: Any) -> None:
+    if value not in values:
+        values.append(value)
 
 
 def thresholds_of(thresholds: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
     """Return thresholds in the case format, sorted by their JSON text."""
-    conclusions = [
-        {name: one[name] for name in ("signal", "kind", "gracePeriod", "value", "minReclaim") if name in one}
-        for one in thresholds
-    ]
-    return sorted(conclusions, key=_text)
+    entries = []
+    for threshold in thresholds:
+        entries.append({name: threshold[name] for name in _THRESHOLD_FIELDS if name in threshold})
+    return sorted(entries, key=_encode_like_go)
 
 
-def _text(value: Any) -> str:
+def _encode_like_go(value: Any) -> str:
+    """Return JSON as the recorder writes it in Go, so that thresholds sort as they do in recorded cases."""
     if isinstance(value, dict):
-        return "{" + ",".join(f"{json.dumps(name)}:{_text(value[name])}" for name in sorted(value)) + "}"
-    return _shortest(value) if isinstance(value, float) else json.dumps(value)
+        members = [f"{json.dumps(name)}:{_encode_like_go(value[name])}" for name in sorted(value)]
+        return "{" + ",".join(members) + "}"
+    if isinstance(value, float):
+        return _format_float32(value)
+    return json.dumps(value)
 
 
-def _shortest(number: float) -> str:
+def _format_float32(number: float) -> str:
     """Return a 32-bit float in the fewest digits that identify it, as Go's JSON encoder does."""
-    for digits in range(_FEWEST_DIGITS, _MAX_DIGITS + 1):
-        text = f"{number:.{digits - 1}e}"
-        if struct.pack("<f", float(text)) == struct.pack("<f", number):
+    for mantissa_decimals in range(_FLOAT32_DIGITS):
+        scientific = f"{number:.{mantissa_decimals}e}"
+        rounded = float(scientific)
+        if struct.pack("<f", rounded) == struct.pack("<f", number):
             break
-    mantissa, _, exponent = text.partition("e")
-    if number and not _PLAIN[0] <= int(exponent) < _PLAIN[1]:
-        return f"{mantissa}e{int(exponent):+d}"
-    return f"{float(text):.{max(len(mantissa.lstrip('-').replace('.', '')) - 1 - int(exponent), 0)}f}"
+
+    mantissa, _, exponent_text = scientific.partition("e")
+    exponent = int(exponent_text)
+    if exponent not in _PLAIN_EXPONENTS:
+        return f"{mantissa}e{exponent:+d}"
+
+    decimals = max(mantissa_decimals - exponent, 0)
+    return f"{rounded:.{decimals}f}"

@@ -1,7 +1,6 @@
 """The facets of ``Evaluate(Pod, LimitRanges, NodeState)``, and the conversions between that call and a case."""
 
 import re
-from collections import defaultdict
 from collections.abc import Callable, Mapping
 from dataclasses import asdict, dataclass
 from functools import partial
@@ -40,32 +39,42 @@ def local_call(policy: Policy, is_cancelled: Callable[[], bool] | None = None) -
 
 
 def message_for(given: Mapping[str, Any], kubernetes: str, facet: str) -> pb.EvaluateRequest:
-    """Return the call that answers a facet of a case; raise :class:`RequestError` if the input is not one."""
+    """Return the call that answers a facet for the input of a case; raise :class:`RequestError` if that is invalid."""
     if facet == ON_NODE and "pod" not in given:
         raise RequestError([FieldViolation("pod", "is required")])
-    inputs = {name: value for name, value in given.items() if name not in _SETTINGS}
+
     try:
-        inputs |= given.get("memories", {})
-        if (kubelet := given.get("olderKubelet")) and control_plane_version(kubelet) == kubernetes:
-            inputs["node"], kubernetes = with_kubelet_version(inputs["node"], kubelet), ""
-        message = request_message(
-            Request(inputs, kubernetes, given.get("operation", "CREATE"), given.get("subresource", ""))
-        )
+        message = request_message(_engine_request(given, kubernetes))
     except (AttributeError, KeyError, ParseError, TypeError, ValueError) as error:
         raise RequestError([FieldViolation("input", f"is not a request of the service: {error}")]) from None
+
     message.node.SetInParent()
     message.node.stored = given.get("stored") is True
     message.facets.append(WHOLE_VERDICT if facet == ON_NODE else NODE_REPORT)
     return message
 
 
+def _engine_request(case_input: Mapping[str, Any], kubernetes: str) -> Request:
+    inputs = {name: value for name, value in case_input.items() if name not in _SETTINGS}
+    inputs |= case_input.get("memories", {})
+
+    # The logged call named no version, so the service derived both from the Node. Let it do that again.
+    kubelet = case_input.get("olderKubelet")
+    if kubelet and control_plane_version(kubelet) == kubernetes:
+        inputs["node"] = with_kubelet_version(inputs["node"], kubelet)
+        kubernetes = ""
+    return Request(inputs, kubernetes, case_input.get("operation", "CREATE"), case_input.get("subresource", ""))
+
+
 def node_input(inputs: Mapping[str, Any], state: pb.NodeState) -> dict[str, Any]:
     """Return the state of a node as the input of a case; ``inputs`` are those of the engine's request for it."""
-    others = admission_inputs(inputs).keys() | {"onlyPod"}
-    given = {name: value for name, value in inputs.items() if name not in others}
+    not_about_node = admission_inputs(inputs).keys() | {"onlyPod"}
+    case_input = {name: value for name, value in inputs.items() if name not in not_about_node}
     if state.memories:
-        given["memories"] = {name: inputs[name] for name in state.memories}
-    return given | ({"stored": True} if state.stored else {})
+        case_input["memories"] = {name: inputs[name] for name in state.memories}
+    if state.stored:
+        case_input["stored"] = True
+    return case_input
 
 
 @dataclass(slots=True)
@@ -106,35 +115,52 @@ def on_node(response: pb.EvaluateResponse) -> dict[str, Any] | None:
     pod = response.verdict.on_node
     facet = _PodFacet(
         admitted=not is_rejected(response.verdict),
-        containers={container.name: _container(container) for container in pod.containers} or None,
-        cgroup=_cgroup(pod.cgroup),
+        containers={container.name: _container_facet(container) for container in pod.containers} or None,
+        cgroup=_cgroup_files(pod.cgroup),
         ranks={rank.signal: rank.rank for rank in pod.ranks} or None,
     )
+
     if pod.qos.qos_class:
-        facet.qos_class, facet.cgroup_tier = pod.qos.qos_class, pod.qos.cgroup_tier
-        facet.requests, facet.limits, facet.storage_budget = dict(pod.requests), dict(pod.limits), pod.storage.budget
-    if has_room(pod) or pod.fit.fits == pb.DECISION_NO:
-        facet.fits, facet.fit_reasons = has_room(pod), sorted(pod.fit.reasons)
-    if all(gap.part != "memoryVolumes" for gap in pod.unknown):
+        facet.qos_class = pod.qos.qos_class
+        facet.cgroup_tier = pod.qos.cgroup_tier
+        facet.requests = dict(pod.requests)
+        facet.limits = dict(pod.limits)
+        facet.storage_budget = pod.storage.budget
+
+    is_fit_known = has_room(pod) or pod.fit.fits == pb.DECISION_NO
+    if is_fit_known:
+        facet.fits = has_room(pod)
+        facet.fit_reasons = sorted(pod.fit.reasons)
+
+    unknown_parts = {gap.part for gap in pod.unknown}
+    if "memoryVolumes" not in unknown_parts:
         facet.memory_volumes = dict(pod.memory_volumes)
+
     decision = pod.eviction.first_cycle or pod.eviction.evicted  # servers before 0.4.0 answer for one cycle only
     if decision == pb.DECISION_YES:
-        facet.evicted, facet.eviction_cause, facet.eviction_message = True, pod.eviction.check, pod.eviction.message
+        facet.evicted = True
+        facet.eviction_cause = pod.eviction.check
+        facet.eviction_message = pod.eviction.message
     elif decision == pb.DECISION_NO:
         facet.evicted = False
     return asdict(facet, dict_factory=_known_parts)
 
 
 def _known_parts(parts: list[tuple[str, Any]]) -> dict[str, Any]:
-    return {re.sub("_(.)", lambda found: found[1].upper(), name): part for name, part in parts if part is not None}
+    return {_camel_case(name): value for name, value in parts if value is not None}
 
 
-def _container(container: pb.ContainerOnNode) -> _ContainerFacet:
+def _camel_case(name: str) -> str:
+    return re.sub("_(.)", lambda match: match[1].upper(), name)
+
+
+def _container_facet(container: pb.ContainerOnNode) -> _ContainerFacet:
     score = container.oom_score_adj if container.HasField("oom_score_adj") else None
-    return _ContainerFacet(dict(container.requests), dict(container.limits), score, _cgroup(container.cgroup))
+    return _ContainerFacet(dict(container.requests), dict(container.limits), score, _cgroup_files(container.cgroup))
 
 
-def _cgroup(cgroup: pb.Cgroup) -> dict[str, str] | None:
+def _cgroup_files(cgroup: pb.Cgroup) -> dict[str, str] | None:
+    """Return the contents of a cgroup's files by name; None if the response has no cgroup."""
     if not cgroup.cpu_max:
         return None
     return {
@@ -149,13 +175,18 @@ def _cgroup(cgroup: pb.Cgroup) -> dict[str, str] | None:
 
 def eviction_order(response: pb.EvaluateResponse) -> dict[str, list[str]]:
     """Return the Pods that the kubelet can evict, in order, by signal."""
-    ranked: dict[str, list[tuple[int, str]]] = defaultdict(list)
+    ranked: dict[str, list[tuple[int, str]]] = {}
     for pod in response.node_report.pods:
+        name = f"{pod.object.namespace or 'default'}/{pod.object.name}"
         for rank in pod.ranks:
-            pods = ranked[rank.signal]
+            ranked.setdefault(rank.signal, [])  # a signal is listed even if all Pods are protected
             if not pod.eviction.is_protected:
-                pods.append((rank.rank, f"{pod.object.namespace or 'default'}/{pod.object.name}"))
-    return {signal: [name for _, name in sorted(pods)] for signal, pods in ranked.items()}
+                ranked[rank.signal].append((rank.rank, name))
+
+    order = {}
+    for signal, pods in ranked.items():
+        order[signal] = [name for _, name in sorted(pods)]
+    return order
 
 
 CALL_FACETS: Final[dict[str, Callable[[pb.EvaluateResponse], Any]]] = {
