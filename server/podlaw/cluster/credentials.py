@@ -6,7 +6,7 @@ import os
 import subprocess
 import time
 from base64 import b64encode
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import datetime
 from threading import Lock
 from typing import Any, Final
@@ -49,15 +49,19 @@ class Credentials:
             return self._current
 
     def _load(self) -> Credential:
+        """Read the credential from the kubeconfig and its files. Only if they have none, ask the plugin."""
         user = self._target.user
         certificate = content_of(user, "client-certificate")
-        certificate += certificate and b"\n" + content_of(user, "client-key")
-        credential = Credential(self._authorization(), certificate, time.time() + _FILE_SECONDS)
-        if "exec" in user and not credential.authorization and not certificate:
-            return _from_plugin(user["exec"], self._target.cluster)
-        return credential
+        if certificate:
+            certificate += b"\n" + content_of(user, "client-key")
+        authorization = self._authorization()
+
+        if "exec" in user and not authorization and not certificate:
+            return _ask_plugin(user["exec"], self._target.cluster)
+        return Credential(authorization, certificate, end=time.time() + _FILE_SECONDS)
 
     def _authorization(self) -> str:
+        """Return the Authorization header from the first source that the user has; "" if there is none."""
         user = self._target.user
         if "tokenFile" in user:
             try:
@@ -67,11 +71,14 @@ class Credentials:
                     return self._current.authorization
                 if "token" not in user:
                     raise
+
         if "token" in user:
             return _bearer(user["token"], "token")
         if "auth-provider" in user:
-            return _from_provider(user)
-        return basic(user["username"], user.get("password", "")) if "username" in user else ""
+            return _ask_auth_provider(user)
+        if "username" in user:
+            return basic(user["username"], user.get("password", ""))
+        return ""
 
 
 def basic(name: str, password: str) -> str:
@@ -80,20 +87,23 @@ def basic(name: str, password: str) -> str:
 
 
 def _bearer(token: str, source: str) -> str:
+    """Return the header value for a token; ``source`` names its origin in errors."""
     token = token.strip()
     if not (token and token.isascii() and token.isprintable()):
         raise no_connection(f"{source} must give one line of ASCII as the token")
     return f"Bearer {token}"
 
 
-def _from_provider(user: dict[str, Any]) -> str:
+def _ask_auth_provider(user: dict[str, Any]) -> str:
     """Ask the client library, which renews the tokens of ``oidc`` and ``gcp`` and keeps them in the entry."""
     config = {
         "clusters": [{"name": "own", "cluster": {"server": "unused"}}],
         "users": [{"name": "own", "user": user}],
         "contexts": [{"name": "own", "context": {"cluster": "own", "user": "own"}}],
     }
-    settings, source = Configuration(), f"auth-provider {user['auth-provider'].get('name')}"
+    settings = Configuration()
+    source = f"auth-provider {user['auth-provider'].get('name')}"
+
     try:
         KubeConfigLoader(config, "own").load_and_set(settings)
         token = settings.api_key["BearerToken"].removeprefix("Bearer ")
@@ -102,34 +112,48 @@ def _from_provider(user: dict[str, Any]) -> str:
     return _bearer(token, source)
 
 
-def _from_plugin(plugin: dict[str, Any], cluster: dict[str, Any]) -> Credential:
+def _ask_plugin(plugin: dict[str, Any], cluster: dict[str, Any]) -> Credential:
+    """Run the ``exec`` plugin of a user, and return the credential that it prints."""
     source = f"the credential plugin {plugin.get('command', '')}"
-    output = _run(plugin, cluster, source)
+    output = _run_plugin(plugin, cluster, source)
     try:
         answer = json.loads(output)
         if answer["apiVersion"] != plugin["apiVersion"]:
             raise no_connection(f"{source} does not answer in {plugin['apiVersion']}")
-        status = answer["status"]
-        end = status.get("expirationTimestamp")
-        credential = Credential(end=datetime.fromisoformat(end).timestamp() if end else math.inf)
-        if certificate := status.get("clientCertificateData"):
-            credential = replace(credential, certificate=f"{certificate}\n{status['clientKeyData']}".encode())
-        if status.get("token") or not certificate:
-            credential = replace(credential, authorization=_bearer(status["token"], source))
+        return _read_status(answer["status"], source)
     except (AttributeError, LookupError, TypeError, ValueError):
         raise no_connection(f"{source} prints no ExecCredential with a token or a certificate") from None
-    return credential
 
 
-def _run(plugin: dict[str, Any], cluster: dict[str, Any], source: str) -> bytes:
+def _read_status(status: Any, source: str) -> Credential:
+    """Read the status of an ExecCredential, which must have a token, a certificate, or both."""
+    end = math.inf
+    if expiry := status.get("expirationTimestamp"):
+        end = datetime.fromisoformat(expiry).timestamp()
+
+    certificate = b""
+    if pem := status.get("clientCertificateData"):
+        certificate = f"{pem}\n{status['clientKeyData']}".encode()
+
+    if certificate and not status.get("token"):
+        return Credential(certificate=certificate, end=end)
+    return Credential(_bearer(status["token"], source), certificate, end)
+
+
+def _run_plugin(plugin: dict[str, Any], cluster: dict[str, Any], source: str) -> bytes:
     """Return the output of a plugin. It shares standard error, and standard input if that is a terminal."""
     if "command" not in plugin or "apiVersion" not in plugin:
         raise no_connection("exec needs a command and an apiVersion")
+
     is_interactive = plugin.get("interactiveMode") != "Never" and os.isatty(0)
     if plugin.get("interactiveMode") == "Always" and not is_interactive:
         raise no_connection(f"{source} needs a terminal as standard input")
-    spec = {"interactive": is_interactive} | ({"cluster": _info(cluster)} if "provideClusterInfo" in plugin else {})
+
+    spec: dict[str, Any] = {"interactive": is_interactive}
+    if "provideClusterInfo" in plugin:  # an entry has no field that is false
+        spec["cluster"] = _cluster_info(cluster)
     info = json.dumps({"kind": "ExecCredential", "apiVersion": plugin["apiVersion"], "spec": spec}, default=str)
+
     try:
         return subprocess.check_output(  # noqa: S603 - the user's kubeconfig names it
             [plugin["command"], *map(str, plugin.get("args", ()))],
@@ -141,10 +165,12 @@ def _run(plugin: dict[str, Any], cluster: dict[str, Any], source: str) -> bytes:
     except (OSError, ValueError) as error:
         reason = getattr(error, "strerror", "its arguments are invalid")
         hint = " ".join(str(plugin.get("installHint", "")).split())
-        raise no_connection(f"{source} cannot be run: {reason}{hint and f'. {hint}'}") from None
+        if hint:
+            reason = f"{reason}. {hint}"
+        raise no_connection(f"{source} cannot be run: {reason}") from None
 
 
-def _info(cluster: dict[str, Any]) -> dict[str, Any]:
+def _cluster_info(cluster: dict[str, Any]) -> dict[str, Any]:
     """Return what a plugin learns about the cluster."""
     info = {key: cluster[key] for key in _CLUSTER_INFO if key in cluster} | {"config": None}
     if authority := content_of(cluster, "certificate-authority"):

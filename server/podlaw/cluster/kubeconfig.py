@@ -13,9 +13,9 @@ from podlaw.cluster.errors import ClusterError
 
 _ACCOUNT: Final = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 _SECTIONS: Final = ("cluster", "user", "context")
-_PATHS: Final = ("certificate-authority", "client-certificate", "client-key", "tokenFile")
-_TYPES: Final[dict[str, type]] = {
-    **dict.fromkeys((*_PATHS, "server", "proxy-url", "tls-server-name", "token", "as", "as-uid"), str),
+_PATH_FIELDS: Final = ("certificate-authority", "client-certificate", "client-key", "tokenFile")
+_FIELD_TYPES: Final[dict[str, type]] = {
+    **dict.fromkeys((*_PATH_FIELDS, "server", "proxy-url", "tls-server-name", "token", "as", "as-uid"), str),
     **dict.fromkeys(("cluster", "user", "namespace", "command", "apiVersion"), str),
     **dict.fromkeys(("exec", "auth-provider", "as-user-extra"), dict),
     **dict.fromkeys(("as-groups", "args", "env", "extensions"), list),
@@ -34,36 +34,76 @@ class Target:
     context: str = ""
 
 
+@dataclass(slots=True, repr=False)
+class _Kubeconfig:
+    """The content of one file, or of several merged ones."""
+
+    current_context: str = ""
+    entries: dict[tuple[str, str], dict[str, Any]] = field(default_factory=dict)
+    """By section and name, such as ``("user", "admin")``."""
+
+
 def no_connection(reason: str) -> ClusterError:
     """Return the error for settings that cannot be used."""
     return ClusterError(f"no connection to a cluster: {reason}")
 
 
 def find_target(kubeconfig: str, context: str) -> Target:
-    """Return the named or current context, else the account of this Pod. The first file that has an entry wins."""
-    listed = kubeconfig or os.environ.get("KUBECONFIG") or "~/.kube/config"
-    names = [listed] if os.access(listed, os.F_OK) else filter(None, listed.split(os.pathsep))
-    files = [file for name in names if os.access(file := Path(name).expanduser(), os.F_OK)]
-    entries: dict[tuple[str, str], dict[str, Any]] = {}
-    for file in files:
-        current, own = _read(file)
-        context, entries = context or current, own | entries
-    if not context and not kubeconfig and os.environ.get("KUBERNETES_SERVICE_HOST"):
-        return _own_cluster()
+    """Return the named or current context, or else the service account of the Pod that podlaw runs in."""
+    path_list = kubeconfig or os.environ.get("KUBECONFIG") or "~/.kube/config"
+    files = _existing_files(path_list)
+    config = _merge_files(files)
+    context = context or config.current_context
+
+    runs_in_pod = bool(os.environ.get("KUBERNETES_SERVICE_HOST"))
+    if runs_in_pod and not context and not kubeconfig:
+        return _in_cluster_target()
     if not files:
-        is_content = re.search(r"[\n{]|[A-Za-z0-9]{100}", listed)  # YAML, JSON or base64
-        raise no_connection(
-            "name the file of the kubeconfig, not its content" if is_content else f"there is no kubeconfig {listed}"
-        )
-    if ("context", context) not in entries:
-        known = ", ".join(sorted(name for section, name in entries if section == "context")) or "none"
-        problem = f"there is no context {context!r}" if context else "there is no current context: use --context"
-        raise no_connection(f"{problem}; the kubeconfig has: {known}")
-    chosen = entries["context", context]
-    cluster, user = (entries.get((section, chosen.get(section, "")), {}) for section in ("cluster", "user"))
+        raise _missing_file_error(path_list)
+    return _context_target(config, context)
+
+
+def _existing_files(path_list: str) -> list[Path]:
+    """Return the files that exist in a list such as ``$KUBECONFIG``."""
+    if os.access(path_list, os.F_OK):  # the name of a single file can contain the separator
+        names = [path_list]
+    else:
+        names = path_list.split(os.pathsep)
+    files = [Path(name).expanduser() for name in names if name]
+    return [file for file in files if os.access(file, os.F_OK)]
+
+
+def _missing_file_error(path_list: str) -> ClusterError:
+    # A kubeconfig in YAML, JSON or base64 contains secrets, which the error must not repeat.
+    looks_like_content = re.search(r"[\n{]|[A-Za-z0-9]{100}", path_list)
+    if looks_like_content:
+        return no_connection("name the file of the kubeconfig, not its content")
+    return no_connection(f"there is no kubeconfig {path_list}")
+
+
+def _merge_files(files: list[Path]) -> _Kubeconfig:
+    """Read the files; the first one that has an entry or a current context wins."""
+    merged = _Kubeconfig()
+    for file in files:
+        config = _read_file(file)
+        merged.current_context = merged.current_context or config.current_context
+        merged.entries = config.entries | merged.entries
+    return merged
+
+
+def _context_target(config: _Kubeconfig, name: str) -> Target:
+    """Look up a context, and the cluster and user that it refers to."""
+    context = config.entries.get(("context", name))
+    if context is None:
+        known = sorted(other for section, other in config.entries if section == "context")
+        problem = f"there is no context {name!r}" if name else "there is no current context: use --context"
+        raise no_connection(f"{problem}; the kubeconfig has: {', '.join(known) or 'none'}")
+
+    cluster = config.entries.get(("cluster", context.get("cluster", "")), {})
+    user = config.entries.get(("user", context.get("user", "")), {})
     if "server" not in cluster:
-        raise no_connection(f"context {context} names no cluster with a server")
-    return Target(f"context {context}", chosen.get("namespace", "default"), cluster, user, context)
+        raise no_connection(f"context {name} names no cluster with a server")
+    return Target(f"context {name}", context.get("namespace", "default"), cluster, user, context=name)
 
 
 def content_of(entry: dict[str, Any], key: str) -> bytes:
@@ -78,42 +118,56 @@ def content_of(entry: dict[str, Any], key: str) -> bytes:
         raise no_connection(f"{key}-data is not base64") from None
 
 
-def _read(file: Path) -> tuple[str, dict[tuple[str, str], dict[str, Any]]]:
-    """Return the current context of a file, and its entries by section and name."""
+def _read_file(file: Path) -> _Kubeconfig:
     try:
-        config = yaml.safe_load(file.read_bytes())
-        config = {} if config is None else config
-        return str(config.get("current-context") or ""), {
-            (section, str(item["name"])): _entry(item.get(section) or {}, file)
-            for section in _SECTIONS
-            for item in config.get(f"{section}s") or ()
-        }
+        return _read_document(yaml.safe_load(file.read_bytes()), file)
     except OSError as error:
         raise no_connection(f"{file}: {error.strerror}") from None
     except (yaml.YAMLError, AttributeError, LookupError, TypeError, ValueError, RecursionError) as error:
-        mark = getattr(error, "problem_mark", None)  # its text would quote the file
-        raise no_connection(f"{file}{f':{mark.line + 1}' if mark else ''} is not a kubeconfig") from None
+        # Report only the line: the text of the error would quote the file, and so its secrets.
+        mark = getattr(error, "problem_mark", None)
+        place = f"{file}:{mark.line + 1}" if mark else str(file)
+        raise no_connection(f"{place} is not a kubeconfig") from None
 
 
-def _entry(written: dict[str, Any], file: Path) -> dict[str, Any]:
-    """Return an entry without empty fields; paths are relative to its file."""
+def _read_document(document: Any, file: Path) -> _Kubeconfig:
+    if document is None:  # the file is empty
+        return _Kubeconfig()
+
+    config = _Kubeconfig(current_context=str(document.get("current-context") or ""))
+    for section in _SECTIONS:
+        for item in document.get(f"{section}s") or ():
+            name = str(item["name"])
+            config.entries[section, name] = _read_entry(item.get(section) or {}, file)
+    return config
+
+
+def _read_entry(written: dict[str, Any], file: Path) -> dict[str, Any]:
+    """Check an entry, and return it without empty fields, with absolute paths, and with ``env`` as a dictionary."""
     entry = {str(key): value for key, value in written.items() if value}
     for key, value in entry.items():
-        if not isinstance(value, _TYPES.get(key, object)):
+        if not isinstance(value, _FIELD_TYPES.get(key, object)):
             raise no_connection(f"{file}: {key} has the wrong type")
+
     for key, value in entry.items():
-        if key in _PATHS or (key == "command" and os.sep in value):
+        is_command_path = key == "command" and os.sep in value  # a bare name is looked up in $PATH
+        if key in _PATH_FIELDS or is_command_path:
             entry[key] = str(file.absolute().parent / value)
         elif key == "exec":
-            entry[key] = _entry(value, file)
+            entry[key] = _read_entry(value, file)
         elif key == "env":
             entry[key] = {str(variable["name"]): str(variable.get("value", "")) for variable in value}
     return entry
 
 
-def _own_cluster() -> Target:
-    host, port = os.environ["KUBERNETES_SERVICE_HOST"], os.environ.get("KUBERNETES_SERVICE_PORT", "443")
-    server = f"https://[{host}]:{port}" if ":" in host else f"https://{host}:{port}"
+def _in_cluster_target() -> Target:
+    """Return the cluster that podlaw runs in, with the service account of its Pod."""
+    host = os.environ["KUBERNETES_SERVICE_HOST"]
+    if ":" in host:  # IPv6
+        host = f"[{host}]"
+    port = os.environ.get("KUBERNETES_SERVICE_PORT", "443")
+    server = f"https://{host}:{port}"
+
     try:
         namespace = os.environ.get("POD_NAMESPACE") or (_ACCOUNT / "namespace").read_text("utf-8").strip()
     except OSError as error:
