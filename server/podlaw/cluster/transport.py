@@ -40,7 +40,7 @@ class _Transport:
         self._target = target
         self._cluster = cluster = target.cluster
         uses_tls = any(key.startswith(("certificate-", "client-", "insecure-")) for key in (*cluster, *target.user))
-        self.server = _url(cluster["server"], "server", "https" if uses_tls else "http")._replace(auth=None)
+        self.server = _parse_url(cluster["server"], "server", "https" if uses_tls else "http")._replace(auth=None)
         self._proxy = proxy_for(self.server, cluster.get("proxy-url", ""))
         self._impersonation = _impersonation(target.user)
         self._credentials = Credentials(target)
@@ -65,21 +65,31 @@ class _Transport:
     def _send(self, credential: Credential, method: str, url: str, **options: Any) -> BaseHTTPResponse:
         with self._lock:
             if credential.certificate != self._certificate:
-                self._pool, self._certificate = self._new_pool(credential.certificate), credential.certificate
+                self._pool = self._new_pool(credential.certificate)
+                self._certificate = credential.certificate
+
         headers = self._impersonation | options.pop("headers", {})
         if credential.authorization:
             headers["Authorization"] = credential.authorization
         response = self._pool.request(method, url, headers=headers, redirect=False, **options)
         if response.status < HTTPStatus.MULTIPLE_CHOICES:
             return response
-        body = response.data  # the error page of a gateway can repeat the request
+        return self._hide_secrets(response, credential)
+
+    def _hide_secrets(self, response: BaseHTTPResponse, credential: Credential) -> HTTPResponse:
+        """Return a failed response without credentials: the error page of a gateway can repeat the request."""
+        body = response.data
         for header in filter(None, (credential.authorization, *self._proxy_headers().values())):
             secret = header.partition(" ")[2]
-            body = body.replace((secret if len(secret) >= _SHORTEST_SECRET else header).encode(), b"(hidden)")
+            if len(secret) < _SHORTEST_SECRET:
+                secret = header
+            body = body.replace(secret.encode(), b"(hidden)")
         return HTTPResponse(body or b" ", {"Retry-After": response.headers.get("Retry-After", "")}, response.status)
 
     def _proxy_login(self) -> tuple[str, str]:
-        name, _, password = ((self._proxy and self._proxy.auth) or "").partition(":")
+        if self._proxy is None or not self._proxy.auth:
+            return "", ""
+        name, _, password = self._proxy.auth.partition(":")
         return unquote(name), unquote(password)
 
     def _proxy_headers(self) -> dict[str, str]:
@@ -88,14 +98,15 @@ class _Transport:
     def _new_pool(self, certificate: bytes) -> PoolManager:
         options: dict[str, Any] = {"retries": False, "maxsize": _CONNECTIONS}
         if self.server.scheme == "https":
-            context = options["ssl_context"] = _tls(self._cluster)
+            context = options["ssl_context"] = _tls_context(self._cluster)
             options |= {"server_hostname": self._cluster.get("tls-server-name"), "cert_reqs": context.verify_mode}
             if certificate:
                 _load_certificate(context, certificate, self._target.user)
+
         if self._proxy is None:
             return PoolManager(**options)
         if self._proxy.scheme in ("http", "https"):
-            trusted = _tls(self._cluster) if self._proxy.scheme == "https" else None
+            trusted = _tls_context(self._cluster) if self._proxy.scheme == "https" else None
             address = self._proxy._replace(auth=None).url
             return ProxyManager(address, proxy_headers=self._proxy_headers(), proxy_ssl_context=trusted, **options)
         if self._proxy.scheme not in ("socks5", "socks5h"):
@@ -110,19 +121,28 @@ class _Transport:
 def proxy_for(server: Url, configured: str) -> Url | None:
     """Return the proxy of the kubeconfig, else that of the environment, which never applies to this machine."""
     if configured:
-        return _url(configured, "proxy-url")
+        return _parse_url(configured, "proxy-url")
+
     variable = f"{server.scheme}_proxy".upper()
-    proxy, exceptions = (os.environ.get(name) or os.environ.get(name.lower(), "") for name in (variable, "NO_PROXY"))
-    try:
-        is_local = ip_address(str(server.host).strip("[]")).is_loopback
-    except ValueError:
-        is_local = server.host == "localhost"
-    if not proxy or is_local or should_bypass_proxies(server.url, exceptions.replace("*.", ".")):
+    proxy = _getenv_in_either_case(variable)
+    exceptions = _getenv_in_either_case("NO_PROXY").replace("*.", ".")
+    if not proxy or _is_local(server) or should_bypass_proxies(server.url, exceptions):
         return None
-    return _url(proxy, variable)
+    return _parse_url(proxy, variable)
 
 
-def _url(text: str, source: str, scheme: str = "http") -> Url:
+def _getenv_in_either_case(name: str) -> str:
+    return os.environ.get(name) or os.environ.get(name.lower(), "")
+
+
+def _is_local(server: Url) -> bool:
+    try:
+        return ip_address(str(server.host).strip("[]")).is_loopback
+    except ValueError:
+        return server.host == "localhost"
+
+
+def _parse_url(text: str, source: str, scheme: str = "http") -> Url:
     try:
         url = parse_url(text if "://" in text else f"{scheme}://{text}")
     except ValueError:
@@ -132,12 +152,13 @@ def _url(text: str, source: str, scheme: str = "http") -> Url:
     return url
 
 
-def _tls(cluster: dict[str, Any]) -> ssl.SSLContext:
+def _tls_context(cluster: dict[str, Any]) -> ssl.SSLContext:
     """Return a context without the strict checks of Python 3.13, which the certificates of older clusters fail."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
     if "insecure-skip-tls-verify" in cluster:
-        context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+        context.check_hostname = False
+        context.verify_mode = ssl.CERT_NONE
         disable_warnings(InsecureRequestWarning)
     elif any(key.startswith("certificate-authority") for key in cluster):
         try:
@@ -163,13 +184,18 @@ def _load_certificate(context: ssl.SSLContext, certificate: bytes, user: dict[st
 
 
 def _impersonation(user: dict[str, Any]) -> HTTPHeaderDict:
+    """Return the headers that ask the server to act as the user in ``as``."""
     fields = {"User": user.get("as"), "Uid": user.get("as-uid"), "Group": user.get("as-groups")}
     fields |= {f"Extra-{quote(str(key), safe='')}": values for key, values in user.get("as-user-extra", {}).items()}
     if any(fields.values()) and "as" not in user:
         raise no_connection("as-uid, as-groups and as-user-extra need a user in `as`")
+
     headers = HTTPHeaderDict()
-    for name, values in fields.items():
-        for value in map(str, values if isinstance(values, list) else filter(None, [values])):
+    for name, setting in fields.items():
+        if not setting:
+            continue
+        values = setting if isinstance(setting, list) else [setting]
+        for value in map(str, values):
             if not value.isprintable():
                 raise no_connection("the user to impersonate has a control character")
             headers.add(f"Impersonate-{name}", value.encode().decode("latin-1"))
