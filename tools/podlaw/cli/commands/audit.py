@@ -1,4 +1,8 @@
-"""``podlaw audit``: asks about everything that runs what Kubernetes would refuse, or what a change does."""
+"""``podlaw audit``: finds what Kubernetes would reject among everything that runs, or what a change would do.
+
+A *side* is a choice of rules, Kubernetes version and proposed LimitRanges. An audit checks one side, or compares two.
+Its result is a *tally*, which counts facts such as ``("unchecked", workload, reason)``. :func:`_audit` has the steps.
+"""
 
 import argparse
 import json
@@ -11,7 +15,7 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 
-from podlaw.cli.audits.inputs import inputs
+from podlaw.cli.audits.inputs import Inputs, inputs
 from podlaw.cli.audits.text import summary
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable_json, write_errors
@@ -23,14 +27,14 @@ from podlaw.engine.questions import minor_of
 from podlaw.fleet.counting import LimitTitle, ObjectTitle, Tally
 from podlaw.fleet.files import Part
 from podlaw.fleet.journal import journal_of
-from podlaw.fleet.namespaces import namespace_tally, sort_objects
+from podlaw.fleet.namespaces import SortedObjects, namespace_tally, sort_objects
 from podlaw.fleet.nodes import node_tally
 from podlaw.fleet.objects import idle_reasons
 from podlaw.fleet.question import Question, Side
 from podlaw.fleet.ray_address import RayAddressError, check_address
 from podlaw.fleet.running import Counted, counted
 from podlaw.fleet.summary import digest, lines
-from podlaw.fleet.survey import survey
+from podlaw.fleet.survey import Survey, survey
 from podlaw.installation import missing_extra
 from podlaw.manifests.decoder import ManifestError
 from podlaw.manifests.documents import Documents
@@ -52,47 +56,63 @@ class AuditError(Exception):
 def run(options: argparse.Namespace) -> int:
     """Print what was found; return 1 if something is rejected, else 2 after an error or if nothing was checked."""
     try:
-        proposed = _proposed_limits(options.limit_ranges)
-        sides = _sides(options, proposed)
+        proposed = _read_proposed_limits(options.limit_ranges)
+        sides = _choose_sides(options, proposed)
         with tempfile.TemporaryDirectory(prefix="podlaw-") as folder:
             tally = _audit(options, sides, Path(folder))
     except (AuditError, BrokenProcessPool, ClusterError, ManifestError, RayAddressError, RequestError) as error:
         write_errors(str(error).splitlines())
         return 2
-    reason = "--limit-ranges tries only LimitRanges: name it with -f"
-    tally.update(("unchecked", f"{QUOTA} {quota.name}", reason) for quota in proposed.subjects if quota.kind == QUOTA)
-    if options.namespace and not options.context:
-        tally["unchecked", "--namespace", "it applies only to --context. For files, use `podlaw evaluate -n`"] += 1
-    sys.stdout.writelines(f"{line}\n" for line in _shown(tally, options, sides))
-    kinds = {what for what, *_ in tally}
-    if "refused" in kinds:
-        return 1
-    if "failed" in kinds or not ("answered" in kinds or _has_idle(tally, sides[-1])):
-        return 2
-    is_clean = "answered" in kinds and kinds.isdisjoint({"warned", "warning", "unchecked"})
-    return int(getattr(options, "strict", False) and not is_clean)
+
+    _note_unused_input(tally, options, proposed)
+    sys.stdout.writelines(f"{line}\n" for line in _output_lines(tally, options, sides))
+    return _exit_status(tally, options, sides[-1])
 
 
-def _has_idle(tally: Tally, side: Side) -> bool:
-    return any(("left", reason) in tally for reason in idle_reasons(kinds_of(Policy.load(side.rules))))
+def _audit(options: argparse.Namespace, sides: tuple[Side, ...], folder: Path) -> Tally:
+    """Run an audit from its input to its tally, with ``folder`` for temporary files."""
+    _check_options(options)
+
+    # Turn all input into files, and find the objects in them that Pods depend on.
+    collected = inputs(options, folder)
+    settings = read_settings(getattr(options, "config", None))
+    limits = _read_configured_limits(settings)
+    surveyed = _survey_files(collected, limits)
+
+    # Put together what is needed to check any part of a file on its own.
+    question = _build_question(sides, collected, surveyed, settings, limits)
+    by_namespace = _sort_by_namespace(surveyed, sides[-1], folder)
+    question = replace(question, custom_owners=by_namespace.custom_owners, user=user_of(options))
+
+    # Check each object, then each namespace as a whole, then each node.
+    tally = _tally_objects(question, surveyed.parts, options, folder)
+    tally.update(collected.unanswered)
+    tally.update(("unchecked", notice.place, notice.text) for notice in surveyed.incomplete)
+    tally.update(namespace_tally(question, by_namespace, options.processes))
+    if collected.summaries:
+        tally.update(node_tally(question, surveyed.parts, collected.summaries, folder, collected.kubelet_configs))
+
+    return _remove_folder_name(tally, folder)
 
 
-def _shown(tally: Tally, options: argparse.Namespace, sides: Sequence[Side]) -> Iterator[str]:
-    """Yield the lines of the output."""
-    if options.output == "jsonl":
-        yield from (printable_json(json.dumps(one, ensure_ascii=False)) for one in lines(tally))
-        yield json.dumps({"digest": digest(tally)})
-        return
-    units = Policy.load(sides[-1].rules).outline.fact_schema.unit_of
-    if options.output == "html":
-        from podlaw.cli.audits.html import html
+def _read_proposed_limits(names: Sequence[str]) -> Documents:
+    """Read the files of ``--limit-ranges``; a LimitRange without a namespace is for all of them."""
+    documents = read_sources(sources(names, (LIMIT_RANGE, QUOTA)), EVERYWHERE)
 
-        yield html(tally, units, len(sides))
-    else:
-        yield from summary(tally, Style.of(sys.stdout), units, len(sides))
+    errors = list(documents.errors)
+    errors.extend(f"{gap.file}: {gap.reason}" for gap in documents.gaps)
+    for namespace in documents.limit_ranges:
+        if VARIABLE.search(namespace):
+            errors.append(f"--limit-ranges: namespace {namespace} is a variable")
+
+    if errors:
+        raise AuditError("\n".join(errors))
+    if names and not documents.limit_ranges:
+        raise AuditError("there is no LimitRange in the files of --limit-ranges")
+    return documents
 
 
-def _sides(options: argparse.Namespace, proposed: Documents) -> tuple[Side, ...]:
+def _choose_sides(options: argparse.Namespace, proposed: Documents) -> tuple[Side, ...]:
     """Return the side that the options ask about, or two to compare.
 
     :raises AuditError: for more than two rules folders.
@@ -101,72 +121,102 @@ def _sides(options: argparse.Namespace, proposed: Documents) -> tuple[Side, ...]
     if len(options.rules or ()) > 2:  # noqa: PLR2004
         raise AuditError("--rules can be there twice at most: for the old rules and the new ones")
     folders = [rules_folder(folder) for folder in options.rules or [None]]
+
+    limit_ranges = {}
+    for namespace, subjects in proposed.limit_ranges.items():
+        limit_ranges[namespace] = {subject.name: subject.value for subject in subjects}
+
     old = Side(folders[0], options.before or options.kubernetes)
-    limit_ranges = {name: {item.name: item.value for item in items} for name, items in proposed.limit_ranges.items()}
     new = Side(folders[-1], options.after or old.kubernetes, limit_ranges)
     for side in (old, new):
-        minor_of(Policy.load(side.rules).outline, side.kubernetes)
+        minor_of(Policy.load(side.rules).outline, side.kubernetes)  # raises for an unknown version
     return (old,) if old == new else (old, new)
 
 
-def _proposed_limits(names: Sequence[str]) -> Documents:
-    """Read the files of ``--limit-ranges``; a LimitRange without a namespace is for all of them."""
-    documents = read_sources(sources(names, (LIMIT_RANGE, QUOTA)), EVERYWHERE)
-    errors = [*documents.errors, *(f"{gap.file}: {gap.reason}" for gap in documents.gaps)]
-    errors += (
-        f"--limit-ranges: namespace {name} is a variable" for name in filter(VARIABLE.search, documents.limit_ranges)
-    )
-    if errors or (names and not documents.limit_ranges):
-        raise AuditError("\n".join(errors) or "there is no LimitRange in the files of --limit-ranges")
-    return documents
+def _check_options(options: argparse.Namespace) -> None:
+    if options.nodes is not None:
+        source_of_pods = options.filename if options.nodes else options.context
+        if not source_of_pods:
+            raise AuditError("--nodes needs --context or, with FILEs, -f")
+    if options.ray:
+        check_address(options.ray)
 
 
-def _limits_of(settings: Settings) -> Documents:
-    """Return the LimitRanges, ResourceQuotas and Namespaces that the settings name."""
+def _read_configured_limits(settings: Settings) -> Documents:
+    """Read the LimitRanges, ResourceQuotas and Namespaces that the settings name."""
     documents = read_sources(configured_sources(settings), EVERYWHERE)
     if documents.errors:
         raise AuditError("\n".join(documents.errors))
     return documents
 
 
-def _audit(options: argparse.Namespace, sides: tuple[Side, ...], folder: Path) -> Tally:
-    if options.nodes is not None and not (options.filename if options.nodes else options.context):
-        raise AuditError("--nodes needs --context or, with FILEs, -f")
-    if options.ray:
-        check_address(options.ray)
-    given = inputs(options, folder)
-    settings = read_settings(getattr(options, "config", None))
-    limits = _limits_of(settings)
-    found = survey(given.files, [subject for subject in limits.subjects if subject.kind in LIMITING])
-    if found.errors or not found.parts:
-        errors = found.errors or [": ".join(filter(None, fact[1:])) for fact in given.unanswered]
-        raise AuditError("\n".join(errors) or "there is nothing to read: name files with -f, or --context")
-    now = datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
-    versions = {cluster: settings.kubernetes for _, cluster in given.files} | given.versions
-    gaps = found.gaps | given.gaps | {("", *key): gap for key, gap in limits.state.gaps.items()}
-    question = Question(
-        sides, now, found.around, found.classes, versions, found.other_classes, gaps, tuple(settings.ignored)
-    )
-    previews_quotas = bool(sides[-1].limit_ranges) and any(one.get("resourceQuotas") for one in found.around.values())
-    objects = sort_objects(found.parts, folder, sides[-1].rules, with_running=previews_quotas)
+def _survey_files(collected: Inputs, limits: Documents) -> Survey:
+    """Split the files into parts and find their limits; raise :class:`AuditError` if they are unreadable or empty."""
+    surveyed = survey(collected.files, [subject for subject in limits.subjects if subject.kind in LIMITING])
+    if surveyed.errors:
+        raise AuditError("\n".join(surveyed.errors))
+    if not surveyed.parts:
+        reasons = [": ".join(filter(None, details)) for _, *details in collected.unanswered]
+        raise AuditError("\n".join(reasons) or "there is nothing to read: name files with -f, or --context")
+    return surveyed
+
+
+def _build_question(
+    sides: tuple[Side, ...], collected: Inputs, surveyed: Survey, settings: Settings, limits: Documents
+) -> Question:
+    default_versions = {cluster: settings.kubernetes for _, cluster in collected.files}
+    # The configured limits apply to plain files, whose cluster is "".
+    gaps_in_limits = {("", *key): gap for key, gap in limits.state.gaps.items()}
     namespaces = tuple(value for (kind, _), value in limits.surroundings.items() if kind == NAMESPACE)
-    question = replace(question, custom_owners=objects.custom_owners, user=user_of(options), namespaces=namespaces)
-    tally = _tally(question, found.parts, options, folder)
-    tally.update(given.unanswered)
-    tally.update(("unchecked", notice.place, notice.text) for notice in found.incomplete)
-    tally.update(namespace_tally(question, objects, options.processes))
-    if given.summaries:
-        tally.update(node_tally(question, found.parts, given.summaries, folder, given.kubelet_configs))
-    return Counter({tuple(_relative(text, folder) for text in fact): count for fact, count in tally.items()})
+    return Question(
+        sides=sides,
+        time=datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ"),
+        around=surveyed.around,
+        classes=surveyed.classes,
+        versions=default_versions | collected.versions,
+        other_classes=surveyed.other_classes,
+        gaps=surveyed.gaps | collected.gaps | gaps_in_limits,
+        ignored=tuple(settings.ignored),
+        namespaces=namespaces,
+    )
 
 
-def _relative(text: str, folder: Path) -> str:
-    """Return a part of a fact without the folder of the audit, which has another name each time."""
-    return text if isinstance(text, LimitTitle | ObjectTitle) else text.removeprefix(f"{folder}/")
+def _sort_by_namespace(surveyed: Survey, side: Side, folder: Path) -> SortedObjects:
+    """Write a file for each namespace. Running Pods are needed only to see what new LimitRanges do to quotas."""
+    has_quotas = any(namespace.get("resourceQuotas") for namespace in surveyed.around.values())
+    return sort_objects(surveyed.parts, folder, side.rules, with_running=bool(side.limit_ranges) and has_quotas)
 
 
-def _counted(question: Question, parts: Sequence[Part], options: argparse.Namespace) -> Iterator[Counted]:
-    """Count parts here, or on a Ray cluster."""
+def _tally_objects(question: Question, parts: Sequence[Part], options: argparse.Namespace, folder: Path) -> Tally:
+    """Check the objects in all parts. If the same audit was interrupted, resume it from its journal."""
+    journal = journal_of(question, parts, folder)
+    tally: Tally = Counter()
+    remaining = list(parts)
+    if journal:
+        tally = sum(journal.tallies.values(), Counter())
+        remaining = [part for part in parts if (part.file, part.begin) not in journal.tallies]
+        question = replace(question, time=journal.time)
+
+    # Progress is measured in bytes.
+    sizes = {part: part.size or max(Path(part.file).stat().st_size, 1) for part in parts}
+    total = sum(sizes.values())
+    done = total - sum(sizes[part] for part in remaining)
+
+    try:
+        results = _count_parts(question, tuple(remaining), options)
+        for result in estimated(results, lambda finished: sizes[finished.part], total, done):
+            tally.update(result.tally)
+            if journal:
+                journal.add(result.part, result.tally)
+            remaining.remove(result.part)
+    finally:
+        if journal:
+            journal.close(is_complete=not remaining)
+    return tally
+
+
+def _count_parts(question: Question, parts: Sequence[Part], options: argparse.Namespace) -> Iterator[Counted]:
+    """Count parts on this machine, or on a Ray cluster."""
     if not options.ray:
         return counted(question, parts, options.processes)
     try:
@@ -176,23 +226,58 @@ def _counted(question: Question, parts: Sequence[Part], options: argparse.Namesp
     return counted_on_ray(question, parts, options.ray)
 
 
-def _tally(question: Question, parts: Sequence[Part], options: argparse.Namespace, folder: Path) -> Tally:
-    """Count all parts, except for those that were counted before the same audit was cut off."""
-    journal = journal_of(question, parts, folder)
-    known = journal.tallies if journal else {}
-    tally = sum(known.values(), Counter())
-    question = replace(question, time=journal.time if journal else question.time)
-    left = [part for part in parts if (part.file, part.begin) not in known]
-    sizes = {part: part.size or max(Path(part.file).stat().st_size, 1) for part in parts}
-    total = sum(sizes.values())
-    done = total - sum(map(sizes.__getitem__, left))
-    try:
-        for one in estimated(_counted(question, tuple(left), options), lambda one: sizes[one.part], total, done):
-            tally.update(one.tally)
-            if journal:
-                journal.add(one.part, one.tally)
-            left.remove(one.part)
-    finally:
-        if journal:
-            journal.close(is_complete=not left)
-    return tally
+def _remove_folder_name(tally: Tally, folder: Path) -> Tally:
+    """Return the tally without the path of the temporary folder, which differs in each run."""
+
+    def shorten(text: str) -> str:
+        if isinstance(text, LimitTitle | ObjectTitle):  # `removeprefix` would turn it into a plain string
+            return text
+        return text.removeprefix(f"{folder}/")
+
+    return Counter({tuple(map(shorten, fact)): count for fact, count in tally.items()})
+
+
+def _note_unused_input(tally: Tally, options: argparse.Namespace, proposed: Documents) -> None:
+    """Count as unchecked what the user passed, but the audit had no use for."""
+    for subject in proposed.subjects:
+        if subject.kind == QUOTA:
+            tally["unchecked", f"{QUOTA} {subject.name}", "--limit-ranges tries only LimitRanges: name it with -f"] += 1
+    if options.namespace and not options.context:
+        tally["unchecked", "--namespace", "it applies only to --context. For files, use `podlaw evaluate -n`"] += 1
+
+
+def _output_lines(tally: Tally, options: argparse.Namespace, sides: Sequence[Side]) -> Iterator[str]:
+    if options.output == "jsonl":
+        for record in lines(tally):
+            yield printable_json(json.dumps(record, ensure_ascii=False))
+        yield json.dumps({"digest": digest(tally)})
+        return
+
+    units = Policy.load(sides[-1].rules).outline.fact_schema.unit_of
+    if options.output == "html":
+        from podlaw.cli.audits.html import html
+
+        yield html(tally, units, len(sides))
+    else:
+        yield from summary(tally, Style.of(sys.stdout), units, len(sides))
+
+
+def _exit_status(tally: Tally, options: argparse.Namespace, side: Side) -> int:
+    kinds = {kind for kind, *_ in tally}
+    if "refused" in kinds:
+        return 1
+    if "failed" in kinds:
+        return 2
+    if "answered" not in kinds and not _skipped_idle_objects(tally, side):
+        return 2
+
+    is_clean = "answered" in kinds and kinds.isdisjoint({"warned", "warning", "unchecked"})
+    if getattr(options, "strict", False) and not is_clean:
+        return 1
+    return 0
+
+
+def _skipped_idle_objects(tally: Tally, side: Side) -> bool:
+    """Whether objects were skipped because they run nothing. An input with only such objects is no error."""
+    kinds = kinds_of(Policy.load(side.rules))
+    return any(("left", reason) in tally for reason in idle_reasons(kinds))
