@@ -3,14 +3,14 @@
 import argparse
 import shutil
 import sys
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from itertools import chain
 from pathlib import Path
 from typing import IO, TYPE_CHECKING, Any, Final
 
-from podlaw.cli.audits.units import exported, repository, set_aside, unanswered
+from podlaw.cli.audits.units import export_units, read_repository, set_aside, unanswered_facts
 from podlaw.cli.cluster_version import common_minors, covered_version
 from podlaw.cli.nodes.files import NodeFiles
 from podlaw.cli.output.text import write_errors
@@ -26,11 +26,11 @@ from podlaw.repositories.sources import MAX_FILES, STANDARD_INPUT, inside, walk
 from podlaw.repositories.sources import SUFFIXES as MANIFEST_SUFFIXES
 
 if TYPE_CHECKING:
-    from podlaw.cli.live import Live
+    from podlaw.cluster.connection import Connection
 
 _SUFFIXES: Final = frozenset((*SUFFIXES, *COMPRESSED))
 _KUBELETS_AT_ONCE: Final = 8
-_MAX_CHECKED: Final = 256 * 1024
+_MAX_CHECKED_BYTES: Final = 256 * 1024
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,77 +50,106 @@ class Inputs:
 
 
 def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
-    """Return what the options name; ``folder`` is the place for new files.
+    """Collect the files, repositories and clusters that the options name; ``folder`` is the place for new files.
 
     :raises ClusterError: if a cluster cannot be used, or something in it cannot be read.
     :raises ManifestError: if a file that should have the statistics of a node has none.
     """
-    files: dict[Path, str] = {}
-    aside = Reader("")
-    names, units = repository(options)
-    for name in options.filename or ():
-        if Path(name).is_dir() and str(Path(name)) not in names:
-            for source in walk(Path(name), _SUFFIXES).unread(options.filename):
-                aside.source(source)
-        for file in _files([name], folder):
-            if str(Path(name)) in names and Path(file).suffix in MANIFEST_SUFFIXES:
-                continue
-            if not Path(name).is_dir():
-                _check_named(file, STANDARD_INPUT if name == "-" else name, is_alone=len(options.filename) == 1)
-            if file == name or not set_aside(Path(file), aside):
-                files.setdefault(Path(file).resolve(), file)  # each of them counts once
-    found = Inputs([*((file, "") for file in files.values()), *exported(units, folder)])
-    found.unanswered.extend(chain(unanswered(units), unanswered(aside.documents)))
-    read = (*units.parts, aside.documents)
-    found.gaps.update({(part.unit, *key): gap for part in read for key, gap in part.state.gaps.items()})
+    collected = Inputs()
+    aside = Reader("")  # records the files that are left out
+    repository_paths, units = read_repository(options)
+    for file in _find_plain_files(options.filename or (), repository_paths, folder, aside):
+        collected.files.append((file, ""))
+    collected.files.extend(export_units(units, folder))
+
+    collected.unanswered.extend(unanswered_facts(units))
+    collected.unanswered.extend(unanswered_facts(aside.documents))
+    for part in (*units.parts, aside.documents):
+        for (kind, namespace), gap in part.state.gaps.items():
+            collected.gaps[part.unit, kind, namespace] = gap
+
     for number, context in enumerate(dict.fromkeys(options.context)):
-        _download(options, context, folder / str(number), found)
-    for file in _files(options.nodes or (), folder):
-        found.summaries["", _node(Path(file))] = Path(file)
-    return found
+        _download_cluster(options, context, folder / str(number), collected)
+    for file in _expand_names(options.nodes or (), folder):
+        collected.summaries["", _read_node_name(Path(file))] = Path(file)
+    return collected
 
 
-def _check_named(file: str, name: str, *, is_alone: bool) -> None:
-    """Raise :class:`ManifestError` if a small file has no objects; the audit itself reports one that it cannot read."""
+def _find_plain_files(names: Sequence[str], repository_paths: Sequence[str], folder: Path, aside: Reader) -> list[str]:
+    """Return the files of ``-f`` that are audited as they are, each of them once."""
+    files: dict[Path, str] = {}
+    for name in names:
+        path = Path(name)
+        is_repository = str(path) in repository_paths
+        if path.is_dir() and not is_repository:
+            for source in walk(path, _SUFFIXES).unread(names):
+                aside.source(source)
+
+        for file in _expand_names([name], folder):
+            if is_repository and Path(file).suffix in MANIFEST_SUFFIXES:  # it was read with the units
+                continue
+            if not path.is_dir():
+                label = STANDARD_INPUT if name == "-" else name
+                _check_has_objects(file, label, is_alone=len(names) == 1)
+            if file == name or not set_aside(Path(file), aside):
+                files.setdefault(Path(file).resolve(), file)
+    return list(files.values())
+
+
+def _check_has_objects(file: str, label: str, *, is_alone: bool) -> None:
+    """Raise :class:`ManifestError` if a small file that the user named has no objects."""
     try:
-        found = list(parts(file)) if Path(file).stat().st_size <= _MAX_CHECKED else None
-        if found is None or any(part.is_list or len(text) > _MAX_CHECKED for part, text in found):
-            return
-        documents = [document.value for _, text in found for document in decode_all(text)]
-    except (OSError, ManifestError):
+        documents = _decode_small_file(file)
+    except (OSError, ManifestError):  # the audit itself reports it
         return
-    if not documents and Path(file).stat().st_size and not is_alone:  # it has only comments
+    if documents is None:
         return
-    is_log = any(at(document, ("expect",)) is not None for document in documents)
-    if not is_log and (text := mismatch(documents, (), ANY)):
-        raise ManifestError(f"{name}: {text}")
+
+    has_only_comments = not documents and Path(file).stat().st_size > 0
+    if has_only_comments and not is_alone:
+        return
+    is_decision_log = any(at(document, ("expect",)) is not None for document in documents)
+    if is_decision_log:
+        return
+    if problem := mismatch(documents, (), ANY):
+        raise ManifestError(f"{label}: {problem}")
 
 
-def _files(names: Iterable[str], folder: Path) -> Iterator[str]:
+def _decode_small_file(file: str) -> list[Any] | None:
+    """Return the documents of a file, or None if it is large or has a list of objects."""
+    if Path(file).stat().st_size > _MAX_CHECKED_BYTES:
+        return None
+    pieces = list(parts(file))
+    if any(part.is_list or len(text) > _MAX_CHECKED_BYTES for part, text in pieces):
+        return None
+    return [document.value for _, text in pieces for document in decode_all(text)]
+
+
+def _expand_names(names: Iterable[str], folder: Path) -> Iterator[str]:
     """Yield the named files, and those in named folders; what can be read only once becomes a file."""
     for name in names:
         path = Path(name)
         if name == "-":
-            yield _copied(sys.stdin.buffer, folder / "standard-input")
+            yield _copy_to_file(sys.stdin.buffer, folder / "standard-input")
         elif path.is_dir():
-            found = inside(path, _SUFFIXES)
-            if len(found) > MAX_FILES:
+            files = inside(path, _SUFFIXES)
+            if len(files) > MAX_FILES:
                 raise ManifestError(f"{name}: holds more than {MAX_FILES:,} files")
-            yield from map(str, found)
+            yield from map(str, files)
         elif path.exists() and not path.is_file():
             with path.open("rb") as stream:
-                yield _copied(stream, folder / name.replace("/", "-"))
+                yield _copy_to_file(stream, folder / name.replace("/", "-"))
         else:
             yield name
 
 
-def _copied(stream: IO[bytes], copy: Path) -> str:
+def _copy_to_file(stream: IO[bytes], copy: Path) -> str:
     with copy.open("wb") as target:
         shutil.copyfileobj(stream, target)
     return str(copy)
 
 
-def _node(file: Path) -> str:
+def _read_node_name(file: Path) -> str:
     """Return the name of the node that statistics are from."""
     files = NodeFiles()
     if name := text_at(files.document(str(file)), "node", "nodeName"):
@@ -128,60 +157,91 @@ def _node(file: Path) -> str:
     raise ManifestError("; ".join(files.errors) or f"{file}: names no node")
 
 
-def _download(options: argparse.Namespace, context: str, folder: Path, found: Inputs) -> None:
+def _download_cluster(options: argparse.Namespace, context: str, folder: Path, collected: Inputs) -> None:
     """Write everything in a cluster that matters to files."""
     from podlaw.cli.connecting import connection_for
-    from podlaw.cli.live import BESIDE, Live, kinds_read
-    from podlaw.cluster.resources import AUTOSCALERS, CLASS_RESOURCES, LIMIT_RANGES, NAMED, NODES, QUOTAS
 
     cluster = connection_for(options, context)
     version = cluster.version()
     if not (options.kubernetes or options.before):
         version = covered_version(version, common_minors(options.rules or [None]), cluster.name)
-    found.versions[context] = version
-    minors = (options.before or options.kubernetes or version, options.after or options.kubernetes or version)
-    beside = [BESIDE[kind][1] for kind in sorted(kinds_read(options.rules or [None], *minors))]
+    collected.versions[context] = version
+
     folder.mkdir()
     file = folder / "objects.jsonl"
     with file.open("wb") as stream:
-        for resource in (LIMIT_RANGES, QUOTAS, *beside, *NAMED, *([NODES] if options.nodes == [] else [])):
-            for page in cluster.all(resource, options.namespace if resource.is_namespaced else ""):
-                stream.write(page.strip() + b"\n")
-        for kind, resource in CLASS_RESOURCES.items():
-            if resource not in beside:
-                live = Live(cluster)
-                stream.writelines(source.data.strip() + b"\n" for source in live.all(resource))
-                found.gaps.update(((context, kind, ""), error) for error in live.errors)
-        live = Live(cluster)
-        stream.writelines(source.data.strip() + b"\n" for source in live.all(AUTOSCALERS, options.namespace))
-        found.unanswered.extend(("unchecked", f"Autoscalers in {context}", error) for error in live.errors)
-    found.files.append((str(file), context))
-    if options.nodes == []:
-        _download_statistics(Live(cluster), context, folder, found)
+        for page in _fetch_objects(cluster, context, options, collected):
+            stream.write(page.strip() + b"\n")
+    collected.files.append((str(file), context))
+
+    if _wants_live_nodes(options):
+        _download_statistics(cluster, context, folder, collected)
 
 
-def _download_statistics(live: "Live", context: str, folder: Path, found: Inputs) -> None:
+def _wants_live_nodes(options: argparse.Namespace) -> bool:
+    """Whether ``--nodes`` was passed without files."""
+    return options.nodes is not None and not options.nodes
+
+
+def _fetch_objects(
+    cluster: "Connection", context: str, options: argparse.Namespace, collected: Inputs
+) -> Iterator[bytes]:
+    """Yield the objects of a cluster as pages of JSON."""
+    from podlaw.cli.live import BESIDE, Live, kinds_read
+    from podlaw.cluster.resources import AUTOSCALERS, CLASS_RESOURCES, LIMIT_RANGES, NAMED, NODES, QUOTAS
+
+    version = options.kubernetes or collected.versions[context]
+    kinds = kinds_read(options.rules or [None], options.before or version, options.after or version)
+    read_by_rules = [BESIDE[kind][1] for kind in sorted(kinds)]
+
+    required = [LIMIT_RANGES, QUOTAS, *read_by_rules, *NAMED]
+    if _wants_live_nodes(options):
+        required.append(NODES)
+    for resource in required:
+        yield from cluster.all(resource, options.namespace if resource.is_namespaced else "")
+
+    # The audit can go on without the rest: `Live` collects errors instead of raising them.
+    for kind, resource in CLASS_RESOURCES.items():
+        if resource not in read_by_rules:
+            live = Live(cluster)
+            yield from (source.data for source in live.all(resource))
+            for error in live.errors:
+                collected.gaps[context, kind, ""] = error
+
+    live = Live(cluster)
+    yield from (source.data for source in live.all(AUTOSCALERS, options.namespace))
+    for error in live.errors:
+        collected.unanswered.append(("unchecked", f"Autoscalers in {context}", error))
+
+
+def _download_statistics(cluster: "Connection", context: str, folder: Path, collected: Inputs) -> None:
     """Ask all kubelets of a cluster for their statistics and settings; some may not answer."""
     from podlaw.cli.live import Live
     from podlaw.cluster.resources import NODES
 
     def download(number: int, name: str) -> list[str]:
-        own = Live(live.cluster)
-        for answer in own.kubelet(name, "proxy/stats/summary"):
-            file = found.summaries[context, name] = folder / f"{number}.json"
-            file.write_bytes(answer.data)
-            for settings in Live(live.cluster).kubelet(name, "proxy/configz"):
-                found.kubelet_configs[context, name] = configuration(decode_file(settings.data, SUMMARY))
-        return own.errors
+        """Ask one kubelet, and return the errors about its statistics."""
+        live = Live(cluster)
+        for summary in live.kubelet(name, "proxy/stats/summary"):
+            file = folder / f"{number}.json"
+            collected.summaries[context, name] = file
+            file.write_bytes(summary.data)
+            for settings in Live(cluster).kubelet(name, "proxy/configz"):
+                collected.kubelet_configs[context, name] = configuration(decode_file(settings.data, SUMMARY))
+        return live.errors
 
-    nodes = chain.from_iterable(page["items"] for page in live.cluster.pages(NODES))
+    nodes = chain.from_iterable(page["items"] for page in cluster.pages(NODES))
     names = [text_at(node, "metadata", "name") for node in nodes]
     with ThreadPoolExecutor(_KUBELETS_AT_ONCE) as threads:
-        results = zip(names, threads.map(download, range(len(names)), names), strict=True)
-        failed = {name: errors[0] for name, errors in results if errors}
-    found.unanswered.extend(("unchecked", f"Node {name}", "its kubelet gave no statistics") for name in failed)
-    reason = "its kubelet gave no settings at /configz, so the defaults are assumed"
-    assumed = (name for name in names if name not in failed and (context, name) not in found.kubelet_configs)
-    found.unanswered.extend(("unchecked", f"Node {name}", reason) for name in assumed)
+        results = threads.map(download, range(len(names)), names)
+        failed = {name: errors[0] for name, errors in zip(names, results, strict=True) if errors}
+
+    for name in failed:
+        collected.unanswered.append(("unchecked", f"Node {name}", "its kubelet gave no statistics"))
+    for name in names:
+        if name not in failed and (context, name) not in collected.kubelet_configs:
+            reason = "its kubelet gave no settings at /configz, so the defaults are assumed"
+            collected.unanswered.append(("unchecked", f"Node {name}", reason))
     if failed:
-        write_errors([f"{counted(len(failed), 'node')} without statistics: {next(iter(failed.values()))}"])
+        first_error = next(iter(failed.values()))
+        write_errors([f"{counted(len(failed), 'node')} without statistics: {first_error}"])

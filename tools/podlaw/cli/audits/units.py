@@ -1,4 +1,8 @@
-"""Lets an audit treat each unit of a repository as a cluster."""
+"""Lets an audit treat each unit of a repository as a cluster.
+
+A unit is a set of objects that are deployed together, such as a chart or an overlay. An audit reads only plain files,
+so each unit is rendered first, and written to a file like the export of a cluster.
+"""
 
 import argparse
 from collections.abc import Iterator, Sequence
@@ -16,98 +20,158 @@ from podlaw.manifests.misspellings import DUPLICATE_KEY, UNKNOWN_KIND
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.read_error import ReadError
 from podlaw.manifests.state import is_surrounding
-from podlaw.manifests.subjects import LIMITING, Source
+from podlaw.manifests.subjects import LIMITING, Source, Subject
 from podlaw.repositories.discovery import MARKERS
 from podlaw.repositories.gitops import is_deployer
 from podlaw.repositories.reading import read
+from podlaw.repositories.settings import Settings
 from podlaw.repositories.sources import SUFFIXES, inside
 
-_HEAD: Final = 64 * 1024
-_MAX_PLAIN: Final = 16 * 1024 * 1024
-"""More bytes of plain files are taken for the export of a cluster, which must not be held in memory."""
+_HEAD_BYTES: Final = 64 * 1024
+"""How much of a file is read to guess what it contains."""
+_MAX_PLAIN_BYTES: Final = 16 * 1024 * 1024
+"""Above this total size, plain files count as the export of a cluster, which must not be held in memory."""
 
 
-def repository(options: argparse.Namespace) -> tuple[Sequence[str], Documents]:
-    """Return the names that are read as a repository, and its units; no names if the input has no units."""
+def read_repository(options: argparse.Namespace) -> tuple[Sequence[str], Documents]:
+    """Return the paths of ``-f`` that form a repository, and its units; both are empty if there is no repository."""
     paths = [path for path in map(Path, options.filename or ()) if path.is_dir() or path.suffix in SUFFIXES]
-    if options.nodes or not any(path.is_dir() or path.name in MARKERS for path in paths):
+    may_have_units = any(path.is_dir() or path.name in MARKERS for path in paths)
+    if options.nodes or not may_have_units:
         return (), Documents()
+
     settings = settings_for(options)
-    listings = {path: inside(path, {*SUFFIXES, *MARKERS}) if path.is_dir() else [path] for path in paths}
-    files = list(filter(Path.is_file, chain.from_iterable(listings.values())))
-    is_rendered = settings.render and any(file.name in MARKERS for file in files)
-    is_small = sum(file.stat().st_size for file in files) <= _MAX_PLAIN
-    if not is_rendered and not (is_small and (settings.exclude or len({file.parent for file in files}) > 1)):
+    listings = {path: _list_files(path) for path in paths}
+    files = [file for file in chain.from_iterable(listings.values()) if file.is_file()]
+    if not _looks_like_repository(files, settings):
         return (), Documents()
+
     names = [str(path) for path in paths if listings[path]]
+    documents = _read_units(names, settings, options)
+    if documents.units or settings.exclude or any(map(is_deployer, documents.state.objects)):
+        return names, documents
+    return (), Documents()
+
+
+def _list_files(path: Path) -> Sequence[Path]:
+    return inside(path, {*SUFFIXES, *MARKERS}) if path.is_dir() else [path]
+
+
+def _looks_like_repository(files: Sequence[Path], settings: Settings) -> bool:
+    """Guess from names and sizes whether it is worth reading the files into memory."""
+    if settings.render and any(file.name in MARKERS for file in files):
+        return True
+    if sum(file.stat().st_size for file in files) > _MAX_PLAIN_BYTES:
+        return False
+    folders = {file.parent for file in files}
+    return len(folders) > 1 or bool(settings.exclude)
+
+
+def _read_units(names: Sequence[str], settings: Settings, options: argparse.Namespace) -> Documents:
+    """Render the units for the old Kubernetes version. Both sides of a comparison get these same objects."""
     documents = read(names, "", replace(settings, kubernetes=options.before or settings.kubernetes))
     if documents.depends_on_version and options.after:
-        later = read(names, "", replace(settings, kubernetes=options.after))
-        documents.unchecked += _rendered_differently(documents, later)
-    is_repository = documents.units or settings.exclude or any(map(is_deployer, documents.state.objects))
-    return (names, documents) if is_repository else ((), Documents())
+        upgraded = read(names, "", replace(settings, kubernetes=options.after))
+        documents.unchecked.extend(_compare_renderings(documents, upgraded))
+    return documents
 
 
-def _rendered_differently(old: Documents, new: Documents) -> Iterator[Notice]:
-    """Yield a notice for each unit with other Pods or limits in the new version: both sides get the same objects."""
-    specs = {part.unit: [subject.value.get("spec") for subject in part.subjects] for part in old.parts}
+def _compare_renderings(old: Documents, new: Documents) -> Iterator[Notice]:
+    """Yield a notice for each unit that has other Pods or limits in the new version."""
+    old_specs = {part.unit: _specs_of(part) for part in old.parts}
     for part in new.parts:
-        if specs.get(part.unit) != [subject.value.get("spec") for subject in part.subjects]:
+        if old_specs.get(part.unit) != _specs_of(part):
             reason = f"it renders differently for Kubernetes {new.kubernetes}: compare with `podlaw upgrade`"
             yield Notice(f"Unit {part.unit}", reason)
 
 
-def exported(documents: Documents, folder: Path) -> Iterator[tuple[str, str]]:
+def _specs_of(unit: Documents) -> list[Any]:
+    return [subject.value.get("spec") for subject in unit.subjects]
+
+
+def export_units(documents: Documents, folder: Path) -> Iterator[tuple[str, str]]:
     """Write each unit to a file in a folder; yield the files with the names of the units."""
     for number, part in enumerate(documents.parts):
         if part.subjects:
             file = folder / f"unit-{number}.jsonl"
-            file.write_bytes(b"".join(encode(value) + b"\n" for value in _objects(part)))
+            file.write_bytes(b"".join(encode(value) + b"\n" for value in _objects_to_export(part)))
             yield str(file), part.unit
 
 
-def unanswered(documents: Documents) -> Iterator[tuple[str, ...]]:
+def _objects_to_export(unit: Documents) -> Iterator[Any]:
+    """Yield what surrounds the workloads of a unit, including what other units share, and then the workloads."""
+    state = unit.state
+    for (kind, _), value in state.surroundings.items():
+        yield {**value, "kind": kind}
+
+    for limit in chain(*state.limit_ranges.values(), *state.quotas.values()):
+        manifest = limit.value
+        if isinstance(manifest.get("metadata"), dict):  # its namespace can be a stand-in for a variable
+            manifest = changed(manifest, ("metadata", "namespace"), limit.namespace)
+        yield {**manifest, "kind": limit.kind}
+
+    for subject in _audited_objects(unit):
+        yield {**subject.value, "kind": subject.kind}
+
+
+def _audited_objects(unit: Documents) -> Iterator[Subject]:
+    """Yield the objects that are evaluated or counted, without those already reported as unchecked."""
+    evaluated = {subject.object_key for subject in unit.subjects}
+    unchecked = {notice.title for notice in unit.unchecked}
+    for subject in unit.state.objects:
+        if subject.kind in ("", *LIMITING) or is_surrounding(subject):
+            continue
+        is_handled_elsewhere = subject.title in unchecked or is_deployer(subject)
+        if subject.object_key in evaluated or not is_handled_elsewhere:
+            yield subject
+
+
+def unanswered_facts(documents: Documents) -> Iterator[tuple[str, ...]]:
     """Yield the facts of a tally about what was not read or not checked."""
-    yield from (("failed", error.place, "", error.reason) for error in map(ReadError.of, documents.errors))
-    yield from (("unchecked", notice.label, notice.text) for notice in documents.unchecked)
+    for error in map(ReadError.of, documents.errors):
+        yield "failed", error.place, "", error.reason
+    for notice in documents.unchecked:
+        yield "unchecked", notice.label, notice.text
     for name, units in documents.shared_namespaces:
         yield "unchecked", f"Namespace {name}", f"{len(units)} units share its quota: `podlaw evaluate` adds them up"
+
+    # What causes these warnings is not exported, so the audit would not find it again.
     for notice in documents.warnings:
-        if notice.name in (DUPLICATE_KEY, UNKNOWN_KIND) and notice.name not in documents.ignored:  # not exported
+        if notice.name in (DUPLICATE_KEY, UNKNOWN_KIND) and notice.name not in documents.ignored:
             yield "warning", notice.place, notice.text
-    yield from [("left", OTHER_FILE)] * documents.skipped[OTHER_FILE]
+
+    for _ in range(documents.skipped[OTHER_FILE]):
+        yield "left", OTHER_FILE
 
 
 def set_aside(file: Path, reader: Reader) -> bool:
-    """Give a file in a folder to a reader if it is a template, or neither a manifest nor a decision log."""
+    """Keep a file out of the audit if it is a template, or neither a manifest nor a decision log.
+
+    Return whether it is set aside. The reader then records the reason.
+    """
     if file.suffix not in SUFFIXES or file.stat().st_size > FILE.size:
         return False
     with file.open("rb") as stream:
-        data = stream.read(_HEAD)
-        may_be_template = len(data) < _HEAD and any(sign in data for sign in (b"{{", b"%", b"$"))
-        has_objects = not may_be_template and (b"apiVersion" in data or b"containers" in data)
-        if has_objects or b'"expect"' in data or data.startswith(tuple(COMPRESSED.values())):
+        head = stream.read(_HEAD_BYTES)
+        if _is_clearly_input(head):
             return False
-        source = Source(str(file), data + stream.read(), is_discovered=True)
+        source = Source(str(file), head + stream.read(), is_discovered=True)
+
+    # A reader keeps all that it sees, so try the file on a new one first.
     trial = Reader("")
     trial.source(source)
-    content = trial.documents
-    if content.errors or content.state.objects:
+    if trial.documents.errors or trial.documents.state.objects:
         return False
+
     reader.source(source)
     return True
 
 
-def _objects(unit: Documents) -> Iterator[Any]:
-    """Yield the objects that are evaluated or counted, and what surrounds them, including what other units share."""
-    state = unit.state
-    yield from ({**value, "kind": kind} for (kind, _), value in state.surroundings.items())
-    evaluated = {subject.object_key for subject in unit.subjects}
-    unchecked = {notice.title for notice in unit.unchecked}
-    others = (s for s in state.objects if s.kind not in ("", *LIMITING) and not is_surrounding(s))
-    own = (s for s in others if s.object_key in evaluated or not (s.title in unchecked or is_deployer(s)))
-    for limit in chain(*state.limit_ranges.values(), *state.quotas.values()):
-        has_metadata = isinstance(limit.value.get("metadata"), dict)  # it has a stand-in for a variable
-        value = changed(limit.value, ("metadata", "namespace"), limit.namespace) if has_metadata else limit.value
-        yield {**value, "kind": limit.kind}
-    yield from ({**subject.value, "kind": subject.kind} for subject in own)
+def _is_clearly_input(head: bytes) -> bool:
+    """Whether the start of a file shows that it is a decision log, a compressed file or a plain manifest."""
+    if b'"expect"' in head or head.startswith(tuple(COMPRESSED.values())):
+        return True
+    may_be_template = len(head) < _HEAD_BYTES and any(sign in head for sign in (b"{{", b"%", b"$"))
+    if may_be_template:
+        return False
+    return b"apiVersion" in head or b"containers" in head
