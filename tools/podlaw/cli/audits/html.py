@@ -9,7 +9,7 @@ from podlaw.fleet.counting import Tally
 from podlaw.fleet.summary import FIELDS, facts, number
 from podlaw.page.tables import Table, page
 
-_ROWS: Final = 1000
+_MAX_ROWS: Final = 1000
 """How many rows a table has at most."""
 
 _TITLES: Final = {
@@ -24,24 +24,25 @@ _TITLES: Final = {
 
 def html(tally: Tally, units: Units, sides: int) -> str:
     """Return the page about a tally."""
-    return page(
-        "podlaw audit", map(printable, (*requests(tally, units, sides), *classes(tally))), _tables(tally, sides)
-    )
+    totals = [*requests(tally, units, sides), *classes(tally)]
+    return page("podlaw audit", map(printable, totals), _tables(tally, sides))
 
 
 def _tables(tally: Tally, sides: int) -> Iterator[Table]:
-    for kind, title, found in groups(tally, sides):
-        if found:
-            rows = [(f"{one.count:,}", one.workload, one.reason, one.rule) for one in found]
+    for kind, title, findings in groups(tally, sides):
+        if findings:
+            rows = [(f"{finding.count:,}", finding.workload, finding.reason, finding.rule) for finding in findings]
             yield _table(title, ("count", "workload", "reason", "rule"), rows, is_bad=kind == "refused")
-    for kind, what in _TITLES.items():
-        if others := [(f"{tally[kind, *fact]:,}", *fact) for fact in facts(tally, kind)]:
-            yield _table(f"{number(tally, kind):,} {what}", ("count", *FIELDS[kind]), others, is_bad=kind == "over")
+
+    for kind, noun in _TITLES.items():
+        fact_rows = [(f"{tally[kind, *fact]:,}", *fact) for fact in facts(tally, kind)]
+        if fact_rows:
+            yield _table(f"{number(tally, kind):,} {noun}", ("count", *FIELDS[kind]), fact_rows, is_bad=kind == "over")
 
 
-def _table(title: str, heads: Sequence[str], rows: Sequence[Sequence[str]], *, is_bad: bool) -> Table:
-    """Return a table with the first of many rows."""
-    more = f"; the first {_ROWS:,} of {len(rows):,} rows" if len(rows) > _ROWS else ""
-    return Table(
-        title + more, [head.capitalize() for head in heads], [list(map(printable, row)) for row in rows[:_ROWS]], is_bad
-    )
+def _table(title: str, headings: Sequence[str], rows: Sequence[Sequence[str]], *, is_bad: bool) -> Table:
+    """Return a table; if it is cut short, its title says so."""
+    if len(rows) > _MAX_ROWS:
+        title += f"; the first {_MAX_ROWS:,} of {len(rows):,} rows"
+    cells = [list(map(printable, row)) for row in rows[:_MAX_ROWS]]
+    return Table(title, [heading.capitalize() for heading in headings], cells, is_bad)

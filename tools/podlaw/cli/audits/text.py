@@ -10,23 +10,24 @@ from podlaw.fleet.counting import LimitTitle, ObjectTitle, Tally
 from podlaw.fleet.summary import Finding, facts, findings, is_complete, number, pod_count, reserved
 from podlaw.manifests.names import counted
 
-_LARGEST: Final = 10
-_OTHERS: Final = 5
+_MAX_REJECTIONS: Final = 10
+_MAX_LISTED: Final = 5
 _THOUSAND: Final = 1000
-_SMALL: Final = 10
+_TWO_DIGITS: Final = 10
 
 _HOUSE: Final = "house warning"
-_REFUSED: Final = {"refused": "would be rejected if {they_were} created again"}
-_CHANGES: Final = {
+_TITLES_FOR_ONE_SIDE: Final = {"refused": "would be rejected if {they_were} created again"}
+_TITLES_FOR_TWO_SIDES: Final = {
     "refused": "that {are} admitted now would be rejected",
     "admitted": "that {are} rejected now would be admitted",
     "changed": "would be different",
 }
-_SINGLE: Final = {
+_REMARKS: Final = {
     "failed": ("error", "object", " without an answer"),
     "unchecked": ("error", "object", " not checked"),
     "warning": ("warning", "warning", ""),
 }
+"""The kinds of facts that get only a count and one example: their sign, their noun, and the words after it."""
 
 Units = Mapping[str, str]
 """The unit of each resource, such as ``bytes``."""
@@ -34,118 +35,179 @@ Units = Mapping[str, str]
 
 def summary(tally: Tally, style: Style, units: Units, sides: int) -> Iterator[str]:
     """Yield the lines about a tally of one side, or of two that are compared."""
-    for kind, title, found in groups(tally, sides):
-        if found:
-            yield style.heading("warning" if kind in ("changed", "warned", _HOUSE) else kind, title)
-            yield from _group(found, style, _LARGEST if kind == "refused" else _OTHERS)
+    for kind, title, group in groups(tally, sides):
+        if group:
+            sign = "warning" if kind in ("changed", "warned", _HOUSE) else kind
+            yield style.heading(sign, title)
+            yield from _group_lines(group, style, _MAX_REJECTIONS if kind == "refused" else _MAX_LISTED)
         elif kind == "refused" and not number(tally, "warned"):
-            kind_of_sign = "warning" if number(tally, "warning") else "admitted"
-            if not is_complete(tally):
-                kind_of_sign = "error"
-            yield style.heading(kind_of_sign, title if number(tally, "answered") else "No Pod or claim was checked")
+            yield _no_rejection_heading(tally, title, style)
+
     for text in (*requests(tally, units, sides), *classes(tally)):
         yield from style.paragraph(text, 0, 2)
-    yield from _nodes(tally, style)
-    grouped = {(fact[1], fact[3]) for kind in (_HOUSE, f"also {_HOUSE}") for fact in facts(tally, kind)}
-    for kind, (sign, noun, words) in _SINGLE.items():
-        if others := [fact for fact in facts(tally, kind) if kind != "warning" or fact not in grouped]:
-            count = sum(tally[kind, *fact] for fact in others)
+    yield from _node_lines(tally, style)
+    yield from _remark_lines(tally, style)
+
+    skipped = [f"{count:,} {fact[1]}" for fact, count in sorted(tally.items()) if fact[0] == "left"]
+    if skipped:
+        yield from style.paragraph(f"Skipped: {', '.join(skipped)}", 0, 2)
+
+
+def _no_rejection_heading(tally: Tally, title: str, style: Style) -> str:
+    """Say that nothing is rejected. This gets a tick only if everything was checked, without a warning."""
+    if not is_complete(tally):
+        sign = "error"
+    elif number(tally, "warning"):
+        sign = "warning"
+    else:
+        sign = "admitted"
+    return style.heading(sign, title if number(tally, "answered") else "No Pod or claim was checked")
+
+
+def _remark_lines(tally: Tally, style: Style) -> Iterator[str]:
+    """Yield a count and an example for errors, for unchecked objects and for warnings."""
+    house_warnings = facts(tally, _HOUSE) + facts(tally, f"also {_HOUSE}")
+    already_shown = {(workload, reason) for _, workload, _, reason, *_ in house_warnings}
+
+    for kind, (sign, noun, words) in _REMARKS.items():
+        remarks = facts(tally, kind)
+        if kind == "warning":
+            remarks = [fact for fact in remarks if fact not in already_shown]
+        if remarks:
+            count = sum(tally[kind, *fact] for fact in remarks)
             yield style.heading(sign, f"{counted(count, noun)}{words}: -o jsonl lists all")
-            yield from style.paragraph(": ".join(filter(None, others[0])), 2, 2)
-    left = [f"{count:,} {fact[1]}" for fact, count in sorted(tally.items()) if fact[0] == "left"]
-    if left:
-        yield from style.paragraph(f"Skipped: {', '.join(left)}", 0, 2)
+            yield from style.paragraph(": ".join(filter(None, remarks[0])), 2, 2)
 
 
 def groups(tally: Tally, sides: int) -> Iterator[tuple[str, str, list[Finding]]]:
     """Yield each kind of findings with a title and the findings."""
-    for kind, what in (_CHANGES if sides > 1 else _REFUSED).items():
-        found = findings(tally, kind)
-        count = pod_count(found)
-        nouns = {0: "No Pods or claims", 1: "1 Pod or claim"}
-        if any(isinstance(finding.workload, ObjectTitle | LimitTitle) for finding in found):
-            nouns = {count: counted(count, "object")}
-        verbs = {"are": "is", "they_were": "it were"} if count == 1 else {"are": "are", "they_were": "they were"}
-        yield kind, f"{nouns.get(count, f'{count:,} Pods and claims')} {what.format_map(verbs)}", found
+    predicates = _TITLES_FOR_TWO_SIDES if sides > 1 else _TITLES_FOR_ONE_SIDE
+    for kind, predicate in predicates.items():
+        group = findings(tally, kind)
+        yield kind, _group_title(group, predicate), group
+
     if on_trial := findings(tally, _HOUSE):
         count = pod_count(on_trial)
         subject = "1 Pod or claim gets" if count == 1 else f"{count:,} Pods and claims get"
         yield _HOUSE, f"{subject} warnings of house rules, such as those on trial", on_trial
+
     if warned := findings(tally, "warned"):
-        yield "warned", f"{counted(len(warned), 'new warning' if sides > 1 else 'warning')} about namespaces", warned
+        noun = "new warning" if sides > 1 else "warning"
+        yield "warned", f"{counted(len(warned), noun)} about namespaces", warned
 
 
-def _group(found: Sequence[Finding], style: Style, most: int) -> Iterator[str]:
-    """Yield what findings have in common, and the largest of them."""
-    for name, by in (("by rule", "rule"), ("by namespace", "namespace")):
-        counts: Counter[str] = Counter()
-        for one in (finding for finding in found if by == "rule" or not finding.is_further):
-            counts[getattr(one, by) or "-"] += one.count
-        yield from style.paragraph(f"{name}: {_listed(counts)}", 2, 2)
-    width = len(f"{found[0].count:,}")
-    for one in found[:most]:
-        yield from style.paragraph(f"{one.count:{width},}  {one.workload}: {one.reason}", 2, width + 2)
-    if len(found) > most:
-        yield f"  and {counted(len(found) - most, 'more finding')}: -o jsonl lists all"
+def _group_title(group: list[Finding], predicate: str) -> str:
+    """Return a title such as "3 Pods and claims would be different"."""
+    count = pod_count(group)
+    if any(isinstance(finding.workload, ObjectTitle | LimitTitle) for finding in group):
+        subject = counted(count, "object")
+    elif count == 0:
+        subject = "No Pods or claims"
+    elif count == 1:
+        subject = "1 Pod or claim"
+    else:
+        subject = f"{count:,} Pods and claims"
+
+    if count == 1:
+        return f"{subject} {predicate.format(are='is', they_were='it were')}"
+    return f"{subject} {predicate.format(are='are', they_were='they were')}"
+
+
+def _group_lines(group: Sequence[Finding], style: Style, max_shown: int) -> Iterator[str]:
+    """Yield the counts by rule and by namespace, and the largest findings."""
+    by_rule: Counter[str] = Counter()
+    by_namespace: Counter[str] = Counter()
+    for finding in group:
+        by_rule[finding.rule or "-"] += finding.count
+        if not finding.is_further:  # otherwise another finding counts the same Pods
+            by_namespace[finding.namespace or "-"] += finding.count
+    yield from style.paragraph(f"by rule: {_format_counts(by_rule)}", 2, 2)
+    yield from style.paragraph(f"by namespace: {_format_counts(by_namespace)}", 2, 2)
+
+    width = len(f"{group[0].count:,}")
+    for finding in group[:max_shown]:
+        yield from style.paragraph(f"{finding.count:{width},}  {finding.workload}: {finding.reason}", 2, width + 2)
+    if len(group) > max_shown:
+        yield f"  and {counted(len(group) - max_shown, 'more finding')}: -o jsonl lists all"
     yield ""
 
 
-def _listed(counts: Counter[str]) -> str:
-    largest = sorted(counts.items(), key=lambda one: (-one[1], one[0]))
-    more = f", {len(largest) - _OTHERS} more" if len(largest) > _OTHERS else ""
-    return ", ".join(f"{name} {count:,}" for name, count in largest[:_OTHERS]) + more
+def _format_counts(counts: Counter[str]) -> str:
+    texts = [f"{name} {counts[name]:,}" for name in _largest(counts)]
+    if len(counts) > _MAX_LISTED:
+        texts.append(f"{len(counts) - _MAX_LISTED} more")
+    return ", ".join(texts)
+
+
+def _largest(amounts: Mapping[str, int]) -> list[str]:
+    """Return the names of the few amounts that are furthest from zero."""
+    return sorted(amounts, key=lambda name: (-abs(amounts[name]), name))[:_MAX_LISTED]
 
 
 def requests(tally: Tally, units: Units, sides: int) -> Iterator[str]:
     """Yield what all Pods request together and, if two sides are compared, what changes."""
-    before, after = (reserved(tally, side) for side in (0, sides - 1))
-    old, new = (sum(one.values(), Counter()) for one in (before, after))
-    names = sorted(old | new)
-    yield f"Requests in total: {', '.join(_change(name, old[name], new[name], units) for name in names) or 'none'}"
-    for name in names if old != new else ():
-        changes = {space: after[space][name] - before[space][name] for space in before.keys() & after.keys()}
-        largest = sorted((one for one in changes.items() if one[1]), key=lambda one: (-abs(one[1]), one[0]))
-        if largest:
-            listed = ", ".join(f"{space} {_signed(name, amount, units)}" for space, amount in largest[:_OTHERS])
-            yield f"Requests of {name} change most in {listed}"
+    before = reserved(tally, 0)
+    after = reserved(tally, sides - 1)
+    old_totals: Counter[str] = sum(before.values(), Counter())
+    new_totals: Counter[str] = sum(after.values(), Counter())
+    resources = sorted(old_totals | new_totals)
+
+    totals = [_format_total(resource, old_totals[resource], new_totals[resource], units) for resource in resources]
+    yield f"Requests in total: {', '.join(totals) or 'none'}"
+    if old_totals == new_totals:
+        return
+
+    for resource in resources:
+        changes = {}
+        for namespace in before.keys() & after.keys():
+            if change := after[namespace][resource] - before[namespace][resource]:
+                changes[namespace] = change
+        if changes:
+            texts = [f"{name} {_format_change(resource, changes[name], units)}" for name in _largest(changes)]
+            yield f"Requests of {resource} change most in {', '.join(texts)}"
 
 
-def _change(resource: str, before: int, after: int, units: Units) -> str:
-    old, new = (_amount(resource, amount, units) for amount in (before, after))
-    return f"{resource} {old}" if before == after else f"{resource} {old} -> {new}"
+def _format_total(resource: str, before: int, after: int, units: Units) -> str:
+    text = f"{resource} {_format_amount(resource, before, units)}"
+    if after != before:
+        text += f" -> {_format_amount(resource, after, units)}"
+    return text
 
 
-def _signed(resource: str, amount: int, units: Units) -> str:
-    return f"{'+' if amount > 0 else '-'}{_amount(resource, abs(amount), units)}"
+def _format_change(resource: str, amount: int, units: Units) -> str:
+    return f"{'+' if amount > 0 else '-'}{_format_amount(resource, abs(amount), units)}"
 
 
-def _amount(resource: str, thousandths: int, units: Units) -> str:
+def _format_amount(resource: str, thousandths: int, units: Units) -> str:
     """Return a rounded amount with at least two digits."""
     amount = thousandths / _THOUSAND
     if 0 < amount < 1:
         return f"{thousandths}m"
     if units.get(resource) == "bytes":
         return size(int(amount))
-    return f"{amount:,.{0 if amount >= _SMALL or amount == int(amount) else 1}f}"
+    if amount >= _TWO_DIGITS or amount.is_integer():
+        return f"{amount:,.0f}"
+    return f"{amount:,.1f}"
 
 
 def classes(tally: Tally) -> Iterator[str]:
     """Yield how many Pods get another QoS class."""
-    found = sorted((fact[1:], count) for fact, count in tally.items() if fact[0] == "class")
-    if found:
-        yield "QoS classes: " + ", ".join(f"{count:,} {' -> '.join(names)}" for names, count in found)
+    moves = sorted((fact[1:], count) for fact, count in tally.items() if fact[0] == "class")
+    if moves:
+        yield "QoS classes: " + ", ".join(f"{count:,} {' -> '.join(names)}" for names, count in moves)
 
 
-def _nodes(tally: Tally, style: Style) -> Iterator[str]:
+def _node_lines(tally: Tally, style: Style) -> Iterator[str]:
     """Yield which Pods use too much local storage, and which are evicted first."""
-    for kind, sign, what in (("over", "refused", "over a limit"), ("near", "warning", "near a limit")):
-        found = facts(tally, kind)
-        if found:
-            yield style.heading(sign, f"Local storage: {len(found):,} {what}")
-            for node, pod, part, used, most in found[:_OTHERS]:
-                yield from style.paragraph(f"{node}: {pod}, {part}: {used} of {most}", 2, 2)
-    first = facts(tally, "first")
-    if first:
+    for kind, sign, state in (("over", "refused", "over a limit"), ("near", "warning", "near a limit")):
+        usages = facts(tally, kind)
+        if usages:
+            yield style.heading(sign, f"Local storage: {len(usages):,} {state}")
+            for node, pod, part, used, limit in usages[:_MAX_LISTED]:
+                yield from style.paragraph(f"{node}: {pod}, {part}: {used} of {limit}", 2, 2)
+
+    evicted_first = facts(tally, "first")
+    if evicted_first:
         yield "Evicted first if a node runs short; -o jsonl lists all:"
-        for node, pod, signals in first[:_OTHERS]:
+        for node, pod, signals in evicted_first[:_MAX_LISTED]:
             yield from style.paragraph(f"{node}: {pod} ({signals})", 2, 2)
