@@ -1,13 +1,17 @@
-"""``podlaw rules diff``: shows what a change of rules does: which rules differ, and which requests they answer so."""
+"""``podlaw rules diff``: shows which rules differ between two folders, and which requests get another answer.
+
+The requests come from the user's manifests, logs or cluster. For each changed rule, podlaw also searches for a
+*counter-example*: a generated request that the two folders answer differently.
+"""
 
 import argparse
 import difflib
 import json
 import sys
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from operator import itemgetter
+from itertools import chain
 from typing import Any, Final
 
 import yaml
@@ -51,11 +55,13 @@ _GET_ORIGINAL: Final = """Compare with a copy of the original. In a checkout, ru
 
 @dataclass(slots=True)
 class Found:
-    """What differs: rules, answers to the given requests by the rule that causes it, and counter-examples."""
+    """The result of comparing two policies."""
 
     changes: list[RuleChange]
     given: int = 0
+    """How many of the user's requests were compared."""
     answers: dict[str, list[tuple[str, Difference]]] = field(default_factory=lambda: defaultdict(list))
+    """For each rule, the titles of the objects whose answers it changes, and how."""
     errors: list[str] = field(default_factory=list)
     searched: list[Searched] = field(default_factory=list)
     version_notes: list[str] = field(default_factory=list)
@@ -65,206 +71,320 @@ class Found:
     @property
     def examples(self) -> list[tuple[RuleChange, Counterexample]]:
         """The changes with a counter-example, the smallest first."""
-        found = [(one.change, one.example) for one in self.searched if one.example is not None]
-        return sorted(found, key=lambda one: len(encode(one[1].request.inputs)))
+        examples = [(search.change, search.example) for search in self.searched if search.example is not None]
+        return sorted(examples, key=lambda pair: len(encode(pair[1].request.inputs)))
 
 
 def run(options: argparse.Namespace) -> int:
     """Print what differs; return 0 if nothing does, 1 if something does, 2 if a request could not be compared."""
-    old, new = (Policy.load(rules_folder(folder)) for folder in (options.old, options.new))
+    old = Policy.load(rules_folder(options.old))
+    new = Policy.load(rules_folder(options.new))
     if options.old.resolve() == options.new.resolve():
         write_errors([f"warning: both sides are the same folder, {options.new}"])
-        files = new.rules.files
-        if files and files.is_shipped and (edits := edits_in_place(files)):
+        if edits := _edits_of_shipped_rules(new):
             write_errors([f"the shipped rules have been edited, so their original is missing: {', '.join(edits)}"])
             sys.stderr.write(_GET_ORIGINAL)
             return 2
+
     try:
         requests = supplied(options, new, old)
-    except (CasesError, ClusterError) as error:
-        write_errors(error.errors if isinstance(error, CasesError) else [str(error)])
+    except CasesError as error:
+        write_errors(error.errors)
         return 2
-    pairs = [(old, new), *((old.parts[name], part) for name, part in new.parts.items() if name in old.parts)]
-    changes = [rule_changes(*(one.rules.tree for one in pair)) for pair in pairs]
-    found = Found([change for own in changes for change in own])
-    found.unchecked = [Notice(entry.title, entry.unchecked) for entry in requests if entry.unchecked]
-    found.on_node = [entry for entry in requests if entry.on_node]
-    _compare(found, [entry for entry in requests if entry.request or entry.error], old, new)
-    for pair, own in zip(pairs, changes, strict=True):
-        found.searched += watched(counterexamples(*pair, own), sum(bool(one.rules) for one in own), "searched")
-    if old.outline.policy.name == new.outline.policy.name:
-        versions = versions_of(old, rules_folder(options.old)), versions_of(new, rules_folder(options.new))
-        found.version_notes = [*version_notes(*versions), *_broken_promises(found, old.version, new.version)]
-    write_errors(found.errors)
-    lines = _json(found) if options.output == "json" else _text(found, Style.of(sys.stdout))
-    sys.stdout.write("\n".join(lines).rstrip("\n") + "\n")
-    fails_strict = getattr(options, "strict", False) and found.unchecked
-    return 2 if found.errors else int(bool(found.changes or found.answers or found.on_node or fails_strict))
+    except ClusterError as error:
+        write_errors([str(error)])
+        return 2
+
+    diff = _compare_policies(old, new, requests)
+    diff.version_notes = _check_versions(diff, old, new, options)
+    _print_diff(diff, options.output)
+    return _exit_status(diff, options)
 
 
-def _broken_promises(diff: Found, old: str, new: str) -> Iterator[str]:
+def _edits_of_shipped_rules(policy: Policy) -> list[str]:
+    files = policy.rules.files
+    if files and files.is_shipped:
+        return list(edits_in_place(files))
+    return []
+
+
+def _compare_policies(old: Policy, new: Policy, requests: Sequence[Supplied]) -> Found:
+    """Compare the rules, then the answers to the user's requests, and then search for counter-examples."""
+    pairs = [(old, new)]
+    pairs += [(old.parts[name], subpolicy) for name, subpolicy in new.parts.items() if name in old.parts]
+    changes_by_pair = [rule_changes(before.rules.tree, after.rules.tree) for before, after in pairs]
+    diff = Found(changes=list(chain.from_iterable(changes_by_pair)))
+
+    diff.unchecked = [Notice(entry.title, entry.unchecked) for entry in requests if entry.unchecked]
+    diff.on_node = [entry for entry in requests if entry.on_node]
+    _compare_answers(diff, [entry for entry in requests if entry.request or entry.error], old, new)
+
+    for (before, after), changes in zip(pairs, changes_by_pair, strict=True):
+        searches = sum(1 for change in changes if change.rules)
+        diff.searched.extend(watched(counterexamples(before, after, changes), searches, "searched"))
+    return diff
+
+
+def _compare_answers(diff: Found, requests: Sequence[Supplied], old: Policy, new: Policy) -> None:
+    """Add the requests that are answered differently, and those that neither policy answers."""
+    changed_rules = [rule for change in diff.changes for rule in sorted(change.rules)]
+    cache: dict[str, Difference] = {}  # decision logs have many equal requests
+    for entry in watched(requests, len(requests), "compared"):
+        if entry.request is None:
+            diff.errors.append(f"{entry.title}: {entry.error}" if entry.title else entry.error)
+            continue
+
+        diff.given += 1
+        key = repr(entry.request)
+        if key not in cache:
+            cache[key] = _ask_both(old, new, entry.request)
+        result = cache[key]
+
+        if result.old.outcome == result.new.outcome == NOT_ANSWERED:
+            _, reason = result.new.texts[0]
+            diff.errors.append(f"{entry.title}: {reason}")
+        elif result.old != result.new:
+            cause = _find_cause(result, changed_rules, diff.changes)
+            diff.answers[cause].append((entry.title, result))
+
+
+def _ask_both(old: Policy, new: Policy, request: Request) -> Difference:
+    old_answer = answer(old, request)
+    new_answer = answer(new, request)
+    if are_alike(old_answer, new_answer):
+        return Difference(old_answer, new_answer, ())
+    return difference(old, new, request, (old_answer, new_answer))
+
+
+def _find_cause(result: Difference, changed_rules: Sequence[str], changes: Sequence[RuleChange]) -> str:
+    """Return the name under which a different answer is listed, trying the strongest evidence first."""
+    in_one_answer = result.old.findings ^ result.new.findings
+    for rule in changed_rules:
+        if rule in in_one_answer:
+            return rule
+    for rule in result.rules:
+        if rule in changed_rules:
+            return rule
+
+    # No changed rule shows in the answers, so name the first thing that differs at all.
+    if changed_rules:
+        return changed_rules[0]
+    if changes:
+        return changes[0].name
+    if result.rules:
+        return result.rules[0]
+    return "policy.yaml"
+
+
+def _check_versions(diff: Found, old: Policy, new: Policy, options: argparse.Namespace) -> list[str]:
+    """Return notes about version numbers that do not fit the changes, if both folders hold the same policy."""
+    if old.outline.policy.name != new.outline.policy.name:
+        return []
+    old_versions = versions_of(old, rules_folder(options.old))
+    new_versions = versions_of(new, rules_folder(options.new))
+    return [*version_notes(old_versions, new_versions), *_check_version_step(diff, old.version, new.version)]
+
+
+def _check_version_step(diff: Found, old: str, new: str) -> Iterator[str]:
     """Yield a note if outcomes change more than the step from one version to the other allows."""
-    differences = [example.difference for _, example in diff.examples]
-    differences += [entry for entries in diff.answers.values() for _, entry in entries]
-    lost = {entry.old.outcome for entry in differences if entry.old.outcome != entry.new.outcome}
-    if ADMITTED in lost and is_in_range(new, f"^{old}"):
+    results = [example.difference for _, example in diff.examples]
+    for objects in diff.answers.values():
+        results.extend(result for _, result in objects)
+    lost_outcomes = {result.old.outcome for result in results if result.old.outcome != result.new.outcome}
+
+    if ADMITTED in lost_outcomes and is_in_range(new, f"^{old}"):
         step = "minor" if is_in_range(old, "0") else "major"
         yield f"the policy rejects what {old} admitted: that needs a new {step} version"
-    elif lost and is_in_range(new, f"~{old}"):
+    elif lost_outcomes and is_in_range(new, f"~{old}"):
         yield f"the policy has other outcomes than {old}: that needs a new minor version"
 
 
-def _compare(found: Found, requests: Sequence[Supplied], old: Policy, new: Policy) -> None:
-    """Add the requests that are answered differently."""
-    changed = [rule for change in found.changes for rule in sorted(change.rules)]
-    known: dict[str, Difference] = {}  # decision logs have many equal requests
-    for one in watched(requests, len(requests), "compared"):
-        if one.request is None:
-            found.errors.append(f"{one.title}: {one.error}" if one.title else one.error)
-            continue
-        found.given += 1
-        key = repr(one.request)
-        if key not in known:
-            both = answer(old, one.request), answer(new, one.request)
-            known[key] = Difference(*both, ()) if are_alike(*both) else difference(old, new, one.request, both)
-        differs = known[key]
-        if differs.old.outcome == differs.new.outcome == NOT_ANSWERED:
-            found.errors.append(f"{one.title}: {differs.new.texts[0][1]}")
-        elif differs.old != differs.new:
-            only = differs.old.findings ^ differs.new.findings
-            acting = [rule for rule in changed if rule in only] or [rule for rule in differs.rules if rule in changed]
-            causes = acting or changed or [change.name for change in found.changes] or differs.rules or ["policy.yaml"]
-            found.answers[causes[0]].append((one.title, differs))
+def _exit_status(diff: Found, options: argparse.Namespace) -> int:
+    if diff.errors:
+        return 2
+    if diff.changes or diff.answers or diff.on_node:
+        return 1
+    if diff.unchecked and getattr(options, "strict", False):
+        return 1
+    return 0
 
 
-def _text(found: Found, style: Style) -> Iterator[str]:
-    total = sum(map(len, found.answers.values()))
-    answers = f"Answers that differ: {total} of {counted(found.given, 'request')}"
-    for title, entries in (
-        ("Rules that differ", [_change(change, style) for change in found.changes]),
-        (answers, [_group(rule, own, style) for rule, own in found.answers.items()]),
-        (f"Answers that differ on the node: {len(found.on_node)}", list(_on_node(found.on_node, style))),
-        ("Counter-examples", [_example(change, example, style) for change, example in found.examples]),
-    ):
-        if entries:
-            yield style.painted(title, "bold")
-            yield from (line for entry in entries for line in ("", *entry))
-            yield ""
-    if not found.answers and not found.on_node and (found.given or not found.changes):
-        yield f"no difference found in {counted(found.given, 'given request')}"
-    for one in found.searched:
-        if one.example is None:
-            yield f"{one.change.name}: no difference found in {counted(one.tried, 'generated request')}"
-    yield from found.version_notes
-    yield from notice_lines(
-        "error", (replace(gap, text=f"not checked: {gap.text}") for gap in found.unchecked), style, 1
-    )
+def _print_diff(diff: Found, output: str) -> None:
+    write_errors(diff.errors)
+    if output == "json":
+        text = printable_json(json.dumps(_diff_data(diff), indent=2, ensure_ascii=False))
+    else:
+        style = Style.of(sys.stdout)
+        text = "\n".join([*_difference_lines(diff, style), *_closing_lines(diff, style)])
+    sys.stdout.write(text.rstrip("\n") + "\n")
 
 
-def _change(change: RuleChange, style: Style) -> Iterator[str]:
-    place = change.place
-    yield _between(f"  {change.name} {change.kind}", f"{place.file}:{place.line}", style)
-    for line in difflib.ndiff(change.before, change.now) if change.before and change.now else ():
-        yield from style.paragraph(line, 4, 4) if line[0] in "+-" else ()
+def _difference_lines(diff: Found, style: Style) -> Iterator[str]:
+    changes = [_change_lines(change, style) for change in diff.changes]
+    yield from _section("Rules that differ", changes, style)
+
+    total = sum(map(len, diff.answers.values()))
+    answers = [_affected_object_lines(rule, objects, style) for rule, objects in diff.answers.items()]
+    yield from _section(f"Answers that differ: {total} of {counted(diff.given, 'request')}", answers, style)
+
+    on_node = _node_blocks(diff.on_node, style)
+    yield from _section(f"Answers that differ on the node: {len(diff.on_node)}", on_node, style)
+
+    examples = [_example_lines(change, example, style) for change, example in diff.examples]
+    yield from _section("Counter-examples", examples, style)
 
 
-def _between(left: str, right: str, style: Style) -> str:
+def _section(title: str, blocks: Sequence[Iterable[str]], style: Style) -> Iterator[str]:
+    """Yield a title and blocks of lines, with blank lines between them; nothing without blocks."""
+    if not blocks:
+        return
+    yield style.painted(title, "bold")
+    for block in blocks:
+        yield ""
+        yield from block
+    yield ""
+
+
+def _closing_lines(diff: Found, style: Style) -> Iterator[str]:
+    """Yield where no difference was found, the notes about versions, and what was not checked."""
+    answers_differ = bool(diff.answers or diff.on_node)
+    if not answers_differ and (diff.given or not diff.changes):
+        yield f"no difference found in {counted(diff.given, 'given request')}"
+    for search in diff.searched:
+        if search.example is None:
+            yield f"{search.change.name}: no difference found in {counted(search.tried, 'generated request')}"
+
+    yield from diff.version_notes
+    notices = [replace(gap, text=f"not checked: {gap.text}") for gap in diff.unchecked]
+    yield from notice_lines("error", notices, style, 1)
+
+
+def _change_lines(change: RuleChange, style: Style) -> Iterator[str]:
+    """Yield the name and place of a change and, if both folders have the rule, the lines that differ."""
+    yield _justify(f"  {change.name} {change.kind}", f"{change.place.file}:{change.place.line}", style)
+    if change.before and change.now:
+        for line in difflib.ndiff(change.before, change.now):
+            if line.startswith(("+", "-")):
+                yield from style.paragraph(line, 4, 4)
+
+
+def _justify(left: str, right: str, style: Style) -> str:
     """Return a line with a text at each end, or two lines if they do not fit."""
     gap = style.width - len(left) - len(right)
     return f"{left}{' ' * gap}{right}" if gap > 1 else f"{left}\n    {right}"
 
 
-def _group(rule: str, own: Sequence[tuple[str, Difference]], style: Style) -> Iterator[str]:
-    kinds = Counter(_kind(one) for _, one in own)
-    yield from style.paragraph(f"{rule}: {', '.join(f'{count} {kind}' for kind, count in kinds.items())}", 2, 2)
-    names = list(dict.fromkeys(title for title, _ in own))
-    more = f", and {len(names) - _MAX_NAMES} more" if len(names) > _MAX_NAMES else ""
-    yield from style.paragraph(", ".join(names[:_MAX_NAMES]) + more, 4)
+def _affected_object_lines(rule: str, objects: Sequence[tuple[str, Difference]], style: Style) -> Iterator[str]:
+    """Yield how many answers a rule changes in which way, and the names of the first objects."""
+    effects = Counter(_describe_effect(result) for _, result in objects)
+    counts = ", ".join(f"{count} {effect}" for effect, count in effects.items())
+    yield from style.paragraph(f"{rule}: {counts}", 2, 2)
+
+    titles = list(dict.fromkeys(title for title, _ in objects))
+    names = ", ".join(titles[:_MAX_NAMES])
+    if len(titles) > _MAX_NAMES:
+        names += f", and {len(titles) - _MAX_NAMES} more"
+    yield from style.paragraph(names, 4)
 
 
-def _on_node(entries: Sequence[Supplied], style: Style) -> Iterator[Iterator[str]]:
-    """Yield the lines for each of the first objects; those whose eviction changes come first."""
+def _describe_effect(result: Difference) -> str:
+    if result.old.outcome == result.new.outcome:
+        return "with other details"
+    return f"now {result.new.outcome}"
 
-    def lines(entry: Supplied) -> Iterator[str]:
-        yield from style.paragraph(entry.title, 2, 2)
-        for one in entry.on_node:
-            yield from style.paragraph(f"{one.place}: was {one.recorded}, now {one.answered}", 4, 2)
 
-    ordered = sorted(entries, key=lambda entry: not any(one.place.startswith("evicted") for one in entry.on_node))
-    yield from map(lines, ordered[:_MAX_NAMES])
+def _node_blocks(entries: Sequence[Supplied], style: Style) -> list[list[str]]:
+    """Return the lines for each of the first objects; those whose eviction changes come first."""
+    blocks = []
+    for entry in sorted(entries, key=_changes_eviction, reverse=True)[:_MAX_NAMES]:
+        lines = list(style.paragraph(entry.title, 2, 2))
+        for change in entry.on_node:
+            lines.extend(style.paragraph(f"{change.place}: was {change.recorded}, now {change.answered}", 4, 2))
+        blocks.append(lines)
+
     if len(entries) > _MAX_NAMES:
-        yield iter([f"  and {len(entries) - _MAX_NAMES} more, which -o json lists"])
+        blocks.append([f"  and {len(entries) - _MAX_NAMES} more, which -o json lists"])
+    return blocks
 
 
-def _kind(found: Difference) -> str:
-    return "with other details" if found.old.outcome == found.new.outcome else f"now {found.new.outcome}"
+def _changes_eviction(entry: Supplied) -> bool:
+    return any(change.place.startswith("evicted") for change in entry.on_node)
 
 
-def _example(change: RuleChange, example: Counterexample, style: Style) -> Iterator[str]:
+def _example_lines(change: RuleChange, example: Counterexample, style: Style) -> Iterator[str]:
     """Yield a counter-example: the rule, both answers, and the request as YAML."""
-    request, found = example.request, example.difference
+    request = example.request
     question = f", question {request.question}" if request.question else ""
-    yield f"  {change.name} ({_operation(request)}{question}, Kubernetes {request.kubernetes})"
-    answers = {"old": found.old, "new": found.new}
-    is_named = any(rule for said in answers.values() for rule, _ in said.texts)
-    for name, said in answers.items():
-        of_rules = [(rule not in change.rules, text) for rule, text in said.texts if rule or not is_named]
-        texts = [text for _, text in sorted(of_rules, key=itemgetter(0))]
-        yield f"    {name}: {said.outcome}"
-        yield from (line for text in texts[:_MAX_TEXTS] for line in style.paragraph(text, 9, 2))
-    manifest = yaml.safe_dump(
-        json.loads(encode(request.inputs)), sort_keys=False, default_flow_style=None, allow_unicode=True, width=70
-    )
-    yield from (f"      {line}" for line in manifest.splitlines())
+    yield f"  {change.name} ({_format_operation(request)}{question}, Kubernetes {request.kubernetes})"
+    yield from _answer_lines(change, example.difference, style)
 
-
-def _json(found: Found) -> Iterator[str]:
-    data = {
-        "rules": [
-            {
-                "name": one.name,
-                "change": one.kind,
-                "place": f"{one.place.file}:{one.place.line}",
-                "old": one.before,
-                "new": one.now,
-            }
-            for one in found.changes
-        ],
-        "versions": found.version_notes,
-        "compared": found.given,
-        "notChecked": [{"title": gap.title, "text": gap.text} for gap in found.unchecked],
-        "answers": [
-            {"rule": rule, "object": title, **_both(one)} for rule, own in found.answers.items() for title, one in own
-        ],
-        "onNode": [
-            {"object": entry.title, "path": one.place, "old": one.recorded, "new": one.answered}
-            for entry in found.on_node
-            for one in entry.on_node
-        ],
-        "generated": [
-            {
-                "rule": one.change.name,
-                "tried": one.tried,
-                "example": one.example and {**_request(one.example.request), **_both(one.example.difference)},
-            }
-            for one in found.searched
-        ],
-    }
-    yield printable_json(json.dumps(data, indent=2, ensure_ascii=False))
-
-
-def _both(found: Difference) -> dict[str, Any]:
-    return {name: _answer(one) for name, one in (("old", found.old), ("new", found.new))}
-
-
-def _answer(one: PolicyResult) -> dict[str, Any]:
-    return {"outcome": one.outcome, "texts": [text for _, text in one.texts]}
-
-
-def _request(request: Request) -> dict[str, Any]:
     inputs = json.loads(encode(request.inputs))
-    return {"kubernetes": request.kubernetes, "operation": _operation(request), "input": inputs}
+    manifest = yaml.safe_dump(inputs, sort_keys=False, default_flow_style=None, allow_unicode=True, width=70)
+    for line in manifest.splitlines():
+        yield f"      {line}"
 
 
-def _operation(request: Request) -> str:
+def _answer_lines(change: RuleChange, result: Difference, style: Style) -> Iterator[str]:
+    """Yield both outcomes with their first texts. Texts without a rule are shown only if there are no others."""
+    has_texts_of_rules = any(rule for rule, _ in (*result.old.texts, *result.new.texts))
+    for label, side in (("old", result.old), ("new", result.new)):
+        yield f"    {label}: {side.outcome}"
+        relevant = [(rule, text) for rule, text in side.texts if rule or not has_texts_of_rules]
+        of_change = [text for rule, text in relevant if rule in change.rules]
+        others = [text for rule, text in relevant if rule not in change.rules]
+        for text in (of_change + others)[:_MAX_TEXTS]:
+            yield from style.paragraph(text, 9, 2)
+
+
+def _diff_data(diff: Found) -> dict[str, Any]:
+    """Return what ``-o json`` prints."""
+    answers = []
+    for rule, objects in diff.answers.items():
+        for title, result in objects:
+            answers.append({"rule": rule, "object": title, **_both_answers_data(result)})
+
+    on_node = []
+    for entry in diff.on_node:
+        for change in entry.on_node:
+            on_node.append(
+                {"object": entry.title, "path": change.place, "old": change.recorded, "new": change.answered}
+            )
+
+    return {
+        "rules": [_change_data(change) for change in diff.changes],
+        "versions": diff.version_notes,
+        "compared": diff.given,
+        "notChecked": [{"title": gap.title, "text": gap.text} for gap in diff.unchecked],
+        "answers": answers,
+        "onNode": on_node,
+        "generated": [_search_data(search) for search in diff.searched],
+    }
+
+
+def _change_data(change: RuleChange) -> dict[str, Any]:
+    place = f"{change.place.file}:{change.place.line}"
+    return {"name": change.name, "change": change.kind, "place": place, "old": change.before, "new": change.now}
+
+
+def _search_data(search: Searched) -> dict[str, Any]:
+    example = None
+    if search.example is not None:
+        example = _request_data(search.example.request) | _both_answers_data(search.example.difference)
+    return {"rule": search.change.name, "tried": search.tried, "example": example}
+
+
+def _both_answers_data(result: Difference) -> dict[str, Any]:
+    return {"old": _answer_data(result.old), "new": _answer_data(result.new)}
+
+
+def _answer_data(result: PolicyResult) -> dict[str, Any]:
+    return {"outcome": result.outcome, "texts": [text for _, text in result.texts]}
+
+
+def _request_data(request: Request) -> dict[str, Any]:
+    inputs = json.loads(encode(request.inputs))
+    return {"kubernetes": request.kubernetes, "operation": _format_operation(request), "input": inputs}
+
+
+def _format_operation(request: Request) -> str:
     return f"{request.operation}/{request.subresource}".rstrip("/")
