@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
 from podlaw.analysis.comparison import by_stage
-from podlaw.answers.answer import Answer
+from podlaw.answers.answer import Answer, Ask
 from podlaw.answers.pipeline import single_answers
 from podlaw.answers.versions import comparable_request, compare_messages
 from podlaw.cli.evaluation import checked, client_for, require_known_version
@@ -18,15 +18,17 @@ from podlaw.cli.output.text import printable_json
 from podlaw.cli.output.unchecked import unchecked_lines
 from podlaw.cli.project import settings_for
 from podlaw.engine.verdict import RuleReference
+from podlaw.manifests.documents import Documents
 from podlaw.manifests.names import counted
 from podlaw.manifests.notices import Notice
 from podlaw.repositories.reading import read
 from podlaw.v1 import policy_pb2 as pb
 
-_RENDERED: Final = "a chart renders other objects for the new version"
-_SCOPE: Final = "Evictions, OOM scores and cgroups were not compared: run `podlaw node` with each --kubernetes."
+_CAUSED_BY_CHART: Final = "a chart renders other objects for the new version"
+_NOT_COMPARED: Final = "Evictions, OOM scores and cgroups were not compared: run `podlaw node` with each --kubernetes."
 _NONE: Final = "-"
-_PREFIXES: Final = {"rejection": "refusal ", "warning": "warning "}
+_FINDING_PREFIXES: Final = {"rejection": "refusal ", "warning": "warning "}
+"""The kinds of changes that are findings, and how their names begin in JSON."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,54 +56,93 @@ class Difference:
     """The old and the new outcome for people; programs read "refused by ..." in ``changes``."""
 
 
+@dataclass(frozen=True, slots=True)
+class _Comparison:
+    """The result of evaluating all objects with both Kubernetes versions."""
+
+    old_minor: str
+    new_minor: str
+    object_count: int
+    differences: list[Difference]
+    unchecked: list[Answer]
+    """The objects that at least one of the versions could not check."""
+    has_errors: bool
+
+
 def run(options: argparse.Namespace) -> int:
     """Print the differences; return 1 if an object is newly rejected, 2 if one has no answer, else 0."""
     settings = settings_for(options)
-    documents = checked(read(options.filename, options.namespace, replace(settings, kubernetes=options.after)), options)
+
+    def read_for(version: str) -> Documents:
+        return read(options.filename, options.namespace, replace(settings, kubernetes=version))
+
+    documents = checked(read_for(options.after), options)
     if documents is None:
         return 2
-    earlier = documents
-    if documents.depends_on_version:
-        earlier = read(options.filename, options.namespace, replace(settings, kubernetes=options.before))
-    with client_for(options) as client:
-        old = list(require_known_version(single_answers(earlier, comparable_request(options.before), client.ask)))
-        new = list(require_known_version(single_answers(documents, comparable_request(options.after), client.ask)))
-    pairs = list(zip(old, new, strict=True) if earlier is documents else _paired(old, new))
-    minors = _minor(old, options.before), _minor(new, options.after)
-    found = [d for before, after in pairs if (d := difference(before, after)) is not None]
-    lost = [before if before.reason else after for before, after in pairs if before.reason or after.reason]
-    unchecked = len(lost) + len(documents.unchecked)
+    # A chart can render other objects for each version.
+    old_documents = read_for(options.before) if documents.depends_on_version else documents
+
+    comparison = _compare_versions(old_documents, documents, options)
     if options.output == "json":
-        gaps = [Notice(answer.title, answer.reason, answer.subject.place, unit=answer.unit) for answer in lost]
-        sys.stdout.write(_json(found, [*gaps, *documents.unchecked], len(pairs), minors))
+        sys.stdout.write(_format_json(comparison, documents))
     else:
-        style = Style.of(sys.stdout)
-        *lines, totals = _text(found, [answer for answer in lost if answer.errors], len(pairs), minors, style)
-        lines += unchecked_lines(lost, documents, style, 1)
-        lines += style.paragraph(_SCOPE, 0, 2)
-        lines += style.paragraph(f"{totals}, {unchecked:,} not checked", 0) if unchecked else [totals]
-        sys.stdout.writelines(f"{line}\n" for line in lines)
-    if documents.errors or any(answer.errors for answer in (*old, *new)):
-        return 2
-    fails_strict = getattr(options, "strict", False) and unchecked > 0
-    return int(fails_strict or any(entry.newly_refused for entry in found))
+        sys.stdout.writelines(f"{line}\n" for line in _text_lines(comparison, documents, Style.of(sys.stdout)))
+    return _exit_status(comparison, documents, options)
 
 
-def _paired(old: Sequence[Answer], new: Sequence[Answer]) -> Iterator[tuple[Answer, Answer]]:
-    """Yield each new answer with the old one about its object; one that was not rendered before was no problem."""
-    earlier: dict[str, list[Answer]] = defaultdict(list)
+def _compare_versions(old_documents: Documents, new_documents: Documents, options: argparse.Namespace) -> _Comparison:
+    with client_for(options) as client:
+        old = _evaluate(old_documents, options.before, client.ask)
+        new = _evaluate(new_documents, options.after, client.ask)
+    pairs = zip(old, new, strict=True) if old_documents is new_documents else _pair_by_label(old, new)
+
+    differences = []
+    unchecked = []
+    for before, after in pairs:
+        if changed := difference(before, after):
+            differences.append(changed)
+        if before.reason:
+            unchecked.append(before)
+        elif after.reason:
+            unchecked.append(after)
+
+    return _Comparison(
+        old_minor=_minor_of(old, options.before),
+        new_minor=_minor_of(new, options.after),
+        object_count=len(new),
+        differences=differences,
+        unchecked=unchecked,
+        has_errors=any(answer.errors for answer in (*old, *new)),
+    )
+
+
+def _evaluate(documents: Documents, version: str, ask: Ask) -> list[Answer]:
+    answers = single_answers(documents, comparable_request(version), ask)
+    return list(require_known_version(answers))
+
+
+def _pair_by_label(old: Sequence[Answer], new: Sequence[Answer]) -> Iterator[tuple[Answer, Answer]]:
+    """Yield the old and the new answer about each object of the new version."""
+    unpaired: dict[str, list[Answer]] = defaultdict(list)
     for answer in old:
-        earlier[answer.label].append(answer)
+        unpaired[answer.label].append(answer)
+
     for answer in new:
-        if earlier[answer.label]:
-            yield earlier[answer.label].pop(0), answer
+        if unpaired[answer.label]:
+            yield unpaired[answer.label].pop(0), answer
+        elif answer.refused:
+            # The object was not rendered before, so it was no problem, and counts as newly rejected.
+            yield replace(answer, verdict=pb.Verdict(allowed=True)), answer
         else:
-            yield replace(answer, verdict=pb.Verdict(allowed=True)) if answer.refused else answer, answer
+            yield answer, answer
 
 
-def _minor(found: Sequence[Answer], count: str) -> str:
+def _minor_of(answers: Sequence[Answer], requested: str) -> str:
     """Return the Kubernetes version of the answers, or the requested one if there is no verdict."""
-    return next((answer.verdict.kubernetes for answer in found if answer.verdict is not None), count or "(default)")
+    for answer in answers:
+        if answer.verdict is not None:
+            return answer.verdict.kubernetes
+    return requested or "(default)"
 
 
 def difference(old: Answer, new: Answer) -> Difference | None:
@@ -111,92 +152,134 @@ def difference(old: Answer, new: Answer) -> Difference | None:
     changes, cause = compare_messages(old.verdict, new.verdict)
     if not changes:
         return None
-    subject = old.subject
-    is_rendered = not old.verdict.kubernetes or _inputs(old) != _inputs(new)
+
+    shown_changes = []
+    for kind, name, before, after in changes:
+        shown_changes.append(ShownDifference(_FINDING_PREFIXES.get(kind, "") + name, before, after, kind))
+
+    is_new_object = not old.verdict.kubernetes  # the stand-in from `_pair_by_label` has no version
+    is_caused_by_chart = is_new_object or _input_specs(old) != _input_specs(new)
     return Difference(
-        subject.kind,
-        subject.namespace,
-        subject.name,
-        subject.place,
-        _RENDERED if is_rendered else _rule_text(cause),
-        new.refused and not old.refused,
-        tuple(
-            ShownDifference(_PREFIXES.get(kind, "") + name, before, after, kind)
-            for kind, name, before, after in changes
-        ),
-        (_outcome(old, old.verdict), _outcome(new, new.verdict)),
+        kind=old.subject.kind,
+        namespace=old.subject.namespace,
+        name=old.subject.name,
+        place=old.subject.place,
+        rule=_CAUSED_BY_CHART if is_caused_by_chart else _rule_text(cause),
+        newly_refused=new.refused and not old.refused,
+        changes=tuple(shown_changes),
+        outcomes=(_outcome_text(old, old.verdict), _outcome_text(new, new.verdict)),
     )
 
 
-def _outcome(answer: Answer, verdict: pb.Verdict) -> str:
+def _outcome_text(answer: Answer, verdict: pb.Verdict) -> str:
     return f"rejected {by_stage(verdict.stage, verdict.code)}" if answer.refused else answer.outcome.value
 
 
-def _inputs(answer: Answer) -> list[Any]:
+def _input_specs(answer: Answer) -> list[Any]:
     return [subject.value.get("spec") for subject in (answer.subject, *answer.limit_ranges, *answer.quotas)]
 
 
 def _rule_text(rule: RuleReference | None) -> str:
     if not rule:
         return "(no rule tells)"
-    since, until = rule.since, rule.until
-    words = " ".join(text for text in (since and f"since {since}", until and f"until {until}") if text)
-    return f"{rule.ruleset}: {rule.rule}{f' ({words})' if words else ''}, {rule.file}:{rule.line}"
+
+    bounds = []
+    if rule.since:
+        bounds.append(f"since {rule.since}")
+    if rule.until:
+        bounds.append(f"until {rule.until}")
+    versions = f" ({' '.join(bounds)})" if bounds else ""
+    return f"{rule.ruleset}: {rule.rule}{versions}, {rule.file}:{rule.line}"
 
 
-def _text(
-    found: Sequence[Difference], lost: Sequence[Answer], count: int, minors: tuple[str, str], style: Style
-) -> Iterator[str]:
+def _exit_status(comparison: _Comparison, documents: Documents, options: argparse.Namespace) -> int:
+    if documents.errors or comparison.has_errors:
+        return 2
+    if any(entry.newly_refused for entry in comparison.differences):
+        return 1
+    if getattr(options, "strict", False) and (comparison.unchecked or documents.unchecked):
+        return 1
+    return 0
+
+
+def _group_by_rule(differences: Sequence[Difference]) -> dict[str, list[Difference]]:
+    groups = defaultdict(list)
+    for entry in differences:
+        groups[entry.rule].append(entry)
+    return groups
+
+
+def _text_lines(comparison: _Comparison, documents: Documents, style: Style) -> Iterator[str]:
     """Yield the differences by the rule that causes them, then objects without an answer, and the totals."""
-    for rule in dict.fromkeys(one.rule for one in found):
+    for rule, entries in _group_by_rule(comparison.differences).items():
         yield from style.paragraph(rule, 0, 2)
-        for one in found:
-            if one.rule == rule:
-                yield ""
-                yield from style.paragraph(f"{one.kind} {one.namespace}/{one.name}  {one.place}", 2, 2)
-                for change in one.changes:
-                    yield from style.paragraph(_change(change, one.outcomes, minors), 4, 2)
+        for entry in entries:
+            yield ""
+            yield from style.paragraph(f"{entry.kind} {entry.namespace}/{entry.name}  {entry.place}", 2, 2)
+            for change in entry.changes:
+                yield from style.paragraph(_change_text(change, entry, comparison), 4, 2)
         yield ""
-    for answer in lost:
-        reasons = answer.reason
-        yield from style.paragraph(f"NOT EVALUATED {answer.subject.namespace}/{answer.subject.name}: {reasons}", 0, 2)
-        yield ""
-    refused = sum(one.newly_refused for one in found)
-    differing = f"different answers for {len(found)} of {counted(count, 'object')}, {refused} newly rejected"
-    yield f"Kubernetes {minors[0]} -> {minors[1]}: {differing}"
+
+    for answer in comparison.unchecked:
+        if answer.errors:
+            subject = answer.subject
+            yield from style.paragraph(f"NOT EVALUATED {subject.namespace}/{subject.name}: {answer.reason}", 0, 2)
+            yield ""
+    yield from unchecked_lines(comparison.unchecked, documents, style, 1)
+
+    yield from style.paragraph(_NOT_COMPARED, 0, 2)
+    yield from _total_lines(comparison, documents, style)
 
 
-def _change(change: ShownDifference, outcomes: tuple[str, str], minors: tuple[str, str]) -> str:
+def _change_text(change: ShownDifference, entry: Difference, comparison: _Comparison) -> str:
     """Return the old and the new value, or a rejection or warning that only one version has."""
-    if change.kind in _PREFIXES:
-        minor = minors[0] if change.before else minors[1]
+    if change.kind in _FINDING_PREFIXES:
+        minor = comparison.old_minor if change.before else comparison.new_minor
         return f"{change.kind} in {minor} only: {change.before or change.after}"
     if change.kind == "outcome":
-        return f"outcome: {outcomes[0]} -> {outcomes[1]}"
+        return f"outcome: {' -> '.join(entry.outcomes)}"
     return f"{change.what}: {change.before or _NONE} -> {change.after or _NONE}"
 
 
-def _json(found: Sequence[Difference], lost: Sequence[Notice], count: int, minors: tuple[str, str]) -> str:
-    data: dict[str, Any] = {
-        "from": minors[0],
-        "to": minors[1],
-        "objects": count,
-        "notEvaluated": [notice.place for notice in lost],
-        "notChecked": [{"title": notice.label, "place": notice.place, "text": notice.text} for notice in lost],
-        "rules": [
-            {"rule": rule, "objects": [_entry(one) for one in found if one.rule == rule]}
-            for rule in dict.fromkeys(one.rule for one in found)
-        ],
+def _total_lines(comparison: _Comparison, documents: Documents, style: Style) -> Iterator[str]:
+    rejected = sum(entry.newly_refused for entry in comparison.differences)
+    totals = (
+        f"Kubernetes {comparison.old_minor} -> {comparison.new_minor}: different answers for "
+        f"{len(comparison.differences)} of {counted(comparison.object_count, 'object')}, {rejected} newly rejected"
+    )
+    if unchecked := len(comparison.unchecked) + len(documents.unchecked):
+        yield from style.paragraph(f"{totals}, {unchecked:,} not checked", 0)
+    else:
+        yield totals
+
+
+def _format_json(comparison: _Comparison, documents: Documents) -> str:
+    notices = []
+    for answer in comparison.unchecked:
+        notices.append(Notice(answer.title, answer.reason, answer.subject.place, unit=answer.unit))
+    notices.extend(documents.unchecked)
+
+    rules = []
+    for rule, entries in _group_by_rule(comparison.differences).items():
+        rules.append({"rule": rule, "objects": [_difference_data(entry) for entry in entries]})
+
+    data = {
+        "from": comparison.old_minor,
+        "to": comparison.new_minor,
+        "objects": comparison.object_count,
+        "notEvaluated": [notice.place for notice in notices],
+        "notChecked": [{"title": notice.label, "place": notice.place, "text": notice.text} for notice in notices],
+        "rules": rules,
     }
     return printable_json(json.dumps(data, indent=2, ensure_ascii=False)) + "\n"
 
 
-def _entry(one: Difference) -> dict[str, Any]:
+def _difference_data(entry: Difference) -> dict[str, Any]:
     return {
-        "kind": one.kind,
-        "namespace": one.namespace,
-        "name": one.name,
-        "place": one.place,
-        "changes": [{"what": change.what, "before": change.before, "after": change.after} for change in one.changes],
-        "newlyRefused": one.newly_refused,
+        "kind": entry.kind,
+        "namespace": entry.namespace,
+        "name": entry.name,
+        "place": entry.place,
+        "changes": [{"what": change.what, "before": change.before, "after": change.after} for change in entry.changes],
+        "newlyRefused": entry.newly_refused,
     }
