@@ -2,6 +2,7 @@
 
 import argparse
 from collections.abc import Iterable, Sequence
+from functools import partial
 from typing import Final
 
 from podlaw.answers.answer import Answer
@@ -22,22 +23,38 @@ def run(options: argparse.Namespace) -> int:
         from podlaw.cli.fixing import show_diff
 
         return show_diff(options)
-    read = readable
-    if getattr(options, "fix", False):
-        from podlaw.cli.fixing import fixed
-
-        read = fixed
     if options.verbose >= EXPLAIN:
-        from podlaw.cli.commands import explain
+        return _explain(options)
 
-        return 2 if read is not readable and read(options) is None else explain.run(options)
+    documents = _fix_files(options) if getattr(options, "fix", False) else readable(options)
     wanted = pb.EvaluateRequest(advice=True, orders=options.orders)
+    return show(documents, options, wanted, partial(_text_lines, options))
 
-    def as_text(found: Sequence[Answer], documents: Documents, style: Style) -> Iterable[str]:
-        if options.verbose or getattr(options, "strict", False):
-            return screen(found, documents, style, options.verbose)
-        shown = list(map(without_minor_warnings, found))
-        minor = sum(len(whole.warnings) - len(part.warnings) for whole, part in zip(found, shown, strict=True))
-        return screen(shown, documents, style, 0, minor=minor)
 
-    return show(read(options), options, wanted, as_text)
+def _explain(options: argparse.Namespace) -> int:
+    """Hand over to ``podlaw explain``, which reads the files itself, after any fixes."""
+    from podlaw.cli.commands import explain
+
+    if getattr(options, "fix", False) and _fix_files(options) is None:
+        return 2
+    return explain.run(options)
+
+
+def _fix_files(options: argparse.Namespace) -> Documents | None:
+    """Apply the fixes and return the new manifests, or None after an error."""
+    from podlaw.cli.fixing import fixed
+
+    return fixed(options)
+
+
+def _text_lines(
+    options: argparse.Namespace, answers: Sequence[Answer], documents: Documents, style: Style
+) -> Iterable[str]:
+    """Return the screen. Without ``-v`` or ``--strict``, minor warnings are only counted."""
+    if options.verbose or getattr(options, "strict", False):
+        return screen(answers, documents, style, options.verbose)
+
+    shown = [without_minor_warnings(answer) for answer in answers]
+    all_warnings = sum(len(answer.warnings) for answer in answers)
+    shown_warnings = sum(len(answer.warnings) for answer in shown)
+    return screen(shown, documents, style, 0, minor=all_warnings - shown_warnings)

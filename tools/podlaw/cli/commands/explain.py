@@ -3,6 +3,7 @@
 import argparse
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import Final
 
 from podlaw.answers.answer import Answer, Ask, Outcome, RefusedQuestion
@@ -35,58 +36,90 @@ Lines = Iterator[tuple[int, str]]
 def run(options: argparse.Namespace) -> int:
     """Print an explanation of each answer; return the same status as ``evaluate``."""
     wanted = pb.EvaluateRequest(trace=pb.TRACE_LEVEL_FIRINGS, advice=True)
+    return show(readable(options), options, wanted, partial(_text_lines, options))
 
-    def as_text(found: Sequence[Answer], documents: Documents, style: Style) -> Iterator[str]:
-        advice, answered = namespace_advice(documents), [answer for answer in found if answer.verdict is not None]
-        yield from error_lines(found, style)
-        if getattr(options, "verbose", 0):
-            yield from (line for answer in answered for line in explanation(answer, style, has_doubt=bool(advice)))
-        else:
-            with client_for(options) as client:
-                for answer in answered:
-                    yield from _overview(answer, client.ask, style, has_doubt=bool(advice))
-        yield from notice_lines("warning", input_warnings(documents), style, detail=1)
-        yield from unchecked_lines((), documents, style, detail=1)
-        yield from (line for note in (*documents.notes, advice) for line in style.paragraph(note, 0, 2))
 
-    return show(readable(options), options, wanted, as_text)
+def _text_lines(
+    options: argparse.Namespace, answers: Sequence[Answer], documents: Documents, style: Style
+) -> Iterator[str]:
+    """Yield the whole screen: errors, the explanations, and remarks about the input."""
+    advice = namespace_advice(documents)
+    yield from error_lines(answers, style)
+
+    answered = [answer for answer in answers if answer.verdict is not None]
+    if getattr(options, "verbose", 0):
+        for answer in answered:
+            yield from explanation(answer, style, has_doubt=bool(advice))
+    else:
+        with client_for(options) as client:
+            for answer in answered:
+                yield from _overview(answer, client.ask, style, has_doubt=bool(advice))
+
+    yield from notice_lines("warning", input_warnings(documents), style, detail=1)
+    yield from unchecked_lines((), documents, style, detail=1)
+    for note in (*documents.notes, advice):
+        yield from style.paragraph(note, 0, 2)
 
 
 def _heading(answer: Answer, style: Style, *, has_doubt: bool) -> str:
-    sign = (
-        "warning" if (answer.warnings or has_doubt) and answer.outcome is Outcome.ADMITTED else _SIGNS[answer.outcome]
-    )
+    sign = _SIGNS[answer.outcome]
+    if answer.outcome is Outcome.ADMITTED and (answer.warnings or has_doubt):
+        sign = "warning"
     return style.heading(sign, answer.label, answer.subject.place)
 
 
 def _overview(answer: Answer, ask: Ask, style: Style, *, has_doubt: bool) -> Iterator[str]:
     """Yield how an object gets its amounts, its class and the verdict."""
     verdict = answer.verdict or pb.Verdict()
+    kind = answer.subject.kind
     yield _heading(answer, style, has_doubt=has_doubt)
-    if answer.subject.kind not in LIMITING:
+
+    if kind not in LIMITING:
         yield from amount_tables(answer, verdict, style, stored_defaults(answer.subject, verdict, ask))
-        if answer.subject.kind == POD and not verdict.values:
-            yield "  No requests or limits, written or added"
-    if answer.subject.kind == LIMIT_RANGE and not answer.refused:
+    if kind == POD and not verdict.values:
+        yield "  No requests or limits, written or added"
+    if kind == LIMIT_RANGE and not answer.refused:
         yield from default_lines(answer, verdict, ask, style)
-    if qos := verdict.conclusions.qos_class:
-        yield from total_lines(answer, verdict, style)
-        yield from storage_lines(verdict, ask, style)
-        yield from volume_lines(verdict.on_node, style)
-        yield from style.paragraph(": ".join(filter(None, (f"QoS class {qos}", _class_reason(verdict, ask)))), 2, 2)
-    for _, room in _room(answer):
+
+    if verdict.conclusions.qos_class:
+        yield from _whole_pod_lines(answer, verdict, ask, style)
+    for _, room in _quota_room_lines(answer):
         yield from style.paragraph(f"ResourceQuota {room}", 2, 2)
-    findings = finding_lines(answer, replace(style, width=style.width - 2), 0)
-    if findings or answer.reason or answer.subject.kind not in LIMITING:
-        has_warnings = answer.warnings and answer.outcome is Outcome.ADMITTED
-        yield f"  {style.painted('Admitted, with warnings' if has_warnings else answer.outcome.capitalize(), 'bold')}"
-        yield from style.paragraph(answer.reason, 4)
-        yield from (f"  {line}" for line in findings)
+
+    yield from _outcome_lines(answer, style)
     yield ""
 
 
-def _class_reason(verdict: pb.Verdict, ask: Ask) -> str:
-    """Return why a Pod has its class, which the rules about nodes say; "" if an old copy of them does not."""
+def _whole_pod_lines(answer: Answer, verdict: pb.Verdict, ask: Ask, style: Style) -> Iterator[str]:
+    """Yield the totals, the storage and the QoS class of a Pod."""
+    yield from total_lines(answer, verdict, style)
+    yield from storage_lines(verdict, ask, style)
+    yield from volume_lines(verdict.on_node, style)
+
+    qos = f"QoS class {verdict.conclusions.qos_class}"
+    if reason := _ask_qos_reason(verdict, ask):
+        qos += f": {reason}"
+    yield from style.paragraph(qos, 2, 2)
+
+
+def _outcome_lines(answer: Answer, style: Style) -> Iterator[str]:
+    """Yield the outcome with its findings; nothing for a LimitRange or ResourceQuota that is fine."""
+    indented_style = replace(style, width=style.width - 2)
+    findings = finding_lines(answer, indented_style, 0)
+    if answer.subject.kind in LIMITING and not findings and not answer.reason:
+        return
+
+    title = answer.outcome.capitalize()
+    if answer.warnings and answer.outcome is Outcome.ADMITTED:
+        title = "Admitted, with warnings"
+    yield f"  {style.painted(title, 'bold')}"
+    yield from style.paragraph(answer.reason, 4)
+    for line in findings:
+        yield f"  {line}"
+
+
+def _ask_qos_reason(verdict: pb.Verdict, ask: Ask) -> str:
+    """Ask the rules about nodes why a Pod has its QoS class; return "" if they are an old copy that cannot say."""
     request = pb.EvaluateRequest(kubernetes=verdict.kubernetes, pod=verdict.pod, facets=["onNode"])
     try:
         qos = ask(request).verdict.on_node.qos
@@ -104,18 +137,21 @@ def explanation(answer: Answer, style: Style, *, has_doubt: bool = False) -> Ite
             yield from style.paragraph(text, 2)
         yield ""
         return
+
+    reported = [finding for finding in answer.refusals if finding.reported]
+    unreported = [finding for finding in answer.refusals if not finding.reported]
     sections = {
-        "Not checked": ((0, reason) for reason in [answer.reason] if reason),
-        "In the manifest": _declared(verdict.values),
-        "Added": _added(verdict.values),
-        "Removed": _added(verdict.removed),
-        "LimitRanges": _limit_ranges(answer),
-        "Rejected": _findings((one for one in answer.refusals if one.reported), answer.findings),
-        "Would fail next": _findings((one for one in answer.refusals if not one.reported), answer.findings),
-        "Warnings": _findings(answer.warnings, answer.findings),
-        "Passed checks": _checks(verdict.checks),
+        "Not checked": _plain_lines([answer.reason]),
+        "In the manifest": _declared_lines(verdict.values),
+        "Added": _origin_lines(verdict.values),
+        "Removed": _origin_lines(verdict.removed),
+        "LimitRanges": _limit_range_lines(answer),
+        "Rejected": _finding_details(reported, answer.findings),
+        "Would fail next": _finding_details(unreported, answer.findings),
+        "Warnings": _finding_details(answer.warnings, answer.findings),
+        "Passed checks": _passed_check_lines(verdict.checks),
         "Result": ((0, f"{name}: {text}") for name, text in main_conclusions(verdict.conclusions)),
-        "Rules, in the order in which they took effect": _firings(verdict.trace),
+        "Rules, in the order in which they took effect": _trace_lines(verdict.trace),
     }
     for title, lines in sections.items():
         yield from section(title, lines, style)
@@ -126,56 +162,68 @@ def steps(answer: Answer, style: Style) -> Iterator[str]:
     """Yield how an object got its amounts and what Kubernetes says about them, without rules and checks."""
     if answer.verdict is None:
         return
+
     values = answer.verdict.values
-    messages = (kubernetes_message(one) for one in answer.refusals if one.reported and not one.rule.house)
+    by_kubernetes = [finding for finding in answer.refusals if finding.reported and not finding.rule.house]
+    messages = dict.fromkeys(kubernetes_message(finding) for finding in by_kubernetes)
     sections = {
-        "In the manifest": _declared(values),
-        "Added": _added_briefly(values),
-        "Left in ResourceQuotas": _room(answer),
-        "Kubernetes says": ((0, message) for message in dict.fromkeys(messages) if message),
+        "In the manifest": _declared_lines(values),
+        "Added": _short_origin_lines(values),
+        "Left in ResourceQuotas": _quota_room_lines(answer),
+        "Kubernetes says": _plain_lines(messages),
         "House rules say": ((0, finding.message) for finding in answer.refusals if finding.rule.house),
     }
     for title, lines in sections.items():
         yield from section(title, lines, style)
 
 
-def _added_briefly(values: Iterable[pb.Value]) -> Lines:
-    """Yield a line for each container and source of the values that rules added."""
-    lines: dict[tuple[str, str], list[str]] = {}
+def _plain_lines(texts: Iterable[str]) -> Lines:
+    """Return a line for each text that is not empty."""
+    return ((0, text) for text in texts if text)
+
+
+def _short_origin_lines(values: Iterable[pb.Value]) -> Lines:
+    """Yield the values that rules added, with one line for each container and source."""
+    groups: dict[tuple[str, str], list[str]] = {}
     for value in values:
         origin = value.origin
-        if origin.kind != pb.ORIGIN_KIND_DECLARED:
-            is_default = origin.source.startswith("limitRanges[")
-            source = f"filled by LimitRange {origin.source_name}" if is_default else origin_text(origin)
-            lines.setdefault((value.subject, source), []).append(f"{value.list} {value.resource} {value.value}")
-    for (subject, source), amounts in lines.items():
+        if origin.kind == pb.ORIGIN_KIND_DECLARED:
+            continue
+        if origin.source.startswith("limitRanges["):
+            source = f"filled by LimitRange {origin.source_name}"
+        else:
+            source = origin_text(origin)
+        groups.setdefault((value.subject, source), []).append(f"{value.list} {value.resource} {value.value}")
+
+    for (subject, source), amounts in groups.items():
         yield 0, f"{subject}: {', '.join(amounts)}, {source}"
 
 
-def _room(answer: Answer) -> Lines:
+def _quota_room_lines(answer: Answer) -> Lines:
     """Yield how many such objects fit into each ResourceQuota."""
-    what = "such Pod" if answer.subject.kind == POD else "such claim"
-    conclusions = answer.verdict.conclusions.more if answer.verdict is not None else {}
-    for name, room in sorted(conclusions["quotaRoom"].entries.items()) if "quotaRoom" in conclusions else ():
-        yield 0, f"{name} allows {counted(int(room), what)}"
+    if answer.verdict is None or "quotaRoom" not in answer.verdict.conclusions.more:
+        return
+    noun = "such Pod" if answer.subject.kind == POD else "such claim"
+    for quota, room in sorted(answer.verdict.conclusions.more["quotaRoom"].entries.items()):
+        yield 0, f"{quota} allows {counted(int(room), noun)}"
 
 
 def section(title: str, lines: Lines, style: Style) -> Iterator[str]:
     """Yield a title and the lines below it; nothing without lines."""
-    found = list(lines)
-    if found:
+    body = list(lines)
+    if body:
         yield f"  {style.painted(title, 'bold')}"
-    for depth, text in found:
+    for depth, text in body:
         yield from style.paragraph(text, 4 + 2 * depth, 2)
 
 
-def _limit_ranges(answer: Answer) -> Lines:
+def _limit_range_lines(answer: Answer) -> Lines:
     for limit_range in answer.limit_ranges:
         if limit_range is not answer.subject:
             yield 0, f"{limit_range.name}  {limit_range.place}"
 
 
-def _declared(values: Iterable[pb.Value]) -> Lines:
+def _declared_lines(values: Iterable[pb.Value]) -> Lines:
     """Yield a line for each container and list with what the manifest contains."""
     lists: dict[tuple[str, str], list[str]] = {}
     for value in values:
@@ -185,79 +233,104 @@ def _declared(values: Iterable[pb.Value]) -> Lines:
         yield 0, f"{subject}: {name} {', '.join(amounts)}"
 
 
-def _added(values: Iterable[pb.Value]) -> Lines:
-    """Yield each value that a rule added, its source, and the rules that set it."""
+def _origin_lines(values: Iterable[pb.Value]) -> Lines:
+    """Yield each value that a rule added or removed, with its source and the rules involved, the latest first."""
     for value in values:
-        if value.origin.kind != pb.ORIGIN_KIND_DECLARED:
-            yield 0, f"{value.subject}: {value.list} {value.resource} {value.value}, {origin_text(value.origin)}"
-            origin = value.origin
-            yield 1, _rule(origin.rule)
-            while origin.HasField("earlier"):
-                origin = origin.earlier
-                if origin.HasField("rule"):
-                    yield 1, _rule(origin.rule)
+        origin = value.origin
+        if origin.kind == pb.ORIGIN_KIND_DECLARED:
+            continue
+        yield 0, f"{value.subject}: {value.list} {value.resource} {value.value}, {origin_text(origin)}"
+        yield 1, _format_rule(origin.rule)
+        while origin.HasField("earlier"):
+            origin = origin.earlier
+            if origin.HasField("rule"):
+                yield 1, _format_rule(origin.rule)
 
 
-def _findings(findings: Iterable[pb.Finding], everything: Sequence[pb.Finding]) -> Lines:
+def _finding_details(findings: Iterable[pb.Finding], all_findings: Sequence[pb.Finding]) -> Lines:
+    """Yield each finding with its cause, its fix and its rule."""
     for finding in findings:
         yield 0, f"{labelled(finding)}  [{finding.name}]"
-        message = kubernetes_message(finding)
-        if message and message != finding.summary:
-            yield 1, f"{speaker(finding)}: {message}"
-        about = finding.explanation
-        pairs = (("at least", about.at_least), ("at most", about.at_most))
-        bounds = [f"{words} {bound}" for words, bound in pairs if bound]
-        if about.at and bounds:
-            yield 1, f"passes with {about.at} {' and '.join(bounds)}"
-        for comparison in finding.comparisons:
-            yield 1, _comparison(comparison)
-        changes = ", ".join(
-            f"{change.path}: {change.before or '(absent)'} -> {change.after or '(removed)'}"
-            for other in own_changes(finding, everything)
-            for change in other.changes
-        )
-        yield from ((1, f"{line.label.lower()}: {line.text}") for line in fix_advice(changes, [finding]))
-        if both := contradiction(finding):
-            yield 1, f"no request or limit can satisfy both: {both}"
+        yield from _cause_lines(finding)
+        yield from _fix_lines(finding, all_findings)
         if finding.rule.file:
-            yield 1, _rule(finding.rule)
+            yield 1, _format_rule(finding.rule)
 
 
-def _checks(checks: Iterable[pb.Check]) -> Lines:
+def _cause_lines(finding: pb.Finding) -> Lines:
+    """Yield the original message of a finding, the amounts that would pass, and the comparisons behind it."""
+    message = kubernetes_message(finding)
+    if message and message != finding.summary:
+        yield 1, f"{speaker(finding)}: {message}"
+
+    details = finding.explanation
+    bounds = []
+    if details.at_least:
+        bounds.append(f"at least {details.at_least}")
+    if details.at_most:
+        bounds.append(f"at most {details.at_most}")
+    if details.at and bounds:
+        yield 1, f"passes with {details.at} {' and '.join(bounds)}"
+
+    for comparison in finding.comparisons:
+        yield 1, _format_comparison(comparison)
+
+
+def _fix_lines(finding: pb.Finding, all_findings: Sequence[pb.Finding]) -> Lines:
+    changes = []
+    for related in own_changes(finding, all_findings):
+        for change in related.changes:
+            changes.append(f"{change.path}: {change.before or '(absent)'} -> {change.after or '(removed)'}")
+
+    for advice in fix_advice(", ".join(changes), [finding]):
+        yield 1, f"{advice.label.lower()}: {advice.text}"
+    if conflict := contradiction(finding):
+        yield 1, f"no request or limit can satisfy both: {conflict}"
+
+
+def _passed_check_lines(checks: Iterable[pb.Check]) -> Lines:
     """Yield each comparison of amounts that passed, with its numbers."""
     for check in checks:
-        about = check.explanation
-        subject = about.at or " ".join(part for part in (about.subject, about.resource) if part)
-        by = f" of LimitRange {about.limit_range}" if about.limit_range else ""
-        yield 0, f"{check.rule.rule}{by}: {subject or 'the object'}"
-        yield 1, f"ok: {_passed(check.comparisons)}"
+        details = check.explanation
+        name = check.rule.rule
+        if details.limit_range:
+            name += f" of LimitRange {details.limit_range}"
+        subject = details.at or " ".join(filter(None, (details.subject, details.resource)))
+        yield 0, f"{name}: {subject or 'the object'}"
+        yield 1, f"ok: {_explain_pass(check.comparisons)}"
 
 
-def _firings(trace: Iterable[pb.Firing]) -> Lines:
+def _trace_lines(trace: Iterable[pb.Firing]) -> Lines:
+    """Yield what each rule did, and to what."""
     for firing in trace:
-        names = ", ".join(f"{name} {text}" for name, text in sorted(firing.bindings.items()) if text)
-        result = " = ".join(part for part in (firing.target, firing.value) if part)
-        yield 0, f"{firing.stage}: {firing.effect} {result}".rstrip() + (f" for {names}" if names else "")
-        yield 1, _rule(firing.rule)
+        result = " = ".join(filter(None, (firing.target, firing.value)))
+        line = f"{firing.stage}: {firing.effect} {result}".rstrip()
+        bindings = [f"{name} {text}" for name, text in sorted(firing.bindings.items()) if text]
+        if bindings:
+            line += f" for {', '.join(bindings)}"
+        yield 0, line
+        yield 1, _format_rule(firing.rule)
 
 
-def _passed(comparisons: Sequence[pb.Comparison]) -> str:
+def _explain_pass(comparisons: Sequence[pb.Comparison]) -> str:
     """Say why a check passed: the opposite of its comparison; for several comparisons, that not all are true."""
     first, *others = comparisons
     opposite = _OPPOSITES.get(first.operator)
     if others or opposite is None:
-        return f"not {' and '.join(map(_comparison, comparisons))}"
-    return f"{_side(first.left, first.left_value)} {opposite} {_side(first.right, first.right_value)}"
+        return f"not {' and '.join(map(_format_comparison, comparisons))}"
+    return (
+        f"{_format_operand(first.left, first.left_value)} {opposite} {_format_operand(first.right, first.right_value)}"
+    )
 
 
-def _side(written: str, value: str) -> str:
+def _format_operand(written: str, value: str) -> str:
     return value if written == value else f"{written} {value}"
 
 
-def _comparison(comparison: pb.Comparison) -> str:
+def _format_comparison(comparison: pb.Comparison) -> str:
     written = f"{comparison.left} {comparison.operator} {comparison.right}"
     return f"{written}: {comparison.left_value} {comparison.operator} {comparison.right_value}"
 
 
-def _rule(rule: pb.RuleReference) -> str:
+def _format_rule(rule: pb.RuleReference) -> str:
     return f"{rule.ruleset}, rule `{rule.rule}`, case {rule.case}: {rule.file}:{rule.line}"
