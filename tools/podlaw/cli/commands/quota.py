@@ -5,8 +5,10 @@ import json
 import sys
 from collections.abc import Iterator, Sequence
 from dataclasses import asdict, replace
-from typing import Final
+from itertools import groupby
+from typing import Final, NamedTuple
 
+from podlaw.answers.answer import Answer
 from podlaw.answers.outcomes import input_warnings
 from podlaw.answers.quota_needs import NamespaceNeeds, caveats, quota_needs
 from podlaw.answers.scopes import scopes
@@ -15,6 +17,7 @@ from podlaw.cli.output.data import yaml_text
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable, printable_json, write_errors
 from podlaw.cli.output.unchecked import notice_lines
+from podlaw.manifests.documents import Documents
 from podlaw.manifests.notices import Notice, in_unit
 
 _COLUMNS: Final = {
@@ -24,6 +27,17 @@ _COLUMNS: Final = {
     "peak": "both",
     "hard": "has",
 }
+"""The heading for each amount of a need."""
+_SHORT: Final = "  short"
+
+_Need = dict[str, str]
+"""What a namespace needs of one resource. Its ``quota`` is the name of a ResourceQuota, or "" for all objects."""
+
+
+class _Row(NamedTuple):
+    title: str
+    cells: list[str]
+    is_short: bool = False
 
 
 def run(options: argparse.Namespace) -> int:
@@ -31,37 +45,64 @@ def run(options: argparse.Namespace) -> int:
     documents = readable(options)
     if documents is None or documents.errors:
         return 2
-    with client_for(options) as client:
-        parts = (scope.documents for scope in scopes(documents))
-        units = [quota_needs(part, documents.kubernetes, client.ask, options.nodes or 0) for part in parts]
-    namespaces = [namespace for needs, _ in units for namespace in needs]
-    answers = [answer for _, unit_answers in units for answer in unit_answers]
-    notices = [replace(notice, text=f"not counted: {notice.text}") for notice in documents.unchecked]
-    notices += (notice for answer in answers for notice in caveats(answer))
-    notices += input_warnings(documents)
-    remarks = [f"{notice.place}: {notice.label}: {notice.text}" for notice in notices]
+
+    namespaces, answers = _ask_needs(documents, options)
+    notices = _collect_notices(documents, answers)
     if not namespaces or any(answer.errors for answer in answers):
-        write_errors(remarks or ["nothing in the input needs quota"])
+        write_errors(_format_notices(notices) or ["nothing in the input needs quota"])
         return 2
-    if options.output == "yaml":
+
+    _print_needs(namespaces, notices, options.output)
+    return 1 if notices and getattr(options, "strict", False) else 0
+
+
+def _ask_needs(documents: Documents, options: argparse.Namespace) -> tuple[list[NamespaceNeeds], list[Answer]]:
+    """Return what each namespace needs, and the answers that its objects would get with that much quota."""
+    namespaces: list[NamespaceNeeds] = []
+    answers: list[Answer] = []
+    with client_for(options) as client:
+        for scope in scopes(documents):
+            needs, scope_answers = quota_needs(scope.documents, documents.kubernetes, client.ask, options.nodes or 0)
+            namespaces.extend(needs)
+            answers.extend(scope_answers)
+    return namespaces, answers
+
+
+def _collect_notices(documents: Documents, answers: Sequence[Answer]) -> list[Notice]:
+    """Return what the amounts leave out, and what more quota would not solve."""
+    notices = [replace(notice, text=f"not counted: {notice.text}") for notice in documents.unchecked]
+    for answer in answers:
+        notices.extend(caveats(answer))
+    notices.extend(input_warnings(documents))
+    return notices
+
+
+def _format_notices(notices: Sequence[Notice]) -> list[str]:
+    return [f"{notice.place}: {notice.label}: {notice.text}" for notice in notices]
+
+
+def _print_needs(namespaces: Sequence[NamespaceNeeds], notices: Sequence[Notice], output: str) -> None:
+    if output == "yaml":
+        remarks = _format_notices(notices)
         write_errors(remarks)
         sys.stdout.writelines(f"# {printable(remark)}\n" for remark in remarks)
-        sys.stdout.write("---\n".join(_manifests(namespaces)))
-    elif options.output == "json":
+        sys.stdout.write("---\n".join(_quota_manifests(namespaces)))
+    elif output == "json":
         data = {"namespaces": list(map(asdict, namespaces)), "caveats": [notice.data() for notice in notices]}
         sys.stdout.write(printable_json(json.dumps(data, indent=2, default=str)) + "\n")
     else:
-        sys.stdout.write("".join(f"{line}\n" for line in _lines(namespaces, notices, Style.of(sys.stdout))))
-    return int(getattr(options, "strict", False) and bool(notices))
+        sys.stdout.write("".join(f"{line}\n" for line in _text_lines(namespaces, notices, Style.of(sys.stdout))))
 
 
-def _manifests(namespaces: Sequence[NamespaceNeeds]) -> Iterator[str]:
+def _quota_manifests(namespaces: Sequence[NamespaceNeeds]) -> Iterator[str]:
     for namespace in namespaces:
         comment = f"# {printable(namespace.unit)}\n" if namespace.unit else ""
-        yield from (comment + yaml_text(json.loads(json.dumps(quota, default=str))) for quota in namespace.quotas)
+        for quota in namespace.quotas:
+            plain_data = json.loads(json.dumps(quota, default=str))
+            yield comment + yaml_text(plain_data)
 
 
-def _lines(namespaces: Sequence[NamespaceNeeds], notices: Sequence[Notice], style: Style) -> Iterator[str]:
+def _text_lines(namespaces: Sequence[NamespaceNeeds], notices: Sequence[Notice], style: Style) -> Iterator[str]:
     for namespace in namespaces:
         yield style.painted(printable(in_unit(f"Namespace {namespace.namespace}", namespace.unit)), "bold")
         yield from _tables(namespace.needs, style)
@@ -70,24 +111,55 @@ def _lines(namespaces: Sequence[NamespaceNeeds], notices: Sequence[Notice], styl
     yield from style.paragraph('"both" is an update at full scale. -o yaml prints ResourceQuotas based on it.', 0)
 
 
-def _tables(needs: Sequence[dict[str, str]], style: Style) -> Iterator[str]:
+def _tables(needs: Sequence[_Need], style: Style) -> Iterator[str]:
     """Yield a table for each ResourceQuota, and one for the totals that these do not show."""
     limited = [need for need in needs if need["quota"]]
     shown = {(need["resource"], need["peak"]) for need in limited}
     totals = [need for need in needs if not need["quota"] and (need["resource"], need["peak"]) not in shown]
-    rows: list[tuple[str, list[str], str]] = []
-    quota = None
-    for need in (*limited, *totals):
-        if need["quota"] != quota:
-            quota = need["quota"]
-            rows.append((f"  ResourceQuota {quota}" if quota else "  All objects", list(_COLUMNS.values()), ""))
-        mark = style.painted("  short", "warning") if quota and "raiseTo" in need else ""
-        rows.append((f"    {need['resource']}", [need.get(column, "-") for column in _COLUMNS], mark))
-    widths = [2 + max(map(len, column)) for column in zip(*(cells for _, cells, _ in rows), strict=True)]
-    first = max(min(max(len(title) for title, _, _ in rows), style.width - sum(widths) - len("  short")), 0)
-    for title, cells, mark in rows:
-        label = printable(title).ljust(first) if len(title) <= first else f"{printable(title)}\n{' ' * first}"
-        yield label + "".join(map(str.rjust, cells, widths)) + mark
-    for owner in dict.fromkeys(need["unsetIn"] for need in totals if "unsetIn" in need):
-        resources = " or ".join(need["resource"] for need in totals if need.get("unsetIn") == owner)
-        yield from style.paragraph(f"A quota on {resources} would reject {owner}: a container does not set it.", 2)
+
+    yield from _align_rows(_build_rows([*limited, *totals]), style)
+    yield from _unset_resource_lines(totals, style)
+
+
+def _build_rows(needs: Sequence[_Need]) -> list[_Row]:
+    """Return a row for each need, and a heading wherever another ResourceQuota begins."""
+    rows = []
+    for quota, group in groupby(needs, key=lambda need: need["quota"]):
+        title = f"ResourceQuota {quota}" if quota else "All objects"
+        rows.append(_Row(f"  {title}", list(_COLUMNS.values())))
+        for need in group:
+            amounts = [need.get(column, "-") for column in _COLUMNS]
+            rows.append(_Row(f"    {need['resource']}", amounts, is_short=bool(quota) and "raiseTo" in need))
+    return rows
+
+
+def _align_rows(rows: Sequence[_Row], style: Style) -> Iterator[str]:
+    """Yield the rows in columns. A title that is too long for the screen gets a line of its own."""
+    columns = zip(*(row.cells for row in rows), strict=True)
+    widths = [2 + max(map(len, column)) for column in columns]
+    room_for_titles = max(style.width - sum(widths) - len(_SHORT), 0)
+    longest_title = max(len(row.title) for row in rows)
+    title_width = min(longest_title, room_for_titles)
+
+    for row in rows:
+        if len(row.title) <= title_width:
+            line = printable(row.title).ljust(title_width)
+        else:
+            yield printable(row.title)
+            line = " " * title_width
+        line += "".join(cell.rjust(width) for cell, width in zip(row.cells, widths, strict=True))
+        if row.is_short:
+            line += style.painted(_SHORT, "warning")
+        yield line
+
+
+def _unset_resource_lines(totals: Sequence[_Need], style: Style) -> Iterator[str]:
+    """Warn about the workloads that a new quota would reject, however large it is."""
+    unset: dict[str, list[str]] = {}
+    for need in totals:
+        if "unsetIn" in need:
+            unset.setdefault(need["unsetIn"], []).append(need["resource"])
+
+    for workload, resources in unset.items():
+        names = " or ".join(resources)
+        yield from style.paragraph(f"A quota on {names} would reject {workload}: a container does not set it.", 2)
