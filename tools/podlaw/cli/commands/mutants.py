@@ -54,16 +54,20 @@ def run(options: argparse.Namespace) -> int:
         reasons = read_reasons(options.equivalent or folder / EQUIVALENT_FILE, required=options.equivalent is not None)
         _Work.mutation = Mutation(folder)
         _Work.evidence = evidence(_Work.mutation, read_cases(options.cases) if options.cases else [])
-        chosen = _chosen(options)
+        chosen = _select_mutants(options)
     except CasesError as error:
         write_errors(error.errors)
         return 2
+
     try:
-        fates = list(watched(_fates(chosen, options.processes), len(chosen), "mutants"))
+        fates = list(watched(_test_mutants(chosen, options.processes), len(chosen), "mutants"))
     except BrokenProcessPool as error:
         write_errors([str(error)])
         return 2
-    return _Report(_Work.mutation.mutants, fates, reasons, options).write()
+
+    report = _Report(_Work.mutation.mutants, fates, reasons, options)
+    report.write()
+    return 1 if report.score < options.least or report.stale else 0
 
 
 def read_reasons(file: Path, *, required: bool) -> dict[str, str]:
@@ -73,58 +77,63 @@ def read_reasons(file: Path, *, required: bool) -> dict[str, str]:
     """
     if not required and not file.is_file():
         return {}
-    listed: dict[str, str] = {}
+
+    reasons: dict[str, str] = {}
     reason: list[str] = []
     errors = []
-    last = ""
+    previous_text = ""
     for number, line in enumerate(file.read_text("utf-8").splitlines(), 1):
         text = line.strip()
         if text.startswith("#"):
-            reason = [*(reason if last.startswith("#") else []), text.lstrip("# ")]
+            if not previous_text.startswith("#"):  # a new comment begins
+                reason = []
+            reason.append(text.lstrip("# "))
         elif not text:
             reason = []
         elif reason:
-            listed[text] = " ".join(reason)
+            reasons[text] = " ".join(reason)
         else:
             errors.append(f"{file}:{number}: no reason stands above this mutant, as a line that begins with #")
-        last = text
+        previous_text = text
+
     if errors:
         raise CasesError(errors)
-    return listed
+    return reasons
 
 
-def _chosen(options: argparse.Namespace) -> list[int]:
+def _select_mutants(options: argparse.Namespace) -> list[int]:
     """Return the numbers of the mutants that the options select.
 
     :raises CasesError: if a selected rule set has no mutants.
     """
     shard, shards = options.shard
     wanted = set(options.only or ())
-    all_ = _Work.mutation.mutants
-    unknown = wanted - {mutant.rule_set.name for mutant in all_}
+    mutants = _Work.mutation.mutants
+    unknown = wanted - {mutant.rule_set.name for mutant in mutants}
     if unknown:
         raise CasesError([f"no rule set with mutants is called {', '.join(sorted(unknown))}"])
-    chosen = [number for number, one in enumerate(all_) if not wanted or one.rule_set.name in wanted]
+    chosen = [number for number, candidate in enumerate(mutants) if not wanted or candidate.rule_set.name in wanted]
     return chosen[shard - 1 :: shards]
 
 
-def _fates(chosen: list[int], processes: int) -> Iterator[Fate]:
+def _test_mutants(chosen: list[int], processes: int) -> Iterator[Fate]:
     if processes == 1:
-        yield from map(_fate, chosen)
+        yield from map(_test_mutant, chosen)
         return
     # A survivor takes far longer than the others, which must not wait for it.
-    yield from ProcessPool(processes, start_method="fork", ahead=len(chosen)).map(_fate, chosen)
+    yield from ProcessPool(processes, start_method="fork", ahead=len(chosen)).map(_test_mutant, chosen)
 
 
-def _fate(number: int) -> Fate:
+def _test_mutant(number: int) -> Fate:
     """Run examples, then cases, then tests until one kills the mutant; return the result."""
-    mutation, mutant = _Work.mutation, _Work.mutation.mutants[number]
+    mutation = _Work.mutation
+    mutant = mutation.mutants[number]
     policy = mutation.changed(mutant)
     try:
-        for what in KILLED:
-            by = _told_apart(what, mutant, policy)
-            if by:
-                return Fate(number, what, by)
+        for kind in KILLED:
+            killer = _find_killer(kind, mutant, policy)
+            if killer:
+                return Fate(number, kind, killer)
     except PolicyError:
         return Fate(number, REFUSED)
     finally:
@@ -132,15 +141,15 @@ def _fate(number: int) -> Fate:
     return Fate(number, REFUSED if mutation.is_refused(mutant) else SURVIVES)
 
 
-def _told_apart(what: str, mutant: Mutant, policy: Policy) -> str:
+def _find_killer(kind: str, mutant: Mutant, policy: Policy) -> str:
     """Return the test of one kind that kills a mutant, "" if none does.
 
     :raises PolicyError: if the checker rejects the mutant.
     """
     mutation = _Work.mutation
-    if what == "example":
+    if kind == "example":
         return mutation.by_example(mutant, policy)
-    if what == "test":
+    if kind == "test":
         return mutation.by_test(policy)
     return _Work.evidence.told_apart(policy, mutant, was_active=mutation.was_active(mutant))
 
@@ -154,52 +163,57 @@ class _Report:
         self.options = options
         self.reasons = reasons
         self.fates = [(mutants[fate.number], fate) for fate in fates]
+
+        # An entry among the equivalent mutants is stale if its mutant is gone, or no longer survives.
         known = {mutant.key for mutant in mutants}
         noticed = {mutant.key for mutant, fate in self.fates if fate.what != SURVIVES}
         self.stale = [key for key in reasons if key not in known or key in noticed]
-        self.counts = Counter(self.described(mutant, fate) for mutant, fate in self.fates)
+
+        self.counts = Counter(self.classify(mutant, fate) for mutant, fate in self.fates)
         self.killed = sum(self.counts[what] for what in KILLED)
 
-    def described(self, mutant: Mutant, fate: Fate) -> str:
+    def classify(self, mutant: Mutant, fate: Fate) -> str:
         return EQUIVALENT if fate.what == SURVIVES and mutant.key in self.reasons else fate.what
 
     @property
     def score(self) -> float:
         """Return the percentage of killed mutants, without equivalent ones and those that the checker rejects."""
-        could = self.killed + self.counts[SURVIVES]
-        return 100.0 * self.killed / could if could else 100.0
+        killable = self.killed + self.counts[SURVIVES]
+        return 100.0 * self.killed / killable if killable else 100.0
 
-    def write(self) -> int:
-        """Write the report and return the exit status."""
+    def write(self) -> None:
         if self.options.output == "json":
             sys.stdout.write(json.dumps(self.data(), indent=2) + "\n")
         else:
             sys.stdout.write("".join(f"{printable(line)}\n" for line in self.lines()))
-        return 1 if self.score < self.options.least or self.stale else 0
 
     def lines(self) -> Iterator[str]:
         for mutant, fate in self.fates:
-            described = self.described(mutant, fate)
-            if described == SURVIVES or self.options.all:
-                by = f"killed by {fate.what} {fate.by}" if fate.by else described
-                yield f"{_place(mutant)}: {by}: {mutant.key}"
+            result = self.classify(mutant, fate)
+            if result == SURVIVES or self.options.all:
+                text = f"killed by {fate.what} {fate.by}" if fate.by else result
+                yield f"{_place(mutant)}: {text}: {mutant.key}"
         for key in self.stale:
             yield f"listed as equivalent, but is told apart, rejected or not there: {key}"
-        by = ", ".join(f"{self.counts[what]} by {what}s" for what in KILLED)
+
+        killers = ", ".join(f"{self.counts[kind]} by {kind}s" for kind in KILLED)
         yield (
-            f"{counted(len(self.fates), 'mutant')}: {self.killed} killed ({by}), {self.counts[SURVIVES]} survive; "
+            f"{counted(len(self.fates), 'mutant')}: {self.killed} killed ({killers}), {self.counts[SURVIVES]} survive; "
             f"{self.counts[REFUSED]} rejected by the checker, {self.counts[EQUIVALENT]} equivalent"
         )
         yield f"score {self.score:.1f} %"
 
     def data(self) -> dict[str, object]:
-        listed = []
+        entries = []
         for mutant, fate in self.fates:
-            described = self.described(mutant, fate)
-            one = {"mutant": mutant.key, "kind": mutant.kind, "place": _place(mutant), "fate": described}
-            one |= {"by": fate.by} if fate.by else {}
-            listed.append(one | ({"reason": self.reasons[mutant.key]} if described == EQUIVALENT else {}))
-        return {"score": self.score, "mutants": listed, "notEquivalent": self.stale}
+            result = self.classify(mutant, fate)
+            entry = {"mutant": mutant.key, "kind": mutant.kind, "place": _place(mutant), "fate": result}
+            if fate.by:
+                entry["by"] = fate.by
+            if result == EQUIVALENT:
+                entry["reason"] = self.reasons[mutant.key]
+            entries.append(entry)
+        return {"score": self.score, "mutants": entries, "notEquivalent": self.stale}
 
 
 def _place(mutant: Mutant) -> str:

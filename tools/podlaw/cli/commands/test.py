@@ -3,6 +3,7 @@
 import argparse
 import sys
 from collections.abc import Iterator
+from pathlib import Path
 
 from podlaw.authoring.accounting import ask_all
 from podlaw.authoring.checks import check
@@ -31,60 +32,98 @@ def run(options: argparse.Namespace) -> int:
         write_errors(error.errors)
         return 2
     junit.prepare(options.junit)
+
     observer = Observer()
     policy = Policy.load(folder, observer if options.coverage else None)
-    examples = check(policy)
-    results = [result for place in options.tests or [folder] for result in run_tests(policy, place)]
+    failed_examples = check(policy)
+    results: list[TestResult] = []
+    for path in options.tests or [folder]:
+        results.extend(run_tests(policy, path))
+
     if options.junit:
-        junit.write(_junit(results, examples), options.junit)
+        junit.write(_junit_entries(results, failed_examples), options.junit)
+    _print_results(results, failed_examples, folder)
+    if not results and not failed_examples:
+        _print_missing_tests(policy)
+
+    if options.coverage:
+        ask_all(policy, cases)
+        covered = coverage(policy, observer)
+        sys.stdout.writelines(f"{printable(line)}\n" for line in _coverage_lines(covered))
+        if covered.percent < options.least:
+            return 1
+    return _exit_status(results, failed_examples, policy, options)
+
+
+def _exit_status(
+    results: list[TestResult], failed_examples: list[Problem], policy: Policy, options: argparse.Namespace
+) -> int:
+    if failed_examples or any(result.failure for result in results):
+        return 1
+    if results:
+        return 0
+    # Examples alone are enough, unless the user named tests.
+    return 2 if options.tests or not _count_examples(policy) else 0
+
+
+def _print_results(results: list[TestResult], failed_examples: list[Problem], folder: Path) -> None:
     failed = [result for result in results if result.failure]
-    sys.stdout.write(framed(examples, [folder]))
-    for (place, name, failure), versions in _by_failure(failed).items():
-        sys.stdout.write(f"{place}: {name} on {', '.join(versions)}: {failure}\n")
-    wrong = counted(len(examples), "example") + (" does" if len(examples) == 1 else " do") + " not hold"
+    sys.stdout.write(framed(failed_examples, [folder]))
+    sys.stdout.writelines(f"{line}\n" for line in _failure_lines(failed))
+
+    totals = f"{len(results) - len(failed)} passed, {len(failed)} failed"
+    if failed_examples:
+        verb = "does" if len(failed_examples) == 1 else "do"
+        totals += f"; {counted(len(failed_examples), 'example')} {verb} not hold"
+    sys.stdout.write(f"{totals}\n")
+
+
+def _failure_lines(failed: list[TestResult]) -> Iterator[str]:
+    """Yield each failure once, with all Kubernetes versions on which it occurs."""
+    versions_by_failure: dict[tuple[str, str, str], list[str]] = {}
+    for result in failed:
+        place = f"{result.file}:{result.line}"
+        versions_by_failure.setdefault((place, result.name, result.failure), []).append(result.kubernetes)
+
+    for (place, name, failure), versions in versions_by_failure.items():
+        yield f"{place}: {name} on {', '.join(versions)}: {failure}"
+
+
+def _print_missing_tests(policy: Policy) -> None:
+    count = _count_examples(policy)
+    ran = f"only the {counted(count, 'example')} of the rules ran" if count else "nothing ran"
     sys.stdout.write(
-        f"{len(results) - len(failed)} passed, {len(failed)} failed" + (f"; {wrong}\n" if examples else "\n")
+        f"no tests found, so {ran}: add a file with `tests: NAME` and `cases:` (see docs/rule-language.md)\n"
     )
-    status = 1 if failed or examples else 0
-    if not results and not examples:
-        tree = policy.rules.tree
-        rules = (rule for part in (tree, *tree.parts.values()) for rule in part.rules() if part.is_own(rule.place.file))
-        count = sum(len(all_examples(tree, rule)) for rule in rules)
-        ran = f"only the {counted(count, 'example')} of the rules ran" if count else "nothing ran"
-        sys.stdout.write(
-            f"no tests found, so {ran}: add a file with `tests: NAME` and `cases:` (see docs/rule-language.md)\n"
-        )
-        status = 2 if options.tests or not count else 0
-    if not options.coverage:
-        return status
-    ask_all(policy, cases)
-    covered = coverage(policy, observer)
-    sys.stdout.write("".join(f"{printable(line)}\n" for line in _covered(covered)))
-    return 1 if covered.percent < options.least else status
 
 
-def _by_failure(failed: list[TestResult]) -> dict[tuple[str, str, str], list[str]]:
-    """Return the Kubernetes versions on which a test fails in the same way, by its place, name and failure."""
-    found: dict[tuple[str, str, str], list[str]] = {}
-    for one in failed:
-        found.setdefault((f"{one.file}:{one.line}", one.name, one.failure), []).append(one.kubernetes)
-    return found
+def _count_examples(policy: Policy) -> int:
+    """Count the examples of the folder's own rules."""
+    tree = policy.rules.tree
+    count = 0
+    for part in (tree, *tree.parts.values()):
+        for rule in part.rules():
+            if part.is_own(rule.place.file):
+                count += len(all_examples(tree, rule))
+    return count
 
 
-def _covered(covered: Coverage) -> Iterator[str]:
+def _coverage_lines(covered: Coverage) -> Iterator[str]:
     """Yield everything that no test covers, with its place, and a summary."""
-    for one in covered.uncovered:
-        yield f"{one.place.file}:{one.place.line}:{one.place.column}: {one.description}"
+    for gap in covered.uncovered:
+        yield f"{gap.place.file}:{gap.place.line}:{gap.place.column}: {gap.description}"
     counts = {"rules": covered.rules, "cases": covered.cases, "sides of comparisons": covered.sides}
-    summary = ", ".join(f"{tried} of {all_} {what}" for what, (tried, all_) in counts.items())
+    summary = ", ".join(f"{tried} of {total} {noun}" for noun, (tried, total) in counts.items())
     yield f"tried: {summary}; {covered.percent:.1f} %"
 
 
-def _junit(results: list[TestResult], examples: list[Problem]) -> Iterator[junit.Entry]:
-    """Yield the entries of a JUnit report: each test, and each example that does not hold."""
+def _junit_entries(results: list[TestResult], failed_examples: list[Problem]) -> Iterator[junit.Entry]:
     for result in results:
-        name, place = f"{result.name} on {result.kubernetes}", f"{result.file}:{result.line}"
+        name = f"{result.name} on {result.kubernetes}"
+        place = f"{result.file}:{result.line}"
         yield junit.Entry(name, result.suite, file=result.file, line=result.line, failure=result.failure, text=place)
-    for problem in examples:
-        name, suite = f"{problem.file}:{problem.line}", "examples of rules"
+
+    suite = "examples of rules"
+    for problem in failed_examples:
+        name = f"{problem.file}:{problem.line}"
         yield junit.Entry(name, suite, file=problem.file, line=problem.line, failure=problem.message, text=str(problem))
