@@ -4,7 +4,7 @@ import argparse
 import re
 import sys
 import textwrap
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from importlib.resources import files
 from pathlib import Path
 from typing import Final
@@ -19,11 +19,39 @@ _SCHEMAS: Final = ".schemas"
 _PARAMETERS: Final = "parameters.yaml"
 _COLUMN: Final = re.compile(r"^ {6}(#)?(\w+):.*\n", re.MULTILINE)
 """A line of the table about one column: its type, or its value, which a comment sign switches off."""
-_READ: Final = re.compile(r"parameters\[[^]]*\]\.(\w+)")
+_COLUMN_USE: Final = re.compile(r"parameters\[[^]]*\]\.(\w+)")
+"""An expression in a rule that reads a column of the table."""
 _DEFAULTS_STAGE: Final = "houseDefaults"
 _ONLY_BY_NAME: Final = ("no-cpu-limits", "request-share")
 """These change amounts that a Pod has, so ``--with-defaults`` does not add them."""
 _DEFAULTS_NOTE: Final = "Defaults take effect only if a mutating webhook applies them: see docs/webhook.md."
+
+
+class _InitError(Exception):
+    """Why the folder cannot be written; the text is for the user."""
+
+
+class _StarterPack:
+    """The texts of the files that a new folder is made from."""
+
+    def __init__(self) -> None:
+        texts = {file.name: file.read_text("utf-8") for file in (files("podlaw.cli") / "starter").iterdir()}
+        self.manifest = texts.pop(MANIFEST)
+        self.parameters = texts.pop(_PARAMETERS)
+        self.rule_sets = {name.removesuffix(_SUFFIX): text for name, text in texts.items()}
+        self.names = sorted(self.rule_sets)
+
+    def sets_defaults(self, name: str) -> bool:
+        stage: str = yaml.safe_load(self.rule_sets[name])["stage"]
+        return stage == _DEFAULTS_STAGE
+
+    def inactive_names(self) -> list[str]:
+        """Return the rule sets that do nothing at first, because they read a parameter without a value."""
+        values = yaml.safe_load(self.parameters)["tables"]["parameters"]["otherwise"]
+        return [name for name in self.names if not self.columns_read_by([name]).issubset(values)]
+
+    def columns_read_by(self, names: Iterable[str]) -> set[str]:
+        return {column for name in names for column in _COLUMN_USE.findall(self.rule_sets[name])}
 
 
 def run(options: argparse.Namespace) -> int:
@@ -32,69 +60,89 @@ def run(options: argparse.Namespace) -> int:
         _write_schemas(options.folder)
         sys.stdout.write(f"Wrote {options.folder / _SCHEMAS}. Begin each rule file with:\n{_schema_line('ruleset')}")
         return 0
-    pack = {file.name: file.read_text("utf-8") for file in (files("podlaw.cli") / "starter").iterdir()}
-    known = sorted(name.removesuffix(_SUFFIX) for name in pack.keys() - {MANIFEST, _PARAMETERS})
-    defaults = [name for name in known if yaml.safe_load(pack[name + _SUFFIX])["stage"] == _DEFAULTS_STAGE]
-    given = yaml.safe_load(pack[_PARAMETERS])["tables"]["parameters"]["otherwise"]
-    switched_off = [name for name in known if not _columns([pack[name + _SUFFIX]]) <= given.keys()]
-    chosen = options.only or switched_off
-    if options.with_defaults:
-        chosen = sorted({*chosen, *(name for name in defaults if name not in _ONLY_BY_NAME)})
-    unknown = sorted(set(chosen) - set(known))
-    if unknown:
-        sys.stderr.write(f"podlaw: there is no rule {', '.join(unknown)}; known: {', '.join(known)}\n")
+
+    pack = _StarterPack()
+    try:
+        chosen = _choose_rule_sets(pack, options)
+        _create_folder(pack, options.folder)
+    except _InitError as error:
+        sys.stderr.write(f"podlaw: {error}\n")
         return 2
-    extended = yaml.safe_load(pack[MANIFEST])["extends"].split()[0]
-    if options.folder.resolve().name == extended:
-        sys.stderr.write(f"podlaw: {extended} is the name of the shipped rules: name the folder differently\n")
-        return 2
-    options.folder.mkdir(parents=True, exist_ok=True)
-    if any(options.folder.iterdir()):
-        sys.stderr.write(f"podlaw: {options.folder} is not empty: name a new folder\n")
-        return 2
-    texts = {name: pack[name + _SUFFIX] for name in chosen}
-    pack[_PARAMETERS] = _parameters(pack[_PARAMETERS], texts.values(), (texts[name] for name in options.only))
-    for name in (MANIFEST, _PARAMETERS, *(f"{one}{_SUFFIX}" for one in chosen)):
-        first_line = _schema_line("extension" if name == MANIFEST else "ruleset")
-        (options.folder / name).write_text(first_line + pack[name], "utf-8")
+
+    _write_rules(pack, chosen, options)
     _write_schemas(options.folder)
-    waiting = [] if options.only else switched_off
-    lines = [f"{counted(len(texts), 'rule set')} in {options.folder}:"]
-    lines += _listed({name: text for name, text in texts.items() if name not in waiting})
-    if waiting:
-        lines += [f"These do nothing until {_PARAMETERS} has their value:", *_listed({n: texts[n] for n in waiting})]
-    if set(chosen) & set(defaults):
-        lines.append(_DEFAULTS_NOTE)
-    lines += [f"Set amounts and exemptions in {options.folder / _PARAMETERS}, then run:"]
-    sys.stdout.write("\n".join([*lines, f"  podlaw rules check {options.folder}", ""]))
+    sys.stdout.writelines(f"{line}\n" for line in _report_lines(pack, chosen, options))
     return 0
 
 
-def _columns(texts: Iterable[str]) -> set[str]:
-    return {column for text in texts for column in _READ.findall(text)}
+def _choose_rule_sets(pack: _StarterPack, options: argparse.Namespace) -> list[str]:
+    """Return the names of the rule sets to write, each of them once."""
+    chosen = options.only or pack.inactive_names()
+    if options.with_defaults:
+        defaults = [name for name in pack.names if pack.sets_defaults(name) and name not in _ONLY_BY_NAME]
+        chosen = sorted([*chosen, *defaults])
+
+    if unknown := sorted(set(chosen) - set(pack.names)):
+        raise _InitError(f"there is no rule {', '.join(unknown)}; known: {', '.join(pack.names)}")
+    return list(dict.fromkeys(chosen))
 
 
-def _parameters(whole: str, chosen: Iterable[str], named: Iterable[str]) -> str:
-    """Return the table with the columns that the chosen rules read; those of rules that were named have a value."""
-    needed, switched_on = _columns([whole, *chosen]), _columns(named)
+def _create_folder(pack: _StarterPack, folder: Path) -> None:
+    shipped_name = yaml.safe_load(pack.manifest)["extends"].split()[0]
+    if folder.resolve().name == shipped_name:
+        raise _InitError(f"{shipped_name} is the name of the shipped rules: name the folder differently")
 
-    def changed(line: re.Match[str]) -> str:
-        if line[2] not in needed:
+    folder.mkdir(parents=True, exist_ok=True)
+    if any(folder.iterdir()):
+        raise _InitError(f"{folder} is not empty: name a new folder")
+
+
+def _write_rules(pack: _StarterPack, chosen: list[str], options: argparse.Namespace) -> None:
+    def write(file_name: str, schema: str, text: str) -> None:
+        (options.folder / file_name).write_text(_schema_line(schema) + text, "utf-8")
+
+    write(MANIFEST, "extension", pack.manifest)
+    write(_PARAMETERS, "ruleset", _trim_parameters(pack, chosen, options.only))
+    for name in chosen:
+        write(name + _SUFFIX, "ruleset", pack.rule_sets[name])
+
+
+def _trim_parameters(pack: _StarterPack, chosen: list[str], named: Iterable[str]) -> str:
+    """Return the parameters without unused columns. The rule sets that the user named are switched on."""
+    needed = pack.columns_read_by(chosen) | set(_COLUMN_USE.findall(pack.parameters))
+    switched_on = pack.columns_read_by(named)
+
+    def rewrite(line: re.Match[str]) -> str:
+        comment_sign, column = line.groups()
+        if column not in needed:
             return ""
-        return line[0].replace("#", "", 1) if line[1] and line[2] in switched_on else line[0]
+        if comment_sign and column in switched_on:
+            return line.group().replace("#", "", 1)
+        return line.group()
 
-    return _COLUMN.sub(changed, whole)
+    return _COLUMN.sub(rewrite, pack.parameters)
 
 
-def _listed(texts: dict[str, str]) -> list[str]:
-    width = max(map(len, texts), default=0)
-    lines = []
-    for name, text in texts.items():
-        head = f"  {name:<{width}}  "
-        lines += textwrap.wrap(
-            yaml.safe_load(text)["about"], 80, initial_indent=head, subsequent_indent=" " * len(head)
-        )
-    return lines
+def _report_lines(pack: _StarterPack, chosen: list[str], options: argparse.Namespace) -> Iterator[str]:
+    inactive = [] if options.only else pack.inactive_names()
+    yield f"{counted(len(chosen), 'rule set')} in {options.folder}:"
+    yield from _describe_rule_sets(pack, [name for name in chosen if name not in inactive])
+    if inactive:
+        yield f"These do nothing until {_PARAMETERS} has their value:"
+        yield from _describe_rule_sets(pack, inactive)
+
+    if any(pack.sets_defaults(name) for name in chosen):
+        yield _DEFAULTS_NOTE
+    yield f"Set amounts and exemptions in {options.folder / _PARAMETERS}, then run:"
+    yield f"  podlaw rules check {options.folder}"
+
+
+def _describe_rule_sets(pack: _StarterPack, names: list[str]) -> Iterator[str]:
+    width = max(map(len, names), default=0)
+    for name in names:
+        label = f"  {name:<{width}}  "
+        about = yaml.safe_load(pack.rule_sets[name])["about"]
+        yield from textwrap.wrap(about, 80, initial_indent=label, subsequent_indent=" " * len(label))
 
 
 def _schema_line(schema: str) -> str:
