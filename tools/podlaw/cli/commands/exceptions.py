@@ -24,68 +24,88 @@ Users = Mapping[Place, list[str]]
 """The objects that use an exception, by the place of the exception."""
 
 
+_Exceptions = dict[RuleException, list[str]]
+"""Exceptions, each with the names of the findings that it is about."""
+
+
 def run(options: argparse.Namespace) -> int:
     """Print the exceptions; return 2 after an error in the input, else 1 if ``--within`` selects any."""
     policy = Policy.load(rules_folder(options.rules))
-    documents = readable(options) if options.filename else None
-    if options.filename and documents is None:
-        return 2
-    users = _users(policy, documents, documents.kubernetes) if documents is not None else None
+    documents = None
+    users = None
+    if options.filename:
+        documents = readable(options)
+        if documents is None:
+            return 2
+        users = _find_users(policy, documents)
+
     today = datetime.now(UTC).date()
-    found = [
-        (one, rules)
-        for one, rules in _exceptions(policy.rules.tree)
-        if options.within is None or _left(one, today) <= options.within
-    ]
-    lines = [line for one, rules in found for line in (*_lines(one, rules, today), *_used(one, users), "")]
-    soon = "" if options.within is None else f" that ended or end within {counted(options.within, 'day')}"
-    unused = "" if users is None else f", {sum(one.place not in users for one, _ in found)} unused"
-    lines.append(f"{counted(len(found), 'exception')}{soon}{unused}")
-    sys.stdout.write("".join(f"{printable(line)}\n" for line in lines))
+    exceptions = _find_exceptions(policy.rules.tree, today, options.within)
+    lines = [*_exception_lines(exceptions, users, today), _total_line(exceptions, users, options.within)]
+    sys.stdout.writelines(f"{printable(line)}\n" for line in lines)
+
     if documents is not None:
         write_errors(unchecked_texts(documents))
         if documents.errors:
             return 2
-    return int(options.within is not None and bool(found))
+    return 1 if exceptions and options.within is not None else 0
 
 
-def _exceptions(tree: PolicyTree) -> list[tuple[RuleException, list[str]]]:
-    """Return all exceptions, each with the findings that it is about; they are sorted by their ends."""
-    rules: dict[RuleException, list[str]] = defaultdict(list)
-    for source in (source for part in (tree, *tree.parts.values()) for source in part.sources()):
-        for one in source.rule.exceptions:
-            rules[one].append(source.rule.finding(source.rule_set.name))
-    return sorted(rules.items(), key=lambda item: (item[0].until, item[0].place.file, item[0].place.line))
+def _find_exceptions(tree: PolicyTree, today: date, within: int | None) -> _Exceptions:
+    """Return the exceptions that have at most ``within`` days left, or all of them; the earliest end comes first."""
+    findings: _Exceptions = defaultdict(list)
+    for part in (tree, *tree.parts.values()):
+        for source in part.sources():
+            for exception in source.rule.exceptions:
+                findings[exception].append(source.rule.finding(source.rule_set.name))
+
+    selected = sorted(findings, key=lambda exception: (exception.until, exception.place.file, exception.place.line))
+    if within is not None:
+        selected = [exception for exception in selected if _days_left(exception, today) <= within]
+    return {exception: findings[exception] for exception in selected}
 
 
-def _users(policy: Policy, documents: Documents, kubernetes: str) -> Users:
-    """Evaluate the objects in manifests, and return what uses each exception."""
-    places = {
-        (source.rule_set.name, source.rule.name, case.number, case.place.line): case.place
-        for source in policy.rules.tree.sources()
-        for case in source.rule.cases
-    }
-    wanted = pb.EvaluateRequest(kubernetes=kubernetes, trace=pb.TRACE_LEVEL_FIRINGS)
+def _find_users(policy: Policy, documents: Documents) -> Users:
+    """Evaluate the objects in manifests, and return which of them use each exception."""
+    # An exception is a case of its rule, so the trace shows when it applies.
+    places = {}
+    for source in policy.rules.tree.sources():
+        for case in source.rule.cases:
+            places[source.rule_set.name, source.rule.name, case.number, case.place.line] = case.place
+
+    wanted = pb.EvaluateRequest(kubernetes=documents.kubernetes, trace=pb.TRACE_LEVEL_FIRINGS)
     users: dict[Place, list[str]] = defaultdict(list)
     for answer in require_known_version(single_answers(documents, wanted, LocalClient(policy).ask)):
-        rules = [one.rule for one in answer.verdict.trace] if answer.verdict is not None else []
-        for place in dict.fromkeys(places[one.ruleset, one.rule, one.case, one.line] for one in rules):
+        if answer.verdict is None:
+            continue
+        fired = [firing.rule for firing in answer.verdict.trace]
+        for place in {places[rule.ruleset, rule.rule, rule.case, rule.line] for rule in fired}:
             users[place].append(answer.title)
     return users
 
 
-def _left(one: RuleException, today: date) -> int:
-    return (date.fromisoformat(one.until) - today).days
+def _days_left(exception: RuleException, today: date) -> int:
+    return (date.fromisoformat(exception.until) - today).days
 
 
-def _lines(one: RuleException, rules: list[str], today: date) -> Iterator[str]:
-    left = _left(one, today)
-    state = f"ends in {counted(left, 'day')}" if left > 0 else "has ended"
-    yield f"{one.until}  {state}: {', '.join(dict.fromkeys(rules))}"
-    yield f"  when {one.when}"
-    yield f"  {one.owner}: {one.reason}  [{one.place.file}:{one.place.line}]"
+def _exception_lines(exceptions: _Exceptions, users: Users | None, today: date) -> Iterator[str]:
+    for exception, findings in exceptions.items():
+        days = _days_left(exception, today)
+        state = f"ends in {counted(days, 'day')}" if days > 0 else "has ended"
+        yield f"{exception.until}  {state}: {', '.join(dict.fromkeys(findings))}"
+        yield f"  when {exception.when}"
+        yield f"  {exception.owner}: {exception.reason}  [{exception.place.file}:{exception.place.line}]"
+        if users is not None:
+            titles = users.get(exception.place, ["nothing in these manifests"])
+            yield f"  used by {', '.join(titles)}"
+        yield ""
 
 
-def _used(one: RuleException, users: Users | None) -> Iterator[str]:
+def _total_line(exceptions: _Exceptions, users: Users | None, within: int | None) -> str:
+    line = counted(len(exceptions), "exception")
+    if within is not None:
+        line += f" that ended or end within {counted(within, 'day')}"
     if users is not None:
-        yield f"  used by {', '.join(users.get(one.place, ['nothing in these manifests']))}"
+        unused = sum(exception.place not in users for exception in exceptions)
+        line += f", {unused} unused"
+    return line

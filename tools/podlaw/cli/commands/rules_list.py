@@ -16,19 +16,31 @@ _DIGEST_SHOWN: Final = 12
 def run(options: argparse.Namespace) -> int:
     """List the rule sets of a folder, and the digest for each Kubernetes version; return 0."""
     policy = Policy.load(rules_folder(options.rules))
-    sets = policy.describe()
     if options.output == "json":
-        minors = [{"kubernetes": minor, "digest": compiled_digest(policy, minor)} for minor in policy.minors]
-        listed = [asdict(rule_set) for rule_set in sets]
-        data = {"version": policy.version, "digest": policy.digest, "minors": minors, "ruleSets": listed}
-        sys.stdout.write(json.dumps(data, indent=2) + "\n")
-        return 0
-    heading = ("rule set", "version", "rules", "digest", "kubernetes")
-    rows = [heading] + [(s.name, s.version, str(s.rules), s.digest[:_DIGEST_SHOWN], " ".join(s.minors)) for s in sets]
-    widths = [max(len(row[column]) for row in rows) for column in range(len(heading))]
+        _print_json(policy)
+    else:
+        _print_table(policy)
+    return 0
+
+
+def _print_json(policy: Policy) -> None:
+    rule_sets = [asdict(rule_set) for rule_set in policy.describe()]
+    minors = [{"kubernetes": minor, "digest": compiled_digest(policy, minor)} for minor in policy.minors]
+    data = {"version": policy.version, "digest": policy.digest, "minors": minors, "ruleSets": rule_sets}
+    sys.stdout.write(json.dumps(data, indent=2) + "\n")
+
+
+def _print_table(policy: Policy) -> None:
+    rows = [("rule set", "version", "rules", "digest", "kubernetes")]
+    for rule_set in policy.describe():
+        digest = rule_set.digest[:_DIGEST_SHOWN]
+        rows.append((rule_set.name, rule_set.version, str(rule_set.rules), digest, " ".join(rule_set.minors)))
+
+    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
     for row in rows:
-        sys.stdout.write("  ".join(cell.ljust(width) for cell, width in zip(row, widths, strict=True)).rstrip() + "\n")
+        cells = [cell.ljust(width) for cell, width in zip(row, widths, strict=True)]
+        sys.stdout.write("  ".join(cells).rstrip() + "\n")
+
     sys.stdout.write(f"policy {policy.version} {policy.digest}\n")
     for minor in policy.minors:
         sys.stdout.write(f"compiled for Kubernetes {minor} {compiled_digest(policy, minor)}\n")
-    return 0

@@ -6,6 +6,7 @@ import re
 import sys
 from collections.abc import Iterator
 from fractions import Fraction
+from pathlib import Path
 from typing import Any, Final
 
 from podlaw.authoring.expression_trial import ExpressionTrial, NoValueError, Result, Source
@@ -17,101 +18,152 @@ from podlaw.cli.rules_folder import rules_folder
 from podlaw.engine import EvaluationFault, Policy, PolicyError, Request, RequestError
 from podlaw.engine.syntax.types import TEXT, Type, entry_of
 from podlaw.manifests.documents import Documents
+from podlaw.manifests.subjects import Subject
 from podlaw.messages.request import engine_request
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
-_UNBOUND: Final = re.compile(r"(?<![\w.])container\.")
-_ERRORS: Final = (RequestError, NoValueError, EvaluationFault)
+_READS_CONTAINER: Final = re.compile(r"(?<![\w.])container\.")
+_EVALUATION_ERRORS: Final = (RequestError, NoValueError, EvaluationFault)
 
 
 def run(options: argparse.Namespace) -> int:
     """Print the values and return 0; return 1 for an error in the expression, 2 if an object has no answer."""
-    names = [name for name, _ in options.for_each]
-    if twice := next((name for name in names if names.count(name) > 1), None):
-        write_errors([f"--for-each names `{twice}` twice: give each loop its own name"])
+    loop_names = [name for name, _ in options.for_each]
+    if repeated := [name for name in loop_names if loop_names.count(name) > 1]:
+        write_errors([f"--for-each names `{repeated[0]}` twice: give each loop its own name"])
         return 2
+
     folder = rules_folder(options.rules)
     policy = Policy.load(folder)
-    documents = readable(options) if options.filename else None
-    if options.filename and documents is None:
-        return 2
+    documents = None
+    minor = options.kubernetes or ""
+    if options.filename:
+        documents = readable(options)
+        if documents is None:
+            return 2
+        minor = minor or documents.kubernetes
+
     expression = Source("expression", options.expression.replace("\n", " "))
     loops = [(name, Source(f"--for-each {name}", text.replace("\n", " "))) for name, text in options.for_each]
     try:
-        minor = options.kubernetes or (documents.kubernetes if documents else "")
         trial = ExpressionTrial(policy, minor, expression, loops)
-        return _without_objects(trial) if documents is None else _for_objects(trial, documents)
+        if documents is None:
+            return _try_without_objects(trial)
+        return _try_on_objects(trial, documents)
     except PolicyError as error:
-        texts = {source.name: source.text for source in (expression, *(source for _, source in loops))}
-        sys.stderr.write(framed(error.problems, [folder], texts))
-        if not loops and _UNBOUND.search(expression.text):
-            sys.stderr.write("To name each container, add: --for-each 'container: pod.allContainers'\n")
+        _print_problems(error, folder, expression, [source for _, source in loops])
         return 1
-    except _ERRORS as error:
+    except _EVALUATION_ERRORS as error:
         write_errors([str(error)])
         return 2
 
 
-def _without_objects(trial: ExpressionTrial) -> int:
+def _print_problems(error: PolicyError, folder: Path, expression: Source, loops: list[Source]) -> None:
+    """Show the errors in the expression and its loops like those in a rule file."""
+    texts = {source.name: source.text for source in (expression, *loops)}
+    sys.stderr.write(framed(error.problems, [folder], texts))
+    if not loops and _READS_CONTAINER.search(expression.text):
+        sys.stderr.write("To name each container, add: --for-each 'container: pod.allContainers'\n")
+
+
+def _try_without_objects(trial: ExpressionTrial) -> int:
     if trial.needs:
-        write_errors([f"the expression reads {_names(trial)}: name manifests with -f"])
+        write_errors([f"the expression reads {_format_needed_inputs(trial)}: name manifests with -f"])
         return 2
-    sys.stdout.writelines(f"{line}\n" for line in _lines(trial, trial.results(Request({}))))
+    sys.stdout.writelines(f"{line}\n" for line in _result_lines(trial, trial.results(Request({}))))
     return 0
 
 
-def _for_objects(trial: ExpressionTrial, documents: Documents) -> int:
-    style, status, count = Style.of(sys.stdout), 2 if documents.errors else 0, 0
-    for part, subject in ((unit, each) for unit in documents.parts for each in unit.subjects):
-        inputs = {} if subject.error else part.state.inputs_for(subject)
-        if not subject.error and not trial.needs <= inputs.keys():
-            continue
-        count += 1
+def _try_on_objects(trial: ExpressionTrial, documents: Documents) -> int:
+    """Print the value for each object that has what the expression reads; return the exit status."""
+    style = Style.of(sys.stdout)
+    is_matched = False
+    has_error = bool(documents.errors)
+    for subject, inputs, gap in _matching_objects(trial, documents):
+        is_matched = True
         sys.stdout.write(f"{style.painted(printable(subject.title), 'bold')}  {printable(subject.place)}\n")
         try:
-            if subject.error:
-                raise NoValueError(subject.error)
-            request = engine_request(request_with(inputs, pb.EvaluateRequest()), trial.policy)
-            lines = list(_lines(trial, trial.results(request)))
-        except _ERRORS as error:
-            lines, status = [printable(f"no value: {error}")], 2
+            lines = list(_result_lines(trial, _evaluate(trial, subject, inputs)))
+        except _EVALUATION_ERRORS as error:
+            lines = [printable(f"no value: {error}")]
+            has_error = True
         sys.stdout.writelines(f"  {line}\n" for line in lines)
-        if gap := part.state.gap_for(subject):
+        if gap:
             sys.stdout.writelines(f"{line}\n" for line in style.paragraph(f"may be wrong: {gap}", 2, 2))
-    if not count:
-        write_errors([f"the expression reads {_names(trial)}, which the manifests do not have"])
-    return status if count else 2
+
+    if not is_matched:
+        write_errors([f"the expression reads {_format_needed_inputs(trial)}, which the manifests do not have"])
+        return 2
+    return 2 if has_error else 0
 
 
-def _names(trial: ExpressionTrial) -> str:
+def _matching_objects(trial: ExpressionTrial, documents: Documents) -> Iterator[tuple[Subject, dict[str, Any], str]]:
+    """Yield each object to show, its inputs, and why these may be incomplete. Broken objects are always shown."""
+    for part in documents.parts:
+        for subject in part.subjects:
+            inputs = {} if subject.error else part.state.inputs_for(subject)
+            if subject.error or trial.needs <= inputs.keys():
+                yield subject, inputs, part.state.gap_for(subject)
+
+
+def _evaluate(trial: ExpressionTrial, subject: Subject, inputs: dict[str, Any]) -> list[Result]:
+    if subject.error:
+        raise NoValueError(subject.error)
+    message = request_with(inputs, pb.EvaluateRequest())
+    return trial.results(engine_request(message, trial.policy))
+
+
+def _format_needed_inputs(trial: ExpressionTrial) -> str:
     return " and ".join(f"`{name}`" for name in sorted(trial.needs))
 
 
-def _lines(trial: ExpressionTrial, results: list[Result]) -> Iterator[str]:
+def _result_lines(trial: ExpressionTrial, results: list[Result]) -> Iterator[str]:
     for result in results:
-        facts = ", ".join(f"{name} {title}".rstrip() for name, title in result.bindings.items())
-        yield printable(f"{facts}{': ' if facts else ''}{_shown(result.value, trial.type)}  ({trial.type_text})")
+        bindings = ", ".join(f"{name} {title}".rstrip() for name, title in result.bindings.items())
+        prefix = f"{bindings}: " if bindings else ""
+        yield printable(f"{prefix}{_format_value(result.value, trial.type)}  ({trial.type_text})")
     if not results:
         yield "no value: --for-each selects nothing"
 
 
+def _format_value(value: Any, type_: Type | None) -> str:
+    """Return a value as a rule would write it; a fact as the YAML of its object."""
+    if value is None:
+        return "absent"
+    if isinstance(value, list):
+        item_type = type_.of if type_ else None
+        return "[" + ", ".join(_format_value(item, item_type) for item in value) + "]"
+    if isinstance(value, dict):
+        return _format_mapping(value, type_)
+    if isinstance(value, Fraction):
+        return _format_fraction(value)
+    if isinstance(value, str) and type_ != TEXT:  # such as a quantity, which needs no quotes
+        return value or '""'
+    return json.dumps(value, ensure_ascii=False)
+
+
+def _format_mapping(mapping: dict[str, Any], type_: Type | None) -> str:
+    """Return all entries of a map, or the fields of a fact that have something to show."""
+    entry_type = entry_of(type_) if type_ else None
+    if not entry_type:
+        mapping = {key: value for key, value in mapping.items() if key != "." and not _is_empty(value)}
+    entries = [f"{key}: {_format_value(value, entry_type)}" for key, value in mapping.items()]
+    return "{" + ", ".join(entries) + "}"
+
+
 def _is_empty(value: Any) -> bool:
     """Whether a field of a fact has nothing to show, at any depth."""
-    return all(map(_is_empty, value.values())) if isinstance(value, dict) else value in ("", [])
-
-
-def _shown(value: Any, type_: Type | None) -> str:
-    """Return a value as a rule would write it; a fact as the YAML of its object."""
-    if isinstance(value, list):
-        return f"[{', '.join(_shown(item, type_ and type_.of) for item in value)}]"
     if isinstance(value, dict):
-        entry = type_ and entry_of(type_)
-        kept = (key for key, item in value.items() if entry or (key != "." and not _is_empty(item)))
-        return f"{{{', '.join(f'{key}: {_shown(value[key], entry)}' for key in kept)}}}"
-    if isinstance(value, Fraction):
-        rounded = f"{float(value):.9g}" if 0 < abs(value) < sys.float_info.max and value.denominator > 1 else str(value)
-        return rounded if Fraction(rounded) == value else f"{value}, about {rounded}"
-    if isinstance(value, str) and type_ != TEXT:
-        return value or '""'
-    return "absent" if value is None else json.dumps(value, ensure_ascii=False)
+        return all(map(_is_empty, value.values()))
+    return value in ("", [])
+
+
+def _format_fraction(value: Fraction) -> str:
+    """Return a number exactly, such as ``0.5`` or ``1/3, about 0.333333333``."""
+    if value.denominator == 1 or abs(value) >= sys.float_info.max:
+        return str(value)
+    rounded = f"{float(value):.9g}"
+    if Fraction(rounded) == value:
+        return rounded
+    return f"{value}, about {rounded}"

@@ -18,20 +18,21 @@ def run(options: argparse.Namespace) -> int:
     if not options.word:
         sys.stdout.write(vocabulary(policy))
         return 0
-    found = search(policy.rules.tree, options.word)
-    if not found.matches:
-        hint = found.hint or "to read another field of an object, declare it in facts.yaml"
+    result = search(policy.rules.tree, options.word)
+    if not result.matches:
+        hint = result.hint or "to read another field of an object, declare it in facts.yaml"
         write_errors([f"no word matches {options.word!r}: {hint}"])
         return 1
-    sys.stdout.writelines(f"{line}\n" for line in _lines(found, Style.of(sys.stdout)))
+    sys.stdout.writelines(f"{line}\n" for line in _lines(result, Style.of(sys.stdout)))
     return 0
 
 
-def _lines(found: Search, style: Style) -> Iterator[str]:
-    heading = ""
-    for match in found.matches:
-        if match.only_in != heading:
-            heading = match.only_in
-            yield from ("", style.painted(f"Only in the rules of {heading}/", "bold"))
+def _lines(result: Search, style: Style) -> Iterator[str]:
+    subpolicy = ""
+    for match in result.matches:
+        if match.only_in != subpolicy:
+            subpolicy = match.only_in
+            yield from ("", style.painted(f"Only in the rules of {subpolicy}/", "bold"))
         yield from style.paragraph(match.word.signature, 0, 6)
-        yield from style.paragraph(match.word.about, 4) if match.word.about else ()
+        if match.word.about:
+            yield from style.paragraph(match.word.about, 4)
