@@ -20,34 +20,55 @@ from podlaw.manifests.names import counted
 
 
 def record_audit_log(options: argparse.Namespace, policy: Policy) -> int:
-    """Return 0, or 2 if there is no case or a part of the log cannot be read."""
-    files = filter(Path.is_file, map(Path, options.audit_log))
-    errors = [f"{file}: is empty" for file in files if not file.stat().st_size]
-    history, count = LimitHistory(), 0
-    recorder = AuditCases(policy, history, options.kubernetes)
+    """Write a case for each request in the logs; return 0, or 2 if there is none or a part cannot be read."""
+    files = [Path(name) for name in options.audit_log]
+    errors = [f"{file}: is empty" for file in files if file.is_file() and not file.stat().st_size]
+
     try:
-        if options.limits:
-            limits = _limits(options.limits)
-            history.begin_with(limits)
-            recorder.policies.begin_with(limits)
-        events = (event for name in dict.fromkeys(options.audit_log) for event in read_events(name, errors))
-        for case in recorder.cases(events):
-            count += 1
-            sys.stdout.write(f"{printable_json(encode(case).decode())}\n")
+        recorder = _create_recorder(options, policy)
+        recorded = _write_cases(recorder, options.audit_log, errors)
     except CasesError as error:
         write_errors([*errors, *error.errors])
         return 2
+
     write_errors(errors)
-    if count and (warning := secrets_warning(policy)):
+    _write_summary(recorded, recorder, policy)
+    return 2 if errors or not recorded else 0
+
+
+def _create_recorder(options: argparse.Namespace, policy: Policy) -> AuditCases:
+    """Return a recorder that starts from the objects in the file of ``--limits``, if there is one."""
+    history = LimitHistory()
+    recorder = AuditCases(policy, history, options.kubernetes)
+    if options.limits:
+        limits = _read_limits(options.limits)
+        history.begin_with(limits)
+        recorder.policies.begin_with(limits)
+    return recorder
+
+
+def _write_cases(recorder: AuditCases, logs: list[str], errors: list[str]) -> int:
+    """Write the cases and return their number. What cannot be read is added to ``errors``."""
+    events = (event for log in dict.fromkeys(logs) for event in read_events(log, errors))
+    count = 0
+    for case in recorder.cases(events):
+        count += 1
+        sys.stdout.write(f"{printable_json(encode(case).decode())}\n")
+    return count
+
+
+def _write_summary(recorded: int, recorder: AuditCases, policy: Policy) -> None:
+    if recorded and (warning := secrets_warning(policy)):
         sys.stderr.write(f"{warning}\n")
-    total = counted(count + recorder.skipped.total(), "request")
-    sys.stderr.write(f"{total} for Pods and claims: {count} recorded, {recorder.skipped.total()} not rebuilt\n")
-    for reason, times in recorder.skipped.most_common():
-        sys.stderr.write(f"{times:>6}  {printable(reason)}\n")
-    return 2 if errors or not count else 0
+
+    skipped = recorder.skipped.total()
+    total = counted(recorded + skipped, "request")
+    sys.stderr.write(f"{total} for Pods and claims: {recorded} recorded, {skipped} not rebuilt\n")
+    for reason, count in recorder.skipped.most_common():
+        sys.stderr.write(f"{count:>6}  {printable(reason)}\n")
 
 
-def _limits(file: Path) -> list[Any]:
+def _read_limits(file: Path) -> list[Any]:
     try:
         with file.open("rb") as stream:
             items = decode_file(stream.read(FILE.size + 1), FILE).get("items")
@@ -60,4 +81,6 @@ def _limits(file: Path) -> list[Any]:
 
 def _is_stored_limit(item: Any) -> bool:
     kind = text_at(item, "kind")
-    return kind in ("RuntimeClass", POLICY) or (kind in KINDS.values() and bool(text_at(item, "metadata", "namespace")))
+    if kind in ("RuntimeClass", POLICY):  # these have no namespace
+        return True
+    return kind in KINDS.values() and bool(text_at(item, "metadata", "namespace"))

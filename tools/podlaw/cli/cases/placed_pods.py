@@ -24,17 +24,17 @@ def node_inputs(documents: Documents, policy: Policy, kubernetes: str) -> dict[i
             calls.setdefault(_identify(response.verdict.on_node), message)
         return response
 
-    found = {}
+    by_subject = {}
 
     def keep_call(answer: Answer) -> None:
         if answer.verdict is not None and (message := calls.get(_identify(answer.verdict.on_node))):
             inputs = engine_request(message, policy).inputs
-            found[id(answer.subject)] = {"pod": inputs["pod"], **node_input(inputs, message.node)}
+            by_subject[id(answer.subject)] = {"pod": inputs["pod"], **node_input(inputs, message.node)}
         calls.clear()
 
     wanted = pb.EvaluateRequest(kubernetes=kubernetes)
     list(with_nodes(single_answers(documents, wanted, ask), documents, ask, wanted=wanted, on_placed=keep_call))
-    return found
+    return by_subject
 
 
 def _identify(result: pb.PodOnNode) -> tuple[str, bytes]:

@@ -29,7 +29,7 @@ def answer(line: bytes, policy: Policy) -> dict[str, Any]:
     try:
         case = decode(line)
         name = case.get("id")
-        return {"id": name, **_answered(case, policy)}
+        return {"id": name, **_answer_facets(case, policy)}
     except UnsupportedRequest as error:
         message = f"not supported yet: {error}"
     except (ManifestError, CaseError) as error:
@@ -41,10 +41,14 @@ def answer(line: bytes, policy: Policy) -> dict[str, Any]:
     return {"id": name, "error": message[:_MAX_ERROR]}
 
 
-def _answered(case: dict[str, Any], policy: Policy) -> dict[str, Any]:
+def _answer_facets(case: dict[str, Any], policy: Policy) -> dict[str, Any]:
     facets = case.get("facets")
     if not isinstance(case.get("input"), dict) or not isinstance(facets, list):
         raise CaseError("a case has an `input` object and a `facets` list")
+
+    known = [facet for facet in facets if facet in FACETS]
     unknown = [str(facet) for facet in facets if facet not in FACETS]
-    expect = expectation(case, [facet for facet in facets if facet in FACETS], policy.evaluate, local_call(policy))
-    return {"expect": expect, "error": f"not supported yet: {', '.join(unknown)}"} if unknown else {"expect": expect}
+    expect = expectation(case, known, policy.evaluate, local_call(policy))
+    if unknown:
+        return {"expect": expect, "error": f"not supported yet: {', '.join(unknown)}"}
+    return {"expect": expect}

@@ -4,7 +4,7 @@ import argparse
 import re
 import sys
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from podlaw.answers.answer import AFTER_ERROR
@@ -29,7 +29,8 @@ from podlaw.messages.request_builder import now
 from podlaw.repositories.sources import sources
 
 _INPUTS: Final = {POD: "pod", CLAIM: "persistentVolumeClaim", LIMIT_RANGE: "limitRanges"}
-_OUTSIDE_OF_IDS: Final = re.compile(r"[^A-Za-z0-9./_-]+")
+_INVALID_IN_IDS: Final = re.compile(r"[^A-Za-z0-9./_-]+")
+_MAX_ID_LENGTH: Final = 150
 
 
 def run(options: argparse.Namespace) -> int:
@@ -40,13 +41,20 @@ def run(options: argparse.Namespace) -> int:
     if options.namespace and options.audit_log:
         write_errors(["--namespace does not apply to --audit-log: each event names its own"])
         return 2
+
     policy = Policy.load(rules_folder(options.rules))
     minor_of(policy.outline, options.kubernetes)  # an unknown version is one error, not one for each object
     if options.audit_log:
         return record_audit_log(options, policy)
+
+    if options.requests:
+        requests = _requests_from_file(options.requests)
+    else:
+        requests = _requests_from_manifests(options, policy)
     recorder = _Recorder(policy, options.kubernetes or policy.default_minor)
-    for asked in _requests(options.requests) if options.requests else _subjects(options, policy):
-        recorder.record(asked)
+    for request in requests:
+        recorder.record(request)
+
     write_errors(recorder.errors)
     return 2 if recorder.errors or not recorder.count else 0
 
@@ -55,14 +63,14 @@ def run(options: argparse.Namespace) -> int:
 class _Request:
     """The request for one case: its name, input, facets and Kubernetes version ("" for the default).
 
-    With ``as_far_as_answered``, facets that the policy does not support for this object are left out.
+    If it ``is_from_manifest``, the user chose neither facets nor inputs, so unsupported or unread ones are left out.
     """
 
     name: str
-    given: dict[str, Any]
+    inputs: dict[str, Any]
     facets: tuple[str, ...]
     minor: str = ""
-    as_far_as_answered: bool = False
+    is_from_manifest: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,61 +91,65 @@ class _Recorder:
         self.errors: list[str] = []
         self.count = 0
 
-    def record(self, asked: _Request | _InputError) -> None:
+    def record(self, request: _Request | _InputError) -> None:
         """Write the case for a request, or note why there is none."""
-        if isinstance(asked, _InputError):
-            self.errors.append(f"{asked.name}: {asked.text}")
+        if isinstance(request, _InputError):
+            self.errors.append(f"{request.name}: {request.text}")
             return
-        minor = asked.minor or self._minor
+
+        minor = request.minor or self._minor
         try:
-            expect = self._expectation(asked, minor)
-            unread = self._unread(minor) if asked.as_far_as_answered else ()
+            expect = self._answer_facets(request, minor)
+            unread = self._unread_inputs(minor) if request.is_from_manifest else ()
         except (CaseError, RequestError, UnsupportedRequest, EvaluationFault) as error:
-            self.errors.append(f"{asked.name}: {error}")
+            self.errors.append(f"{request.name}: {error}")
             return
+
         self.count += 1
-        given = {name: value for name, value in asked.given.items() if name not in unread}
+        inputs = {name: value for name, value in request.inputs.items() if name not in unread}
         case = {
             "expect": expect,
-            "id": self._unique(asked.name),
-            "input": given,
+            "id": self._reserve_id(request.name),
+            "input": inputs,
             "kubernetes": minor,
             "source": f"answered by podlaw, policy {self._policy.version} {self._policy.digest}, not by Kubernetes",
-            "tags": tags_of(given, expect),
+            "tags": tags_of(inputs, expect),
         }
         sys.stdout.write(f"{printable_json(encode(case).decode())}\n")
 
-    def _unread(self, minor: str) -> set[str]:
+    def _unread_inputs(self, minor: str) -> set[str]:
         """Return the inputs that a case does not need; without the time, each run writes the same."""
         return {"time", "owner"} - inputs_needed(self._policy, Request({}, minor))
 
-    def _expectation(self, asked: _Request, minor: str) -> dict[str, Any]:
+    def _answer_facets(self, request: _Request, minor: str) -> dict[str, Any]:
         """Return the answers to the facets."""
-        question = Question(asked.given, minor, self._policy.evaluate, local_call(self._policy))
+        question = Question(request.inputs, minor, self._policy.evaluate, local_call(self._policy))
         expect = {}
-        for facet in asked.facets:
+        for facet in request.facets:
             try:
                 expect[facet] = question.answer(facet)
             except UnsupportedRequest:
-                if not asked.as_far_as_answered:
+                if not request.is_from_manifest:
                     raise
+
         if expect.get(EVICTION_ORDER) == {}:
             del expect[EVICTION_ORDER]
             if not expect:
                 raise CaseError("no Pod can be ranked: that needs `nodePods` and a `summary`")
         return expect
 
-    def _unique(self, name: str) -> str:
+    def _reserve_id(self, name: str) -> str:
         """Return the name, with a number if it is already used."""
-        found, number = name, 1
-        while found in self._ids:
+        candidate = name
+        number = 1
+        while candidate in self._ids:
             number += 1
-            found = f"{name}-{number}"
-        self._ids.add(found)
-        return found
+            candidate = f"{name}-{number}"
+        self._ids.add(candidate)
+        return candidate
 
 
-def _subjects(options: argparse.Namespace, policy: Policy) -> Iterator[_Request | _InputError]:
+def _requests_from_manifests(options: argparse.Namespace, policy: Policy) -> Iterator[_Request | _InputError]:
     """Yield a request for each object in the manifests, with what surrounds it."""
     documents = readable(options)
     if documents is None:
@@ -145,23 +157,35 @@ def _subjects(options: argparse.Namespace, policy: Policy) -> Iterator[_Request 
     write_errors(unchecked_texts(documents))
     if documents.errors:
         yield _InputError("the cases may be wrong", AFTER_ERROR)
-    time = now()
+
+    clock = {"time": now()}
     on_nodes = node_inputs(documents, policy, options.kubernetes or documents.kubernetes)
-    for state, subject in ((part.state, subject) for part in documents.parts for subject in part.subjects):
-        inputs = state.inputs_for(subject)
-        if reason := subject.error or state.gap_for(subject) or _gap(policy, inputs | {"time": time}, documents):
-            yield _InputError(subject.place, subject.error or f"not checked: {reason}")
-        elif subject.kind in _INPUTS:
-            given = {name: value for name, value in inputs.items() if value or name == "limitRanges"}
-            facets = OF_INPUT[_INPUTS[subject.kind]]
-            if id(subject) in on_nodes:
-                given, facets = given | on_nodes[id(subject)], (*facets, *CALL_FACETS)
-            yield _Request(
-                _name(subject), given | {"time": time}, facets, documents.kubernetes, as_far_as_answered=True
-            )
+    for part in documents.parts:
+        for subject in part.subjects:
+            inputs = part.state.inputs_for(subject)
+            if subject.error:
+                yield _InputError(subject.place, subject.error)
+                continue
+
+            gap = part.state.gap_for(subject) or _find_missing_input(policy, inputs | clock, documents)
+            if gap:
+                yield _InputError(subject.place, f"not checked: {gap}")
+            elif subject.kind in _INPUTS:
+                request = _build_request(subject, inputs, on_nodes.get(id(subject)))
+                yield replace(request, inputs=request.inputs | clock, minor=documents.kubernetes)
 
 
-def _gap(policy: Policy, inputs: dict[str, Any], documents: Documents) -> str:
+def _build_request(subject: Subject, inputs: dict[str, Any], on_node: dict[str, Any] | None) -> _Request:
+    """Ask for all facets of an object's kind and, if it is placed on a node, for those of the node."""
+    inputs = {name: value for name, value in inputs.items() if value or name == "limitRanges"}
+    facets = OF_INPUT[_INPUTS[subject.kind]]
+    if on_node is not None:
+        inputs |= on_node
+        facets = (*facets, *CALL_FACETS)
+    return _Request(_case_id(subject), inputs, facets, is_from_manifest=True)
+
+
+def _find_missing_input(policy: Policy, inputs: dict[str, Any], documents: Documents) -> str:
     """Return which input the rules miss; an error is reported when the case is made."""
     try:
         return outcome_of(policy.evaluate(Request(inputs, documents.kubernetes, decision_only=True))).reason
@@ -169,32 +193,38 @@ def _gap(policy: Policy, inputs: dict[str, Any], documents: Documents) -> str:
         return ""
 
 
-def _name(subject: Subject) -> str:
+def _case_id(subject: Subject) -> str:
     name = "/".join(("recorded", subject.namespace, subject.kind.lower(), subject.name))
-    return _OUTSIDE_OF_IDS.sub("-", name)[:150]
+    return _INVALID_IN_IDS.sub("-", name)[:_MAX_ID_LENGTH]
 
 
-def _requests(name: str) -> Iterator[_Request | _InputError]:
+def _requests_from_file(name: str) -> Iterator[_Request | _InputError]:
     """Yield the requests in a file, one per line."""
     for source in sources([name]):
         if source.error or not source.data.strip():
             yield _InputError(source.label, source.error or "is empty")
         for number, line in enumerate(source.data.splitlines(), 1):
             if line.strip():
-                yield _request(line, f"{source.label}:{number}")
+                yield _parse_request(line, f"{source.label}:{number}")
 
 
-def _request(line: bytes, place: str) -> _Request | _InputError:
+def _parse_request(line: bytes, place: str) -> _Request | _InputError:
     """Return the request in a line; without an id, its place is its name."""
     try:
         request = decode(line, LINE)
     except ManifestError as error:
         return _InputError(place, error.message)
-    name, given, facets, minor = (request.get(key) for key in ("id", "input", "facets", "kubernetes"))
-    if not isinstance(given, dict):
+
+    inputs = request.get("input")
+    if not isinstance(inputs, dict):
         return _InputError(place, "has no `input` object")
+
+    facets = request.get("facets")
     if not isinstance(facets, list) or not all(isinstance(facet, str) for facet in facets):
         return _InputError(place, "has no `facets`, a list of names")
+
+    name = request.get("id")
+    minor = request.get("kubernetes")
     if not isinstance(name, str | None) or not isinstance(minor, str | None):
         return _InputError(place, "`id` and `kubernetes` are texts")
-    return _Request(name or place, given, tuple(facets), minor or "")
+    return _Request(name or place, inputs, tuple(facets), minor or "")
