@@ -1,6 +1,6 @@
 """Reports which requests in a decision log are answered differently now, grouped by object and change."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import chain
@@ -15,8 +15,8 @@ from podlaw.conformance.whole_call import CALL_FACETS
 from podlaw.manifests.names import counted
 from podlaw.messages.request import OBJECTS
 
-_KINDS: Final = {**dict(OBJECTS.values()), "limitRanges": "LimitRange"}
-_WORDS: Final = {
+_KIND_OF_INPUT: Final = {**dict(OBJECTS.values()), "limitRanges": "LimitRange"}
+_CHANGE_LABELS: Final = {
     "error": "not answered now",
     "refused": "now rejected",
     "admitted": "now admitted",
@@ -32,7 +32,7 @@ _EXPLAINED: Final = (
 )
 """The places of differences that findings and other values explain."""
 
-_LONGEST: Final = 400
+_MAX_VALUE_LENGTH: Final = 400
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,91 +45,131 @@ class ChangedAnswer:
 
 
 def changes(outcomes: Sequence[CaseResult], style: Style, show: int) -> Iterator[str]:
-    """Yield the lines about all requests, with ``show`` of the changes: the worst and most frequent first."""
-    requests: dict[ChangedAnswer, list[str]] = defaultdict(list)
+    """Yield the report, with at most ``show`` changes: the worst and most frequent first."""
+    case_ids: dict[ChangedAnswer, list[str]] = defaultdict(list)
     for outcome in outcomes:
         if outcome.failure:
-            requests[_change(outcome)].append(outcome.case.id)
-    kinds = list(_WORDS)
-    ordered = sorted(requests, key=lambda change: (kinds.index(change.kind), -len(requests[change])))
+            case_ids[_describe_change(outcome)].append(outcome.case.id)
+
+    kinds = list(_CHANGE_LABELS)
+    ordered = sorted(case_ids, key=lambda change: (kinds.index(change.kind), -len(case_ids[change])))
     for change in ordered[:show]:
-        yield from _lines(change, requests[change], style)
+        yield from _change_lines(change, case_ids[change], style)
     if len(ordered) > show:
         yield f"and {counted(len(ordered) - show, 'more change')} (--show N shows more)"
         yield ""
-    yield f"{counted(len(outcomes), 'request')} replayed, {sum(map(len, requests.values()))} answered differently"
-    for kind, words in _WORDS.items():
-        count = sum(len(ids) for change, ids in requests.items() if change.kind == kind)
-        if count:
-            yield f"{count:>6} {words}"
-    if count := sum(
-        outcome.differing.keys() == {"warnings"} and not outcome.unanswered for outcome in outcomes if outcome.failure
-    ):
-        yield f"In {counted(count, 'request')}, only warnings differ."
+
+    yield from _total_lines(len(outcomes), case_ids)
+    yield from _note_lines(outcomes, style)
+
+
+def _total_lines(replayed: int, case_ids: Mapping[ChangedAnswer, list[str]]) -> Iterator[str]:
+    counts: Counter[str] = Counter()
+    for change, ids in case_ids.items():
+        counts[change.kind] += len(ids)
+
+    yield f"{counted(replayed, 'request')} replayed, {counts.total()} answered differently"
+    for kind, label in _CHANGE_LABELS.items():
+        if counts[kind]:
+            yield f"{counts[kind]:>6} {label}"
+
+
+def _note_lines(outcomes: Sequence[CaseResult], style: Style) -> Iterator[str]:
+    """Yield how many requests differ only in warnings, and how many were compared only in part."""
+    differing_answers = [outcome for outcome in outcomes if outcome.failure and not outcome.unanswered]
+    only_warnings = sum(outcome.differing.keys() == {"warnings"} for outcome in differing_answers)
+    if only_warnings:
+        yield f"In {counted(only_warnings, 'request')}, only warnings differ."
+
     for note in (WITHOUT_NODE, UNDER_LOAD):
         if count := sum(outcome.case.note == note for outcome in outcomes):
             yield from style.paragraph(f"Only admission was compared for {counted(count, 'request')} {note}.", 0)
 
 
-def _lines(change: ChangedAnswer, ids: Sequence[str], style: Style) -> Iterator[str]:
+def _change_lines(change: ChangedAnswer, ids: Sequence[str], style: Style) -> Iterator[str]:
     sign = change.kind if change.kind in ("error", "refused", "admitted") else "warning"
-    yield style.heading(sign, change.title, f"{counted(len(ids), 'request')} {_WORDS[change.kind]}")
+    yield style.heading(sign, change.title, f"{counted(len(ids), 'request')} {_CHANGE_LABELS[change.kind]}")
     for text in change.texts:
         yield from style.paragraph(text, 2, 2)
     yield from style.paragraph(f"again: --id {ids[-1]}", 2, 2)
     yield ""
 
 
-def _change(outcome: CaseResult) -> ChangedAnswer:
-    name, answers = title(outcome.case.input), (outcome.case.expect, {**outcome.case.expect, **outcome.answered})
+def _describe_change(outcome: CaseResult) -> ChangedAnswer:
+    name = title(outcome.case.input)
     if outcome.unanswered:
         return ChangedAnswer("error", name, tuple(dict.fromkeys(outcome.unanswered.values())))
-    before, now = map(_errors, answers)
-    kinds = {(False, True): "refused", (True, False): "admitted", (True, True): "rejected", (False, False): "accepted"}
-    kind = (
-        "node"
-        if outcome.differing and outcome.differing.keys() <= CALL_FACETS.keys()
-        else kinds[bool(before), bool(now)]
-    )
-    texts = list(_findings(*answers))
-    others = {
-        one.place: f"{one.place}: {one.recorded[:_LONGEST]} -> {one.answered[:_LONGEST]}"
-        for differences in outcome.differing.values()
-        for one in differences
-    }
-    texts += [text for place, text in others.items() if not place.startswith(_EXPLAINED)]
-    return ChangedAnswer(kind, name, tuple(dict.fromkeys(texts or others.values())))
+
+    before = outcome.case.expect
+    now = {**before, **outcome.answered}
+    kind = _classify_change(outcome, was_rejected=bool(_error_texts(before)), is_rejected=bool(_error_texts(now)))
+
+    # A value that the findings explain is shown only if there is nothing else to show.
+    texts = list(_changed_findings(before, now))
+    values = _changed_values(outcome)
+    texts += [text for place, text in values.items() if not place.startswith(_EXPLAINED)]
+    if not texts:
+        texts = list(values.values())
+    return ChangedAnswer(kind, name, tuple(dict.fromkeys(texts)))
 
 
-def _findings(before: Mapping[str, Any], now: Mapping[str, Any]) -> Iterator[str]:
-    """Yield the findings that are in one answer only."""
+def _classify_change(outcome: CaseResult, *, was_rejected: bool, is_rejected: bool) -> str:
+    """Return the kind of a change, which is a key of ``_CHANGE_LABELS``."""
+    if outcome.differing and all(facet in CALL_FACETS for facet in outcome.differing):
+        return "node"
+    if was_rejected == is_rejected:  # only details differ
+        return "rejected" if is_rejected else "accepted"
+    return "refused" if is_rejected else "admitted"
+
+
+def _changed_values(outcome: CaseResult) -> dict[str, str]:
+    """Return a line for each place at which the answers differ."""
+    lines = {}
+    for difference in chain.from_iterable(outcome.differing.values()):
+        before = difference.recorded[:_MAX_VALUE_LENGTH]
+        now = difference.answered[:_MAX_VALUE_LENGTH]
+        lines[difference.place] = f"{difference.place}: {before} -> {now}"
+    return lines
+
+
+def _changed_findings(before: Mapping[str, Any], now: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the findings that are in one answer only, rejections first."""
     lost, added = differing(_statements(before), _statements(now))
     for kind, label in (("rejection", ""), ("warning", "warning: ")):
-        for time, side in (("Before", lost), ("Now", added)):
-            yield from (f"{time}: {label}{statement.text}" for statement in side if statement.kind == kind)
+        yield from (f"Before: {label}{statement.text}" for statement in lost if statement.kind == kind)
+        yield from (f"Now: {label}{statement.text}" for statement in added if statement.kind == kind)
 
 
 def _statements(answers: Mapping[str, Any]) -> Iterator[Statement]:
     """Yield the findings of a recorded answer, which has no rules."""
-    yield from rejections((text, None) for text in _errors(answers))
+    yield from rejections((text, None) for text in _error_texts(answers))
     yield from (Statement("warning", text, text) for text in answers.get("warnings", ()))
 
 
-def _errors(answers: Mapping[str, Any]) -> list[str]:
+def _error_texts(answers: Mapping[str, Any]) -> list[str]:
     """Return the errors for which an object is rejected."""
-    validated = chain.from_iterable(answers.get(name, ()) for name in VALIDATIONS)
-    errors = [*answers.get("admission", {}).get("errors", ()), *chain.from_iterable(validated)]
-    return list(map(_text, errors))
+    errors = list(answers.get("admission", {}).get("errors", ()))
+    for facet in VALIDATIONS:
+        for errors_of_object in answers.get(facet, ()):
+            errors.extend(errors_of_object)
+    return [_format_error(error) for error in errors]
 
 
-def _text(error: Any) -> str:
-    return error if isinstance(error, str) else ": ".join(filter(None, map(error.get, ("field", "type", "detail"))))
+def _format_error(error: str | Mapping[str, str]) -> str:
+    if isinstance(error, str):
+        return error
+    return ": ".join(error[key] for key in ("field", "type", "detail") if error.get(key))
 
 
 def title(given: Mapping[str, Any]) -> str:
     """Return the kind, namespace and name of the object in a request."""
-    name = next((name for name in _KINDS if name in given), "node")
-    objects = given.get(name) or {}
-    metadata = (objects[0] if isinstance(objects, list) else objects).get("metadata") or {}
-    names = (metadata.get("namespace"), metadata.get("name") or metadata.get("generateName"))
-    return f"{_KINDS.get(name, 'Node')} {'/'.join(map(str, filter(None, names)))}"
+    input_name = next((name for name in _KIND_OF_INPUT if name in given), "node")
+    kind = _KIND_OF_INPUT.get(input_name, "Node")
+    subject = given.get(input_name) or {}
+    if isinstance(subject, list):
+        subject = subject[0]
+
+    metadata = subject.get("metadata") or {}
+    name = metadata.get("name") or metadata.get("generateName")
+    path = "/".join(str(part) for part in (metadata.get("namespace"), name) if part)
+    return f"{kind} {path}"

@@ -1,7 +1,7 @@
 """Counts the results of a replay by tag and by facet."""
 
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 
 from podlaw.conformance.replaying import CaseResult
 from podlaw.conformance.tags import facets_showing
@@ -13,8 +13,14 @@ def by_tag(outcomes: list[CaseResult]) -> Iterator[str]:
     failed: Counter[str] = Counter()
     for outcome in outcomes:
         for tag in outcome.case.tags:
-            if facets := facets_showing(tag, outcome.case.expect, outcome.facets):
-                (passed if all(_is_right(outcome, facet) for facet in facets) else failed)[tag] += 1
+            facets = facets_showing(tag, outcome.case.expect, outcome.facets)
+            if not facets:
+                continue
+            if all(_is_right(outcome, facet) for facet in facets):
+                passed[tag] += 1
+            else:
+                failed[tag] += 1
+
     tags = sorted(passed | failed)
     width = max(map(len, tags), default=0)
     for tag in tags:
@@ -23,19 +29,14 @@ def by_tag(outcomes: list[CaseResult]) -> Iterator[str]:
 
 def by_facet(outcomes: list[CaseResult]) -> Iterator[str]:
     """Yield a line for each facet that was compared."""
-    columns: dict[str, Callable[[CaseResult, str], bool]] = {
-        "right": _is_right,
-        "different": lambda outcome, facet: facet in outcome.differing,
-        "not answered": lambda outcome, facet: facet in outcome.unanswered,
-    }
-    counts = {
-        name: Counter(facet for outcome in outcomes for facet in outcome.facets if holds(outcome, facet))
-        for name, holds in columns.items()
-    }
     facets = sorted({facet for outcome in outcomes for facet in outcome.facets})
     width = max(map(len, facets), default=0)
     for facet in facets:
-        yield f"{facet:<{width}}  " + "  ".join(f"{counts[name][facet]:>6} {name}" for name in columns)
+        compared = [outcome for outcome in outcomes if facet in outcome.facets]
+        right = sum(_is_right(outcome, facet) for outcome in compared)
+        different = sum(facet in outcome.differing for outcome in compared)
+        unanswered = sum(facet in outcome.unanswered for outcome in compared)
+        yield f"{facet:<{width}}  {right:>6} right  {different:>6} different  {unanswered:>6} not answered"
 
 
 def _is_right(outcome: CaseResult, facet: str) -> bool:

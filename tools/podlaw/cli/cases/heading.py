@@ -17,9 +17,10 @@ Asked = tuple[Case, list[str]]
 def heading(
     corpus: Corpus, offered: list[Asked], outcomes: list[CaseResult], options: argparse.Namespace
 ) -> dict[str, str]:
-    """Return the facts by name, in order; ``offered`` is the profile, or the whole corpus if there is none."""
+    """Return the lines of the heading by their labels; ``offered`` has the cases of the profile, or else all."""
     ran = [outcome for outcome in outcomes if not outcome.skipped]
     minors = sorted({outcome.case.kubernetes for outcome in ran}, key=lambda minor: (len(minor), minor))
+
     facts = {
         "corpus": f"podlaw {installed_version()}" if corpus.is_shipped else ", ".join(map(str, options.cases)),
         "digest": corpus.digest,
@@ -27,43 +28,52 @@ def heading(
         "kubernetes": ", ".join(minors) or "none",
         "cases": f"{len(ran)} of {len(offered)} ran",
     }
-    if selection := " ".join(_selection(options)):
+    if selection := " ".join(_selecting_options(options)):
         facts["selection"] = selection
-    facts["target"] = _target(options)
+    facts["target"] = _describe_target(options)
     if options.profile:
-        facts["result"] = _result(offered, ran, minors, options)
+        facts["result"] = _judge_conformance(offered, ran, minors, options)
     return facts
 
 
-def _selection(options: argparse.Namespace) -> Iterator[str]:
-    named = {"kubernetes": ",".join(options.kubernetes)}
-    named |= {name: getattr(options, name) for name in ("operation", "prefix", "id", "facets")}
-    named |= {"tags": ",".join(options.tags), "exclude-tags": ",".join(options.exclude_tags)}
+def _selecting_options(options: argparse.Namespace) -> Iterator[str]:
+    """Return the options that narrow down the cases, as they are written on the command line."""
     shard, shards = options.shard
-    if shards > 1:
-        named["shard"] = f"{shard}/{shards}"
-    return (f"--{name} {value}" for name, value in named.items() if value)
+    values = {
+        "kubernetes": ",".join(options.kubernetes),
+        "operation": options.operation,
+        "prefix": options.prefix,
+        "id": options.id,
+        "facets": options.facets,
+        "tags": ",".join(options.tags),
+        "exclude-tags": ",".join(options.exclude_tags),
+        "shard": f"{shard}/{shards}" if shards > 1 else "",
+    }
+    return (f"--{name} {value}" for name, value in values.items() if value)
 
 
-def _target(options: argparse.Namespace) -> str:
+def _describe_target(options: argparse.Namespace) -> str:
     for kind, name in (("program", options.program), ("server", options.server), ("cluster", options.context)):
         if name:
             return f"{kind} {name}"
-    own = f"podlaw {installed_version()}"
+    podlaw = f"podlaw {installed_version()}"
     rules = options.rules or os.environ.get(VARIABLE)
-    return f"{own} with the rules in {rules}" if rules else own
+    return f"{podlaw} with the rules in {rules}" if rules else podlaw
 
 
-def _result(offered: list[Asked], ran: list[CaseResult], minors: list[str], options: argparse.Namespace) -> str:
-    """Return what the run shows. A program can conform for some Kubernetes versions, but not for any other part."""
+def _judge_conformance(
+    offered: list[Asked], ran: list[CaseResult], minors: list[str], options: argparse.Namespace
+) -> str:
+    """Say whether the target conforms to the profile. The run may leave out Kubernetes versions, but nothing else."""
     if wrong := sum(not outcome.agrees for outcome in ran):  # an expected failure counts, too
         return f"does not conform: {counted(wrong, 'case')} not answered as recorded"
     if options.context:
         return "incomplete: a cluster shows only a part of each answer"
+
+    needed = offered
+    if options.kubernetes:
+        needed = [(case, facets) for case, facets in offered if case.kubernetes in options.kubernetes]
     compared = {outcome.case.id: outcome.facets for outcome in ran}
-    needed = [
-        (case, facets) for case, facets in offered if not options.kubernetes or case.kubernetes in options.kubernetes
-    ]
     if missing := sum(compared.get(case.id) != facets for case, facets in needed):
         return f"incomplete: {counted(missing, 'case')} of the profile not compared in full"
     return f"conforms to {options.profile} for Kubernetes {', '.join(minors)}"

@@ -13,7 +13,7 @@ from podlaw.conformance.whole_call import Call
 from podlaw.engine import UnsupportedRequest
 from podlaw.v1 import policy_pb2 as pb
 
-_NEVER: Final = frozenset({code_pb2.UNAVAILABLE, code_pb2.CANCELLED})
+_UNREACHABLE_CODES: Final = frozenset({code_pb2.UNAVAILABLE, code_pb2.CANCELLED})
 
 
 class UnreachableError(Exception):
@@ -37,7 +37,7 @@ def server_call(client: RemoteClient) -> Call:
         try:
             return client.ask(message)
         except RefusedQuestion as refused:
-            if refused.status.code in _NEVER:
+            if refused.status.code in _UNREACHABLE_CODES:
                 raise UnreachableError(refused.status.message) from None
             if refused.status.code == code_pb2.UNIMPLEMENTED:
                 raise UnsupportedRequest(refused.status.message) from None

@@ -39,9 +39,13 @@ def check_target(options: argparse.Namespace) -> None:
 
 @contextmanager
 def opened_target(options: argparse.Namespace, cases: Sequence[Case]) -> Iterator[Target]:
-    """Yield what answers cases, and clean up after it; raise :class:`TargetError`."""
+    """Yield a function that replays one case, and clean up afterwards; raise :class:`TargetError` if that fails."""
     if options.program or options.context:
-        target = Program(shlex.split(options.program), options.timeout) if options.program else _cluster(options, cases)
+        target: Program | DryRuns
+        if options.program:
+            target = Program(shlex.split(options.program), options.timeout)
+        else:
+            target = _connect_to_cluster(options, cases)
         with _termination_as_interrupt(), closing(target):
             yield target.outcome
     elif options.server:
@@ -52,13 +56,16 @@ def opened_target(options: argparse.Namespace, cases: Sequence[Case]) -> Iterato
         yield partial(evaluated, ask=policy.evaluate, call=local_call(policy))
 
 
-def _cluster(options: argparse.Namespace, cases: Sequence[Case]) -> DryRuns:
+def _connect_to_cluster(options: argparse.Namespace, cases: Sequence[Case]) -> DryRuns:
     try:
         cluster = connection_for(options)
         version = cluster.version()
     except ClusterError as error:
         raise TargetError(str(error)) from None
-    if others := sum(not f"{version}.".startswith(f"v{case.kubernetes}.") for case in cases):
+
+    # The final dots keep v1.35 from matching a case of 1.3.
+    others = sum(not f"{version}.".startswith(f"v{case.kubernetes}.") for case in cases)
+    if others:
         notice = f"the cluster runs {version}; {counted(others, 'case')} came from other versions"
         sys.stderr.write(f"podlaw: {printable(notice)}\n")
     return DryRuns(cluster, Policy.load(rules_folder(None)).evaluate)
@@ -67,8 +74,10 @@ def _cluster(options: argparse.Namespace, cases: Sequence[Case]) -> DryRuns:
 @contextmanager
 def _termination_as_interrupt() -> Iterator[None]:
     """Let a cancelled CI job or a closed terminal clean up, as Ctrl-C does."""
+    can_set_handlers = threading.current_thread() is threading.main_thread()
     with ExitStack() as stack:
         for number in (signal.SIGTERM, signal.SIGHUP):
-            if threading.current_thread() is threading.main_thread() and signal.getsignal(number) == signal.SIG_DFL:
-                stack.callback(signal.signal, number, signal.signal(number, signal.default_int_handler))
+            if can_set_handlers and signal.getsignal(number) == signal.SIG_DFL:
+                previous = signal.signal(number, signal.default_int_handler)
+                stack.callback(signal.signal, number, previous)
         yield

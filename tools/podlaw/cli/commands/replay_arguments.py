@@ -18,6 +18,12 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         type=options.path,
         help="case files, folders of .jsonl files, or `shipped` for the cases that come with podlaw",
     )
+    _add_selection_options(parser)
+    _add_report_options(parser)
+    _add_target_options(parser)
+
+
+def _add_selection_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--profile",
         metavar="NAME",
@@ -31,19 +37,22 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         default=[],
         help="only cases of these Kubernetes versions, such as 1.35,1.36",
     )
-    for name, metavar, what in (
+    for name, metavar, text in (
         ("operation", "OPERATION", "only cases of this operation"),
         ("prefix", "TEXT", "only cases whose id starts with TEXT"),
         ("id", "ID", "only this case; a failure shows its input"),
         ("facets", "NAMES", "only these facets, separated by commas"),
     ):
-        parser.add_argument(f"--{name}", metavar=metavar, action=options.StoreGiven, default="", help=what)
-    for name, what in (
+        parser.add_argument(f"--{name}", metavar=metavar, action=options.StoreGiven, default="", help=text)
+    for name, text in (
         ("tags", "only cases with one of these tags, separated by commas"),
         ("exclude-tags", "no cases with one of these tags"),
     ):
-        parser.add_argument(f"--{name}", metavar="TAGS", type=_listed, action="extend", default=[], help=what)
+        parser.add_argument(f"--{name}", metavar="TAGS", type=_listed, action="extend", default=[], help=text)
     options.shard(parser, "only part I of N, by the ids alone")
+
+
+def _add_report_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--show", metavar="N", type=options.whole(0), default=10, help="how many cases to show (default: %(default)d)"
     )
@@ -54,6 +63,9 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         help="ids of cases that fail, one per line: they count as passed, and one that passes fails the run",
     )
     options.junit(parser)
+
+
+def _add_target_options(parser: argparse.ArgumentParser) -> None:
     program = parser.add_argument_group("another implementation")
     program.add_argument("--program", metavar="COMMAND", type=_command, help="ask a program like `podlaw cases answer`")
     program.add_argument(
@@ -63,6 +75,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         default=30,
         help="its time for each case (default: %(default)d)",
     )
+
     cluster = parser.add_argument_group("a cluster, through dry runs")
     options.context(cluster, "no cluster")
     options.kubeconfig(cluster)
@@ -72,10 +85,11 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _listed(value: str) -> list[str]:
-    return [options.text(one.strip()) for one in value.split(",")]
+    return [options.text(item.strip()) for item in value.split(",")]
 
 
 def _command(value: str) -> str:
+    """Accept a command line if it can be split into words, and the first one is not empty."""
     try:
         options.text("".join(shlex.split(value)[:1]))
     except ValueError as error:
