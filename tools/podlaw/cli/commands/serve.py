@@ -38,24 +38,26 @@ def run(options: argparse.Namespace) -> int:
 
     rules = rules_folder(options.rules)
     try:
-        _check(options)
-        web = _web(options) if options.http else None
+        _check_options(options)
+        web = _create_web_server(options) if options.http else None
         log = decision_log(options, rules)
-        settings = _settings(options, web, log)
+        settings = _build_settings(options, web, log)
     except (OSError, ValueError) as error:
         sys.stderr.write(f"podlaw: {error}\n")
         return 2
+
     # uvloop is faster, but the TLS handshake in podlaw.web.connection fails with it.
     new_loop = asyncio.new_event_loop if web and options.tls_cert else uvloop.new_event_loop
     with log_to(sys.stderr, options.log_level.upper()), asyncio.Runner(loop_factory=new_loop) as runner:
         return runner.run(logged(rules, settings, web, log))
 
 
-def _check(options: argparse.Namespace) -> None:
+def _check_options(options: argparse.Namespace) -> None:
     """Raise :class:`ValueError` if an address has no port, or if options do not go together."""
     for name, address in (("--listen", options.listen), ("--http", options.http)):
         if address and not address.startswith("unix") and not re.search(r":\d+$", address):
             raise ValueError(f"{name} {address} has no port: write {address}:8080, for example")
+
     has_tls = options.tls_cert is not None
     if has_tls != (options.tls_key is not None):
         raise ValueError("--tls-cert and --tls-key belong together")
@@ -63,8 +65,11 @@ def _check(options: argparse.Namespace) -> None:
         raise ValueError("--client-ca needs --tls-cert and --tls-key")
     if options.client and not options.client_ca:
         raise ValueError("--client needs --client-ca")
+
+    if options.insecure or options.client_ca:
+        return
     for address in (options.listen, options.http):
-        if address and not is_local(address) and not (options.insecure or options.client_ca):
+        if address and not is_local(address):
             _check_tokens(address, options)
 
 
@@ -79,21 +84,21 @@ def _check_tokens(address: str, options: argparse.Namespace) -> None:
         raise ValueError(f"tokens could be read on their way to {address}: add --tls-cert and --tls-key")
 
 
-def _web(options: argparse.Namespace) -> "Web":
-    """Return the HTTP server; raise :class:`ValueError` if its packages are missing, which are optional.
-
-    It cannot tell who has which client certificate. Where they alone decide who may call, it takes no calls.
-    """
+def _create_web_server(options: argparse.Namespace) -> "Web":
+    """Return the HTTP server; raise :class:`ValueError` if its packages are missing, which are optional."""
     try:
         from podlaw.web.process import Web, policy_routes
     except ModuleNotFoundError:
         raise ValueError(missing_extra("--http", "web")) from None
-    calls = policy_routes if options.token_file or not options.client_ca else (lambda _: ())
+
+    # The HTTP server cannot see client certificates. If they alone decide who may call, it takes no calls.
+    relies_on_certificates = options.client_ca and not options.token_file
+    routes = (lambda _: ()) if relies_on_certificates else policy_routes
     tls = https_context(options.tls_cert, options.tls_key) if options.tls_cert else None
-    return Web(options.http, calls, tls)
+    return Web(options.http, routes, tls)
 
 
-def _settings(options: argparse.Namespace, web: "Web | None", log: DecisionLog | None) -> Settings:
+def _build_settings(options: argparse.Namespace, web: "Web | None", log: DecisionLog | None) -> Settings:
     observers: list[Callable[[Call], None]] = [CallLog(options.log_every)]
     if web:
         observers += web.observe, web.metrics.observe_answers
@@ -121,11 +126,13 @@ def decision_log(options: argparse.Namespace, rules: Path) -> DecisionLog | None
     file: Path | None = options.decision_log
     if file is None:
         return None
+
     is_printed = str(file) in _STANDARD_OUTPUTS
     if is_printed:
         file = STANDARD_OUTPUT
     else:
-        os.close(open_private(file))
+        os.close(open_private(file))  # fail now if the file cannot be written
+
     words = (file, rules, options.decision_log_size, *options.also_rules)
     command = (sys.executable, "-P", "-m", "podlaw.conformance.decision_writer", *map(str, words))
     return DecisionLog(command, options.decision_log_sample, is_printed)
@@ -162,7 +169,8 @@ async def serve(
     ``announce`` gets the URL, and the lines that say what is served.
     """
     command = rules_command(rules, settings.remembered, settings.other_rules, settings.locked, settings.simulates)
-    server, stop = Server(command, settings), asyncio.Event()
+    server = Server(command, settings)
+    stop = asyncio.Event()
     loading = asyncio.ensure_future(server.start())
 
     def end() -> None:
@@ -173,6 +181,7 @@ async def serve(
     for number in (signal.SIGTERM, signal.SIGINT):
         loop.add_signal_handler(number, end)
     loop.add_signal_handler(signal.SIGHUP, server.reload)
+
     try:
         url = web.start(server) if web else ""
         policy = await loading

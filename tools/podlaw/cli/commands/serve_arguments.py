@@ -9,6 +9,20 @@ from podlaw.cli.command import Command
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
+    _add_rule_options(parser)
+    _add_endpoint_options(parser)
+
+    load = parser.add_argument_group("load")
+    serve_options.workers(load)
+    _add_deadline_options(load)
+
+    _add_access_options(parser.add_argument_group("who may call"))
+    serve_options.log(parser.add_argument_group("log"))
+    serve_options.stop(parser.add_argument_group("stop"))
+    serve_options.decision_log(parser.add_argument_group("decision log"))
+
+
+def _add_rule_options(parser: argparse.ArgumentParser) -> None:
     options.rules(parser)
     parser.add_argument(
         "--also-rules",
@@ -19,6 +33,9 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         help="another version of the policy, for callers that ask for it; can be repeated",
     )
     serve_options.locked(parser)
+
+
+def _add_endpoint_options(parser: argparse.ArgumentParser) -> None:
     serve_options.listen(parser, "127.0.0.1:50051")
     parser.add_argument(
         "--http",
@@ -27,16 +44,9 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         help="also serve JSON, health and metrics over HTTP or HTTPS on host:port (needs the extra 'web')",
     )
     parser.add_argument("--no-reflection", action="store_true", help="do not offer gRPC reflection")
-    load = parser.add_argument_group("load")
-    serve_options.workers(load)
-    _time(load)
-    _access(parser.add_argument_group("who may call"))
-    serve_options.log(parser.add_argument_group("log"))
-    serve_options.stop(parser.add_argument_group("stop"))
-    serve_options.decision_log(parser.add_argument_group("decision log"))
 
 
-def _time(parser: options.Options) -> None:
+def _add_deadline_options(parser: options.Options) -> None:
     parser.add_argument(
         "--default-seconds",
         metavar="SECONDS",
@@ -54,7 +64,7 @@ def _time(parser: options.Options) -> None:
     )
 
 
-def _access(parser: options.Options) -> None:
+def _add_access_options(parser: options.Options) -> None:
     serve_options.certificate(parser)
     parser.add_argument(
         "--client-ca",

@@ -1,4 +1,4 @@
-"""``podlaw webhook``: warns in a cluster about workloads whose Pods it will refuse."""
+"""``podlaw webhook``: warns in a cluster about workloads whose Pods it will reject."""
 
 import argparse
 import asyncio
@@ -24,11 +24,13 @@ def run(options: argparse.Namespace) -> int:
     """Serve until a signal arrives, then return 0; return 2 if options, address, cluster or rules do not allow it."""
     rules = rules_folder(options.rules)
     try:
-        webhook = _webhook(options)
-        webhook.decisions = log = decision_log(options, rules)
+        webhook = _create_webhook(options)
+        log = decision_log(options, rules)
     except (ClusterError, OSError, ValueError) as error:
         sys.stderr.write(f"podlaw: {error}\n")
         return 2
+
+    webhook.decisions = log
     settings = Settings(
         listen="",
         workers=options.workers,
@@ -51,7 +53,7 @@ def _log_failure(call: Call) -> None:
         CallLog()(call)
 
 
-def _webhook(options: argparse.Namespace) -> "Webhook":
+def _create_webhook(options: argparse.Namespace) -> "Webhook":
     """Return the webhook; raise :class:`ValueError` if its packages are missing, which are optional."""
     try:
         from podlaw.webhook.process import Webhook
