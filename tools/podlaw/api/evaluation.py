@@ -48,18 +48,23 @@ def evaluate(  # noqa: PLR0913 - three arguments and their options
 
     :raises RequestError: if an argument cannot be evaluated. A rejected Pod is a verdict, not an error.
     """
+    if limit_ranges is None:
+        limit_ranges = ()
     subject = Subject(POD, object_in(pod, "pod", POD), place="", namespace="")
     state = ClusterState()
-    state.add_values(LIMIT_RANGE, objects_in(() if limit_ranges is None else limit_ranges, "limit_ranges", LIMIT_RANGE))
+    state.add_values(LIMIT_RANGE, objects_in(limit_ranges, "limit_ranges", LIMIT_RANGE))
     inputs = state.inputs_for(subject)
     if namespace is not None:
         inputs["namespace"] = object_in(namespace, "namespace", NAMESPACE)
+
     request = request_with(inputs, pb.EvaluateRequest(kubernetes=kubernetes, advice=advice, user=user))
     request.allow_nearest_kubernetes = allow_nearest_kubernetes
     if node is not None:
         request.node.CopyFrom(node if isinstance(node, pb.NodeState) else node_state(node))
         request.facets.append(WHOLE_VERDICT)
-    return evaluation.evaluate(request, rules if isinstance(rules, Policy) else load_rules(rules)).verdict
+
+    policy = rules if isinstance(rules, Policy) else load_rules(rules)
+    return evaluation.evaluate(request, policy).verdict
 
 
 def _shipped_rules() -> Policy:

@@ -23,13 +23,13 @@ def objects_in(manifests: Manifest | Iterable[Manifest], argument: str, kind: st
     if isinstance(manifests, PathLike):
         manifests = Path(manifests).read_bytes()
     if isinstance(manifests, str | bytes):
-        for document in _documents(manifests, argument):
-            yield from _items(document, argument, kind)
+        for document in _decode_documents(manifests, argument):
+            yield from _unpack_objects(document, argument, kind)
     elif isinstance(manifests, Iterable) and not isinstance(manifests, Mapping):
         for index, manifest in enumerate(manifests):
             yield from objects_in(manifest, f"{argument}[{index}]", kind)
     else:
-        yield from _items(_json_value(manifests, argument), argument, kind)
+        yield from _unpack_objects(_copy_as_json(manifests, argument), argument, kind)
 
 
 def object_in(manifest: Manifest, argument: str, kind: str) -> dict[str, Any]:
@@ -45,7 +45,7 @@ def invalid(argument: str, description: str) -> RequestError:
     return RequestError([FieldViolation(argument, description)])
 
 
-def _documents(text: str | bytes, argument: str) -> list[Any]:
+def _decode_documents(text: str | bytes, argument: str) -> list[Any]:
     data = text.encode(errors="surrogatepass") if isinstance(text, str) else text
     try:
         documents = list(decode_all(data, REQUEST))
@@ -54,12 +54,15 @@ def _documents(text: str | bytes, argument: str) -> list[Any]:
         raise invalid(argument, place + error.message) from None
     if not documents:
         raise invalid(argument, "is empty")
-    for key in (key for document in documents for key in document.duplicates):
-        warnings.warn(f"{argument}: line {key.line}: {key}", stacklevel=4)
+
+    for document in documents:
+        for key in document.duplicates:
+            warnings.warn(f"{argument}: line {key.line}: {key}", stacklevel=4)
     return [document.value for document in documents]
 
 
-def _items(value: object, argument: str, kind: str) -> Iterator[dict[str, Any]]:
+def _unpack_objects(value: object, argument: str, kind: str) -> Iterator[dict[str, Any]]:
+    """Yield an object, or the items of a Kubernetes list, after checking for the usual mistakes of callers."""
     if not isinstance(value, dict):
         hint = "; to read a file, pass a pathlib.Path" if isinstance(value, str) else ""
         raise invalid(argument, f"must be a {kind}, as a dict or as YAML or JSON text{hint}")
@@ -69,9 +72,10 @@ def _items(value: object, argument: str, kind: str) -> Iterator[dict[str, Any]]:
         raise invalid(argument, INCOMPLETE)
     if is_from_to_dict(value):
         raise invalid(argument, "has Python's field names; use ApiClient().sanitize_for_serialization(), not to_dict()")
+
     if isinstance(value.get("items"), list):
         for index, item in enumerate(value["items"]):
-            yield from _items(item, f"{argument}.items[{index}]", kind)
+            yield from _unpack_objects(item, f"{argument}.items[{index}]", kind)
     elif value.get("kind", kind) == kind:
         yield value
     else:
@@ -79,7 +83,7 @@ def _items(value: object, argument: str, kind: str) -> Iterator[dict[str, Any]]:
         raise invalid(argument, f"must be a {kind}, but its kind is {value['kind']!r}{hint}")
 
 
-def _json_value(value: object, path: str) -> object:
+def _copy_as_json(value: object, path: str) -> object:
     """Return a copy that JSON can express: YAML libraries turn timestamps into dates."""
     match value:
         case None | str() | int() | float() | Decimal():
@@ -87,7 +91,7 @@ def _json_value(value: object, path: str) -> object:
         case date():
             return value.isoformat()
         case Mapping():
-            return {key: _json_value(item, f"{path}.{key}") for key, item in value.items()}
+            return {key: _copy_as_json(item, f"{path}.{key}") for key, item in value.items()}
         case list() | tuple():
-            return [_json_value(item, f"{path}[{index}]") for index, item in enumerate(value)]
+            return [_copy_as_json(item, f"{path}[{index}]") for index, item in enumerate(value)]
     raise invalid(path, f"must be a JSON value, not of type {type(value).__name__}")

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from os import PathLike, fspath
+from typing import TYPE_CHECKING
 
 from podlaw.api.evaluation import load_rules
 from podlaw.api.inputs import invalid
@@ -14,11 +15,15 @@ from podlaw.messages.nearest_version import NEAREST_VERSION, version_for
 from podlaw.messages.request_builder import user_input
 from podlaw.v1 import policy_pb2 as pb
 
-_Given = str | bytes | PathLike[str]
+if TYPE_CHECKING:
+    from podlaw.manifests.documents import Documents
+    from podlaw.repositories.settings import Settings
+
+_TextOrPath = str | bytes | PathLike[str]
 
 
 def evaluate_manifests(  # noqa: PLR0913 - one argument and its options
-    manifests: _Given | Iterable[_Given],
+    manifests: _TextOrPath | Iterable[_TextOrPath],
     *,
     namespace: str = "",
     node: pb.NodeState | None = None,
@@ -37,29 +42,40 @@ def evaluate_manifests(  # noqa: PLR0913 - one argument and its options
     from podlaw.answers.local_client import LocalClient
     from podlaw.answers.pipeline import answers
     from podlaw.answers.response import manifests_message
-    from podlaw.repositories.reading import read, read_sources
     from podlaw.repositories.settings import Settings
 
     policy = rules if isinstance(rules, Policy) else load_rules(rules)
     versions = pb.EvaluateRequest(kubernetes=kubernetes, allow_nearest_kubernetes=allow_nearest_kubernetes)
     kubernetes, notice = version_for(versions, policy.minors)
-    minor_of(policy.outline, kubernetes)
+    minor_of(policy.outline, kubernetes)  # raises for an unknown version
+
     settings = Settings(kubernetes=kubernetes, kinds=kinds_of(policy), user=user_input(user))
-    given = [manifests] if isinstance(manifests, str | bytes | PathLike) else list(manifests)
-    if not given:
-        raise invalid("manifests", "is empty")
-    if len(paths := [fspath(path) for path in given if isinstance(path, PathLike)]) == len(given):
-        documents = read(paths, namespace, settings)
-    else:
-        documents = read_sources((_source(text, index) for index, text in enumerate(given)), namespace, settings)
+    documents = _read_manifests(manifests, namespace, settings)
     if notice:
         documents.warnings.append(Notice("kubernetes", notice, name=NEAREST_VERSION))
+
     client = LocalClient(policy, errors=(RequestError, UnsupportedRequest))
     wanted = pb.EvaluateRequest(kubernetes=kubernetes, advice=advice)
     return manifests_message(list(answers(documents, wanted, client.ask, node=node)), documents)
 
 
-def _source(text: object, index: int) -> Source:
+def _read_manifests(
+    manifests: _TextOrPath | Iterable[_TextOrPath], namespace: str, settings: "Settings"
+) -> "Documents":
+    from podlaw.repositories.reading import read, read_sources
+
+    items = [manifests] if isinstance(manifests, str | bytes | PathLike) else list(manifests)
+    if not items:
+        raise invalid("manifests", "is empty")
+
+    paths = [fspath(item) for item in items if isinstance(item, PathLike)]
+    if len(paths) == len(items):
+        return read(paths, namespace, settings)
+    sources = (_text_source(text, index) for index, text in enumerate(items))
+    return read_sources(sources, namespace, settings)
+
+
+def _text_source(text: object, index: int) -> Source:
     name = f"manifests[{index}]"
     if not isinstance(text, str | bytes):
         raise invalid(name, "must be YAML or JSON text, unless all manifests are paths")
