@@ -1,6 +1,6 @@
 """Compares two verdicts on one object: what differs, and which rule causes it."""
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Literal, NamedTuple, TypeVar
 
@@ -39,13 +39,29 @@ class VerdictComparison(NamedTuple):
     cause: RuleReference | None
 
 
+class _Effect(NamedTuple):
+    """Which rule did something, and where in the trace."""
+
+    position: int
+    rule: RuleReference
+
+
 def compare(before: Verdict, after: Verdict) -> VerdictComparison:
     """Return how two verdicts differ; only verdicts with a trace reveal the cause."""
-    sides = differing(statements(before), statements(after))
-    old, new = ({(kind, name): text for kind, name, text, _ in side} for side in sides)
-    changes = [ChangedStatement(*key, old.get(key, ""), new.get(key, "")) for key in old | new]
-    changes = [change for change in changes if change.kind != "patch"] or changes  # patches repeat the values
-    return VerdictComparison(tuple(changes), _cause(before, after) if changes else None)
+    lost, added = differing(statements(before), statements(after))
+    old_texts = {(statement.kind, statement.name): statement.text for statement in lost}
+    new_texts = {(statement.kind, statement.name): statement.text for statement in added}
+
+    changes = []
+    for key in old_texts | new_texts:
+        kind, name = key
+        changes.append(ChangedStatement(kind, name, before=old_texts.get(key, ""), after=new_texts.get(key, "")))
+    if not changes:
+        return VerdictComparison(changes=(), cause=None)
+
+    # Patches repeat the values, so they are listed only if nothing else differs.
+    without_patches = [change for change in changes if change.kind != "patch"]
+    return VerdictComparison(tuple(without_patches or changes), _find_cause(before, after))
 
 
 def differing(
@@ -56,20 +72,24 @@ def differing(
     With ``by_rule``, a statement also differs if a rule of another name makes it.
     """
 
-    def key(statement: Statement) -> tuple[str, ...]:
-        kind, name, text, rule = statement
-        return kind, name, text, rule.finding if by_rule and rule else ""
+    def identify(statement: Statement) -> tuple[str, ...]:
+        rule_name = statement.rule.finding if by_rule and statement.rule else ""
+        return statement.kind, statement.name, statement.text, rule_name
 
-    old, new = ({key(statement): statement for statement in side} for side in (before, after))
+    old = {identify(statement): statement for statement in before}
+    new = {identify(statement): statement for statement in after}
     lost, added = exclusive(old, new)
-    return [old[name] for name in lost], [new[name] for name in added]
+    return [old[key] for key in lost], [new[key] for key in added]
 
 
 def exclusive(before: Iterable[_Item], after: Iterable[_Item]) -> tuple[list[_Item], list[_Item]]:
     """Return the items that only the first has, and those that only the second has, in their order."""
-    old, new = list(before), list(after)
+    old = list(before)
+    new = list(after)
     common = set(old) & set(new)
-    return [item for item in old if item not in common], [item for item in new if item not in common]
+    lost = [item for item in old if item not in common]
+    added = [item for item in new if item not in common]
+    return lost, added
 
 
 def by_stage(stage: str, code: int) -> str:
@@ -78,18 +98,20 @@ def by_stage(stage: str, code: int) -> str:
 
 
 def statements(verdict: Verdict) -> Iterator[Statement]:
-    """Yield everything that is compared."""
+    """Break a verdict down into the statements by which it is compared."""
     outcome = "admitted" if verdict.allowed else f"refused {by_stage(verdict.stage, verdict.code)}"
     yield Statement("outcome", "outcome", outcome)
-    yield from rejections((_message(finding), finding.rule) for finding in verdict.refusals)
+    yield from rejections((_full_message(finding), finding.rule) for finding in verdict.refusals)
     for finding in verdict.warnings:
         yield Statement("warning", finding.summary, finding.summary, finding.rule)
+
     for value in verdict.values:
         yield Statement("value", value.path, value.value, value.origin.rule)
     for value in verdict.removed:
         yield Statement("value", value.path, "removed", value.origin.rule)
+
     for name, conclusion in verdict.conclusions.items():
-        if text := _text(conclusion):
+        if text := _format_conclusion(conclusion):
             yield Statement("conclusion", name, text)
     for name, patch in verdict.patches.items():
         for operation in patch:
@@ -101,51 +123,68 @@ def rejections(messages: Iterable[tuple[str, RuleReference | None]]) -> Iterator
     seen: Counter[str] = Counter()
     for text, rule in messages:
         seen[text] += 1
-        yield Statement("rejection", text if seen[text] == 1 else f"{text} #{seen[text]}", text, rule)
+        name = text if seen[text] == 1 else f"{text} #{seen[text]}"
+        yield Statement("rejection", name, text, rule)
 
 
-def _message(finding: Finding) -> str:
+def _full_message(finding: Finding) -> str:
     return f"{finding.field}: {finding.message} ({finding.type})" if finding.field else finding.message
 
 
-def _text(conclusion: object) -> str:
+def _format_conclusion(conclusion: object) -> str:
     if isinstance(conclusion, Mapping):
-        return ", ".join(f"{key} {_text(conclusion[key])}" for key in sorted(conclusion))
+        return ", ".join(f"{key} {_format_conclusion(conclusion[key])}" for key in sorted(conclusion))
     if isinstance(conclusion, list | tuple):
-        return ", ".join(map(_text, conclusion))
-    return str(conclusion).lower() if isinstance(conclusion, bool) else str(conclusion)
+        return ", ".join(map(_format_conclusion, conclusion))
+    if isinstance(conclusion, bool):
+        return str(conclusion).lower()
+    return str(conclusion)
 
 
 def differing_rules(before: Verdict, after: Verdict) -> list[RuleReference]:
     """Return the rule of each effect that only one of two traced verdicts has, in the order in which they act."""
-    old, new = _effects(before), _effects(after)
+    old = _collect_effects(before)
+    new = _collect_effects(after)
     lost, added = exclusive(old, new)
-    effects = [*(old[key] for key in lost), *(new[key] for key in added)]
-    return [rule for _, rule in sorted(effects, key=lambda effect: effect[0])]
+
+    effects = [old[key] for key in lost] + [new[key] for key in added]
+    effects.sort(key=lambda effect: effect.position)
+    return [effect.rule for effect in effects]
 
 
-def _effects(verdict: Verdict) -> dict[object, tuple[int, RuleReference]]:
-    """Return the position and the rule of each effect."""
-    effects: dict[object, tuple[int, RuleReference]] = {}
-    positions: dict[RuleReference, int] = defaultdict(lambda: len(verdict.trace))
+def _collect_effects(verdict: Verdict) -> dict[object, _Effect]:
+    """Return all that the rules did, under keys that are equal for the same effect in another verdict."""
+    effects: dict[object, _Effect] = {}
+    first_positions: dict[RuleReference, int] = {}
     for position, firing in enumerate(verdict.trace):
         bindings = frozenset(firing.bindings.items())
-        effects[firing.rule.finding, firing.effect, bindings, firing.target, firing.value] = position, firing.rule
-        positions.setdefault(firing.rule, position)
+        firing_key = firing.rule.finding, firing.effect, bindings, firing.target, firing.value
+        effects[firing_key] = _Effect(position, firing.rule)
+        first_positions.setdefault(firing.rule, position)
+
+    # A finding is placed where its rule first fired, or last if the trace lacks that rule.
     for finding in verdict.findings:
-        key = finding.name, finding.severity, _message(finding), finding.summary
-        effects[key] = positions[finding.rule], finding.rule
+        finding_key = finding.name, finding.severity, _full_message(finding), finding.summary
+        position = first_positions.get(finding.rule, len(verdict.trace))
+        effects[finding_key] = _Effect(position, finding.rule)
     return effects
 
 
-def _cause(before: Verdict, after: Verdict) -> RuleReference | None:
+def _find_cause(before: Verdict, after: Verdict) -> RuleReference | None:
     """Return the first rule that acts differently.
 
     Rules that begin or end between the two Kubernetes versions take precedence, because the others may only react to
     their results. Among them, one that rejects the object comes first.
     """
     rules = differing_rules(before, after)
-    low, high = sorted(number(side.kubernetes) for side in (before, after))
-    versioned = [rule for rule in rules if any(low < number(limit) <= high for limit in (rule.since, rule.until))]
-    rejecting = {finding.rule for side in (before, after) for finding in side.refusals}
-    return next(iter([rule for rule in versioned if rule in rejecting] or versioned or rules), None)
+    older, newer = sorted([number(before.kubernetes), number(after.kubernetes)])
+
+    def is_between(version: str) -> bool:
+        return older < number(version) <= newer
+
+    versioned = [rule for rule in rules if is_between(rule.since) or is_between(rule.until)]
+    rejecting = {finding.rule for finding in (*before.refusals, *after.refusals)}
+    versioned_and_rejecting = [rule for rule in versioned if rule in rejecting]
+
+    suspects = versioned_and_rejecting or versioned or rules
+    return suspects[0] if suspects else None

@@ -49,8 +49,12 @@ class Difference:
     @property
     def reordered(self) -> list[str]:
         """The conclusions that have the same names in another order."""
-        pairs = ((name, names, self.new.lists.get(name, [])) for name, names in self.old.lists.items())
-        return [name for name, before, now in pairs if before != now and sorted(before) == sorted(now)]
+        reordered = []
+        for name, old_list in self.old.lists.items():
+            new_list = self.new.lists.get(name, [])
+            if old_list != new_list and sorted(old_list) == sorted(new_list):
+                reordered.append(name)
+        return reordered
 
 
 def answer(policy: Policy, request: Request) -> PolicyResult:
@@ -58,17 +62,34 @@ def answer(policy: Policy, request: Request) -> PolicyResult:
     try:
         verdict = policy.evaluate(request)
     except (EvaluationFault, RequestError, UnsupportedRequest) as error:
-        return PolicyResult(NOT_ANSWERED, (("", str(error)),))
-    findings = frozenset(one.name for one in (*verdict.refusals, *verdict.warnings))
-    shown = _shown(verdict)
-    lists = {name: list(value) for name, value in verdict.conclusions.items() if _is_list_of_names(value)}
-    gaps = [one for one in verdict.warnings if one.name == NOT_CHECKED]
-    findings |= {rule for one in gaps if (rule := one.explanation.get("undecidedRule"))}
-    by = "" if verdict.allowed else by_stage(verdict.stage, verdict.code)
-    outcome = UNCHECKED if gaps else ADMITTED
-    if by:
-        outcome = REJECTED
-    return PolicyResult(outcome, tuple(_texts(shown)), findings, shown, lists, by)
+        return PolicyResult(NOT_ANSWERED, texts=(("", str(error)),))
+
+    texts = _short_texts(verdict)
+    return PolicyResult(
+        outcome=_outcome_of(verdict),
+        texts=tuple(_with_rule_names(texts)),
+        findings=_finding_names(verdict),
+        statements=texts,
+        lists={name: list(value) for name, value in verdict.conclusions.items() if _is_list_of_names(value)},
+        rejected_by="" if verdict.allowed else by_stage(verdict.stage, verdict.code),
+    )
+
+
+def _outcome_of(verdict: Verdict) -> str:
+    if not verdict.allowed:
+        return REJECTED
+    if any(warning.name == NOT_CHECKED for warning in verdict.warnings):
+        return UNCHECKED
+    return ADMITTED
+
+
+def _finding_names(verdict: Verdict) -> frozenset[str]:
+    """Return the names of all findings, and of the rules that could not be decided."""
+    names = {finding.name for finding in (*verdict.refusals, *verdict.warnings)}
+    for warning in verdict.warnings:
+        if warning.name == NOT_CHECKED and warning.explanation.get("undecidedRule"):
+            names.add(warning.explanation["undecidedRule"])
+    return frozenset(names)
 
 
 def _is_list_of_names(value: object) -> TypeGuard[list[str]]:
@@ -77,59 +98,86 @@ def _is_list_of_names(value: object) -> TypeGuard[list[str]]:
 
 def are_alike(before: PolicyResult, after: PolicyResult) -> bool:
     """Whether nothing that users can notice differs."""
-    return before == after and not any(differing(before.statements, after.statements, by_rule=True))
+    if before != after:
+        return False
+    lost, added = differing(before.statements, after.statements, by_rule=True)
+    return not lost and not added
 
 
 def difference(old: Policy, new: Policy, request: Request, answers: tuple[PolicyResult, PolicyResult]) -> Difference:
     """Return how two answers to a request differ, and why; it is evaluated again to see which rules act."""
     before, after = answers
-    if not (before.statements and after.statements):
-        return Difference(before, after, ())
+    if not (before.statements and after.statements):  # one policy gave an error instead of a verdict
+        return Difference(before, after, rules=())
+
     lost, added = differing(before.statements, after.statements, by_rule=True)
-    only = [{key: side.statements[key] for key in keys} for side, keys in ((before, lost), (after, added))]
-    if set(_texts(only[0])) == set(_texts(only[1])):  # the short texts hide a stage, a status code or a type of error
-        only = [{key: _long_text(key, side) for key in own} for side, own in zip(answers, only, strict=True)]
-    orders = Difference(before, after, ()).reordered
-    only = [dict(sorted(side.items(), key=lambda pair: pair[0].name not in orders)) for side in only]
-    before, after = (replace(side, texts=tuple(_texts(own))) for side, own in zip(answers, only, strict=True))
-    return Difference(before, after, _rules(old, new, request))
+    lost_texts = {statement: before.statements[statement] for statement in lost}
+    added_texts = {statement: after.statements[statement] for statement in added}
+    if set(_with_rule_names(lost_texts)) == set(_with_rule_names(added_texts)):
+        # The short texts hide what differs: a stage, a status code or a type of error.
+        lost_texts = {statement: _long_text(statement, before) for statement in lost}
+        added_texts = {statement: _long_text(statement, after) for statement in added}
+
+    reordered = Difference(before, after, rules=()).reordered
+    return Difference(
+        old=_replace_texts(before, lost_texts, first=reordered),
+        new=_replace_texts(after, added_texts, first=reordered),
+        rules=_trace_differing_rules(old, new, request),
+    )
+
+
+def _replace_texts(result: PolicyResult, texts: Mapping[Statement, str], first: Sequence[str]) -> PolicyResult:
+    """Return a result that shows only these texts, beginning with the statements that ``first`` names."""
+    order = sorted(texts, key=lambda statement: statement.name not in first)
+    sorted_texts = {statement: texts[statement] for statement in order}
+    return replace(result, texts=tuple(_with_rule_names(sorted_texts)))
 
 
 def _long_text(statement: Statement, result: PolicyResult) -> str:
-    return result.rejected_by if statement.kind == "outcome" and result.rejected_by else statement.text
+    if statement.kind == "outcome" and result.rejected_by:
+        return result.rejected_by
+    return statement.text
 
 
 def noticeable(verdict: Verdict) -> Iterator[tuple[str, str]]:
     """Yield everything in a verdict that a user can notice, except for the outcome."""
-    return _texts(_shown(verdict))
+    return _with_rule_names(_short_texts(verdict))
 
 
-def _shown(verdict: Verdict) -> dict[Statement, str]:
+def _short_texts(verdict: Verdict) -> dict[Statement, str]:
     """Return the statements of a verdict, each with its short text."""
-    messages, shown = map(_message, verdict.refusals), {}
+    refusals = iter(verdict.refusals)
+    texts = {}
     for statement in statements(verdict):
-        kind, name, text, _ = statement
-        if kind == "rejection":
-            shown[statement] = next(messages)  # the statements have the order of the refusals
-        elif kind == "outcome":
-            shown[statement] = ""
+        if statement.kind == "rejection":
+            texts[statement] = _message(next(refusals))  # the statements have the order of the refusals
+        elif statement.kind == "outcome":
+            texts[statement] = ""
+        elif statement.kind == "warning":
+            texts[statement] = f"warning: {statement.text}"
         else:
-            shown[statement] = f"{kind if kind == 'warning' else name}: {text}"
-    return shown
+            texts[statement] = f"{statement.name}: {statement.text}"
+    return texts
 
 
-def _texts(shown: Mapping[Statement, str]) -> Iterator[tuple[str, str]]:
-    return ((statement.rule.finding if statement.rule else "", text) for statement, text in shown.items() if text)
+def _with_rule_names(texts: Mapping[Statement, str]) -> Iterator[tuple[str, str]]:
+    """Yield pairs of a rule's name ("" if unknown) and a text, skipping empty texts."""
+    for statement, text in texts.items():
+        if text:
+            rule_name = statement.rule.finding if statement.rule else ""
+            yield rule_name, text
 
 
 def _message(refusal: Finding) -> str:
     return f"{refusal.field}: {refusal.message}" if refusal.field else refusal.message
 
 
-def _rules(old: Policy, new: Policy, request: Request) -> tuple[str, ...]:
+def _trace_differing_rules(old: Policy, new: Policy, request: Request) -> tuple[str, ...]:
     """Return the rules with an effect that only one of the policies has."""
+    traced = replace(request, trace=True)
     try:
-        before, now = (policy.evaluate(replace(request, trace=True)) for policy in (old, new))
+        before = old.evaluate(traced)
+        after = new.evaluate(traced)
     except (EvaluationFault, RequestError, UnsupportedRequest):
         return ()
-    return tuple(dict.fromkeys(rule.finding for rule in differing_rules(before, now)))
+    return tuple(dict.fromkeys(rule.finding for rule in differing_rules(before, after)))
