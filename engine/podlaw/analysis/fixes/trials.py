@@ -1,9 +1,16 @@
-"""A rejected object with its amounts, and the verdicts on changed copies of it."""
+"""A rejected object with its amounts, and the verdicts on changed copies of it.
+
+The search has a word for each part of a path such as ``spec.containers[0].resources.limits[cpu]``:
+
+- The *holder*, ``spec.containers[0].resources``, belongs to a container or to the whole Pod.
+- The *side* is ``requests`` or ``limits``. A holder has one *list* for each side.
+- An *amount* is the entry of one resource in a list, whether or not it is set.
+"""
 
 import re
 from collections.abc import Callable, Container, Iterator, Mapping
 from dataclasses import replace
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from podlaw.analysis.fixes.preferences import FixRules
 from podlaw.analysis.orders import decisive_orders
@@ -18,7 +25,7 @@ from podlaw.manifests.json_path import Steps, at, changed, path_text
 DESIRED: Final = "spec"
 """The part of an object that its author writes."""
 
-_ENDS: Final = re.compile(r"[.\[]|$")
+_END_OF_STEP: Final = re.compile(r"[.\[]|$")
 """Where a step of a path can end."""
 
 Amount = tuple[Steps, str]
@@ -27,40 +34,58 @@ Amounts = dict[Amount, str]
 """New texts of amounts; "" removes one."""
 
 
+class Group(NamedTuple):
+    """What a finding is about. Without a holder or a resource, it may be about all of them."""
+
+    holder: Steps | None
+    resource: str
+
+
 class Trials:
     """Evaluates changes of an object, each only once.
 
     Changes apply on top of ``mended``, the corrections of misspelt amounts. ``start`` is the verdict with only those.
     ``guessed`` are those among them that were valid as they were written.
     ``known`` are the amounts of other objects that are worth trying, by resource.
+    ``lists`` are the paths of the lists that may be changed. ``stored`` is the object before an update, or None.
     """
 
     def __init__(
         self, policy: Policy, request: Request, judged: str, verdict: Verdict, is_cancelled: Callable[[], bool] | None
     ) -> None:
-        """Take a request, the name of the input that it is about, and its verdict."""
-        self.policy, self.request, self._judged, self._is_cancelled = policy, request, judged, is_cancelled
+        """Start from a rejected request and its verdict; ``judged`` names the input that is to be fixed."""
+        self.policy = policy
+        self.request = request
         self.rules = FixRules(policy)
         self.object = request.inputs[judged]
+        self._judged = judged
+        self._is_cancelled = is_cancelled
+
         schema = policy.outline.fact_schema
-        lists = _lists(schema, schema.inputs[judged].type, self.object, ())
+        lists = _find_lists(schema, schema.inputs[judged].type, self.object, ())
         self.lists = [steps for steps, is_own in lists if is_own and steps[0] == DESIRED]
         self._holders = {path_text(steps[:-1]): steps[:-1] for steps in self.lists}
-        stored = (declared.name for declared in schema.inputs.values() if declared.needed_beside == judged)
-        self.stored = request.inputs.get(next(stored, ""))
-        self.known = self._known_amounts(schema)
+
+        stored_names = (declared.name for declared in schema.inputs.values() if declared.needed_beside == judged)
+        self.stored = request.inputs.get(next(stored_names, ""))
+        self.known = self._collect_known_amounts(schema)
+
+        self._original_verdict = verdict
         self._verdicts: dict[frozenset[tuple[Amount, str]], Verdict] = {frozenset(): verdict}
         self.mended: Amounts = {}
         self.guessed: set[Amount] = set()
-        self._mend(verdict)
-        self._mend(self.verdict({}))  # an invalid quantity hides all other rejections
+        self._correct_typos(verdict)
+        self._correct_typos(self.verdict({}))  # an invalid quantity hides all other rejections
+
         self.start = self.verdict({})
-        self._values = {value.path: value.value for value in self.start.values}
+        self._start_values = values_by_path(self.start)
 
     def slips(self, resources: Container[str]) -> Iterator[Mapping[str, str]]:
-        """Yield the explanations of the warnings that take an amount of these resources for a slip."""
-        explanations = (finding.explanation for finding in self._verdicts[frozenset()].findings)
-        return (about for about in explanations if about.get("topic") == "slip" and about.get("resource") in resources)
+        """Yield the explanations of the warnings about a likely typo in an amount of these resources."""
+        for finding in self._original_verdict.findings:
+            explanation = finding.explanation
+            if explanation.get("topic") == "slip" and explanation.get("resource") in resources:
+                yield explanation
 
     def verdict(self, changes: Amounts) -> Verdict:
         """Return the verdict on the changed object; it is a rejection if Kubernetes rejects the object in any order."""
@@ -72,19 +97,19 @@ class Trials:
 
     def evaluate(self, edits: Amounts, inputs: Mapping[str, Any]) -> Verdict:
         """Return the verdict on the edited object beside these inputs, in an order that rejects it if there is one."""
-        value = self.object
+        edited = self.object
         for (steps, resource), text in edits.items():
-            value = changed(value, (*steps, resource), text or None)
-        request = replace(self.request, inputs={**inputs, self._judged: value}, trace=False)
+            edited = changed(edited, (*steps, resource), text or None)
+        request = replace(self.request, inputs={**inputs, self._judged: edited}, trace=False)
+
         verdict = self.policy.evaluate(request, self._is_cancelled)
         verdicts = decisive_orders(self.policy, request, verdict, self._is_cancelled)
         return next(filter(self.rejections, verdicts), verdict)
 
     def edits(self, changes: Amounts) -> Amounts:
-        """Return all that differs from the object as it is written."""
-        return {
-            amount: text for amount, text in (self.mended | changes).items() if text != text_at(self.object, amount)
-        }
+        """Return what the author has to edit: the changes and corrected typos that differ from the manifest."""
+        wanted = self.mended | changes
+        return {amount: text for amount, text in wanted.items() if text != text_at(self.object, amount)}
 
     def rejections(self, verdict: Verdict) -> list[Finding]:
         """Return the rejections that a change of the object is to solve."""
@@ -96,52 +121,98 @@ class Trials:
 
     def effective(self, amount: Amount) -> str:
         """Return the text of an amount in the mended object, or its default."""
-        return self.written(amount) or self._values.get(path_of(amount), "")
+        return self.written(amount) or self._start_values.get(path_of(amount), "")
 
-    def group(self, finding: Finding) -> tuple[Steps | None, str]:
-        """Return the path of the resources that a finding is about (None if it may be about all), and the resource."""
+    def effective_after(self, changes: Amounts, amounts: list[Amount]) -> Amounts:
+        """Return the texts that some amounts have after changes, including their defaults."""
+        defaults = values_by_path(self.verdict(changes))
+        texts = {}
+        for amount in amounts:
+            written = changes.get(amount, self.written(amount))
+            texts[amount] = written or defaults.get(path_of(amount), "")
+        return texts
+
+    def group(self, finding: Finding) -> Group:
+        """Return the holder and the resource that a finding is about."""
         resource = finding.explanation.get("resource", "")
-        for text in (finding.explanation.get("at", ""), finding.field):
-            for end in _ENDS.finditer(text):
-                if text[: end.start()] in self._holders:
-                    return self._holders[text[: end.start()]], resource
-        return None, resource
+        for path in (finding.explanation.get("at", ""), finding.field):
+            for end in _END_OF_STEP.finditer(path):
+                prefix = path[: end.start()]
+                if prefix in self._holders:
+                    return Group(self._holders[prefix], resource)
+        return Group(None, resource)
 
-    def _mend(self, verdict: Verdict) -> None:
-        rejected = {finding.explanation.get("resource") for finding in verdict.refusals + verdict.unreported}
-        slips = {
+    def _correct_typos(self, verdict: Verdict) -> None:
+        """Record what was meant by each amount that is invalid, or whose resource the verdict rejects."""
+        rejected_resources = {finding.explanation.get("resource") for finding in verdict.refusals + verdict.unreported}
+        guesses_by_path = {
             finding.explanation.get("at"): finding.explanation["meant"]
             for finding in verdict.findings
             if "meant" in finding.explanation
         }
+
         for steps in self.lists:
             for resource, text in _entries(self.object, steps):
-                if resource in rejected or quantity_of(text) is None:
-                    meant = slips.get(path_of((steps, resource)))
-                    if meant:
-                        self.guessed.add((steps, resource))
-                    self.mended[steps, resource] = meant or self.rules.meant(resource, text)
+                if resource not in rejected_resources and quantity_of(text) is not None:
+                    continue
+                amount = steps, resource
+                if guess := guesses_by_path.get(path_of(amount)):
+                    self.guessed.add(amount)
+                    self.mended[amount] = guess
+                else:
+                    self.mended[amount] = self.rules.meant(resource, text)
 
-    def _known_amounts(self, schema: FactSchema) -> dict[str, list[str]]:
-        known: dict[str, dict[Quantity, str]] = {}
-        sources = self.rules.sources()
+    def _collect_known_amounts(self, schema: FactSchema) -> dict[str, list[str]]:
+        """Return the valid amounts of the other inputs by resource; equal ones count once, in their first spelling."""
+        spellings: dict[str, dict[Quantity, str]] = {}
+        for resource, text in self._entries_of_other_inputs(schema):
+            quantity = quantity_of(text)
+            if quantity is not None:
+                spellings.setdefault(resource, {}).setdefault(quantity, text)
+        return {resource: list(texts.values()) for resource, texts in spellings.items()}
+
+    def _entries_of_other_inputs(self, schema: FactSchema) -> Iterator[tuple[str, str]]:
+        """Yield the entries of the lists that the rules recommend, and all those of the stored object."""
+        recommended_fields = self.rules.sources()
         for name, declared in schema.inputs.items():
+            if name == self._judged:
+                continue
             value = self.request.inputs.get(name)
-            for steps, _ in _lists(schema, declared.type, value, ()) if name != self._judged else ():
-                for resource, text in _entries(value, steps) if steps[-1] in sources or value is self.stored else ():
-                    if (quantity := quantity_of(text)) is not None:
-                        known.setdefault(resource, {}).setdefault(quantity, text)
-        return {resource: list(texts.values()) for resource, texts in known.items()}
+            for steps, _ in _find_lists(schema, declared.type, value, ()):
+                if steps[-1] in recommended_fields or value is self.stored:
+                    yield from _entries(value, steps)
 
 
 def path_of(amount: Amount) -> str:
     """Return the path of an amount as verdicts write it."""
-    return f"{path_text(amount[0])}[{amount[1]}]"
+    steps, resource = amount
+    return f"{path_text(steps)}[{resource}]"
+
+
+def holder_of(amount: Amount) -> Steps:
+    """Return the path of the ``resources`` field that contains an amount."""
+    return amount[0][:-1]
+
+
+def side_of(amount: Amount) -> str:
+    """Return the name of an amount's list, such as ``limits``."""
+    return str(amount[0][-1])
+
+
+def resource_of(amount: Amount) -> str:
+    """Return the name of an amount's resource, such as ``cpu``."""
+    return amount[1]
+
+
+def values_by_path(verdict: Verdict) -> dict[str, str]:
+    """Return the amounts as admission leaves them."""
+    return {value.path: value.value for value in verdict.values}
 
 
 def text_at(value: Any, amount: Amount) -> str:
     """Return the text of an amount in an object without blanks around it, "" if it is absent."""
-    entry = at(value, (*amount[0], amount[1]))
+    steps, resource = amount
+    entry = at(value, (*steps, resource))
     return "" if entry is None else str(entry).strip()
 
 
@@ -158,18 +229,25 @@ def direction(before: str, after: str) -> str:
 
 
 def _entries(value: Any, steps: Steps) -> list[tuple[str, str]]:
+    """Return the resource and the text of each amount in the list at a path."""
     amounts = at(value, steps)
-    return [(name, text_at(value, (steps, name))) for name in amounts] if isinstance(amounts, Mapping) else []
+    if not isinstance(amounts, Mapping):
+        return []
+    return [(resource, text_at(value, (steps, resource))) for resource in amounts]
 
 
-def _lists(fact_schema: FactSchema, type_: Type, value: Any, steps: Steps) -> Iterator[tuple[Steps, bool]]:
+def _find_lists(fact_schema: FactSchema, type_: Type, value: Any, steps: Steps) -> Iterator[tuple[Steps, bool]]:
     """Yield the paths at which a value has or can have lists of amounts, and whether they are the object's own."""
     if type_.of is not None:
-        for number, item in enumerate(value if isinstance(value, list) else ()):
-            yield from _lists(fact_schema, type_.of, item, (*steps, number))
+        if isinstance(value, list):
+            for index, element in enumerate(value):
+                yield from _find_lists(fact_schema, type_.of, element, (*steps, index))
     elif type_.kind and isinstance(value, Mapping):
         for field in fact_schema.kinds[type_.name].fields.values():
-            if field.path and field.type == QUANTITIES:
-                yield (*steps, *field.path), field.reported
-            elif field.path:
-                yield from _lists(fact_schema, field.type, at(value, field.path), (*steps, *field.path))
+            if not field.path:
+                continue
+            field_steps = (*steps, *field.path)
+            if field.type == QUANTITIES:
+                yield field_steps, field.reported
+            else:
+                yield from _find_lists(fact_schema, field.type, at(value, field.path), field_steps)
