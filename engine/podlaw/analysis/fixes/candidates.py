@@ -1,4 +1,4 @@
-"""The changes of amounts that may solve a rejection."""
+"""The changes of amounts that may solve a rejection. ``trials.py`` defines *amount*, *holder* and *side*."""
 
 from collections.abc import Iterator, Mapping
 from math import ceil, floor
@@ -6,7 +6,17 @@ from typing import Final
 
 from podlaw.analysis.fixes.levelling import level
 from podlaw.analysis.fixes.notation import Rounding, in_units_of
-from podlaw.analysis.fixes.trials import Amount, Amounts, Trials, direction, path_of, text_at
+from podlaw.analysis.fixes.trials import (
+    Amount,
+    Amounts,
+    Trials,
+    direction,
+    holder_of,
+    path_of,
+    resource_of,
+    side_of,
+    text_at,
+)
 from podlaw.engine.values.functions import quantity_of
 from podlaw.engine.values.quantity import Quantity
 from podlaw.engine.verdict import Finding
@@ -16,16 +26,18 @@ MAX_OWNERS: Final = 8
 """The most containers that are changed one by one to meet a total. Twice as many changes are tested for need."""
 
 _ROUNDINGS: Final[Mapping[str, Rounding]] = {"atLeast": ceil, "atMost": floor}
+"""How to round an amount so that it stays within each kind of bound."""
 
 
 def options(trials: Trials, finding: Finding, changes: Amounts) -> Iterator[Amounts]:
     """Yield changes that may solve a finding which is left after some changes."""
     holder, resource = trials.group(finding)
-    for name in (resource,) if resource else trials.known:
+    resources = [resource] if resource else list(trials.known)
+    for name in resources:
         amounts = [(steps, name) for steps in trials.lists if _may_matter(trials, holder, steps[:-1])]
         if amounts:
-            possible = _Options(trials, finding, changes, amounts)
-            yield from filter(possible.may_help, possible.all())
+            proposer = _Proposer(trials, finding, changes, amounts)
+            yield from filter(proposer.may_help, proposer.propose())
 
 
 def dictated(trials: Trials) -> Amounts:
@@ -36,126 +48,187 @@ def dictated(trials: Trials) -> Amounts:
         holder, resource = trials.group(finding)
         if holder is None or trials.rules.remedy(finding) != "amount":
             continue
-        about, pair = finding.explanation, [((*holder, side), resource) for side in sides]
-        bound = in_units_of(about.get("atMost") or about.get("atLeast", ""), map(trials.written, pair))
-        changes.update({amount: bound for amount in pair if bound and path_of(amount) == about.get("at")})
+
+        explanation = finding.explanation
+        request_and_limit = [((*holder, side), resource) for side in sides]
+        bound = explanation.get("atMost") or explanation.get("atLeast", "")
+        bound = in_units_of(bound, map(trials.written, request_and_limit))
+        for amount in request_and_limit:
+            if bound and path_of(amount) == explanation.get("at"):
+                changes[amount] = bound
     return changes
 
 
 def _may_matter(trials: Trials, holder: Steps | None, other: Steps) -> bool:
-    """Whether a finding about some resources can depend on others: on those of its Pod, or of the Pod's containers."""
-    exists = isinstance(other[-2], int) or at(trials.object, other) is not None
-    return other == holder or (exists and (holder is None or len(holder) != len(other)))
+    """Whether a finding about one holder can depend on the amounts of another."""
+    if other == holder:
+        return True
+    is_container = isinstance(other[-2], int)
+    if not is_container and at(trials.object, other) is None:
+        return False
+    # A container depends on its Pod and the other way round, but not on other containers, whose paths are as long.
+    return holder is None or len(holder) != len(other)
 
 
 def _summands(quantities: Mapping[Amount, Quantity | None]) -> Iterator[tuple[object, list[Quantity | None]]]:
     """Yield the amounts of each side that a total may add up: all, those of one list of containers, or a single one."""
-    for side in dict.fromkeys(steps[-1] for steps, _ in quantities):
-        parts = [(steps[1], quantity) for (steps, _), quantity in quantities.items() if steps[-1] == side]
-        yield side, [quantity for _, quantity in parts]
-        for field in dict(parts):
-            yield side, [quantity for other, quantity in parts if other == field]
+    for side in dict.fromkeys(map(side_of, quantities)):
+        of_side = {steps: quantity for (steps, _), quantity in quantities.items() if steps[-1] == side}
+        yield side, list(of_side.values())
+
+        # The second step of a path is a field of the spec, such as `initContainers`.
+        for spec_field in dict.fromkeys(steps[1] for steps in of_side):
+            yield side, [quantity for steps, quantity in of_side.items() if steps[1] == spec_field]
         yield side, [None]
 
 
-class _Options:
-    """The changes of some amounts of one resource."""
+class _Proposer:
+    """Proposes changes to the amounts of one resource, for one finding."""
 
     def __init__(self, trials: Trials, finding: Finding, changes: Amounts, amounts: list[Amount]) -> None:
-        verdict = trials.verdict(changes)
-        values = {value.path: value.value for value in verdict.values}
-        self.trials, self.finding = trials, finding
-        self.targets = trials.rules.targets(finding, verdict)
-        self.known = trials.known.get(amounts[0][1], [])
-        self.current = {
-            amount: changes.get(amount, trials.written(amount)) or values.get(path_of(amount), "") for amount in amounts
-        }
-        self.by_holder: dict[Steps, list[Amount]] = {}
-        for amount in amounts:
-            self.by_holder.setdefault(amount[0][:-1], []).append(amount)
+        self._trials = trials
+        self._explanation = finding.explanation
+        self._targets = trials.rules.targets(finding, trials.verdict(changes))
+        self._is_absolute = trials.rules.remedy(finding) == "amount"  # changing another amount does not help
+        self._is_about_all = trials.group(finding).holder is None
 
-    def all(self) -> Iterator[Amounts]:
+        self._known = trials.known.get(resource_of(amounts[0]), [])
+        self._current = trials.effective_after(changes, amounts)
+        self._by_holder: dict[Steps, list[Amount]] = {}
+        for amount in amounts:
+            self._by_holder.setdefault(holder_of(amount), []).append(amount)
+
+    def propose(self) -> Iterator[Amounts]:
         """Yield changes of a single amount, of a request and its limit, or of all."""
-        named = [amount for amount in self.current if path_of(amount) == self.finding.explanation.get("at")]
-        if named and self.trials.rules.remedy(self.finding) == "amount":
-            yield from self.to_bounds(named[0])
+        rejected = [amount for amount in self._current if path_of(amount) == self._explanation.get("at")]
+        if rejected and self._is_absolute:
+            yield from self._move_to_bounds(rejected[0])
             return
-        is_few = len(self.by_holder) <= MAX_OWNERS
-        texts = dict.fromkeys((*(self.current.values() if is_few else ()), *self.known, ""))
-        is_total = len(self.by_holder) > 1 and self.trials.group(self.finding)[0] is None
-        if is_total and "observed" in self.finding.explanation:  # only a computed amount is likely to meet it
-            texts = {}
-        for pair in self.by_holder.values() if is_few else (named,):
-            for amount in pair:
-                yield from self.to_bounds(amount)
-                yield from (self.set([amount], text) for text in texts)
-            yield from (self.set(pair, text) for text in texts)
-        yield from (self.set(list(self.current), text) for text in (*self.known, ""))
-        if self.trials.stored is not None:
-            yield {amount: text_at(self.trials.stored, amount) for amount in self.current}
-        yield from self.shares()
+
+        texts = self._texts_to_try()
+        if len(self._by_holder) <= MAX_OWNERS:
+            for amounts in self._by_holder.values():
+                yield from self._change_holder(amounts, texts)
+        else:
+            yield from self._change_holder(rejected, texts)
+
+        for text in (*self._known, ""):
+            yield self._set(list(self._current), text)
+        if self._trials.stored is not None:  # undo the update
+            yield {amount: text_at(self._trials.stored, amount) for amount in self._current}
+        yield from self._share_totals()
 
     def may_help(self, option: Amounts) -> bool:
         """Whether a change is worth an evaluation, as far as the bound of the finding tells."""
-        about = self.finding.explanation
-        role, wrong = ("atMost", "raise") if "atMost" in about else ("atLeast", "lower")
-        if role not in about:
+        explanation = self._explanation
+        is_upper = "atMost" in explanation
+        if not is_upper and "atLeast" not in explanation:
             return True
-        moves = {amount: direction(self.current[amount], text) for amount, text in option.items()}
-        moves = {amount: word for amount, word in moves.items() if word}
-        side = [amount for amount in self.current if str(amount[0][-1]) in about.get("at", "")]
-        if self.trials.rules.remedy(self.finding) != "amount" or not side:
-            return any(amount not in side or word != wrong for amount, word in moves.items())
-        after = self.current | option
-        if (
-            role == "atMost"
-            and self.trials.group(self.finding)[0] is None
-            and any(direction(about[role], after[amount]) == wrong for amount in side)
-        ):
-            return False
-        useless = {wrong, "add"} if role == "atMost" and "observed" in about else {wrong}
-        return any(moves.get(amount, wrong) not in useless for amount in side)
 
-    def to_bounds(self, amount: Amount) -> Iterator[Amounts]:
+        wrong_way = "raise" if is_upper else "lower"
+        moves = {amount: direction(self._current[amount], text) for amount, text in option.items()}
+        moves = {amount: move for amount, move in moves.items() if move}
+        bounded = [amount for amount in self._current if side_of(amount) in explanation.get("at", "")]
+        if not self._is_absolute or not bounded:
+            return any(amount not in bounded or move != wrong_way for amount, move in moves.items())
+
+        if is_upper and self._is_about_all:
+            # A total stays too high while one of its parts exceeds the bound alone.
+            after = self._current | option
+            if any(direction(explanation["atMost"], after[amount]) == "raise" for amount in bounded):
+                return False
+
+        useless_moves = {wrong_way}
+        if is_upper and "observed" in explanation:  # the amount is too high, rather than missing
+            useless_moves.add("add")
+        return any(amount in moves and moves[amount] not in useless_moves for amount in bounded)
+
+    def _texts_to_try(self) -> list[str]:
+        """Return the existing values that a single holder may take over; "" stands for removing an amount."""
+        is_total = len(self._by_holder) > 1 and self._is_about_all
+        if is_total and "observed" in self._explanation:  # only a computed amount is likely to meet it
+            return []
+        texts = [*self._known, ""]
+        if len(self._by_holder) <= MAX_OWNERS:
+            texts = [*self._current.values(), *texts]
+        return list(dict.fromkeys(texts))
+
+    def _change_holder(self, amounts: list[Amount], texts: list[str]) -> Iterator[Amounts]:
+        """Yield changes of a request and its limit: of each alone, and then of both."""
+        for amount in amounts:
+            yield from self._move_to_bounds(amount)
+            for text in texts:
+                yield self._set([amount], text)
+        for text in texts:
+            yield self._set(amounts, text)
+
+    def _move_to_bounds(self, amount: Amount) -> Iterator[Amounts]:
         """Yield the changes that bring an amount, or the total that it is a part of, to a bound."""
-        for target in self.targets:
+        part = quantity_of(self._current[amount])
+        for target in self._targets:
             roles = [role for role in _ROUNDINGS if role in target]
             for role in roles:
+                # With two bounds, rounding away from one could cross the other.
                 rounding = _ROUNDINGS[role] if len(roles) == 1 else None
-                yield self.set([amount], target[role], rounding)
-                part, total, bound = map(quantity_of, (self.current[amount], target.get("observed", ""), target[role]))
-                if len(self.by_holder) > 1 and part is not None and total is not None and bound is not None:
-                    moved = part.add(bound).subtract(total)
-                    yield self.set([amount] if moved.sign > 0 else [], moved.text, rounding)
+                yield self._set([amount], target[role], rounding)
 
-    def shares(self) -> Iterator[Amounts]:
-        """Yield ways in which the amounts of one or several lists can share a total."""
-        quantities = {amount: quantity_of(text) for amount, text in self.current.items()}
-        absent = [amount for amount, quantity in quantities.items() if quantity is None]
-        for target in self.targets:
-            is_upper = "atMost" in target
-            total = quantity_of(target.get("atMost" if is_upper else "atLeast", ""))
-            for side, parts in _summands(quantities):
-                text = level(parts, total, is_upper=is_upper) if total is not None else ""
-                if (share := quantity_of(text)) is None:
+                total = quantity_of(target.get("observed", ""))
+                bound = quantity_of(target[role])
+                if len(self._by_holder) == 1 or part is None or total is None or bound is None:
                     continue
-                beyond = [
-                    amount
-                    for amount, part in quantities.items()
-                    if part is not None and (part > share if is_upper else part < share)
-                ]
-                of_side = [amount for amount in beyond + absent if amount[0][-1] == side]
-                for amounts in (beyond, beyond + absent, of_side):
-                    yield self.set(amounts, text, floor if is_upper else ceil)
+                new_part = part.add(bound).subtract(total)
+                if new_part.sign > 0:
+                    yield self._set([amount], new_part.text, rounding)
+                else:
+                    yield {}
 
-    def set(self, amounts: list[Amount], text: str, rounding: Rounding | None = None) -> Amounts:
-        """Return the change of amounts to a value in their author's units. One that somebody wrote is not rounded."""
-        quantity, change = quantity_of(text), {}
-        for amount in amounts:
-            pair = self.by_holder[amount[0][:-1]]
-            written = [sample for sample in map(self.trials.written, pair) if sample]
-            current = [self.current[other] for other in pair]
-            same = next((other for other in (*written, *self.known, *current) if quantity_of(other) == quantity), "")
-            samples = written or [*current, *self.known]
-            change[amount] = same if same in written else in_units_of(same or text, samples, None if same else rounding)
-        return change
+    def _share_totals(self) -> Iterator[Amounts]:
+        """Yield ways in which the amounts of one or several lists can share a total."""
+        quantities = {amount: quantity_of(text) for amount, text in self._current.items()}
+        present = {amount: quantity for amount, quantity in quantities.items() if quantity is not None}
+        absent = [amount for amount in quantities if amount not in present]
+
+        for target in self._targets:
+            is_upper = "atMost" in target
+            role = "atMost" if is_upper else "atLeast"
+            total = quantity_of(target.get(role, ""))
+            if total is None:
+                continue
+
+            for side, parts in _summands(quantities):
+                share_text = level(parts, total, is_upper=is_upper)
+                share = quantity_of(share_text)
+                if share is None:
+                    continue
+                beyond = _beyond_share(present, share, is_upper=is_upper)
+                of_side = [amount for amount in beyond + absent if side_of(amount) == side]
+                for amounts in (beyond, beyond + absent, of_side):
+                    yield self._set(amounts, share_text, _ROUNDINGS[role])
+
+    def _set(self, amounts: list[Amount], text: str, rounding: Rounding | None = None) -> Amounts:
+        """Return the change that gives all these amounts one value."""
+        return {amount: self._spell(amount, text, rounding) for amount in amounts}
+
+    def _spell(self, amount: Amount, text: str, rounding: Rounding | None) -> str:
+        """Write the new value of an amount in its author's units. A value that somebody wrote is not rounded."""
+        request_and_limit = self._by_holder[holder_of(amount)]
+        written = [sample for sample in map(self._trials.written, request_and_limit) if sample]
+        current = [self._current[other] for other in request_and_limit]
+
+        quantity = quantity_of(text)
+        existing = (*written, *self._known, *current)
+        equal_text = next((other for other in existing if quantity_of(other) == quantity), "")
+        if equal_text in written:
+            return equal_text
+
+        samples = written or [*current, *self._known]
+        if equal_text:
+            return in_units_of(equal_text, samples)
+        return in_units_of(text, samples, rounding)
+
+
+def _beyond_share(parts: Mapping[Amount, Quantity], share: Quantity, *, is_upper: bool) -> list[Amount]:
+    """Return the amounts that are above their share of an upper bound, or below their share of a lower one."""
+    if is_upper:
+        return [amount for amount, part in parts.items() if part > share]
+    return [amount for amount, part in parts.items() if part < share]

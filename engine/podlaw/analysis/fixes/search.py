@@ -1,15 +1,19 @@
-"""Searches for the least harmful change of amounts that solves all rejections of an object."""
+"""Searches for the least harmful change of amounts that solves all rejections of an object.
+
+It tries the cheapest change first, and extends a change that solves one rejection but leaves or causes another.
+``candidates.py`` proposes the changes. ``trials.py`` evaluates them, and defines *amount*, *holder* and *side*.
+"""
 
 import math
 from collections.abc import Container
 from dataclasses import dataclass
 from itertools import product
 from operator import attrgetter
-from typing import Final
+from typing import Final, NamedTuple
 
 from podlaw.analysis.fixes.candidates import MAX_OWNERS, dictated, options
 from podlaw.analysis.fixes.shallow_cuts import shallowest
-from podlaw.analysis.fixes.trials import Amount, Amounts, Trials, direction
+from podlaw.analysis.fixes.trials import Amount, Amounts, Group, Trials, direction, holder_of, resource_of, side_of
 from podlaw.engine.values.functions import quantity_of
 from podlaw.engine.values.quantity import parse
 from podlaw.engine.verdict import Finding
@@ -27,18 +31,29 @@ MAX_COMBINATIONS: Final = 2500
 _PATIENCE: Final = 30
 """How many changes are tried for a finding in the order of their cost. After that, those near a solution come first."""
 
-_ALL: Final = 100.0
+_CUT_TO_ZERO: Final = 100.0
 """The size of a cut to zero. Other changes are measured by the logarithm of their factor."""
+
+
+class _Cost(NamedTuple):
+    """What makes changes better or worse, the most important thing first."""
+
+    harm: float = 0
+    changed_amounts: int = 0
+    outside_rejected_holders: int = 0
+    size: float = 0
 
 
 @dataclass(frozen=True, slots=True, eq=False)
 class _Candidate:
-    """Changes to try. They must solve the findings in ``aims``; ``distance`` counts those before the last change."""
+    """Changes that wait to be tried."""
 
     changes: Amounts
-    cost: tuple[float, ...]
-    aims: frozenset[object]
-    distance: tuple[int, ...]
+    cost: _Cost
+    aims: frozenset[object] = frozenset()
+    """The keys of the findings that the changes are meant to solve."""
+    distance: tuple[int, ...] = ()
+    """How many findings were unsolved before the last change: in the group that is being solved, and in all."""
 
 
 class Search:
@@ -48,138 +63,218 @@ class Search:
     """
 
     def __init__(self, trials: Trials, scarce: Container[str] = ()) -> None:
-        """Take the object; amounts of ``scarce`` resources are raised only if no cut helps."""
+        """Prepare a search in which amounts of ``scarce`` resources are raised only if no cut helps."""
         self.conflict: tuple[Finding, ...] = ()
-        self._trials, self._scarce = trials, scarce
+        self._trials = trials
+        self._scarce = scarce
         self._lacks_bound = False  # whether a house rule has rejected an amount without saying which one passes
-        self._left = min(MAX_EVALUATIONS, MAX_READ // max(len(trials.lists), 1))
-        self._rejected = {trials.group(finding)[0] for finding in self._rejections({})}
+        self._tries_left = min(MAX_EVALUATIONS, MAX_READ // max(len(trials.lists), 1))
+        self._rejected_holders = {trials.group(finding).holder for finding in self._rejections({})}
         self._bounds: dict[object, dict[str, Finding]] = {}
-        self._costs: dict[tuple[Amount, str], tuple[float, float]] = {}
+        self._harms_and_sizes: dict[tuple[Amount, str], tuple[float, float]] = {}
 
     def run(self) -> Amounts | None:
         """Return the changes that solve all rejections, None if there are none."""
         self._note_conflicts(self._rejections({}))
-        changes: Amounts | None = dictated(self._trials)
-        while changes is not None and (rejections := self._rejections(changes)):
-            changes = self._solve(min(rejections, key=self._is_total), changes)
+        changes = self._solve_group_by_group()
         if changes is None and not self.conflict:
-            changes = self._exhaustive()
+            changes = self._try_all_combinations()
         if changes is None:
             return None
-        changes = self._needed(changes)
-        return shallowest(self._trials, changes) if self._lacks_bound else changes
 
-    def _solve(self, first: Finding, start: Amounts) -> Amounts | None:
-        """Return the cheapest changes that solve the findings of a container and resource, and cause no others."""
-        group = self._trials.group(first)
-        others = {self._key(other) for other in self._rejections(start) if self._trials.group(other) != group}
-        seen, queue = {frozenset(start.items())}, [_Candidate(start, (), frozenset(), ())]
-        patience = self._left - _PATIENCE
-        while queue and self._left > 0 and not self.conflict:
-            candidate = min(queue, key=attrgetter("cost") if self._left > patience else attrgetter("distance", "cost"))
-            queue.remove(candidate)
-            self._left -= 1
-            changes = candidate.changes
-            rejections = {self._key(finding): finding for finding in self._rejections(changes)}
-            fresh = (finding for key, finding in rejections.items() if key not in others)
-            unsolved = [finding for finding in fresh if self._are_related(first, finding)]
-            if self._left <= patience and not self._is_total(first):
-                unsolved = [finding for finding in unsolved if not self._is_total(finding)]
-            if not unsolved:
-                return self._repeated(first, changes)
-            self._note_conflicts(unsolved)
-            if not candidate.aims.isdisjoint(rejections):
-                continue
-            finding = min(unsolved, key=lambda other: (self._is_total(other), not self._is_absolute(other)))
-            aims = candidate.aims | {self._key(finding)}
-            distance = sum(self._trials.group(other) == group for other in unsolved), len(unsolved)
-            for option in options(self._trials, finding, changes):
-                further = self._without_unchanged(changes | option)
-                if frozenset(further.items()) not in seen:
-                    seen.add(frozenset(further.items()))
-                    queue.append(_Candidate(further, self._cost(further), aims, distance))
-        return None
-
-    def _note_conflicts(self, findings: list[Finding]) -> None:
-        """Compare the bounds of findings with those of earlier ones."""
-        for finding in filter(self._is_absolute, findings):
-            bounds = self._bounds.setdefault(self._trials.group(finding), {})
-            bounds.update({role: finding for role in ("atLeast", "atMost") if role in finding.explanation})
-            low, high = bounds.get("atLeast"), bounds.get("atMost")
-            if low and high and parse(low.explanation["atLeast"]) > parse(high.explanation["atMost"]):
-                self.conflict = low, high
-
-    def _repeated(self, first: Finding, changes: Amounts) -> Amounts:
-        """Return the changes, repeated for other containers with the same finding and amounts if that helps them."""
-        trials, rejections = self._trials, self._rejections(changes)
-        holder, resource = trials.group(first)
-        pair = [(steps, resource) for steps in trials.lists if steps[:-1] == holder]
-        repeated = dict(changes)
-        for other in (trials.group(finding)[0] for finding in rejections if _kind(finding) == _kind(first)):
-            twins = {amount: ((*other, amount[0][-1]), resource) for amount in pair if other}
-            if all(trials.written(amount) == trials.written(twin) for amount, twin in twins.items()):
-                repeated.update({twin: changes[amount] for amount, twin in twins.items() if amount in changes})
-        helps = set(map(self._key, self._rejections(repeated))) < set(map(self._key, rejections))
-        return repeated if helps else changes
-
-    def _exhaustive(self) -> Amounts | None:
-        """Try all combinations of the known amounts, one resource after another; nothing if there are too many."""
-        trials = self._trials
-        changes: Amounts = {}
-        lists = [steps for steps in trials.lists if at(trials.object, steps[:-1])]
-        resources = dict.fromkeys(trials.group(finding)[1] for finding in self._rejections({}))
-        for resource in resources:
-            amounts = [(steps, resource) for steps in lists]
-            texts = dict.fromkeys((*trials.known.get(resource, ()), *map(trials.written, amounts), ""))
-            if "" in resources or len(texts) ** len(amounts) > MAX_COMBINATIONS:
-                return None
-            combined = (dict(zip(amounts, choice, strict=True)) for choice in product(texts, repeat=len(amounts)))
-            for option in sorted(map(self._without_unchanged, combined), key=self._cost):
-                if all(trials.group(finding)[1] != resource for finding in self._rejections(changes | option)):
-                    changes |= option
-                    break
-            else:
-                return None
-        return None if self._rejections(changes) else changes
-
-    def _needed(self, changes: Amounts) -> Amounts:
-        """Return the changes without those that others have made redundant."""
-        for amount in tuple(changes) if len(changes) <= 2 * MAX_OWNERS else ():
-            rest = {other: text for other, text in changes.items() if other != amount}
-            is_alone = all(resource != amount[1] for _, resource in rest)
-            changes = changes if is_alone or self._rejections(rest) else rest
+        changes = self._drop_redundant(changes)
+        if self._lacks_bound:
+            return shallowest(self._trials, changes)
         return changes
 
-    def _cost(self, changes: Amounts) -> tuple[float, ...]:
-        """Return the harm of changes, their number, how many are in containers without a finding, and their size."""
-        for amount, text in changes.items() - self._costs.keys():
-            before = self._trials.effective(amount)
-            word = direction(before, text)
-            weight: float = self._trials.rules.harm(str(amount[0][-1]), amount[1], word) if word else 0
-            weight = _ALL if word == "raise" and amount[1] in self._scarce else weight
-            size = abs(_log(text) - _log(before))
-            self._costs[amount, text] = weight * (1 / max(size, 1) if word == "add" else size), size
-        costs = [self._costs[change] for change in changes.items()]
-        elsewhere = sum(steps[:-1] not in self._rejected for steps, _ in changes)
-        return round(sum(harm for harm, _ in costs), 9), len(costs), elsewhere, sum(size for _, size in costs)
+    def _solve_group_by_group(self) -> Amounts | None:
+        changes = dictated(self._trials)
+        while rejections := self._rejections(changes):
+            finding = min(rejections, key=self._is_total)  # totals come last
+            solution = self._solve_group(finding, changes)
+            if solution is None:
+                return None
+            changes = solution
+        return changes
+
+    def _solve_group(self, target: Finding, start: Amounts) -> Amounts | None:
+        """Return the cheapest changes that solve the findings of a container and resource, and cause no others."""
+        group = self._trials.group(target)
+        postponed = {self._key(other) for other in self._rejections(start) if self._trials.group(other) != group}
+        queue = [_Candidate(start, _Cost())]
+        seen = {frozenset(start.items())}
+        hurry_at = self._tries_left - _PATIENCE
+
+        while queue and self._tries_left > 0 and not self.conflict:
+            candidate = _pop_best(queue, in_hurry=self._tries_left <= hurry_at)
+            self._tries_left -= 1
+
+            rejections = {self._key(finding): finding for finding in self._rejections(candidate.changes)}
+            due = (finding for key, finding in rejections.items() if key not in postponed)
+            unsolved = [finding for finding in due if self._are_related(target, finding)]
+            if self._tries_left <= hurry_at and not self._is_total(target):
+                # Totals get their own turn later.
+                unsolved = [finding for finding in unsolved if not self._is_total(finding)]
+            if not unsolved:
+                return self._repeat_for_twins(target, candidate.changes)
+
+            self._note_conflicts(unsolved)
+            has_met_aims = candidate.aims.isdisjoint(rejections)
+            if has_met_aims:
+                queue += self._extend(candidate, unsolved, group, seen)
+        return None
+
+    def _extend(
+        self, candidate: _Candidate, unsolved: list[Finding], group: Group, seen: set[frozenset[tuple[Amount, str]]]
+    ) -> list[_Candidate]:
+        """Return the new candidates that may also solve the next finding, and add their changes to ``seen``."""
+        next_finding = min(unsolved, key=self._priority)
+        aims = candidate.aims | {self._key(next_finding)}
+        unsolved_in_group = sum(self._trials.group(finding) == group for finding in unsolved)
+        distance = unsolved_in_group, len(unsolved)
+
+        successors = []
+        for option in options(self._trials, next_finding, candidate.changes):
+            changes = self._without_unchanged(candidate.changes | option)
+            identity = frozenset(changes.items())
+            if identity not in seen:
+                seen.add(identity)
+                successors.append(_Candidate(changes, self._cost(changes), aims, distance))
+        return successors
+
+    def _priority(self, finding: Finding) -> tuple[bool, bool]:
+        """Return a sort key that puts totals last, and otherwise absolute bounds first."""
+        return self._is_total(finding), not self._is_absolute(finding)
+
+    def _note_conflicts(self, findings: list[Finding]) -> None:
+        """Remember the bounds of findings, and set ``conflict`` if a lower bound exceeds an upper one."""
+        for finding in filter(self._is_absolute, findings):
+            bounds = self._bounds.setdefault(self._trials.group(finding), {})
+            for role in ("atLeast", "atMost"):
+                if role in finding.explanation:
+                    bounds[role] = finding
+
+            lower = bounds.get("atLeast")
+            upper = bounds.get("atMost")
+            if lower and upper and parse(lower.explanation["atLeast"]) > parse(upper.explanation["atMost"]):
+                self.conflict = lower, upper
+
+    def _repeat_for_twins(self, solved: Finding, changes: Amounts) -> Amounts:
+        """Return the changes, repeated for other containers with the same finding and amounts if that helps them."""
+        trials = self._trials
+        rejections = self._rejections(changes)
+        holder, resource = trials.group(solved)
+        amounts = [(steps, resource) for steps in trials.lists if steps[:-1] == holder]
+        similar = [finding for finding in rejections if _kind(finding) == _kind(solved)]
+
+        repeated = dict(changes)
+        for finding in similar:
+            other_holder = trials.group(finding).holder
+            if not other_holder:
+                continue
+            twins = {amount: ((*other_holder, side_of(amount)), resource) for amount in amounts}
+            if all(trials.written(amount) == trials.written(twin) for amount, twin in twins.items()):
+                repeated.update({twin: changes[amount] for amount, twin in twins.items() if amount in changes})
+
+        remaining = set(map(self._key, self._rejections(repeated)))
+        helps = remaining < set(map(self._key, rejections))
+        return repeated if helps else changes
+
+    def _try_all_combinations(self) -> Amounts | None:
+        """Try all combinations of the known amounts, one resource after another; nothing if there are too many."""
+        trials = self._trials
+        resources = dict.fromkeys(trials.group(finding).resource for finding in self._rejections({}))
+        if "" in resources:  # a rejection names no resource
+            return None
+        lists = [steps for steps in trials.lists if at(trials.object, steps[:-1])]
+
+        changes: Amounts = {}
+        for resource in resources:
+            amounts = [(steps, resource) for steps in lists]
+            combination = self._find_combination(resource, amounts, changes)
+            if combination is None:
+                return None
+            changes |= combination
+        return None if self._rejections(changes) else changes
+
+    def _find_combination(self, resource: str, amounts: list[Amount], changes: Amounts) -> Amounts | None:
+        """Return the cheapest values for the amounts that, on top of ``changes``, solve the resource's rejections."""
+        trials = self._trials
+        known = trials.known.get(resource, ())
+        texts = dict.fromkeys((*known, *map(trials.written, amounts), ""))
+        if len(texts) ** len(amounts) > MAX_COMBINATIONS:
+            return None
+
+        combinations = []
+        for choice in product(texts, repeat=len(amounts)):
+            combination = dict(zip(amounts, choice, strict=True))
+            combinations.append(self._without_unchanged(combination))
+
+        for combination in sorted(combinations, key=self._cost):
+            rejections = self._rejections(changes | combination)
+            if all(trials.group(finding).resource != resource for finding in rejections):
+                return combination
+        return None
+
+    def _drop_redundant(self, changes: Amounts) -> Amounts:
+        """Return the changes without those that others have made redundant."""
+        if len(changes) > 2 * MAX_OWNERS:  # each test takes an evaluation
+            return changes
+        for amount in tuple(changes):
+            rest = {other: text for other, text in changes.items() if other != amount}
+            shares_resource = resource_of(amount) in map(resource_of, rest)
+            if shares_resource and not self._rejections(rest):
+                changes = rest
+        return changes
+
+    def _cost(self, changes: Amounts) -> _Cost:
+        for amount, text in changes.items() - self._harms_and_sizes.keys():
+            self._harms_and_sizes[amount, text] = self._measure(amount, text)
+        measures = [self._harms_and_sizes[change] for change in changes.items()]
+        return _Cost(
+            harm=round(sum(harm for harm, _ in measures), 9),  # so that rounding errors do not break a tie
+            changed_amounts=len(changes),
+            outside_rejected_holders=sum(holder_of(amount) not in self._rejected_holders for amount in changes),
+            size=sum(size for _, size in measures),
+        )
+
+    def _measure(self, amount: Amount, text: str) -> tuple[float, float]:
+        """Return the harm and the size of setting one amount."""
+        resource = resource_of(amount)
+        before = self._trials.effective(amount)
+        move = direction(before, text)
+        size = abs(_log(text) - _log(before))
+        if not move:
+            return 0.0, size
+
+        weight: float = self._trials.rules.harm(side_of(amount), resource, move)
+        if move == "raise" and resource in self._scarce:
+            weight = _CUT_TO_ZERO
+        if move == "add":  # the higher a new limit is, the less it restricts
+            return weight * (1 / max(size, 1)), size
+        return weight * size, size
 
     def _without_unchanged(self, changes: Amounts) -> Amounts:
         return {amount: text for amount, text in changes.items() if text != self._trials.written(amount)}
 
     def _rejections(self, changes: Amounts) -> list[Finding]:
+        """Return the rejections that remain after changes, and remember if one of them names no bound."""
         rejections = self._trials.rejections(self._trials.verdict(changes))
-        own = (finding for finding in rejections if finding.rule.house or not (finding.field or finding.explanation))
-        self._lacks_bound |= any("atMost" not in finding.explanation for finding in own)
+        if any(map(_hides_bound, rejections)):
+            self._lacks_bound = True
         return rejections
 
     def _are_related(self, first: Finding, second: Finding) -> bool:
         """Whether solving one finding can cause another: not if they are about different containers or resources."""
-        (holder, resource), (other, other_resource) = self._trials.group(first), self._trials.group(second)
-        are_siblings = holder and other and holder != other and len(holder) == len(other)
-        return not are_siblings and (resource == other_resource or "" in (resource, other_resource))
+        holder, resource = self._trials.group(first)
+        other_holder, other_resource = self._trials.group(second)
+        # The paths of all containers are equally long; that of the Pod's own resources is shorter.
+        if holder and other_holder and holder != other_holder and len(holder) == len(other_holder):
+            return False
+        return resource == other_resource or "" in (resource, other_resource)
 
     def _is_absolute(self, finding: Finding) -> bool:
+        """Whether only a change of the rejected amount itself solves a finding."""
         return self._trials.rules.remedy(finding) == "amount"
 
     def _is_total(self, finding: Finding) -> bool:
@@ -191,12 +286,31 @@ class Search:
         return (*self._trials.group(finding), *_kind(finding), *map(finding.explanation.get, ("at", "subject")))
 
 
+def _pop_best(queue: list[_Candidate], *, in_hurry: bool) -> _Candidate:
+    """Remove and return the cheapest candidate or, in a hurry, the one that is nearest to a solution."""
+    if in_hurry:
+        best = min(queue, key=attrgetter("distance", "cost"))
+    else:
+        best = min(queue, key=attrgetter("cost"))
+    queue.remove(best)
+    return best
+
+
+def _hides_bound(finding: Finding) -> bool:
+    """Whether a house rule, or a rule that explains nothing, rejects without naming the highest amount that passes."""
+    if finding.rule.house:
+        return "atMost" not in finding.explanation
+    return not (finding.field or finding.explanation)
+
+
 def _kind(finding: Finding) -> tuple[object, ...]:
+    """Return a key that is equal for the same finding about different containers."""
     return finding.name, finding.rule.case, *map(finding.explanation.get, ("limitRange", "item", "resource"))
 
 
 def _log(text: str) -> float:
+    """Return the logarithm of an amount; a very low number if it is absent or not positive."""
     quantity = quantity_of(text)
     if quantity is None or quantity.sign <= 0:
-        return -_ALL
+        return -_CUT_TO_ZERO
     return math.log(quantity.exact.numerator) - math.log(quantity.exact.denominator)
