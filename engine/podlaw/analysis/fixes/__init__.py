@@ -1,6 +1,9 @@
 """Fixes: the least harmful change of an object's own requests and limits that solves its rejections.
 
 The policy judges each change that is tried. The rules in ``rules/fixes`` say which to prefer, and what it risks.
+
+A *cut* is a change that can harm the workload, such as a lower memory limit. Where possible, a fix with cuts comes with
+an alternative: its harmless changes, and *widenings*, such as a higher maximum in a LimitRange.
 """
 
 from collections.abc import Callable, Mapping
@@ -9,7 +12,18 @@ from typing import Any
 
 from podlaw.analysis.fixes.house_values import house_causes, is_overruled
 from podlaw.analysis.fixes.search import Search
-from podlaw.analysis.fixes.trials import Amount, Amounts, Trials, direction, path_of, text_at
+from podlaw.analysis.fixes.trials import (
+    Amount,
+    Amounts,
+    Trials,
+    direction,
+    holder_of,
+    path_of,
+    resource_of,
+    side_of,
+    text_at,
+)
+from podlaw.analysis.orders import judged_input
 from podlaw.engine.policy import Policy
 from podlaw.engine.values.functions import quantity_of
 from podlaw.engine.verdict import Finding, Request, Verdict
@@ -69,152 +83,192 @@ def find_fix(policy: Policy, request: Request, verdict: Verdict, is_cancelled: C
 
     :raises Cancelled: if ``is_cancelled`` returns true.
     """
-    inputs = policy.outline.fact_schema.inputs
-    judged = next(
-        (name for name, declared in inputs.items() if declared.can_be_judged and request.inputs.get(name)), ""
-    )
+    judged = judged_input(policy, request)
     no_fix = Fix(conflict=verdict.refusals[:1])
     if not judged or verdict.allowed:
         return no_fix
+
     trials = Trials(policy, request, judged, verdict, is_cancelled)
-    if any(text and quantity_of(text) is None for text in trials.mended.values()):
+    has_unreadable_amount = any(text and quantity_of(text) is None for text in trials.mended.values())
+    if has_unreadable_amount:
         return no_fix
-    if any(trials.rules.remedy(finding) == "name" for finding in trials.rejections(trials.start)):
+    has_wrong_name = any(trials.rules.remedy(finding) == "name" for finding in trials.rejections(trials.start))
+    if has_wrong_name:
         return no_fix
-    return replace(_found(trials, no_fix), causes=house_causes(trials))
+
+    fix = _search_for_fix(trials, no_fix.conflict)
+    return replace(fix, causes=house_causes(trials))
 
 
-def _found(trials: Trials, no_fix: Fix) -> Fix:
+def _search_for_fix(trials: Trials, default_conflict: tuple[Finding, ...]) -> Fix:
+    """Return the best changes with their risks and their alternative, or the conflict that prevents any."""
     search = Search(trials)
     changes = search.run()
     if changes is None:
-        return Fix(conflict=search.conflict or no_fix.conflict)
-    advice = _advice(trials, changes)
-    fix = _fix(trials, changes, advice)
+        return Fix(conflict=search.conflict or default_conflict)
+
+    advice = _ask_for_advice(trials, changes)
+    fix = _build_fix(trials, changes, advice)
     if not fix.changes:
-        return replace(fix, conflict=no_fix.conflict)
-    if fix.quota_needs and (smaller := _within_quota(trials, changes, fix)):
-        return smaller
+        return replace(fix, conflict=default_conflict)
+    if fix.quota_needs:
+        smaller_fix = _find_cut_within_quota(trials, changes, fix)
+        if smaller_fix is not None:
+            return smaller_fix
+
     # Added last: until here, a risk means that there is a cut or a guess.
-    raises = _texts(advice, "largeRaises")
-    risks = *_followed_slips(trials, changes), *fix.risks, *raises
-    uncut = _advice(trials, _without_cuts(trials, changes)) if raises and fix.alternatives else {}
-    return replace(fix, risks=risks, alternative_risks=_texts(uncut, "largeRaises"))
+    large_raises = _distinct_texts(advice, "largeRaises")
+    fix = replace(fix, risks=(*_typo_risks(trials, changes), *fix.risks, *large_raises))
+    if large_raises and fix.alternatives:
+        alternative_advice = _ask_for_advice(trials, _without_cuts(trials, changes))
+        fix = replace(fix, alternative_risks=_distinct_texts(alternative_advice, "largeRaises"))
+    return fix
 
 
-def _followed_slips(trials: Trials, changes: Amounts) -> list[str]:
-    """Return a risk for each resource whose changes build on a slip, or hide it, instead of writing what was meant."""
+def _typo_risks(trials: Trials, changes: Amounts) -> list[str]:
+    """Return a risk for each resource whose changes build on a typo, or hide it, instead of writing what was meant."""
     edits = trials.edits(changes)
-    mended = {path_of(amount) for amount, text in edits.items() if text == trials.mended.get(amount)}
-    slips = (slip for slip in trials.slips({resource for _, resource in edits}) if slip.get("at") not in mended)
-    observed = {slip["resource"]: slip.get("observed") for slip in slips}
-    return [
-        f"the {resource} amount {amount} looks like a typo: correct it first" for resource, amount in observed.items()
-    ]
+    edited_resources = set(map(resource_of, edits))
+    corrected_paths = {path_of(amount) for amount, text in edits.items() if text == trials.mended.get(amount)}
+
+    risks = {}
+    for typo in trials.slips(edited_resources):
+        if typo.get("at") not in corrected_paths:
+            resource = typo["resource"]
+            risks[resource] = f"the {resource} amount {typo.get('observed')} looks like a typo: correct it first"
+    return list(risks.values())
 
 
-def _within_quota(trials: Trials, changes: Amounts, safest: Fix) -> Fix | None:
+def _find_cut_within_quota(trials: Trials, changes: Amounts, safest: Fix) -> Fix | None:
     """Return a moderate cut in place of a raise for which the quota has no room; None if there is none."""
-    raised = sorted(
-        {amount[1] for amount, text in changes.items() if direction(trials.effective(amount), text) == "raise"}
-    )
     tried = [changes]
-    for scarce in dict.fromkeys((*((resource,) for resource in raised), tuple(raised))) if raised else ():
+    for scarce in _resources_to_spare(trials, changes):
         cut = Search(trials, scarce).run()
         if cut is None or cut in tried:
             continue
         tried.append(cut)
-        advice = _advice(trials, cut)
-        if not advice.get("quotaNeeds") and not advice.get("isDrastic"):
-            fix = _changing(trials, cut, advice)
-            if not fix.risks:
-                return fix
-            if safest.risks:
-                return replace(
-                    safest, changes=fix.changes, risks=fix.risks, quota_needs=(), after_changes=fix.after_changes
-                )
+        advice = _ask_for_advice(trials, cut)
+        if advice.get("quotaNeeds") or advice.get("isDrastic"):
+            continue
+
+        fix = _describe_changes(trials, cut, advice)
+        if not fix.risks:
+            return fix
+        if not safest.risks:  # so the raise, with a larger quota, is the way around this cut
             return _with_alternative(fix, trials, changes, (), safest.quota_needs)
+        # Both have risks, so keep the alternative of the safest fix.
+        return replace(safest, changes=fix.changes, risks=fix.risks, quota_needs=(), after_changes=fix.after_changes)
     return None
+
+
+def _resources_to_spare(trials: Trials, changes: Amounts) -> list[list[str]]:
+    """Return each resource that the changes raise alone, and then all of them together."""
+    raised = [amount for amount, text in changes.items() if direction(trials.effective(amount), text) == "raise"]
+    resources = sorted(set(map(resource_of, raised)))
+    choices = [[resource] for resource in resources]
+    if len(resources) > 1:
+        choices.append(resources)
+    return choices
 
 
 def _without_cuts(trials: Trials, changes: Amounts) -> Amounts:
     """Return the harmless changes. An amount that was raised to meet a cut one rises to the uncut value."""
-    cuts = {
-        amount: text
-        for amount, text in changes.items()
-        if (word := direction(trials.effective(amount), text))
-        and trials.rules.harm(str(amount[0][-1]), amount[1], word)
-    }
 
-    def level(amount: Amount) -> object:
-        return amount[0][:-1], amount[1], quantity_of(changes[amount])
+    def destination(amount: Amount) -> object:
+        """Return a key that is equal for a request and its limit if both change to the same value."""
+        return holder_of(amount), resource_of(amount), quantity_of(changes[amount])
 
-    uncut = {level(amount): trials.effective(amount) for amount in cuts}
-    return {amount: uncut.get(level(amount)) or text for amount, text in changes.items() if amount not in cuts}
+    harmless = {}
+    uncut_values = {}
+    for amount, text in changes.items():
+        before = trials.effective(amount)
+        move = direction(before, text)
+        if move and trials.rules.harm(side_of(amount), resource_of(amount), move):
+            uncut_values[destination(amount)] = before
+        else:
+            harmless[amount] = text
+    return {amount: uncut_values.get(destination(amount)) or text for amount, text in harmless.items()}
 
 
-def _advice(trials: Trials, changes: Amounts) -> Mapping[str, Any]:
+def _ask_for_advice(trials: Trials, changes: Amounts) -> Mapping[str, Any]:
     """Return what the rules say about the effect of changes, which includes that on defaults."""
     verdict = trials.verdict(changes)
-    values = {value.path: value.value for value in verdict.values}
+    effects = _list_effects(trials, changes)
+    harmless = _without_cuts(trials, changes)
+    reasons_for_cuts = trials.rejections(trials.verdict(harmless))
+    return trials.rules.advice(trials.request, reasons_for_cuts, effects, verdict)
+
+
+def _list_effects(trials: Trials, changes: Amounts) -> list[dict[str, Any]]:
+    """Return how the amounts move, as facts for the rules. The same move in several containers counts once."""
+    resources = dict.fromkeys(map(resource_of, changes))
+    amounts = [(steps, resource) for resource in resources for steps in trials.lists]
+
     effects = {}
-    for resource in dict.fromkeys(resource for _, resource in changes):
-        for steps in trials.lists:
-            amount = steps, resource
-            old = trials.effective(amount)
-            new = changes.get(amount, trials.written(amount)) or values.get(path_of(amount), "")
-            if word := direction(old, new):
-                effect = {
-                    "side": steps[-1],
-                    "resource": resource,
-                    "direction": word,
-                    "old": old or None,
-                    "new": new or None,
-                }
-                effects[repr(effect)] = effect
-    unsolved = trials.rejections(trials.verdict(_without_cuts(trials, changes)))
-    return trials.rules.advice(trials.request, unsolved, list(effects.values()), verdict)
+    for amount, new in trials.effective_after(changes, amounts).items():
+        old = trials.effective(amount)
+        if move := direction(old, new):
+            effect = {
+                "side": side_of(amount),
+                "resource": resource_of(amount),
+                "direction": move,
+                "old": old or None,
+                "new": new or None,
+            }
+            effects[repr(effect)] = effect
+    return list(effects.values())
 
 
-def _fix(trials: Trials, changes: Amounts, advice: Mapping[str, Any]) -> Fix:
+def _build_fix(trials: Trials, changes: Amounts, advice: Mapping[str, Any]) -> Fix:
     """Return the fix with these changes, and the way around its cuts if the rules know one."""
-    fix, widenings = _changing(trials, changes, advice), _widenings(trials, advice)
+    fix = _describe_changes(trials, changes, advice)
+    widenings = _read_widenings(trials, advice)
     if not widenings or advice.get("isUnavoidable"):
         return fix
+
+    # Offer no alternative that would fail. Only the steps that name a field can be tried out.
     harmless = _without_cuts(trials, changes)
-    if not all(step.root for step in widenings) and is_overruled(trials, harmless):
+    names_field = [bool(step.root) for step in widenings]
+    if not all(names_field) and is_overruled(trials, harmless):
         return fix
-    if any(step.root for step in widenings) and not _is_solved_by(trials, harmless, widenings):
+    if any(names_field) and not _is_solved_by(trials, harmless, widenings):
         return fix
-    has_quotas = trials.request.inputs.get("resourceQuotas")
-    needs = _texts(_advice(trials, harmless), "quotaNeeds") if has_quotas else ()
-    return _with_alternative(fix, trials, harmless, widenings, needs)
+
+    quota_needs: tuple[str, ...] = ()
+    if trials.request.inputs.get("resourceQuotas"):
+        quota_needs = _distinct_texts(_ask_for_advice(trials, harmless), "quotaNeeds")
+    return _with_alternative(fix, trials, harmless, widenings, quota_needs)
 
 
-def _widenings(trials: Trials, advice: Mapping[str, Any]) -> tuple[Step, ...]:
+def _read_widenings(trials: Trials, advice: Mapping[str, Any]) -> tuple[Step, ...]:
     """Return the alternatives that the rules name, with the fields of LimitRanges that they change."""
-    ranges = enumerate(trials.request.inputs.get("limitRanges") or ())
-    roots = {str(at(value, ("metadata", "name"))): f"limitRanges[{number}]" for number, value in ranges}
-    steps = {
-        change["advice"]: Step(change["advice"], roots[change["limitRange"]], change["field"], change["amount"])
-        for change in advice.get("limitChanges", ())
-        if change["limitRange"] in roots
-    }
-    return tuple(steps.get(text) or Step(text) for text in _texts(advice, "alternatives"))
+    roots_by_name = {}
+    for index, limit_range in enumerate(trials.request.inputs.get("limitRanges") or ()):
+        name = str(at(limit_range, ("metadata", "name")))
+        roots_by_name[name] = f"limitRanges[{index}]"
+
+    steps_by_text = {}
+    for change in advice.get("limitChanges", ()):
+        if root := roots_by_name.get(change["limitRange"]):
+            steps_by_text[change["advice"]] = Step(change["advice"], root, change["field"], change["amount"])
+    return tuple(steps_by_text.get(text) or Step(text) for text in _distinct_texts(advice, "alternatives"))
 
 
 def _is_solved_by(trials: Trials, harmless: Amounts, widenings: tuple[Step, ...]) -> bool:
     """Whether the wider LimitRanges stay valid, and admit the object after its harmless changes."""
     inputs = trials.request.inputs
-    for step in (step for step in widenings if step.root):
+    for step in widenings:
+        if not step.root:
+            continue
         inputs = changed(inputs, steps_of(f"{step.root}.{step.path}"), step.after or None)
 
     def is_valid(limit_range: Any) -> bool:
         return trials.policy.evaluate(Request({"limitRanges": [limit_range]}, trials.request.kubernetes)).allowed
 
-    ranges = zip(trials.request.inputs["limitRanges"], inputs["limitRanges"], strict=True)
-    if any(new is not old and not is_valid(new) and is_valid(old) for old, new in ranges):
-        return False
+    for old, new in zip(trials.request.inputs["limitRanges"], inputs["limitRanges"], strict=True):
+        if new is not old and not is_valid(new) and is_valid(old):
+            return False
+
     rejections = trials.rejections(trials.evaluate(trials.edits(harmless), inputs))
     if all(step.root for step in widenings):
         return not rejections
@@ -222,17 +276,20 @@ def _is_solved_by(trials: Trials, harmless: Amounts, widenings: tuple[Step, ...]
     return not any("limitRange" in finding.explanation and "observed" in finding.explanation for finding in rejections)
 
 
-def _changing(trials: Trials, changes: Amounts, advice: Mapping[str, Any]) -> Fix:
-    edits = trials.edits(changes).items()
-    guesses = (
-        f"{amount[1]}: {text_at(trials.object, amount)} looks like a typo for {text}; check that this is enough"
-        for amount, text in edits
-        if amount in trials.guessed
-    )
+def _describe_changes(trials: Trials, changes: Amounts, advice: Mapping[str, Any]) -> Fix:
+    """Return the fix with these changes and their risks, but no alternative."""
+    edits = []
+    guesses = []
+    for amount, after in trials.edits(changes).items():
+        before = text_at(trials.object, amount)
+        edits.append(Change(path_of(amount), before, after))
+        if amount in trials.guessed:
+            guesses.append(f"{resource_of(amount)}: {before} looks like a typo for {after}; check that this is enough")
+
     return Fix(
-        tuple(Change(path_of(amount), text_at(trials.object, amount), text) for amount, text in edits),
-        risks=(*_texts(advice, "risks"), *dict.fromkeys(guesses)),
-        quota_needs=_texts(advice, "quotaNeeds"),
+        changes=tuple(edits),
+        risks=(*_distinct_texts(advice, "risks"), *dict.fromkeys(guesses)),
+        quota_needs=_distinct_texts(advice, "quotaNeeds"),
         after_changes=trials.verdict(changes) if edits else None,
     )
 
@@ -241,22 +298,37 @@ def _with_alternative(
     fix: Fix, trials: Trials, harmless: Amounts, widenings: tuple[Step, ...], needs: tuple[str, ...]
 ) -> Fix:
     """Return a fix with its alternative: wider limits, and harmless changes of the object."""
-    holders = {steps[:-2] for steps in trials.lists}
-    names = {holder: name for holder in holders if (name := at(trials.object, (*holder, "name")))}
-    together = list(widenings)
-    for (steps, resource), text in trials.edits(harmless).items():
-        name = names.get(steps[:-2])
-        amount = ".".join(map(str, (*(steps[-1:] if name else steps), resource)))
-        setting = f"set {amount}{f' of {name}' if name and len(names) > 1 else ''} to {text}"
-        together.append(Step(setting, "", path_of((steps, resource)), text))
+    steps = (*widenings, *_describe_as_steps(trials, harmless))
     return replace(
         fix,
-        alternatives=tuple(step.text for step in together),
-        steps=tuple(together),
+        alternatives=tuple(step.text for step in steps),
+        steps=steps,
         alternative_quota_needs=needs,
         without_cuts=trials.verdict(harmless),
     )
 
 
-def _texts(advice: Mapping[str, Any], name: str) -> tuple[str, ...]:
+def _describe_as_steps(trials: Trials, changes: Amounts) -> list[Step]:
+    """Return an instruction for each edit, such as ``set limits.cpu of app to 2``."""
+    container_names = {}
+    for list_path in trials.lists:
+        container_path = list_path[:-2]
+        if name := at(trials.object, (*container_path, "name")):
+            container_names[container_path] = name
+
+    steps = []
+    for amount, text in trials.edits(changes).items():
+        list_path, resource = amount
+        name = container_names.get(list_path[:-2])
+        if not name:
+            label = ".".join(map(str, (*list_path, resource)))
+        elif len(container_names) > 1:
+            label = f"{side_of(amount)}.{resource} of {name}"
+        else:
+            label = f"{side_of(amount)}.{resource}"
+        steps.append(Step(f"set {label} to {text}", path=path_of(amount), after=text))
+    return steps
+
+
+def _distinct_texts(advice: Mapping[str, Any], name: str) -> tuple[str, ...]:
     return tuple(dict.fromkeys(advice.get(name, ())))
