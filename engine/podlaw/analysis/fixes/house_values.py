@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from podlaw.analysis.fixes.trials import Amount, Amounts, Trials, direction, path_of
+from podlaw.analysis.fixes.trials import Amount, Amounts, Trials, direction, path_of, values_by_path
 from podlaw.engine.verdict import Finding, Value, Verdict
 
 
@@ -11,16 +11,18 @@ def house_causes(trials: Trials) -> tuple[str, ...]:
     causes = []
     for finding in trials.rejections(trials.start):
         for amount, value in _house_values(trials, trials.start, finding):
-            rule, written = value.origin.rule, trials.written(amount)
-            what = f"{value.list}.{value.resource} of {value.subject}"
-            if value in trials.start.removed:
-                change = f"removes {what}"
-            else:
-                change = (
-                    f"changes {what} from {written} to {value.value}" if written else f"sets {what} to {value.value}"
-                )
-            causes += [f"house rule {rule.finding} {change} ({rule.place})"] if rule else []
+            if rule := value.origin.rule:
+                causes.append(f"house rule {rule.finding} {_describe_effect(trials, amount, value)} ({rule.place})")
     return tuple(dict.fromkeys(causes))
+
+
+def _describe_effect(trials: Trials, amount: Amount, value: Value) -> str:
+    label = f"{value.list}.{value.resource} of {value.subject}"
+    if value in trials.start.removed:
+        return f"removes {label}"
+    if written := trials.written(amount):
+        return f"changes {label} from {written} to {value.value}"
+    return f"sets {label} to {value.value}"
 
 
 def is_overruled(trials: Trials, changes: Amounts) -> bool:
@@ -28,19 +30,26 @@ def is_overruled(trials: Trials, changes: Amounts) -> bool:
     verdict = trials.verdict(changes)
     for finding in trials.rejections(verdict):
         wanted = finding.explanation.get("observed", "")
-        for amount, _ in _house_values(trials, verdict, finding) if wanted else ():
-            after = {value.path: value.value for value in trials.verdict(changes | {amount: wanted}).values}
+        if not wanted:
+            continue
+        for amount, _ in _house_values(trials, verdict, finding):
+            after = values_by_path(trials.verdict(changes | {amount: wanted}))
             if direction(wanted, after.get(path_of(amount), "")):
                 return True
     return False
 
 
 def _house_values(trials: Trials, verdict: Verdict, finding: Finding) -> Iterator[tuple[Amount, Value]]:
-    own = [value for value in (*verdict.values, *verdict.removed) if value.origin.rule and value.origin.rule.house]
-    if not own:
+    """Yield the amounts that a finding can be about, if a house rule has set or removed them."""
+    values = (*verdict.values, *verdict.removed)
+    by_path = {value.path: value for value in values if value.origin.rule and value.origin.rule.house}
+    if not by_path:
         return
     holder, resource = trials.group(finding)
-    by_path = {value.path: value for value in own}
-    for steps in (steps for steps in trials.lists if holder in (None, steps[:-1])):
-        if resource and (value := by_path.get(path_of((steps, resource)))):
-            yield (steps, resource), value
+    if not resource:
+        return
+
+    for steps in trials.lists:
+        amount = steps, resource
+        if holder in (None, steps[:-1]) and path_of(amount) in by_path:
+            yield amount, by_path[path_of(amount)]

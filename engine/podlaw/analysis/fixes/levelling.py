@@ -22,17 +22,25 @@ def level(amounts: Sequence[Quantity | None], total: Quantity, *, is_upper: bool
     Amounts above it are cut to it or, without ``is_upper``, those below it are raised; an absent amount becomes the
     level.
     """
-    known = sorted((one.exact for one in amounts if one is not None), reverse=not is_upper)
-    left, rest = total.exact, len(amounts)
-    for amount in known:
-        share = left / rest
-        if (amount > share) if is_upper else (amount < share):
+    present = sorted((amount.exact for amount in amounts if amount is not None), reverse=not is_upper)
+    remainder = total.exact
+    sharers = len(amounts)
+
+    # An amount that is within its share stays as it is, and the others share the remainder.
+    for amount in present:
+        share = remainder / sharers
+        must_move = amount > share if is_upper else amount < share
+        if must_move:
             break
-        left, rest = left - amount, rest - 1
-    return _text(left / rest, is_upper=is_upper) if rest and left > 0 else ""
+        remainder -= amount
+        sharers -= 1
+
+    if not sharers or remainder <= 0:
+        return ""
+    return _format_rounded(remainder / sharers, is_upper=is_upper)
 
 
-def _text(amount: Fraction, *, is_upper: bool) -> str:
+def _format_rounded(amount: Fraction, *, is_upper: bool) -> str:
     """Return a short text for roughly an amount: rounded down with ``is_upper``, else up; "" if nothing is left."""
     rounded = floor if is_upper else ceil
     for suffix, unit in _UNITS.items():

@@ -28,8 +28,7 @@ class FixRules:
     """The rules about fixes of a policy; the shipped ones if it has none."""
 
     def __init__(self, policy: Policy) -> None:
-        """Take the policy that rejects an object."""
-        self._policy = policy.parts.get(_FOLDER) or _shipped()
+        self._policy = policy.parts.get(_FOLDER) or _load_shipped_rules()
         self._cache = _CACHES.setdefault(self._policy, {}) if self._policy else {}
 
     def meant(self, resource: str, text: str) -> str:
@@ -39,36 +38,39 @@ class FixRules:
             return text
         quantity = None if quantity_of(text) is None else text
         written = {"resource": resource, "number": parts[1], "suffix": parts[2], "quantity": quantity}
-        meant = str(self._cached("fixSpelling", written=written).get("meantAmount", ""))
+        meant = str(self._ask_cached("fixSpelling", written=written).get("meantAmount", ""))
         return text if quantity_of(meant) is None else meant
 
     def harm(self, side: str, resource: str, direction: str) -> int:
         """Return the weight of a kind of change; 0 is harmless."""
         change = {"side": side, "resource": resource, "direction": direction}
-        return int(self._cached("fixHarm", change=change).get("harm", 0))
+        return int(self._ask_cached("fixHarm", change=change).get("harm", 0))
 
     def remedy(self, finding: Finding) -> str:
         """Return what to change in the object for a rejection: ``none``, its ``amount``, or ``any`` amount."""
-        return str(self._cached("fixCandidates", rejection={"name": finding.name}).get("remedy", "any"))
+        return str(self._ask_cached("fixCandidates", rejection={"name": finding.name}).get("remedy", "any"))
 
     def sources(self) -> Sequence[str]:
         """Return the fields of other objects whose amounts are worth trying."""
-        return tuple(self._cached("fixCandidates", rejection={"name": ""}).get("amountSources", ()))
+        return tuple(self._ask_cached("fixCandidates", rejection={"name": ""}).get("amountSources", ()))
 
     def targets(self, finding: Finding, verdict: Verdict) -> Sequence[Mapping[str, str]]:
         """Return the bounds that solve a rejection, with the roles of an explanation."""
         amount = next((value.value for value in verdict.values if value.path == finding.explanation.get("at")), None)
-        rejection = {**_rejection(finding), "amount": amount, "conclusions": dict(verdict.conclusions)}
+        rejection = {**_rejection_fact(finding), "amount": amount, "conclusions": dict(verdict.conclusions)}
         return finding.explanation, *self._ask("fixCandidates", rejection=rejection).get("targets", ())
 
     def advice(
         self, request: Request, rejections: Sequence[Finding], changes: list[dict[str, Any]], after: Verdict
     ) -> Mapping[str, Any]:
         """Return the conclusions about a fix; ``after`` is the verdict on the changed object."""
-        distinct = {
-            repr({**fact, "subject": "", "at": re.sub(r"\[\d+\]", "", fact.get("at", ""))}): fact
-            for fact in map(_rejection, rejections)
-        }
+        # Rejections that differ only in their container count once.
+        distinct = {}
+        for fact in map(_rejection_fact, rejections):
+            path_without_indices = re.sub(r"\[\d+\]", "", fact.get("at", ""))
+            key = repr({**fact, "subject": "", "at": path_without_indices})
+            distinct[key] = fact
+
         fix = {"changes": changes, "rejections": list(distinct.values()), "conclusions": dict(after.conclusions)}
         inputs = {name: request.inputs.get(name) for name in SURROUNDINGS}
         try:
@@ -79,7 +81,7 @@ class FixRules:
     def writing(self, edit: Mapping[str, Any]) -> Mapping[str, Any]:
         """Return the conclusions about a change of files; a copy of older rules leaves them to the shipped ones."""
         is_known = self._policy is not None and _WRITING in self._policy.outline.questions()
-        policy = self._policy if is_known else _shipped()
+        policy = self._policy if is_known else _load_shipped_rules()
         if policy is None:
             return {"objections": ["this installation has no rules about fixes"]}
         try:
@@ -92,7 +94,7 @@ class FixRules:
             return {}
         return self._policy.evaluate(Request(inputs, question=question)).conclusions
 
-    def _cached(self, question: str, **inputs: Any) -> Mapping[str, Any]:
+    def _ask_cached(self, question: str, **inputs: Any) -> Mapping[str, Any]:
         key = repr(inputs)
         conclusions = self._cache.get(key)
         if conclusions is None:
@@ -104,11 +106,11 @@ class FixRules:
         return conclusions
 
 
-def _rejection(finding: Finding) -> dict[str, str]:
+def _rejection_fact(finding: Finding) -> dict[str, str]:
     return {**finding.explanation, "name": finding.name}
 
 
 @cache
-def _shipped() -> Policy | None:
+def _load_shipped_rules() -> Policy | None:
     policy = shipped_policy()
     return policy.parts[_FOLDER] if policy else None

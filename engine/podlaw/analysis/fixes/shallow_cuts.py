@@ -7,7 +7,7 @@ from math import ceil, floor
 from typing import Final
 
 from podlaw.analysis.fixes.notation import in_units_of
-from podlaw.analysis.fixes.trials import Amount, Amounts, Trials, direction, path_of
+from podlaw.analysis.fixes.trials import Amount, Amounts, Trials, direction, path_of, resource_of, values_by_path
 from podlaw.engine.values.functions import quantity_of
 from podlaw.engine.values.quantity import Quantity, parse
 from podlaw.engine.values.resource_lists import product
@@ -28,52 +28,61 @@ def shallowest(trials: Trials, changes: Amounts) -> Amounts | None:
     groups: dict[object, list[Amount]] = defaultdict(list)
     for amount, text in changes.items():
         if direction(trials.effective(amount), text) in ("lower", "remove"):
-            groups[amount[1], quantity_of(text)].append(amount)
+            groups[resource_of(amount), quantity_of(text)].append(amount)
     if len(groups) > MAX_SINGLE:
         return None
-    singles = [[amount] for group in groups.values() for amount in group]
-    for group in (*groups.values(), *(singles if 1 < len(singles) <= MAX_SINGLE else ())):
-        changes = _raised(trials, changes, [amount for amount in group if amount in changes])
+
+    rounds = list(groups.values())
+    singles = [[amount] for group in rounds for amount in group]
+    if 1 < len(singles) <= MAX_SINGLE:
+        rounds += singles
+    for group in rounds:
+        changes = _take_back_cut(trials, changes, [amount for amount in group if amount in changes])
     return changes
 
 
-def _raised(trials: Trials, changes: Amounts, group: list[Amount]) -> Amounts:
+def _take_back_cut(trials: Trials, changes: Amounts, group: list[Amount]) -> Amounts:
     """Return the changes with some amounts at the highest common value that passes; none exceeds its old value."""
     if not group:
         return changes
     before = {amount: parse(trials.effective(amount)) for amount in group}
 
-    def at(level: Quantity) -> Amounts:
+    def cut_to(level: Quantity) -> Amounts:
         kept = {amount: text for amount, text in changes.items() if amount not in before}
         cut = (amount for amount in group if level < before[amount])
         return kept | {amount: in_units_of(level.text, [trials.effective(amount)]) for amount in cut}
 
     def passes(level: Quantity) -> bool:
-        return not trials.rejections(trials.verdict(at(level)))
+        return not trials.rejections(trials.verdict(cut_to(level)))
 
     top = max(before.values())
     if passes(top):
-        return at(top)
-    values = {value.path: value.value for value in trials.verdict(changes).values}
+        return cut_to(top)
+
+    values = values_by_path(trials.verdict(changes))
     present = quantity_of(changes[group[0]] or values.get(path_of(group[0]), ""))
-    halves = (scaled(top, Fraction(1, 2**times)) for times in range(1, _MAX_HALVINGS))
-    low = present if present is not None else next(filter(passes, halves), None)
+    low = present
+    if low is None:  # the cut removes the amount, but the bisection needs a value that passes
+        halves = (scaled(top, Fraction(1, 2**times)) for times in range(1, _MAX_HALVINGS))
+        low = next(filter(passes, halves), None)
     if low is None or low >= top:
         return changes
-    best = _highest(low, top, passes)
-    return changes if best == present else at(best)
+    best = _find_highest_passing(low, top, passes)
+    return changes if best == present else cut_to(best)
 
 
-def _highest(low: Quantity, top: Quantity, passes: Callable[[Quantity], bool]) -> Quantity:
+def _find_highest_passing(low: Quantity, top: Quantity, passes: Callable[[Quantity], bool]) -> Quantity:
     """Return the highest amount below ``top`` that passes, in its units; ``low`` passes, and ``top`` does not."""
     high = top.exact
     for unit in units_of(top):
-        passing, failing = floor(low.exact / unit.exact), ceil(high / unit.exact)
+        passing = floor(low.exact / unit.exact)
+        failing = ceil(high / unit.exact)
         for _ in range(_MAX_STEPS):
             if failing - passing <= 1:
                 break
             middle = (passing + failing) // 2
-            if passes(level := product(unit, middle)):
+            level = product(unit, middle)
+            if passes(level):
                 passing, low = middle, level
             else:
                 failing, high = middle, level.exact
