@@ -1,4 +1,8 @@
-"""Compares the answers before and after a change of files."""
+"""Compares the answers before and after a change of files, to find what the change makes worse.
+
+Start at ``find_harms``. Warnings need the most care: a rejected object uses no quota, so fixing it can reveal a warning
+that the fix did not cause. Such a warning is also compared with what the old input would get if it were admitted.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -12,6 +16,7 @@ from podlaw.answers.places import quota_of
 from podlaw.fixing.proposals import changes_of
 from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import steps_of
+from podlaw.manifests.notices import Notice
 from podlaw.manifests.subjects import CLAIM, POD, Subject
 from podlaw.messages.topics import NO_ROOM, topic_of
 from podlaw.repositories.units import PLAIN
@@ -22,7 +27,7 @@ Observe = Callable[[Iterable[Answer]], Iterable[Answer]]
 
 
 class Key(NamedTuple):
-    """Identifies an object across runs. ``number`` counts the objects that share the other fields."""
+    """Identifies an object across runs. ``number`` tells apart, from 0, the objects that share the other fields."""
 
     unit: str
     title: str
@@ -36,11 +41,11 @@ class Run:
     def __init__(self, documents: Documents, evaluate: Callable[[Observe], Iterable[Answer]]) -> None:
         """``evaluate`` returns the answers in the order of the documents, and may be called again."""
         self.documents = documents
-        self.answers = _index_answers(evaluate(iter))
+        self.answers = _index_answers(evaluate(_leave_unchanged))
         self._evaluate = evaluate
 
     def evaluate_as_admitted(self, verdicts: Mapping[Key, pb.Verdict]) -> dict[Key, Answer]:
-        """Return the answers with these verdicts counted in their namespaces, since a rejection hides warnings."""
+        """Evaluate again, as if the objects with these keys were admitted with the amounts in their ``verdicts``."""
 
         def substitute(singles: Iterable[Answer]) -> Iterator[Answer]:
             for key, answer in _index_answers(singles).items():
@@ -50,7 +55,7 @@ class Run:
 
     @cached_property
     def objects(self) -> dict[Key, Subject]:
-        """The objects of all kinds; their keys have kinds instead of titles."""
+        """All objects, including those without an answer. Here, the ``title`` of a key is the object's kind."""
         objects = {}
         seen: Counter[tuple[str, str, str]] = Counter()
         for part in self.documents.parts:
@@ -82,14 +87,20 @@ class Run:
         """Return the keys of the answers about the Pods and claims of an object."""
         owner = self.objects[key]
         in_file = self._by_source[key.unit, id(owner.source)]
-        return [key for key in in_file if self.answers[key].subject.path[: len(owner.path)] == owner.path]
+        depth = len(owner.path)
+        return [candidate for candidate in in_file if self.answers[candidate].subject.path[:depth] == owner.path]
 
     @cached_property
     def _by_source(self) -> dict[tuple[str, int], list[Key]]:
+        """The keys of the answers, by their unit and the ``id`` of their source."""
         keys = defaultdict(list)
         for key, answer in self.answers.items():
             keys[key.unit, id(answer.subject.source)].append(key)
         return keys
+
+
+def _leave_unchanged(answers: Iterable[Answer]) -> Iterator[Answer]:
+    return iter(answers)
 
 
 def _index_answers(answers: Iterable[Answer]) -> dict[Key, Answer]:
@@ -112,24 +123,34 @@ def find_harms(before: Run, after: Run, rules: FixRules) -> Iterator[tuple[Key |
     if after.documents.errors:
         yield None, f"the input could not be read: {after.documents.errors[0]}"
 
-    old_notices = Counter((notice.unit, notice.file) for notice in before.documents.unchecked)
-    for notice in after.documents.unchecked:
-        old_notices[notice.unit, notice.file] -= 1
-        if old_notices[notice.unit, notice.file] < 0:
-            yield None, f"{notice.label} would not be checked"
+    for notice in _find_newly_unchecked(before.documents, after.documents):
+        yield None, f"{notice.label} would not be checked"
 
     for key, old in before.answers.items():
-        if key not in after.answers and old.verdict is not None and old.verdict.values:
+        if key not in after.answers and _has_amounts(old):
             yield key, f"{old.label} would be gone"
     yield from _find_worse_answers(before, after, rules)
 
 
+def _find_newly_unchecked(before: Documents, after: Documents) -> Iterator[Notice]:
+    """Yield the notices that a file has beyond the number that it had before."""
+    unmatched = Counter((notice.unit, notice.file) for notice in before.unchecked)
+    for notice in after.unchecked:
+        if unmatched[notice.unit, notice.file]:
+            unmatched[notice.unit, notice.file] -= 1
+        else:
+            yield notice
+
+
 def _find_worse_answers(before: Run, after: Run, rules: FixRules) -> Iterator[tuple[Key, str]]:
-    @cache
+    """Yield the rejections and warnings that a change causes, and the objects that it leaves without a verdict."""
+
+    @cache  # it evaluates the whole input, so it runs only if a warning needs it
     def answers_if_admitted() -> dict[Key, Answer]:
         return before.evaluate_as_admitted(dict(_verdicts_as_meant(before, after, rules)))
 
     for key, new in after.answers.items():
+        # An object that the change creates is compared with an answer without findings.
         old = before.answers.get(key) or Answer(new.subject, [], pb.Verdict(allowed=True))
         for finding in new.refusals:
             if _is_worse(finding, old):
@@ -138,12 +159,37 @@ def _find_worse_answers(before: Run, after: Run, rules: FixRules) -> Iterator[tu
         if new.verdict is None and (old.verdict is not None or old.subject.value != new.subject.value):
             yield key, f"{new.label} would change, and cannot be checked"
 
-        for finding in new.warnings:
-            if not _is_new_warning(finding, old, baseline=old):
-                continue
-            # A warning that the rejection only hid is not the fault of the fix.
-            if _takes_room(finding, old) or _is_new_warning(finding, old, answers_if_admitted().get(key, old)):
-                yield key, f"{new.label} would get a warning: {finding.summary}"
+        for warning in new.warnings:
+            if _is_caused_by_change(warning, key, old, answers_if_admitted):
+                yield key, f"{new.label} would get a warning: {warning.summary}"
+
+
+def _is_caused_by_change(
+    warning: pb.Finding, key: Key, old: Answer, answers_if_admitted: Callable[[], dict[Key, Answer]]
+) -> bool:
+    """Whether the change is to blame for a warning about an object, whose answer before the change was ``old``."""
+    if _has_misspelt_amount(old) and not quota_of(old, warning):
+        return False  # the misspelling only hid the warning
+
+    is_being_fixed = bool(changes_of(old))
+    if not _is_new_warning(warning, old, may_grow=is_being_fixed):
+        return False
+    if _takes_room(warning, old):
+        return True
+
+    # A warning that the rejection only hid is not the fault of the fix.
+    old_if_admitted = answers_if_admitted().get(key, old)
+    return _is_new_warning(warning, old_if_admitted, may_grow=is_being_fixed)
+
+
+def _has_amounts(answer: Answer) -> bool:
+    """Whether an object has requests or limits that could be read."""
+    return answer.verdict is not None and bool(answer.verdict.values)
+
+
+def _has_misspelt_amount(answer: Answer) -> bool:
+    """Whether an object has a fix although none of its amounts was read, which is the sign of a misspelt one."""
+    return answer.verdict is not None and bool(changes_of(answer)) and not _has_amounts(answer)
 
 
 def _takes_room(warning: pb.Finding, old: Answer) -> bool:
@@ -154,26 +200,30 @@ def _takes_room(warning: pb.Finding, old: Answer) -> bool:
 def _verdicts_as_meant(before: Run, after: Run, rules: FixRules) -> Iterator[tuple[Key, pb.Verdict]]:
     """Yield the objects that a change gets admitted, each with a verdict on the amounts that its author meant."""
     for key, old in before.answers.items():
+        if old.verdict is None or not changes_of(old):
+            continue  # it had no fix
         new = after.answers.get(key)
-        if old.verdict is None or not changes_of(old) or new is None or new.verdict is None or new.refused:
-            continue
-        if old.verdict.values:
+        if new is None or new.verdict is None or new.refused:
+            continue  # the change does not get it admitted
+
+        if _has_amounts(old):
             yield key, old.verdict
-        elif all(rules.meant(str(steps_of(fix.path)[-1]), fix.before) == fix.after for fix in changes_of(old)):
+        elif all(_only_corrects_spelling(change, rules) for change in changes_of(old)):
             yield key, new.verdict
 
 
-def _is_new_warning(warning: pb.Finding, old: Answer, baseline: Answer) -> bool:
-    """Whether a warning says more than the findings in ``baseline``. ``old`` is the real answer before the change."""
-    was_unreadable = old.verdict is not None and changes_of(old) and not old.verdict.values
-    if was_unreadable and not quota_of(old, warning):
-        return False  # a misspelt amount only hid it
+def _only_corrects_spelling(change: pb.Change, rules: FixRules) -> bool:
+    resource = str(steps_of(change.path)[-1])
+    return rules.meant(resource, change.before) == change.after
 
-    namesakes = (finding for finding in baseline.findings if finding.name == warning.name)
-    known_concerns = {concern for finding in namesakes for concern in _concerns(finding)}
+
+def _is_new_warning(warning: pb.Finding, baseline: Answer, *, may_grow: bool) -> bool:
+    """Whether a warning says more than ``baseline``. With ``may_grow``, a larger amount alone does not count."""
+    with_same_name = (finding for finding in baseline.findings if finding.name == warning.name)
+    known_concerns = {concern for finding in with_same_name for concern in _concerns(finding)}
     if _concerns(warning) - known_concerns:
         return True
-    return not changes_of(old) and _is_worse(warning, baseline)
+    return not may_grow and _is_worse(warning, baseline)
 
 
 def _concerns(finding: pb.Finding) -> set[str]:
@@ -197,6 +247,11 @@ def _is_worse(finding: pb.Finding, old: Answer) -> bool:
     """Whether a finding is new, or asks for more of a quota, or is further above its bound."""
     now = finding.explanation
     earlier = _similar_explanations(finding, old)
+    if not earlier:
+        return True
+
     if quota_of(old, finding):
         return all(size_of(now.at_least) > size_of(before.at_least) for before in earlier)
-    return all(now.at_most and size_of(now.observed) > size_of(before.observed) for before in earlier)
+    if not now.at_most:  # there is no upper bound
+        return False
+    return all(size_of(now.observed) > size_of(before.observed) for before in earlier)
