@@ -1,4 +1,8 @@
-"""Lets limits, Namespaces and classes apply outside of the unit that defines them."""
+"""Lets limits, Namespaces and classes apply outside of the unit that defines them.
+
+Gaps are passed on with them. A *gap* says that a namespace may have limits that were not applied, for example because a
+file could not be read. The objects in that namespace then cannot count as admitted.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
@@ -15,7 +19,10 @@ from podlaw.repositories.clusters import are_apart
 
 
 class Shared:
-    """What one unit gives to others; an object of their own with the same name replaces it."""
+    """The limits, Namespaces and classes that one unit, the owner, shares with other units.
+
+    A unit that has its own object with the same name keeps that one.
+    """
 
     def __init__(
         self, owner: Documents, objects: Iterable[Subject], errors: Sequence[str], gaps: Iterable[Gap]
@@ -36,31 +43,41 @@ class Shared:
 
     @property
     def places(self) -> set[str]:
-        """The places of its objects."""
+        """Where the shared objects are defined."""
         return {subject.place for subjects in self._by_namespace.values() for subject in subjects}
 
     def give(self, unit: Documents) -> None:
-        """Add what applies to the namespaces of a unit."""
-        state = unit.state
-        used = unit.used_namespaces | {EVERYWHERE}
-        namespaces = used.union(subject.namespace for subject in state.objects)
-
-        # What is added first wins, so the objects for all namespaces come last.
-        for namespace in sorted(namespaces, key=lambda name: name == EVERYWHERE):
-            for subject in self._by_namespace.get(namespace, ()):
-                if subject.kind == QUOTA and namespace == EVERYWHERE:  # each namespace has its own usage
-                    _add_quota_to_each(state, subject, sorted(namespaces - {EVERYWHERE}))
-                else:
-                    state.add_stored(subject)
-                if namespace in used:
-                    self._owner.shared.add(subject.place)
+        """Add to a unit the shared objects and the gaps that apply to its namespaces."""
+        with_workloads = unit.used_namespaces
+        with_objects = {subject.namespace for subject in unit.state.objects}
+        self._add_objects(unit.state, (with_workloads | with_objects) - {EVERYWHERE})
+        self._mark_as_used(with_workloads)
 
         _pass_gaps(self._state, unit)
         if self._has_errors:
-            state.add_gap(LIMIT_RANGE, AFTER_ERROR)
+            unit.state.add_gap(LIMIT_RANGE, AFTER_ERROR)
+
+    def _add_objects(self, state: ClusterState, namespaces: set[str]) -> None:
+        for namespace in namespaces:
+            for subject in self._by_namespace.get(namespace, ()):
+                state.add_stored(subject)
+
+        # What is added first wins, so the objects for all namespaces come last.
+        for subject in self._by_namespace.get(EVERYWHERE, ()):
+            if subject.kind == QUOTA:
+                _add_quota_to_each(state, subject, sorted(namespaces))
+            else:
+                state.add_stored(subject)
+
+    def _mark_as_used(self, namespaces: set[str]) -> None:
+        """Keep the owner from reporting as unused the limits that apply to these namespaces."""
+        for namespace in (*namespaces, EVERYWHERE):
+            for subject in self._by_namespace.get(namespace, ()):
+                self._owner.shared.add(subject.place)
 
 
 def _add_quota_to_each(state: ClusterState, quota: Subject, namespaces: Iterable[str]) -> None:
+    """Give each namespace a copy of a quota, because each has its own usage."""
     if not isinstance(quota.value.get("metadata"), dict):
         return  # its own answer reports the error
     for namespace in namespaces:
@@ -69,10 +86,10 @@ def _add_quota_to_each(state: ClusterState, quota: Subject, namespaces: Iterable
 
 
 def give_outer_limits(original: Documents, variant: Documents) -> None:
-    """Give a variant of a chart the limits that its unit has from elsewhere."""
-    rendered = {id(subject.source) for subject in original.subjects if subject.source and subject.source.origin}
+    """Copy to another rendering of a chart the limits of the original that the chart did not render itself."""
+    rendered_ids = {id(subject.source) for subject in original.subjects if subject.source and subject.source.origin}
     for limit in chain(*original.limit_ranges.values(), *original.quotas.values()):
-        if id(limit.source) not in rendered:
+        if id(limit.source) not in rendered_ids:
             variant.state.add_stored(limit)
 
 
@@ -81,14 +98,17 @@ def pass_outside_gaps(units: Sequence[Documents], unlisted: Sequence[Documents])
 
     These are the gaps of plain and unlisted files, and those that apply to nothing in their own unit.
     """
-    gaps = [(part, gap) for part in (units[0], *unlisted) for gap in part.gaps]
-    gaps += ((unit, gap) for unit in units[1:] for gap in unit.gaps if not _is_for_own_objects(gap, unit))
+    plain_unit, *other_units = units
+    gaps = [(owner, gap) for owner in (plain_unit, *unlisted) for gap in owner.gaps]
+    for owner in other_units:
+        gaps.extend((owner, gap) for gap in owner.gaps if not _is_for_own_objects(gap, owner))
 
     # Units in the same clusters get the same gaps, so these are collected only once.
     by_clusters: dict[frozenset[str], ClusterState] = {}
     for unit in units:
         if unit.clusters not in by_clusters:
-            by_clusters[unit.clusters] = _state_with_gaps(gap for owner, gap in gaps if not are_apart(owner, unit))
+            relevant_gaps = (gap for owner, gap in gaps if not are_apart(owner, unit))
+            by_clusters[unit.clusters] = _state_with_gaps(relevant_gaps)
         _pass_gaps(by_clusters[unit.clusters], unit)
 
 
@@ -105,6 +125,7 @@ def _state_with_gaps(gaps: Iterable[Gap]) -> ClusterState:
 
 
 def _pass_gaps(outside: ClusterState, unit: Documents) -> None:
+    """Copy gaps to those namespaces of a unit that have Pods or claims, and no gap yet."""
     reasons = {name: outside.gap_in(name) for name in unit.used_namespaces if not unit.state.gap_in(name)}
     for namespace, reason in reasons.items():
         if reason:
