@@ -1,4 +1,9 @@
-"""Variations of rules: copies with one change that a test should notice."""
+"""Variations of rules: copies with one change that a test should notice.
+
+A rule is a tree of frozen dataclasses and tuples. ``_vary`` walks down it, and the functions in ``VARIED`` change
+single nodes, such as ``a < b`` to ``a <= b``. On the way back up, each parent is copied with the changed child in it,
+so that ``Variation.becomes`` grows from that node to the whole rule.
+"""
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -13,8 +18,11 @@ from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.rule_tree import Binding, Case, Definition, Rule
 
 FLIPPED: Final = {"<": "<=", "<=": "<", ">": ">=", ">=": ">", "=": "!=", "!=": "="}
+"""What each comparison becomes: one that gives the other result if both sides are equal."""
 SWAPPED: Final = {"absent": "present", "present": "absent"}
+"""The opposites of the tests `is absent` and `is present`."""
 KEPT: Final = {"first": "last", "last": "first"}
+"""The opposites of `keep: first` and `keep: last` in a conclusion."""
 LEFT_ALONE: Final = frozenset(
     (
         *("about", "examples", "exceptions", "explain", "given", "given_at", "labels", "named", "on"),
@@ -24,6 +32,7 @@ LEFT_ALONE: Final = frozenset(
 """Fields that do not affect what a rule does (`explain` only adds details to a message), or are varied elsewhere."""
 
 _AMOUNT: Final = re.compile(r"(-?)([0-9]+)((?:\.[0-9]+)?[A-Za-z]*)")
+"""The sign, the whole part and the rest of an amount: ``-``, ``1`` and ``.5Gi``."""
 
 _Item = TypeVar("_Item")
 
@@ -33,7 +42,7 @@ Neighbours = Mapping[tuple[Place, str], tuple[str, ...]]
 
 @dataclass(frozen=True, slots=True)
 class Variation:
-    """One change: its type, its place, its description, and the changed part."""
+    """One change. ``change`` describes it for the author, and ``becomes`` is the changed copy of what was varied."""
 
     kind: str
     place: Place
@@ -44,8 +53,11 @@ class Variation:
 def of_rule(rule: Rule, neighbours: Neighbours) -> Iterator[Variation]:
     """Yield the variations of a rule, except for its version range."""
     # The named values are varied separately, to skip those that only explanations use.
-    for variation in _vary(replace(rule, lets=()), neighbours):
-        yield replace(variation, becomes=replace(variation.becomes, lets=rule.lets))
+    without_lets = replace(rule, lets=())
+    for variation in _vary(without_lets, neighbours):
+        changed_rule = replace(variation.becomes, lets=rule.lets)
+        yield replace(variation, becomes=changed_rule)
+
     yield from _vary_lets(rule, neighbours)
     if len(rule.cases) > 1:
         yield from _vary_cases(rule)
@@ -98,7 +110,8 @@ def _vary_lets(rule: Rule, neighbours: Neighbours) -> Iterator[Variation]:
         if name in needed:
             for variation in _vary(expression, neighbours):
                 lets = splice(rule.lets, index, (name, variation.becomes))
-                yield replace(variation, becomes=replace(rule, lets=lets))
+                changed_rule = replace(rule, lets=lets)
+                yield replace(variation, becomes=changed_rule)
 
 
 def _vary_cases(rule: Rule) -> Iterator[Variation]:
@@ -128,6 +141,7 @@ def _vary(node: Any, neighbours: Neighbours) -> Iterator[Variation]:
 
 
 def _vary_fields(node: Any, neighbours: Neighbours) -> Iterator[Variation]:
+    """Yield every copy of a dataclass in which something inside one field is changed."""
     for field in fields(node):
         if field.name in LEFT_ALONE:
             continue
@@ -149,25 +163,44 @@ def _flip_comparison(tree: Tree, _: Neighbours) -> Iterator[Variation]:
     """Change the operator of a comparison or test; negate one that has no counterpart, such as ``in``."""
     if tree.form not in ("compare", "test"):
         return
-    left = tree.parts[0].written
-    is_negated = tree.written.endswith(f" is not {tree.word}") or tree.written.startswith(f"{left} not in ")
-
     if tree.word in FLIPPED:
-        word = FLIPPED[tree.word]
-        left_end = tree.written.index(left) + len(left)  # the left side may contain the same operator
-        written = tree.written[:left_end] + tree.written[left_end:].replace(tree.word, word, 1)
-        yield _rewrite("comparison", tree, written, word=word)
+        yield _flip_operator(tree)
     elif tree.word in SWAPPED:
-        word = SWAPPED[tree.word]
-        negation = "not " if is_negated else ""
-        yield _rewrite("comparison", tree, f"{left} is {negation}{word}", word=word)
+        yield _swap_presence_test(tree)
     else:
-        negation = "" if is_negated else "not "
-        if tree.form == "compare":
-            written = f"{left} {negation}in {tree.parts[1].written}"
-        else:
-            written = f"{left} is {negation}{tree.word}"
-        yield _rewrite("comparison", tree, written, form="not", word="not", parts=(tree,))
+        yield _negate(tree)
+
+
+def _flip_operator(tree: Tree) -> Variation:
+    """Turn ``a < b`` into ``a <= b``, for example."""
+    operator = FLIPPED[tree.word]
+    left = tree.parts[0].written
+    left_end = tree.written.index(left) + len(left)  # the left side may contain the same operator
+    written = tree.written[:left_end] + tree.written[left_end:].replace(tree.word, operator, 1)
+    return _rewrite("comparison", tree, written, word=operator)
+
+
+def _swap_presence_test(tree: Tree) -> Variation:
+    """Turn ``a is absent`` into ``a is present``, or the reverse."""
+    opposite = SWAPPED[tree.word]
+    negation = "not " if _is_written_with_not(tree) else ""
+    return _rewrite("comparison", tree, f"{tree.parts[0].written} is {negation}{opposite}", word=opposite)
+
+
+def _negate(tree: Tree) -> Variation:
+    """Wrap a comparison or test in ``not``. Its text gains that word, or loses it."""
+    left = tree.parts[0].written
+    negation = "" if _is_written_with_not(tree) else "not "
+    if tree.form == "compare":
+        written = f"{left} {negation}in {tree.parts[1].written}"
+    else:
+        written = f"{left} is {negation}{tree.word}"
+    return _rewrite("comparison", tree, written, form="not", word="not", parts=(tree,))
+
+
+def _is_written_with_not(tree: Tree) -> bool:
+    left = tree.parts[0].written
+    return tree.written.endswith(f" is not {tree.word}") or tree.written.startswith(f"{left} not in ")
 
 
 def _swap_amount(tree: Tree, neighbours: Neighbours) -> Iterator[Variation]:
@@ -212,3 +245,4 @@ VARIED: Final[dict[type, tuple[Vary, ...]]] = {
     Tree: (_flip_comparison, _swap_amount, _change_constant),
     Conclude: (_flip_keep,),
 }
+"""For each type of node, the functions that change the node itself, as opposed to its children."""
