@@ -15,26 +15,39 @@ def error_lines(answers: Sequence[Answer], style: Style) -> Iterator[str]:
     failed = [answer for answer in answers if answer.verdict is None]
     failed.sort(key=lambda answer: answer.subject.kind not in LIMITING)
 
-    errors_of_limits: set[str] = set()
+    shown_limit_errors: set[str] = set()
     affected = []
     for answer in failed:
-        new_errors = [error for error in answer.error_texts if error not in errors_of_limits]
-        path_by_error = {error_text(path, text): path for path, text in answer.errors}
-        for error, path in path_by_error.items():
-            if path.startswith(("limitRanges", "resourceQuotas")):
-                errors_of_limits.add(error)
-        if not new_errors:
+        new_errors = [error for error in answer.error_texts if error not in shown_limit_errors]
+        if new_errors:
+            yield from _object_error_lines(answer, new_errors, style)
+        else:
             affected.append(answer)
-            continue
-
-        yield style.heading("error", answer.label, answer.subject.place)
-        for error in new_errors:
-            if answer.subject.unchecked and path_by_error[error].endswith(".apiVersion"):
-                yield from style.paragraph(f"not checked: {answer.subject.unchecked}", 2)
-            else:
-                yield from style.paragraph(error, 2)
+        shown_limit_errors.update(_errors_in_limits(answer))
 
     yield from affected_lines("error", affected, "not checked: correct the limits above first", style)
+
+
+def _object_error_lines(answer: Answer, errors: Sequence[str], style: Style) -> Iterator[str]:
+    """Yield the heading of an object, and these errors of it."""
+    paths = _paths_by_error(answer)
+    yield style.heading("error", answer.label, answer.subject.place)
+    for error in errors:
+        if answer.subject.unchecked and paths[error].endswith(".apiVersion"):
+            yield from style.paragraph(f"not checked: {answer.subject.unchecked}", 2)
+        else:
+            yield from style.paragraph(error, 2)
+
+
+def _errors_in_limits(answer: Answer) -> Iterator[str]:
+    """Yield the errors of an answer that are in a LimitRange or ResourceQuota."""
+    for error, path in _paths_by_error(answer).items():
+        if path.startswith(("limitRanges", "resourceQuotas")):
+            yield error
+
+
+def _paths_by_error(answer: Answer) -> dict[str, str]:
+    return {error_text(path, text): path for path, text in answer.errors}
 
 
 def misnamed_resources(answer: Answer) -> set[str]:
@@ -59,10 +72,12 @@ def split_rejections(rejected: Sequence[Answer]) -> tuple[list[Answer], list[Ans
 
 
 def _suffers_from_typo(answer: Answer, misnamed_by_place: dict[str, set[str]]) -> bool:
-    misnamed = {name for limit in answer.limit_ranges for name in misnamed_by_place.get(limit.place, ())}
+    """Whether a rejection may come from a LimitRange with a typo in the name of a resource or of a field."""
+    invalid_resources = {name for limit in answer.limit_ranges for name in misnamed_by_place.get(limit.place, ())}
+    # `unknown_resources` come from variables, which are no typos.
     misspelt_limits = {limit.name for limit in answer.limit_ranges if limit.unchecked and not limit.unknown_resources}
     for cause in causes_of(answer):
-        if cause.explanation.resource in misnamed:
+        if cause.explanation.resource in invalid_resources:
             return True
         # An amount may be missing only because its default is misspelt.
         if cause.explanation.limit_range in misspelt_limits and not cause.explanation.observed:

@@ -1,4 +1,7 @@
-"""The lines about units, such as charts and overlays: the outcomes in each, and why some could not be rendered."""
+"""The lines about units, such as charts and overlays: the outcomes in each, and why some could not be rendered.
+
+Unless ``detail`` (the level of ``-v``) is set, a list is cut after ``MAX_UNITS`` entries or ``room`` rows.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
@@ -36,22 +39,12 @@ def unit_lines(
 
 
 def _unit_rows(answers: list[Answer], documents: Documents) -> Iterator[_UnitRow]:
-    """Yield a row for each unit that has more than valid limits."""
+    """Yield a row for each unit with something to count. Valid LimitRanges and ResourceQuotas are not counted."""
     if not documents.units:
         return
 
-    answers_by_unit: dict[str, list[Answer]] = defaultdict(list)
-    ids_without_unit = left_open_by_neighbours(answers, documents)
-    for answer in answers:
-        if id(answer) not in ids_without_unit:
-            answers_by_unit[answer.unit].append(answer)
-
-    # A unit of which nothing was rendered is left to `failure_lines`.
-    notices_by_unit: dict[str, list[Notice]] = defaultdict(list)
-    for notice in documents.unchecked:
-        if notice.name != NOT_RENDERED or notice.unit in answers_by_unit:
-            notices_by_unit[notice.unit].append(notice)
-
+    answers_by_unit = _group_answers(answers, documents)
+    notices_by_unit = _group_notices(documents.unchecked, answered_units=set(answers_by_unit))
     units_with_input_warnings = {notice.unit for notice in input_warnings(documents)}
     for unit in {*answers_by_unit, *notices_by_unit}:
         tally = Tally.of(answers_by_unit[unit], notices_by_unit[unit])
@@ -60,6 +53,25 @@ def _unit_rows(answers: list[Answer], documents: Documents) -> Iterator[_UnitRow
                 tally, answers_by_unit[unit], documents, has_input_warning=unit in units_with_input_warnings
             )
             yield _UnitRow(sign, unit, counts)
+
+
+def _group_answers(answers: list[Answer], documents: Documents) -> defaultdict[str, list[Answer]]:
+    """Group answers by unit. A quota that is not checked only because of other units does not count against its own."""
+    skipped_ids = left_open_by_neighbours(answers, documents)
+    by_unit = defaultdict(list)
+    for answer in answers:
+        if id(answer) not in skipped_ids:
+            by_unit[answer.unit].append(answer)
+    return by_unit
+
+
+def _group_notices(notices: Iterable[Notice], answered_units: set[str]) -> defaultdict[str, list[Notice]]:
+    """Group notices by unit. A unit of which nothing was rendered is left to ``failure_lines``."""
+    by_unit = defaultdict(list)
+    for notice in notices:
+        if notice.name != NOT_RENDERED or notice.unit in answered_units:
+            by_unit[notice.unit].append(notice)
+    return by_unit
 
 
 def _describe_counts(tally: Tally) -> str:
@@ -91,7 +103,7 @@ def failure_lines(documents: Documents, style: Style, detail: int, room: int | N
         reason = _short_reason(first) if is_grouped else first.text
         lines = list(style.paragraph(f"{first.label}{and_more(len(others))}: not checked: {reason}", 2))
         lines[0] = style.sign("error") + lines[0][1:]  # the sign replaces the first space of the indentation
-        blocks.append(Block(lines, len(others) + 1))
+        blocks.append(Block(lines, size=len(others) + 1))
     return fitted(blocks, detail, MAX_UNITS, room, "unit")
 
 
