@@ -46,9 +46,13 @@ def run(options: argparse.Namespace) -> int:
 
     if documents is not None:
         write_errors(unchecked_texts(documents))
-        if documents.errors:
-            return 2
-    return 1 if exceptions and options.within is not None else 0
+    return _exit_status(exceptions, documents, options.within)
+
+
+def _exit_status(exceptions: _Exceptions, documents: Documents | None, within: int | None) -> int:
+    if documents is not None and documents.errors:
+        return 2
+    return 1 if exceptions and within is not None else 0
 
 
 def _find_exceptions(tree: PolicyTree, today: date, within: int | None) -> _Exceptions:

@@ -7,7 +7,7 @@ import sys
 from collections.abc import Iterator
 from fractions import Fraction
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from podlaw.authoring.expression_trial import ExpressionTrial, NoValueError, Result, Source
 from podlaw.cli.evaluation import readable
@@ -25,6 +25,17 @@ from podlaw.v1 import policy_pb2 as pb
 
 _READS_CONTAINER: Final = re.compile(r"(?<![\w.])container\.")
 _EVALUATION_ERRORS: Final = (RequestError, NoValueError, EvaluationFault)
+
+
+class _MissingInputError(Exception):
+    """The expression reads an input that no manifest provides."""
+
+
+class _ObjectResult(NamedTuple):
+    """The lines with the values of the expression for one object, or with its error."""
+
+    lines: list[str]
+    has_error: bool
 
 
 def run(options: argparse.Namespace) -> int:
@@ -49,12 +60,14 @@ def run(options: argparse.Namespace) -> int:
     try:
         trial = ExpressionTrial(policy, minor, expression, loops)
         if documents is None:
-            return _try_without_objects(trial)
-        return _try_on_objects(trial, documents)
+            sys.stdout.writelines(f"{line}\n" for line in _try_without_objects(trial))
+            return 0
+        results = _try_on_objects(trial, documents)
+        return _exit_status(results, documents)
     except PolicyError as error:
         _print_problems(error, folder, expression, [source for _, source in loops])
         return 1
-    except _EVALUATION_ERRORS as error:
+    except (_MissingInputError, *_EVALUATION_ERRORS) as error:
         write_errors([str(error)])
         return 2
 
@@ -67,35 +80,49 @@ def _print_problems(error: PolicyError, folder: Path, expression: Source, loops:
         sys.stderr.write("To name each container, add: --for-each 'container: pod.allContainers'\n")
 
 
-def _try_without_objects(trial: ExpressionTrial) -> int:
+def _try_without_objects(trial: ExpressionTrial) -> Iterator[str]:
+    """Return the lines with the values of an expression that reads no object."""
     if trial.needs:
-        write_errors([f"the expression reads {_format_needed_inputs(trial)}: name manifests with -f"])
-        return 2
-    sys.stdout.writelines(f"{line}\n" for line in _result_lines(trial, trial.results(Request({}))))
-    return 0
+        raise _MissingInputError(f"the expression reads {_format_needed_inputs(trial)}: name manifests with -f")
+    return _result_lines(trial, trial.results(Request({})))
 
 
-def _try_on_objects(trial: ExpressionTrial, documents: Documents) -> int:
-    """Print the value for each object that has what the expression reads; return the exit status."""
+def _try_on_objects(trial: ExpressionTrial, documents: Documents) -> list[_ObjectResult]:
+    """Show each result as soon as it is known, and return all. At least one object must suit the expression."""
     style = Style.of(sys.stdout)
-    is_matched = False
-    has_error = bool(documents.errors)
+    results = []
     for subject, inputs, gap in _matching_objects(trial, documents):
-        is_matched = True
-        sys.stdout.write(f"{style.painted(printable(subject.title), 'bold')}  {printable(subject.place)}\n")
-        try:
-            lines = list(_result_lines(trial, _evaluate(trial, subject, inputs)))
-        except _EVALUATION_ERRORS as error:
-            lines = [printable(f"no value: {error}")]
-            has_error = True
-        sys.stdout.writelines(f"  {line}\n" for line in lines)
-        if gap:
-            sys.stdout.writelines(f"{line}\n" for line in style.paragraph(f"may be wrong: {gap}", 2, 2))
+        _print_heading(subject, style)
+        result = _try_on_object(trial, subject, inputs)
+        _print_result(result, gap, style)
+        results.append(result)
 
-    if not is_matched:
-        write_errors([f"the expression reads {_format_needed_inputs(trial)}, which the manifests do not have"])
-        return 2
-    return 2 if has_error else 0
+    if not results:
+        needed = _format_needed_inputs(trial)
+        raise _MissingInputError(f"the expression reads {needed}, which the manifests do not have")
+    return results
+
+
+def _try_on_object(trial: ExpressionTrial, subject: Subject, inputs: dict[str, Any]) -> _ObjectResult:
+    try:
+        lines = list(_result_lines(trial, _evaluate(trial, subject, inputs)))
+    except _EVALUATION_ERRORS as error:
+        return _ObjectResult([printable(f"no value: {error}")], has_error=True)
+    return _ObjectResult(lines, has_error=False)
+
+
+def _print_heading(subject: Subject, style: Style) -> None:
+    sys.stdout.write(f"{style.painted(printable(subject.title), 'bold')}  {printable(subject.place)}\n")
+
+
+def _print_result(result: _ObjectResult, gap: str, style: Style) -> None:
+    sys.stdout.writelines(f"  {line}\n" for line in result.lines)
+    if gap:
+        sys.stdout.writelines(f"{line}\n" for line in style.paragraph(f"may be wrong: {gap}", 2, 2))
+
+
+def _exit_status(results: list[_ObjectResult], documents: Documents) -> int:
+    return 2 if documents.errors or any(result.has_error for result in results) else 0
 
 
 def _matching_objects(trial: ExpressionTrial, documents: Documents) -> Iterator[tuple[Subject, dict[str, Any], str]]:
