@@ -1,8 +1,18 @@
 """Computes the entries of a lock file.
 
-A folder counts *as written*, so that no change of the shipped rules affects its lock. Locks from before 0.7.0 have its
-rule sets *as merged* with the shipped ones, where clashing names have a prefix, and copied definitions are left out.
-Both ways give the same lock for a folder that merging does not change. Locks are stored, so neither way may change.
+A lock shows when rules have changed without a new version. It has an *entry*, a version and a digest, for the whole
+policy, for each of the folder's rule sets, and for each folder that it extends:
+
+    {"the policy": {"version": "1.2.0", "digest": "..."}, "rule set limits": {"version": "1.0.0", "digest": "..."}}
+
+There are two ways to compute it. Users have stored locks of both, so neither may change, even in the order of hashing.
+
+- *As written* hashes the folder's own files, so no change of the shipped rules affects the lock.
+- *As merged*, for locks from before 0.7.0, hashes the rule sets after they are merged with the shipped ones. Merging
+  adds a prefix to clashing names, and leaves out copied definitions.
+
+Both give the same lock for a folder that merging does not change.
+A *copy* is a rule set that replaces rules of the extended policy, instead of being added to it.
 """
 
 import hashlib
@@ -24,56 +34,65 @@ POLICY: Final = "the policy"
 COPIES: Final = "copies"
 """A further key in the entry of a policy that has copied rules. It tells that the lock has them as written."""
 _EXTENDED: Final = "the extended policy"
-_WITHOUT_MEANING: Final = ("version", "also serves", "extends", "examples")
+_MAIN: Final = ""
+"""Stands for the main policy among the names of subpolicies."""
+_UNHASHED_KEYS: Final = ("version", "also serves", "extends", "examples")
 
 Versions = dict[str, dict[str, str]]
-"""The ``version`` and the ``digest`` of each part, by its name."""
+"""The entries of a lock by name, each with a ``version`` and a ``digest``."""
 
 
 def digest_as_written(policy: Policy, files: RuleFiles) -> Versions:
     """Return the lock of a folder."""
     main = policy.rules.tree
     if not main.extends:
-        return digest_as_merged(policy, files)  # with nothing
+        return digest_as_merged(policy, files)  # nothing is merged, so both ways agree
 
     versions = _digest_extended_folders(files, digest_as_written)
-    meaning: list[Any] = [entry["digest"] for entry in versions.values()]
-    trees = {"": main, **main.parts}
+    to_hash: list[Any] = [entry["digest"] for entry in versions.values()]
+
+    trees = {_MAIN: main, **main.parts}
     added, copies = _group_rule_sets(_parse_rule_sets(files), trees)
-    for part, tree in trees.items():
-        for rule_set in added[part]:
+    for subpolicy, tree in trees.items():
+        for rule_set in added[subpolicy]:
             entry = _make_entry(rule_set)
             versions[f"rule set {rule_set.name}"] = entry
-            meaning.append(entry["digest"])
-        meaning += [_name_position(source) for source in tree.sources() if tree.is_own(source.rule_set.place.file)]
+            to_hash.append(entry["digest"])
+
+        # The order in which rules run affects answers, so it is hashed too.
+        own_sources = [source for source in tree.sources() if tree.is_own(source.rule_set.place.file)]
+        to_hash += map(_stage_and_rule_set, own_sources)
 
     # A copy has the version and the stage of its original, so only its content counts.
-    meaning += [_make_entry(rule_set)["digest"] for rule_set in copies]
-    whole = _make_policy_entry(policy, files, meaning)
+    to_hash += [_make_entry(rule_set)["digest"] for rule_set in copies]
+    policy_entry = _make_policy_entry(policy, files, to_hash)
     if copies:
-        whole[COPIES] = "as written"
-    return {POLICY: whole, **versions}
+        policy_entry[COPIES] = "as written"
+    return {POLICY: policy_entry, **versions}
 
 
 def digest_as_merged(policy: Policy, files: RuleFiles, recorded: Versions | None = None) -> Versions:
     """Return the lock of a folder in the way of releases before 0.7.0.
 
-    A rule set that the ``recorded`` lock has as written stays so: none of its names clashed in that release.
+    ``recorded`` is the stored lock. A rule set that matches it as written is hashed as written: none of its names
+    clashed when the lock was made, even if one clashes with the shipped rules of today.
     """
     main = policy.rules.tree
     versions = _digest_extended_folders(files, digest_as_merged)
-    meaning: list[Any] = [entry["digest"] for entry in versions.values()]
-    unmerged = _find_recorded_as_written(main, files, recorded) if recorded and main.extends else {}
+    to_hash: list[Any] = [entry["digest"] for entry in versions.values()]
+    as_written_by_file = _find_recorded_as_written(main, files, recorded) if recorded and main.extends else {}
 
     for tree in (main, *main.parts.values()):
         for rule_set in sorted(tree.own_rule_sets, key=lambda rule_set: unqualified(rule_set.name)):
             own_parts = _keep_own_parts(rule_set, tree)
-            entry = _make_entry(unmerged.get(rule_set.place.file, own_parts))
-            meaning.append(entry["digest"])
+            entry = _make_entry(as_written_by_file.get(rule_set.place.file, own_parts))
+            to_hash.append(entry["digest"])
             if tree.is_own(rule_set.place.file):  # replaced rules keep the version of the shipped rule set
                 versions[f"rule set {own_parts.name}"] = entry
-        meaning += [_name_position(source) for source in tree.sources() if tree.is_own(source.rule.place.file)]
-    return {POLICY: _make_policy_entry(policy, files, meaning), **versions}
+
+        own_sources = [source for source in tree.sources() if tree.is_own(source.rule.place.file)]
+        to_hash += map(_stage_and_rule_set, own_sources)
+    return {POLICY: _make_policy_entry(policy, files, to_hash), **versions}
 
 
 def _digest_extended_folders(files: RuleFiles, digest_folder: Callable[[Policy, RuleFiles], Versions]) -> Versions:
@@ -82,13 +101,14 @@ def _digest_extended_folders(files: RuleFiles, digest_folder: Callable[[Policy, 
         return {}
     nearest = files.extended[-1]
     policy = Policy.from_files(nearest)
-    of_nearest = digest_folder(policy, nearest)
+    nearest_lock = digest_folder(policy, nearest)
 
-    versions = {name: entry for name, entry in of_nearest.items() if name.startswith(_EXTENDED)}
+    # The lock of the nearest folder already has the entries of the folders that it extends in turn.
+    versions = {name: entry for name, entry in nearest_lock.items() if name.startswith(_EXTENDED)}
     name = f"{_EXTENDED} {policy.outline.policy.name}"
-    if name in versions:
+    if name in versions:  # two policies of the chain have the same name
         name += f" ({len(versions) + 1})"
-    return {**versions, name: of_nearest[POLICY]}
+    return {**versions, name: nearest_lock[POLICY]}
 
 
 def _parse_rule_sets(files: RuleFiles) -> list[RuleSet]:
@@ -101,32 +121,41 @@ def _group_rule_sets(
     written: list[RuleSet], trees: dict[str, PolicyTree]
 ) -> tuple[dict[str, list[RuleSet]], list[RuleSet]]:
     """Return the rule sets that a folder adds, by subpolicy; and the copies, which replace extended rules."""
-    part_of_file = {merged.place.file: part for part, tree in trees.items() for merged in tree.rule_sets.values()}
-    added: dict[str, list[RuleSet]] = {part: [] for part in trees}
+    subpolicy_by_file = {
+        merged.place.file: subpolicy for subpolicy, tree in trees.items() for merged in tree.rule_sets.values()
+    }
+    added: dict[str, list[RuleSet]] = {subpolicy: [] for subpolicy in trees}
     copies = []
     for rule_set in written:
         file = rule_set.place.file
-        if file in part_of_file:
-            added[part_of_file[file]].append(rule_set)
+        if file in subpolicy_by_file:  # merging kept it as a separate rule set
+            added[subpolicy_by_file[file]].append(rule_set)
         elif rule_set.rules:
             copies.append(rule_set)
         else:
-            # Its definitions have joined an extended rule set of the same name, which may be newer than the lock.
+            # It has no rules, and merging moved its definitions into an extended rule set of the same name.
+            # That one may be newer than the lock, so this one still counts as added.
             subfolder = file.split("/")[1]
-            added[subfolder if subfolder in trees else ""].append(rule_set)
+            added[subfolder if subfolder in trees else _MAIN].append(rule_set)
     return added, copies
 
 
 def _find_recorded_as_written(main: PolicyTree, files: RuleFiles, recorded: Versions) -> dict[str, RuleSet]:
     """Return the rule sets that a lock has as they are written, by their files."""
     written = _parse_rule_sets(files)
-    separate = {rule_set.place.file for tree in (main, *main.parts.values()) for rule_set in tree.rule_sets.values()}
-    if any(not rule_set.rules and rule_set.place.file not in separate for rule_set in written):
-        return {}  # these definitions have no digest, so only the prefixes in other rule sets show them
+    trees = (main, *main.parts.values())
+    files_kept_separate = {rule_set.place.file for tree in trees for rule_set in tree.rule_sets.values()}
+
+    for rule_set in written:
+        if not rule_set.rules and rule_set.place.file not in files_kept_separate:
+            # Merging moved its definitions into an extended rule set, so they have no entry. They show only as
+            # prefixes on the names in other rule sets, which must therefore all be hashed as merged.
+            return {}
     return {rule_set.place.file: rule_set for rule_set in written if _make_entry(rule_set) in recorded.values()}
 
 
 def _keep_own_parts(rule_set: RuleSet, tree: PolicyTree) -> RuleSet:
+    """Return a merged rule set without the rules, definitions and tables that come from the extended policy."""
     return replace(
         rule_set,
         name=unqualified(rule_set.name),
@@ -136,7 +165,7 @@ def _keep_own_parts(rule_set: RuleSet, tree: PolicyTree) -> RuleSet:
     )
 
 
-def _name_position(source: Source) -> tuple[str, str]:
+def _stage_and_rule_set(source: Source) -> tuple[str, str]:
     return unqualified(source.stage), unqualified(source.rule_set.name)
 
 
@@ -144,28 +173,38 @@ def _make_entry(rule_set: RuleSet) -> dict[str, str]:
     return {"version": rule_set.version, "digest": summary(rule_set, ()).digest}
 
 
-def _make_policy_entry(policy: Policy, files: RuleFiles, meaning_of_rules: list[Any]) -> dict[str, str]:
+def _make_policy_entry(policy: Policy, files: RuleFiles, rule_digests_and_order: list[Any]) -> dict[str, str]:
+    """Return the entry of the whole policy, which covers its declarations, its rules and its tables of kinds."""
     tree = policy.rules.tree
     own_kinds = tree.kinds[1:] if tree.extends else tree.kinds  # the first table is that of the extended policy
-    meaning = [_declarations(files), *meaning_of_rules]
-    meaning += [_without_about(json.loads(table)) for table in own_kinds]
-    digest = hashlib.sha256(json.dumps(meaning, sort_keys=True).encode()).hexdigest()
+    to_hash = [_read_declarations(files), *rule_digests_and_order]
+    to_hash += [_without_about(json.loads(table)) for table in own_kinds]
+    digest = hashlib.sha256(json.dumps(to_hash, sort_keys=True).encode()).hexdigest()
     return {"version": policy.version, "digest": digest}
 
 
-def _declarations(files: RuleFiles) -> dict[str, Any]:
-    """Return what the files of stages and facts mean."""
+def _read_declarations(files: RuleFiles) -> dict[str, Any]:
+    """Return the content to hash of each policy.yaml and facts.yaml, by path."""
     declarations = {}
     for file in files.files:
-        if file.path.rpartition("/")[2] in SCHEMAS and (node := parse_file(file).node) is not None:
-            content = _without_about(plain_value(node))
-            if file.path == MANIFEST:
-                content["switch off"] = sorted(content.get("switch off", ()))  # without the reasons
-            declarations[file.path] = {key: content[key] for key in content if key not in _WITHOUT_MEANING}
+        _, _, file_name = file.path.rpartition("/")
+        if file_name not in SCHEMAS:
+            continue
+        node = parse_file(file).node
+        if node is None:
+            continue
+
+        content = _without_about(plain_value(node))
+        if file.path == MANIFEST:
+            content["switch off"] = sorted(content.get("switch off", ()))  # keeps the names, and drops the reasons
+        declarations[file.path] = {key: content[key] for key in content if key not in _UNHASHED_KEYS}
     return declarations
 
 
 def _without_about(value: Any) -> Any:
+    """Remove the descriptions under `about`, at every depth. A mapping under that key is no description, and stays."""
     if isinstance(value, dict):
         return {key: _without_about(item) for key, item in value.items() if key != "about" or isinstance(item, dict)}
-    return list(map(_without_about, value)) if isinstance(value, list) else value
+    if isinstance(value, list):
+        return [_without_about(item) for item in value]
+    return value
