@@ -1,4 +1,8 @@
-"""Asks the rules what happens to one Pod on one node. No trial takes room."""
+"""Asks the rules what happens to one Pod on one node. A trial leaves the node's state unchanged.
+
+A *template* is the Pod that a workload would create. The *assumed usage* is what the caller expects a new Pod to use,
+in place of measured statistics.
+"""
 
 from collections.abc import Mapping, Sequence
 from copy import deepcopy
@@ -31,26 +35,34 @@ class Trials:
         self._names = PodNames(answer.subject for answer in pods)
 
     def is_running(self, subject: Subject) -> bool:
-        """Whether a subject is a Pod that has its room on a node already."""
+        """Whether a subject is a Pod that is on a node already, rather than a new Pod or a template."""
         return subject.owner is None and pod_key(self._with_name(subject).value) in self._nodes.running_pods
 
     def try_on(self, subject: Subject, node: Node, *, is_fixed: bool = False) -> pb.PodOnNode:
-        """Try a Pod beside all Pods of a node. It ``is_fixed`` if it has the changes that podlaw proposes."""
-        pod, state = self._with_name(subject), node.state
-        assumes_usage = bool(state.assumed_usage) and not self.is_running(subject)
-        ask = partial(self._ask_about_pod, pod, state, assumes_usage=assumes_usage)
+        """Try a Pod beside all Pods of a node. ``is_fixed`` says that it has the changes that podlaw proposes."""
+        pod = self._with_name(subject)
+        assumes_usage = bool(node.state.assumed_usage) and not self.is_running(subject)
+        ask_rules = partial(self._ask_about_pod, pod, node.state, assumes_usage=assumes_usage)
 
-        # The report on a large node saves a request, but knows neither fixes nor an assumed usage.
-        may_be_in_report = subject.owner is None or state.summary or state.metrics
-        if node.residents and may_be_in_report and not is_fixed and not assumes_usage:
-            return node.residents.on_node(pod_key(pod.value), ask, pod.value)
-        return ask()
+        # A large node has one report on all its Pods, which saves a request for each of them.
+        report = node.residents
+        if report is None:
+            return ask_rules()
+        if is_fixed or assumes_usage:
+            return ask_rules()  # the report was made without these changes
+
+        is_template = subject.owner is not None
+        has_statistics = bool(node.state.summary or node.state.metrics)
+        if is_template and not has_statistics:
+            return ask_rules()  # only statistics can show that a template runs on this node
+        return report.on_node(pod_key(pod.value), ask_rules, pod.value)
 
     def try_after(self, template: Subject, node: Node, old_pod: Any) -> pb.PodOnNode:
         """Try a template as a new Pod that arrives after one of the node's Pods has gone."""
         state = deepcopy(node.state)
         del state.pods[node.pods.index(old_pod)]
-        return self._ask_about_pod(self._with_name(as_further_replica(template)), state, assumes_usage=False)
+        new_pod = self._with_name(as_further_replica(template))
+        return self._ask_about_pod(new_pod, state, assumes_usage=False)
 
     def try_as(self, template: Subject, node: Node, running_pod: Any) -> pb.PodOnNode:
         """Try a template as one of the node's Pods. The rules recognize that Pod by its name."""
@@ -63,14 +75,16 @@ class Trials:
         """Return what one of a node's Pods requests. One report answers for all of them."""
         if node.pod_requests is None:
             report = ask_for_report(self._ask, self._settings, node.state) or pb.NodeReport()
-            reported = {pod.about: dict(pod.requests) for pod in report.pods}
-            node.pod_requests = [reported.get(f"nodePods[{index}]", {}) for index in range(len(node.pods))]
+            requests_by_path = {pod.about: dict(pod.requests) for pod in report.pods}
+            node.pod_requests = [requests_by_path.get(f"nodePods[{index}]", {}) for index in range(len(node.pods))]
         return node.pod_requests[node.pods.index(running_pod)]
 
     def _with_name(self, subject: Subject) -> Subject:
+        """Return a subject with the namespace and name by which a node would list its Pod."""
         return replace(subject, value=self._names.add_to(subject.value, subject))
 
     def _ask_about_pod(self, pod: Subject, state: pb.NodeState, *, assumes_usage: bool) -> pb.PodOnNode:
+        """Evaluate a Pod on a node. If the request is invalid, the result is unknown and says why."""
         request = request_with(self._unit.state.inputs_for(pod), self._settings)
         request.node.CopyFrom(state)
         request.facets.append(WHOLE_VERDICT)
@@ -81,20 +95,29 @@ class Trials:
             verdict = self._ask(request).verdict
         except RefusedQuestion as error:
             path, text = error.errors[0]
-            return make_unknown(path or "node", text if path else f"cannot be used: {text}", warns=True)
+            if path:
+                return make_unknown(path, text, warns=True)
+            return make_unknown("node", f"cannot be used: {text}", warns=True)
 
-        # The version may come from the Node, so the earlier call without one lacks the warnings about it.
+        # The Kubernetes version may come from the Node. Admission was evaluated without the Node, so any warnings
+        # about that version must be passed on from here.
         verdict.on_node.findings.extend(finding for finding in verdict.findings if finding.field == "kubernetes")
         return verdict.on_node
 
 
 def as_further_replica(template: Subject) -> Subject:
-    """Return a template without a name. That of a StatefulSet has its first Pod's, and would get that Pod's room."""
+    """Return a template without a name, so that it counts as an additional Pod.
+
+    The template of a StatefulSet has the name of its first Pod, so the rules would take it for that Pod.
+    """
     return replace(template, value=changed(template.value, ("metadata", "name"), None))
 
 
 def make_unknown(path: str, reason: str, *, warns: bool) -> pb.PodOnNode:
-    """Return a result in which every part is unknown, because of the input at ``path``."""
+    """Return a result in which every part is unknown, because of the input at ``path``.
+
+    With ``warns``, it also has a finding that says why the fit is unknown.
+    """
     from podlaw.messages.node_report import PARTS
 
     unknown = [pb.Unknown(part=part, input=path, reason=reason) for parts in PARTS.values() for part in parts]
