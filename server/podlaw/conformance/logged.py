@@ -1,9 +1,18 @@
-"""Makes recorded cases of requests that a service answered, for its decision log."""
+"""Makes recorded cases of requests that a service answered, for its decision log.
+
+A *case* has the masked ``input`` of a request, and under ``expect`` the *facets*, the named parts of its answer, which
+a replay compares. A request is of one of three kinds:
+
+- Admission alone: it has neither a question nor a node.
+- A *question*, such as "ranking": the node is among its ordinary inputs.
+- A *whole call*: it has a node but no question, and gets answers about both admission and the node. If the node cannot
+  be logged, the part about admission still makes a case.
+"""
 
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from podlaw.analysis.binding import BIND
 from podlaw.analysis.handover import for_question
@@ -50,8 +59,19 @@ class _NodeNeededError(Exception):
     """The node of a request cannot be logged, and without it there is nothing to compare."""
 
 
+class _CasePart(NamedTuple):
+    """Unmasked inputs and expected facets: of admission or a question, or of the node of a whole call."""
+
+    inputs: dict[str, Any]
+    expect: dict[str, Any]
+
+
 class CaseMaker:
     """Makes cases, and masks what the rules that answered cannot read."""
+
+    _policy: Policy
+    _masking: Masking
+    """The policy and masking for the case that is being made; :meth:`_select_policy` sets both."""
 
     def __init__(self, load: Callable[[], Policy], *others: Callable[[], Policy]) -> None:
         """Each function loads one served policy. They are called again when a response has an unknown digest."""
@@ -108,13 +128,13 @@ class CaseMaker:
         """Return the case of a request whose node the server has taken out: it expects only admission."""
         if message.question or message.operation == pb.OPERATION_BIND:
             raise _NodeNeededError
-        case = self._make_case(message, response, has_node=False)
+        case = self._make_case(message, response, can_log_node=False)
         if case is None:
             raise _NodeNeededError
         return case | {"note": UNDER_LOAD}
 
     def _make_case(
-        self, message: pb.EvaluateRequest, response: pb.EvaluateResponse, *, has_node: bool = True
+        self, message: pb.EvaluateRequest, response: pb.EvaluateResponse, *, can_log_node: bool = True
     ) -> dict[str, Any] | None:
         """Return the case of a request, without id and time; None if replay could compare nothing in the response."""
         digest, kubernetes = _policy_and_version(response)
@@ -122,39 +142,45 @@ class CaseMaker:
             return None
         self._select_policy(digest)
 
-        # Rebuilding the request overwrites these fields of the message.
-        facets = list(message.facets)
-        names_version = bool(message.kubernetes)
+        # Read these first, because rebuilding the request overwrites them in the message.
+        requested_facets = list(message.facets)
+        caller_named_version = bool(message.kubernetes)
         request = self._rebuild_request(message, kubernetes, response.time)
-        inputs = _case_inputs(request, message.node)
 
+        inputs = _case_inputs(request, message.node)
         is_whole_call = message.HasField("node") and not request.question
-        node = node_input(request.inputs, message.node) if is_whole_call else {}
-        if not names_version:
-            node |= self._older_kubelet(node.get("node"), kubernetes)
+        node_inputs = node_input(request.inputs, message.node) if is_whole_call else {}
+        if not caller_named_version:  # the server then derives the versions from the Node
+            node_inputs |= self._older_kubelet(node_inputs.get("node"), kubernetes)
 
         expect = {}
         if response.HasField("verdict") and request.operation != BIND:
-            expect = _verdict_facets(inputs, request, response.verdict, wanted(facets))
-            _drop_unrepeatable(expect, facets, is_stored=bool(node.get("stored")))
-        expect_on_node = _call_facets(response) if is_whole_call and has_node else {}
+            expect = _verdict_facets(inputs, request, response.verdict, wanted(requested_facets))
+            _drop_unrepeatable(expect, requested_facets, is_stored=bool(node_inputs.get("stored")))
+        expect_on_node = _call_facets(response) if is_whole_call and can_log_node else {}
         if not expect and not expect_on_node:
             return None
 
-        case = {"kubernetes": kubernetes, "policy": digest}
-        case_input = self._mask_input(inputs, node if expect_on_node else {}, request)
-        if _node_bytes(case_input) <= MAX_NODE_BYTES:
-            return case | {"input": case_input, "expect": expect | expect_on_node}
+        main_part = _CasePart(inputs, expect)
+        node_part = _CasePart(node_inputs if expect_on_node else {}, expect_on_node)
+        return {"kubernetes": kubernetes, "policy": digest, **self._join_parts(main_part, node_part, request)}
 
-        # The node is too large, and only admission can be replayed without it.
-        if request.question or not expect:
+    def _join_parts(self, main_part: _CasePart, node_part: _CasePart, request: Request) -> dict[str, Any]:
+        """Return the masked ``input`` and the ``expect`` of a case, without the node if that is too large."""
+        case_input = self._mask_input(main_part.inputs, node_part.inputs, request)
+        if _node_bytes(case_input) <= MAX_NODE_BYTES:
+            return {"input": case_input, "expect": main_part.expect | node_part.expect}
+
+        # Only admission can be replayed without the node.
+        if request.question or not main_part.expect:
             raise _NodeNeededError
-        return case | {"note": WITHOUT_NODE, "input": self._mask_input(inputs, {}, request), "expect": expect}
+        case_input = self._mask_input(main_part.inputs, {}, request)
+        return {"note": WITHOUT_NODE, "input": case_input, "expect": main_part.expect}
 
     def _rebuild_request(self, message: pb.EvaluateRequest, kubernetes: str, answer_time: str) -> Request:
         """Fill in a message with what the server chose, and return the request that the engine got for it."""
         if ON_NODE in message.facets:
-            message.node.SetInParent()
+            message.node.SetInParent()  # marks the node as present, even if it is empty
         message.kubernetes = kubernetes
         message.time = message.time or answer_time
 
@@ -172,14 +198,16 @@ class CaseMaker:
         kubelet, _ = nearest_version(kubelet_version(node), self._policy.minors)
         return {} if kubelet in ("", kubernetes) else {"olderKubelet": kubelet}
 
-    def _mask_input(self, inputs: Mapping[str, Any], node: Mapping[str, Any], request: Request) -> dict[str, Any]:
-        """Return the input of a case: masked objects, and the request's settings. Only a whole call has a ``node``."""
+    def _mask_input(
+        self, inputs: Mapping[str, Any], node_inputs: Mapping[str, Any], request: Request
+    ) -> dict[str, Any]:
+        """Return the input of a case: masked objects, and the request's settings."""
         objects = dict(inputs)
         for name in _PERSONAL_INPUTS.intersection(inputs):
             if name not in inputs_needed(self._policy, request):
                 del objects[name]
-        objects |= {name: node[name] for name in NODE_OBJECTS if name in node}
-        case_input = {**node, **self._masking.masked(objects, NODE_OBJECTS)}
+        objects |= {name: node_inputs[name] for name in NODE_OBJECTS if name in node_inputs}
+        case_input = {**node_inputs, **self._masking.masked(objects, NODE_OBJECTS)}
 
         if "summary" in inputs and "diskInfo" not in inputs:
             case_input["detectLayout"] = True  # otherwise a replay assumes one file system for everything
@@ -225,7 +253,7 @@ def _drop_unrepeatable(expect: dict[str, Any], requested_facets: list[str], *, i
         for facet in TOTALS:
             expect.pop(facet, None)
 
-    # The first adds warnings about the node, and the second has no warnings.
+    # `onNode` adds warnings about the node, and `decision` leaves out all warnings.
     if ON_NODE in requested_facets or DECISION in requested_facets:
         expect.pop("warnings", None)
 
@@ -252,7 +280,9 @@ def _verdict_facets(inputs: Mapping[str, Any], request: Request, verdict: pb.Ver
 
 def exchanges(entry: Entry) -> Iterator[tuple[pb.EvaluateRequest, pb.EvaluateResponse]]:
     """Yield the requests in a call with their responses; requests of a batch get its shared LimitRanges."""
-    response = type(entry.request)(entry.response)  # the type tells ``decode`` the encoding, which both share
+    # ``decode`` tells the encoding from the subclass of ``bytes``, and a response is encoded like its request.
+    encoding_type = type(entry.request)
+    response = encoding_type(entry.response)
     if entry.method == "Evaluate":
         yield decode(entry.request, pb.EvaluateRequest()), decode(response, pb.EvaluateResponse())
         return
@@ -263,11 +293,14 @@ def exchanges(entry: Entry) -> Iterator[tuple[pb.EvaluateRequest, pb.EvaluateRes
 
 
 def _ask_recorded(question: str, inputs: Mapping[str, Any], verdict: Answered) -> Ask:
-    """Return a function that knows the answer to one request only."""
-    known = question, _nonempty_names(inputs)
+    """Return a stand-in for the engine that answers with the logged verdict.
+
+    A facet that needs another question or other inputs gets :class:`UnsupportedRequest`, and so stays out of the case.
+    """
+    logged_request = question, _nonempty_names(inputs)
 
     def ask(request: Request) -> Answered:
-        if (request.question, _nonempty_names(request.inputs)) != known:
+        if (request.question, _nonempty_names(request.inputs)) != logged_request:
             raise UnsupportedRequest(request.question)
         return verdict
 
