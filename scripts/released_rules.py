@@ -12,7 +12,8 @@ from pathlib import Path
 
 from podlaw.engine import simulations
 from podlaw.engine.loading import house_rules
-from podlaw.engine.loading.loader import PolicyTree, load
+from podlaw.engine.loading.loader import load
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax import internal_words
 from podlaw.engine.syntax.internal_words import Declaration
 

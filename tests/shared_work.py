@@ -17,9 +17,10 @@ from podlaw.authoring.editing import open_folder
 from podlaw.engine import Policy, PolicyError, rules
 from podlaw.engine import cache as compiled
 from podlaw.engine.cache import Cache
-from podlaw.engine.loading.loader import PolicyTree, tree_of
+from podlaw.engine.loading.loader import tree_of
 from podlaw.engine.loading.parsed_files import ParsedFile, parse_file
 from podlaw.engine.loading.plain_data import from_data, to_data
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.precompilation import precompile
 from podlaw.engine.syntax import rule_files as reading
 from podlaw.engine.syntax.rule_files import RuleFile, RuleFiles, rule_files

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import Subject

@@ -9,8 +9,8 @@ from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.answers.large_nodes import MAX_SINGLY, Residents
 from podlaw.answers.node_files import NodeFiles, first_node
 from podlaw.answers.pod_identity import PodKey, PodNames, bound_node, pod_key
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import decode, encode
-from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.facets import NODE_REPORT

@@ -3,8 +3,8 @@
 from collections import Counter
 from typing import Any, Final, NamedTuple
 
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import encode
-from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.kubelet_files import CONFIGURATION, SUMMARY
 from podlaw.manifests.state import is_of

@@ -13,7 +13,7 @@ from typing import Any
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.answers.known_nodes import KnownNodes, Node, ask_for_report
 from podlaw.answers.pod_identity import PodNames, pod_key
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.subjects import Subject
 from podlaw.messages.facets import WHOLE_VERDICT

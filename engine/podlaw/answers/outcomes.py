@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from podlaw.answers.answer import Answer, Outcome
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.notices import Notice
 
 

@@ -21,7 +21,7 @@ from podlaw.answers.node_files import first_node
 from podlaw.answers.placement import with_nodes
 from podlaw.answers.scopes import Scope, scopes
 from podlaw.engine import FieldViolation, RequestError
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.fix_notes import ALTERNATIVE_QUOTA_NEEDED, QUOTA_NEEDED
 from podlaw.messages.nearest_version import kubelet_version

@@ -7,7 +7,7 @@ from typing import Any, Final
 from podlaw.answers.answer import Answer, Ask
 from podlaw.answers.namespaces import CONTROLLERS
 from podlaw.answers.pipeline import namespaces_of, single_answers, with_namespaces
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import at
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.subjects import QUOTA, Subject, without_usage

@@ -11,8 +11,9 @@ from podlaw.answers.places import Field, fill_places, finding_fields, origin_fie
 from podlaw.answers.versions import OtherVersion
 from podlaw.engine import FieldViolation, Policy, RequestError, UnsupportedRequest
 from podlaw.engine.questions import minor_of
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import REQUEST
-from podlaw.manifests.documents import Documents, Reader
+from podlaw.manifests.documents import Reader
 from podlaw.manifests.edits import Changes, edits
 from podlaw.manifests.json_path import steps_of
 from podlaw.manifests.kinds import kinds_of

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterator
 from dataclasses import replace
 from typing import NamedTuple
 
-from podlaw.manifests.documents import Documents, SharedNamespace
+from podlaw.manifests.contents import Documents, SharedNamespace
 from podlaw.manifests.subjects import LIMITING, QUOTA, Subject
 
 

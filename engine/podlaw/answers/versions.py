@@ -8,7 +8,7 @@ from podlaw.analysis.orders import RANDOM_ORDER
 from podlaw.answers.answer import Answer, Ask
 from podlaw.answers.pipeline import single_answers
 from podlaw.engine.verdict import DECLARED, REFUSED, WARNING, Finding, Firing, RuleReference, Value, Verdict
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.messages.findings import rule_message
 from podlaw.messages.outcome import is_rejected
 from podlaw.messages.verdict import conclusions_json

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.loading.digest_format import published_digest
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.effects import Fill, Rank
 from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.rule_tree import Rule

@@ -22,8 +22,8 @@ from dataclasses import replace
 from typing import Any, Final
 
 from podlaw.engine.codegen.digest import summary
-from podlaw.engine.loading.loader import PolicyTree
 from podlaw.engine.loading.parsed_files import SCHEMAS, parse_file
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.rule_files import MANIFEST, RuleFiles
 from podlaw.engine.syntax.rule_tree import RuleSet, Source

@@ -14,8 +14,8 @@ from typing import Final, NamedTuple
 
 from podlaw.engine.codegen.digest import summary
 from podlaw.engine.errors import Place
-from podlaw.engine.loading.loader import PolicyTree
 from podlaw.engine.loading.parsed_files import parse_file
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.replacing import rules_of_kubernetes
 from podlaw.engine.shipped_record import Entry, checksum, is_covered, recorded
 from podlaw.engine.syntax.rule_files import RuleFile, RuleFiles

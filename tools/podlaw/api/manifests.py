@@ -16,7 +16,7 @@ from podlaw.messages.request_builder import user_input
 from podlaw.v1 import policy_pb2 as pb
 
 if TYPE_CHECKING:
-    from podlaw.manifests.documents import Documents
+    from podlaw.manifests.contents import Documents
     from podlaw.repositories.settings import Settings
 
 _TextOrPath = str | bytes | PathLike[str]

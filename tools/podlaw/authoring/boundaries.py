@@ -17,7 +17,7 @@ from podlaw.authoring.example_files import all_examples
 from podlaw.authoring.examples import given_inputs, put
 from podlaw.authoring.rule_changes import RuleChange, own_cases
 from podlaw.engine.checker.dependencies import words_in
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.effects import Rank, names_left
 from podlaw.engine.syntax.expression_tree import Tree, expressions

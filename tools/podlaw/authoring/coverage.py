@@ -10,7 +10,7 @@ from podlaw.engine.checker.terms import Term
 from podlaw.engine.codegen.rows import used_lets
 from podlaw.engine.compiler import lower_policy
 from podlaw.engine.errors import Place
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.expression_tree import expressions
 

@@ -7,7 +7,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from podlaw.engine.errors import Problem
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax import schema_errors
 from podlaw.engine.syntax.folder_layout import stem_of
 from podlaw.engine.syntax.reader import Reader, nearest

@@ -5,8 +5,8 @@ from dataclasses import replace
 
 from podlaw.engine.errors import PolicyError
 from podlaw.engine.inspection import policy_of
-from podlaw.engine.loading.loader import PolicyTree
 from podlaw.engine.loading.plain_data import meaning
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.effect_parser import SETTING
 from podlaw.engine.syntax.reader import Reader, nearest

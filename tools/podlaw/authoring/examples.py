@@ -16,8 +16,8 @@ from podlaw.engine.compiler import SoundPolicy
 from podlaw.engine.errors import EvaluationFault, Problem, RequestError, UnsupportedRequest
 from podlaw.engine.evaluator import CHANGED_RULE_SETS
 from podlaw.engine.inspection import policy_of
-from podlaw.engine.loading.loader import PolicyTree
 from podlaw.engine.loading.plain_data import meaning
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
 from podlaw.engine.runtime.later_fields import later_paths, without_paths
 from podlaw.engine.syntax.effect_parser import SETTING

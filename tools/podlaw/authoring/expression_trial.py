@@ -8,7 +8,7 @@ from podlaw.authoring.editing.vocabulary_words import Vocabulary, type_text
 from podlaw.engine.compiler import lower_needed
 from podlaw.engine.errors import NOWHERE, Place, PolicyError
 from podlaw.engine.inspection import policy_of
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
 from podlaw.engine.questions import minor_of
 from podlaw.engine.syntax import yaml_nodes

@@ -7,8 +7,8 @@ from typing import Final, NamedTuple
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.errors import PolicyError, Problem
 from podlaw.engine.loading.digest_format import published_digest
-from podlaw.engine.loading.loader import PolicyTree
 from podlaw.engine.loading.parsed_files import parse_file
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.replacing import explained_rules
 from podlaw.engine.rules import Rules
 from podlaw.engine.simulations import gaps_of

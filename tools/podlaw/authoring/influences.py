@@ -6,8 +6,8 @@ from dataclasses import dataclass
 
 from podlaw.engine.checker.rules import ANY_FIELD, NO_ANSWER
 from podlaw.engine.compiler import SoundPolicy
-from podlaw.engine.loading.loader import PolicyTree
 from podlaw.engine.loading.plain_data import meaning
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.rule_tree import Example, Source
 from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
 from podlaw.engine.values.minors import covers

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from podlaw.engine.errors import Problem
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.rule_tree import Rule
 
 _SILENT_PARTS: Final = ("fixes", "diagnosis")

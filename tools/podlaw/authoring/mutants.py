@@ -20,7 +20,7 @@ from podlaw.engine.checker.dependencies import words_of
 from podlaw.engine.checker.expressions import Checker
 from podlaw.engine.compiler import lower_policy
 from podlaw.engine.errors import Place, PolicyError
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.shared_definitions import shared_rule_sets
 from podlaw.engine.syntax.expression_tree import Tree
 from podlaw.engine.syntax.facts import reached

@@ -14,7 +14,7 @@ from podlaw.engine.codegen.expressions import PYTHON_COMPARISONS, Code
 from podlaw.engine.codegen.functions import FunctionWriter
 from podlaw.engine.codegen.rows import used_lets
 from podlaw.engine.compiler import lower_needed
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.runtime.context import Environment
 from podlaw.engine.runtime.effects import Effects
 from podlaw.engine.runtime.passes import CompiledPass, CompiledPolicy, Unknowns

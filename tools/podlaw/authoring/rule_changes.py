@@ -8,7 +8,7 @@ from typing import Final
 
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.errors import NOWHERE, Place
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.effects import Deny, Rank
 from podlaw.engine.syntax.exceptions import WARN
 from podlaw.engine.syntax.expression_tree import Tree

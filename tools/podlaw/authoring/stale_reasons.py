@@ -5,7 +5,7 @@ from typing import Final
 
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.errors import Problem
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.values.own_names import unqualified
 
 _COPY: Final = "decidingKey"

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from podlaw.authoring.variations import trees
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.errors import Problem
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.facts import FactSchema, Field, reached
 from podlaw.engine.syntax.rule_tree import Definition, Rule
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 
 from podlaw.engine.checker.functions import FUNCTIONS
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.facts import FactSchema, Field, Input, Kind, reached
 from podlaw.engine.syntax.rule_tree import Definition

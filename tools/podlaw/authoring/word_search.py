@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from podlaw.authoring.editing.vocabulary_words import Role, Vocabulary, Word
 from podlaw.authoring.vocabulary import public_kinds, public_parts
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax import types
 from podlaw.engine.syntax.reader import nearest
 from podlaw.engine.values.own_names import unqualified

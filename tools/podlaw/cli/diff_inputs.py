@@ -12,7 +12,7 @@ from podlaw.conformance.comparison import Difference
 from podlaw.conformance.facets import CaseError, Question
 from podlaw.conformance.format import Case, read_cases
 from podlaw.engine import Policy, Request, RequestError, UnsupportedRequest, Verdict
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.notices import in_unit
 from podlaw.messages.request import engine_request
 from podlaw.messages.request_builder import request_with

@@ -12,7 +12,7 @@ from podlaw.conformance.comparison import Difference, differing_paths
 from podlaw.conformance.format import Case
 from podlaw.conformance.whole_call import CALL_FACETS, local_call, message_for, on_node
 from podlaw.engine import Policy, RequestError, UnsupportedRequest
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.v1 import policy_pb2 as pb
 
 

@@ -22,7 +22,7 @@ from podlaw.cli.output.text import write_errors
 from podlaw.cli.project import settings_for
 from podlaw.cli.rules_folder import rules_folder
 from podlaw.engine import FieldViolation, Policy, RequestError
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import at
 from podlaw.manifests.read_error import ReadError
 from podlaw.manifests.subjects import LIMITING, POD

@@ -19,7 +19,7 @@ from podlaw.engine import Policy
 from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.plans import Plan, Planner
 from podlaw.fixing.review import Run
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.settings_error import SettingsError
 from podlaw.messages.request_builder import now
 from podlaw.repositories.drafts import Draft

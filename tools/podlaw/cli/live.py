@@ -33,8 +33,8 @@ from podlaw.diagnosis.updates import add_previous, is_unchanged, namespaces_limi
 from podlaw.engine import Policy, Request, RequestError
 from podlaw.engine.inspection import house_inputs, inputs_needed
 from podlaw.manifests.classes import PRIORITY_CLASS, RUNTIME_CLASS
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import encode
-from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import items_at, text_at
 from podlaw.manifests.kinds import Kinds, shipped_kinds
 from podlaw.manifests.notices import Notice

@@ -25,7 +25,7 @@ from podlaw.diagnosis.room import is_of_daemon_set
 from podlaw.diagnosis.symptoms import Symptom, condition, container_statuses, is_active
 from podlaw.diagnosis.trials import Origin, Trials
 from podlaw.engine import RequestError
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import at, changed, text_at
 from podlaw.manifests.kinds import Kinds
 from podlaw.manifests.subjects import POD, Subject, containers

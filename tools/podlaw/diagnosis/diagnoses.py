@@ -15,7 +15,7 @@ from podlaw.diagnosis.observation import ROLLING_KINDS, Observation, update_prog
 from podlaw.diagnosis.questions import update_advice
 from podlaw.diagnosis.symptoms import Symptom, Topic, condition
 from podlaw.diagnosis.updates import as_update, immutable_change, namespaces_with_new_limits
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import at, changed, items_at, text_at
 from podlaw.manifests.pod_groups import has_ended
 from podlaw.manifests.state import Previous

@@ -7,8 +7,8 @@ from podlaw.answers.answer import Answer, Outcome, RefusedQuestion
 from podlaw.cluster.resources import NODES
 from podlaw.diagnosis.inventory import Inventory
 from podlaw.diagnosis.room import NodeRoom
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import decode
-from podlaw.manifests.documents import Documents
 from podlaw.manifests.subjects import POD
 from podlaw.v1 import policy_pb2 as pb
 

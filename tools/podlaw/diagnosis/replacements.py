@@ -9,7 +9,7 @@ from podlaw.diagnosis.diagnoses import Diagnosis
 from podlaw.diagnosis.inventory import Inventory
 from podlaw.diagnosis.updates import namespaces_limited_anew
 from podlaw.fleet.replacements import Replacement, preview_replacements
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.v1 import policy_pb2 as pb
 
 _NOTE: Final = "This Pod runs. The rejection applies to the one that replaces it."

@@ -10,7 +10,7 @@ from podlaw.diagnosis.deaths import Deaths
 from podlaw.diagnosis.diagnoses import Diagnosis
 from podlaw.diagnosis.inventory import SavedInventory
 from podlaw.diagnosis.symptoms import Symptom, Topic, has_failed, pod_symptoms
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.v1 import policy_pb2 as pb

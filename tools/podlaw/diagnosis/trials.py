@@ -12,7 +12,8 @@ from podlaw.diagnosis.diagnoses import Examination
 from podlaw.diagnosis.inventory import Inventory, controller_of
 from podlaw.diagnosis.room import NodeRoom, is_of_daemon_set
 from podlaw.diagnosis.updates import add_previous
-from podlaw.manifests.documents import Documents, Reader
+from podlaw.manifests.contents import Documents
+from podlaw.manifests.documents import Reader
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
 from podlaw.manifests.kinds import Kinds
 from podlaw.manifests.subjects import POD, Source, Subject

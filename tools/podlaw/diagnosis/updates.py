@@ -9,8 +9,8 @@ from podlaw.cluster.errors import UnreadableError
 from podlaw.cluster.resources import CLASS_RESOURCES, LIMIT_RANGES, QUOTAS
 from podlaw.diagnosis.inventory import Inventory, name_of
 from podlaw.diagnosis.merging import applied, last_applied
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import encode
-from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import at, steps_of, text_at
 from podlaw.manifests.kinds import Kinds, shipped_kinds
 from podlaw.manifests.notices import Notice

@@ -14,7 +14,7 @@ from podlaw.answers.advice import size_of
 from podlaw.answers.answer import Answer
 from podlaw.answers.places import quota_of
 from podlaw.fixing.proposals import changes_of
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import steps_of
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.subjects import CLAIM, POD, Subject

@@ -21,8 +21,9 @@ from podlaw.fleet.files import Part, records
 from podlaw.fleet.objects import Found, found, objects_in
 from podlaw.fleet.question import Place, Question, Side
 from podlaw.fleet.replacements import preview_replacements
-from podlaw.manifests.documents import Documents, Reader
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.documents import Place as Origin
+from podlaw.manifests.documents import Reader
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.kinds import Kinds, kinds_of
 from podlaw.manifests.state import SURROUNDINGS, ClusterState

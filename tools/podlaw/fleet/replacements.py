@@ -13,8 +13,8 @@ from podlaw.engine.policy import shipped_policy
 from podlaw.engine.values.quantity import Quantity, parse
 from podlaw.fleet.answers import without_defaults
 from podlaw.fleet.objects import Found, found
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import encode
-from podlaw.manifests.documents import Documents
 from podlaw.manifests.json_path import at, changed, text_at
 from podlaw.manifests.subjects import POD, Subject, containers
 from podlaw.v1 import policy_pb2 as pb

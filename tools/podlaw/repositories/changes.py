@@ -6,7 +6,7 @@ from functools import cache
 from pathlib import Path
 
 from podlaw.answers.answer import AFTER_ERROR
-from podlaw.manifests.documents import Documents, SharedNamespace
+from podlaw.manifests.contents import Documents, SharedNamespace
 from podlaw.manifests.read_error import ReadError
 from podlaw.manifests.state import is_surrounding
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Subject

@@ -5,7 +5,7 @@ from itertools import product
 from pathlib import Path
 from typing import Final
 
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.subjects import Source
 from podlaw.repositories.files import real
 

@@ -10,7 +10,7 @@ from glob import glob
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, Subject
 from podlaw.repositories.charts import CHART
 from podlaw.repositories.checkout import is_checkout_of, working_tree

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.state import NAMESPACE
 from podlaw.manifests.subjects import LIMITING, Subject

@@ -6,7 +6,7 @@ from itertools import chain
 from pathlib import Path, PurePosixPath
 from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import at, items_at, other_settings, text_at
 from podlaw.manifests.kinds import group_of
 from podlaw.manifests.subjects import Subject

@@ -4,7 +4,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 from pathlib import Path
 
-from podlaw.manifests.documents import KUSTOMIZATIONS, Documents
+from podlaw.manifests.contents import Documents
+from podlaw.manifests.documents import KUSTOMIZATIONS
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.state import NAMESPACE, SURROUNDINGS
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Source

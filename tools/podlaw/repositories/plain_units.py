@@ -5,7 +5,7 @@ from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from itertools import chain
 from pathlib import Path
 
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.read_error import ReadError
 from podlaw.manifests.state import EVERYWHERE
 from podlaw.manifests.subjects import LIMITING, Source

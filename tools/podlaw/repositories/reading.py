@@ -4,7 +4,8 @@ from collections.abc import Iterable
 from functools import partial
 from pathlib import Path
 
-from podlaw.manifests.documents import Documents, Reader
+from podlaw.manifests.contents import Documents
+from podlaw.manifests.documents import Reader
 from podlaw.manifests.gaps import EVERYWHERE
 from podlaw.manifests.subjects import Source
 from podlaw.repositories.assembly import Assembly

@@ -10,7 +10,7 @@ from dataclasses import replace
 from itertools import chain
 
 from podlaw.answers.answer import AFTER_ERROR
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.gaps import Gap
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.state import EVERYWHERE, NAMESPACE, ClusterState, is_surrounding

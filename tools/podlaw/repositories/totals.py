@@ -7,7 +7,7 @@ from dataclasses import replace
 from itertools import chain
 from typing import Final
 
-from podlaw.manifests.documents import Documents, SharedNamespace
+from podlaw.manifests.contents import Documents, SharedNamespace
 from podlaw.manifests.names import counted, listed
 from podlaw.manifests.subjects import LIMITING, Source, Subject
 from podlaw.repositories.clusters import are_apart

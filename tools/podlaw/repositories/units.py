@@ -7,7 +7,8 @@ from itertools import chain
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from podlaw.manifests.documents import Documents, Reader
+from podlaw.manifests.contents import Documents
+from podlaw.manifests.documents import Reader
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.notices import NOT_RENDERED, Notice
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, Source, Subject

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import chain
 from typing import Final
 
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.notices import UNUSED_LIMITS, UNUSED_PATCH, Notice
 from podlaw.manifests.subjects import LIMITING
 from podlaw.repositories.discovery import Layout

@@ -16,7 +16,7 @@ from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.rules import ANY_FIELD
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.codegen.functions import FunctionWriter, literal
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.runtime.passes import Source
 from podlaw.engine.syntax.effects import Rank, Take
 from podlaw.engine.syntax.facts import FactSchema, Field, Kind, reachable

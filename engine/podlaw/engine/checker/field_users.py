@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from podlaw.engine.checker.dependencies import words_in
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.effects import Deny
 from podlaw.engine.syntax.facts import reached
 

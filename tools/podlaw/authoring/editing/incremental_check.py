@@ -11,7 +11,7 @@ from podlaw.engine.checker import reachability
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.compiler import lower_policy
 from podlaw.engine.errors import PolicyError, Problem
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.minors import distinct
 from podlaw.engine.syntax.rule_tree import Definition, RuleSet

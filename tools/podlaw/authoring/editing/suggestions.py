@@ -9,8 +9,8 @@ from podlaw.authoring.editing.expression_words import ExpressionWords
 from podlaw.authoring.editing.open_folder import OpenFolder
 from podlaw.authoring.editing.table_words import table_words
 from podlaw.authoring.editing.vocabulary_words import Role, Vocabulary, Word
-from podlaw.engine.loading.loader import PolicyTree
 from podlaw.engine.loading.parsed_files import SCHEMAS
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax import types
 from podlaw.engine.syntax.folder_layout import rule_file_of, stem_of
 from podlaw.engine.syntax.internal_words import is_shown

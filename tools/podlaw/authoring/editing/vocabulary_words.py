@@ -11,7 +11,7 @@ from podlaw.engine.checker.functions import FUNCTIONS
 from podlaw.engine.checker.scope import Scope
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.errors import NOWHERE, Place
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.qualifying import rewritten
 from podlaw.engine.syntax.expression_parser import parse
 from podlaw.engine.syntax.expression_tree import ExpressionError, Tree

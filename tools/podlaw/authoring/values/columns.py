@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.errors import Problem
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.tables import Table
 
 

@@ -10,7 +10,7 @@ from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.units import is_sensible
 from podlaw.engine.compiler import Lowered, lower_needed, lower_policy
 from podlaw.engine.errors import Problem
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.expression_tree import Tree, expressions
 from podlaw.engine.syntax.facts import ValueSet
 from podlaw.engine.syntax.minors import distinct

@@ -2,7 +2,7 @@
 
 from fnmatch import fnmatchcase
 
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.shipped_facts import shipped_facts
 from podlaw.engine.syntax.facts import ValueSet
 from podlaw.engine.values.own_names import unqualified

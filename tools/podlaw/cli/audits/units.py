@@ -13,8 +13,9 @@ from typing import Any, Final
 
 from podlaw.cli.project import settings_for
 from podlaw.fleet.files import COMPRESSED
+from podlaw.manifests.contents import OTHER_FILE, Documents
 from podlaw.manifests.decoder import encode
-from podlaw.manifests.documents import FILE, OTHER_FILE, Documents, Reader
+from podlaw.manifests.documents import FILE, Reader
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.misspellings import DUPLICATE_KEY, UNKNOWN_KIND
 from podlaw.manifests.notices import Notice

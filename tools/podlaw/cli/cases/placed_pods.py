@@ -8,7 +8,7 @@ from podlaw.answers.pipeline import single_answers
 from podlaw.answers.placement import with_nodes
 from podlaw.conformance.whole_call import node_input
 from podlaw.engine import Policy
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.messages.request import engine_request
 from podlaw.v1 import policy_pb2 as pb
 

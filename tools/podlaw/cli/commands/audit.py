@@ -36,8 +36,8 @@ from podlaw.fleet.running import Counted, counted
 from podlaw.fleet.summary import digest, lines
 from podlaw.fleet.survey import Survey, survey
 from podlaw.installation import missing_extra
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import ManifestError
-from podlaw.manifests.documents import Documents
 from podlaw.manifests.kinds import kinds_of
 from podlaw.manifests.state import EVERYWHERE, NAMESPACE
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA

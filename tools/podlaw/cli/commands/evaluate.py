@@ -10,7 +10,7 @@ from podlaw.cli.evaluation import readable, show
 from podlaw.cli.output.evaluate_text import screen
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.weights import without_minor_warnings
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.v1 import policy_pb2 as pb
 
 EXPLAIN: Final = 2

@@ -14,9 +14,9 @@ from podlaw.cli.output.unchecked import unchecked_texts
 from podlaw.cli.rules_folder import rules_folder
 from podlaw.engine import Policy
 from podlaw.engine.errors import Place
-from podlaw.engine.loading.loader import PolicyTree
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.rule_tree import RuleException
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.names import counted
 from podlaw.v1 import policy_pb2 as pb
 

@@ -19,7 +19,7 @@ from podlaw.cli.output.origins import origin_text
 from podlaw.cli.output.pod_totals import default_lines, storage_lines, stored_defaults, total_lines
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.unchecked import notice_lines, unchecked_lines
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.names import counted
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, POD
 from podlaw.messages.findings import contradiction, labelled

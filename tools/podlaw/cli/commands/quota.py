@@ -17,7 +17,7 @@ from podlaw.cli.output.data import yaml_text
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable, printable_json, write_errors
 from podlaw.cli.output.unchecked import notice_lines
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.notices import Notice, in_unit
 
 _COLUMNS: Final = {

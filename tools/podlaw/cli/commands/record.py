@@ -21,8 +21,8 @@ from podlaw.conformance.whole_call import CALL_FACETS, EVICTION_ORDER, local_cal
 from podlaw.engine import EvaluationFault, Policy, Request, RequestError, UnsupportedRequest
 from podlaw.engine.inspection import inputs_needed
 from podlaw.engine.questions import minor_of
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import ManifestError, decode, encode
-from podlaw.manifests.documents import Documents
 from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, POD, Subject
 from podlaw.messages.outcome import outcome_of
 from podlaw.messages.request_builder import now

@@ -17,7 +17,7 @@ from podlaw.cli.output.text import printable, write_errors
 from podlaw.cli.rules_folder import rules_folder
 from podlaw.engine import EvaluationFault, Policy, PolicyError, Request, RequestError
 from podlaw.engine.syntax.types import TEXT, Type, entry_of
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.subjects import Subject
 from podlaw.messages.request import engine_request
 from podlaw.messages.request_builder import request_with

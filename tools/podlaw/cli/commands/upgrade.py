@@ -18,7 +18,7 @@ from podlaw.cli.output.text import printable_json
 from podlaw.cli.output.unchecked import unchecked_lines
 from podlaw.cli.project import settings_for
 from podlaw.engine.verdict import RuleReference
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.names import counted
 from podlaw.manifests.notices import Notice
 from podlaw.repositories.reading import read

@@ -24,7 +24,7 @@ from podlaw.diagnosis.node_sizes import with_node_size
 from podlaw.diagnosis.replacements import rejected_among, replacements_in
 from podlaw.diagnosis.room import NodeRoom
 from podlaw.diagnosis.selection import gone_pods
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.kubectl_text import pasted_words_error
 from podlaw.manifests.subjects import POD, Subject

@@ -17,7 +17,7 @@ from podlaw.cli.nodes.files import NodeFilesError
 from podlaw.cli.nodes.inputs import NodeInputs
 from podlaw.cli.nodes.new_pods import NewPod, new_pod
 from podlaw.engine import Policy, RequestError, UnsupportedRequest
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.subjects import POD
 from podlaw.messages.evaluation import evaluate
 from podlaw.messages.request_builder import request_with, state_with

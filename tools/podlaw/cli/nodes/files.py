@@ -8,8 +8,9 @@ from podlaw.answers.outcomes import input_warnings
 from podlaw.cli.output.text import write_errors
 from podlaw.cli.project import settings_for
 from podlaw.engine import FieldViolation
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import ManifestError, decode_all
-from podlaw.manifests.documents import FILE, Documents, Place
+from podlaw.manifests.documents import FILE, Place
 from podlaw.manifests.gaps import EVERYWHERE, INCOMPLETE, is_incomplete
 from podlaw.manifests.json_path import at, changed, text_at
 from podlaw.manifests.kubelet_files import CONFIGURATION, SUMMARY, configuration, unread_thresholds, why_not

@@ -10,7 +10,7 @@ from podlaw.cli.nodes.files import NodeFiles, NodeFilesError, NodeSources
 from podlaw.cli.options import LAYOUTS
 from podlaw.engine import Policy
 from podlaw.engine.inspection import questions
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.kubelet_files import needs_thresholds
 
 _FILE_OPTIONS: Final = ("node", "pods", "summary", "kubelet_config")

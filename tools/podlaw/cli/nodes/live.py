@@ -9,7 +9,7 @@ from podlaw.cli.nodes.files import NodeFiles, NodeFilesError, NodeSources
 from podlaw.cli.output.text import write_errors
 from podlaw.cluster.errors import ClusterError
 from podlaw.cluster.resources import NODE_METRICS, NODES, POD_METRICS, PODS
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.subjects import Source
 
 _SUMMARY: Final = "proxy/stats/summary"

@@ -12,7 +12,7 @@ from podlaw.answers.outcomes import input_warnings, overall_outcome
 from podlaw.answers.places import add_places
 from podlaw.cli.output.dry_run import changes
 from podlaw.cli.output.text import printable, printable_json, printable_lines
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.subjects import CLAIM, KINDS, LIMIT_RANGE, LIMITING, POD, QUOTA
 from podlaw.v1 import policy_pb2 as pb
 

@@ -36,7 +36,7 @@ from podlaw.cli.output.style import Style
 from podlaw.cli.output.unchecked import notice_lines, unchecked_lines
 from podlaw.cli.output.unit_text import failure_lines, unit_lines
 from podlaw.cli.output.weights import is_shortage, sign_of
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.names import counted, listed
 from podlaw.manifests.notices import NOT_RENDERED
 from podlaw.manifests.subjects import LIMITING, POD, container_names

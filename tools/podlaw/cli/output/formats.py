@@ -9,7 +9,7 @@ from podlaw.cli.output import data, junit
 from podlaw.cli.output.results import Level, Result, answer_results, finding_text, input_results, results
 from podlaw.cli.output.sarif import sarif_log
 from podlaw.cli.output.text import printable
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.subjects import Subject
 from podlaw.repositories.sources import STANDARD_INPUT

@@ -7,7 +7,7 @@ from typing import Final
 from podlaw.answers.answer import Answer
 from podlaw.cli.output.blocks import Block, and_more, fitted
 from podlaw.cli.output.style import Style
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.notices import UNUSED_LIMITS, Notice
 from podlaw.manifests.subjects import LIMITING, QUOTA
 

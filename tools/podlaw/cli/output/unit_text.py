@@ -14,7 +14,7 @@ from podlaw.cli.output.closing import Tally
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.unchecked import left_open_by_neighbours
 from podlaw.cli.output.weights import sign_of
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.notices import NOT_RENDERED, Notice
 
 MAX_UNITS: Final = 15

@@ -10,7 +10,7 @@ from podlaw.cli.output.why_commands import measuring_commands, patch_commands, r
 from podlaw.diagnosis.advice import Advice
 from podlaw.diagnosis.diagnoses import Diagnosis
 from podlaw.diagnosis.symptoms import Symptom
-from podlaw.manifests.documents import Documents
+from podlaw.manifests.contents import Documents
 
 _FAILING: Final = {"outcome": "failing"}
 """Replaces any outcome but a rejection if the cluster reports a failure."""
