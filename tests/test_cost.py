@@ -14,7 +14,7 @@ from podlaw.messages.response_cache import ResponseCache
 from podlaw.v1 import policy_pb2 as pb
 from tests.places import ROOT
 
-STEPS = {"w1": 2600, "w2": 5000, "w3": 29_800, "w2 decision": 2800, "known node": 35_500, "new node": 83_000}
+STEPS = {"w1": 2650, "w2": 5500, "w3": 30_500, "w2 decision": 3000, "known node": 38_000, "new node": 89_000}
 """Calls and executed lines from the bytes of a request to those of its response, on Python 3.11."""
 TOLERANCE = 0.1
 

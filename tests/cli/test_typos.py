@@ -20,7 +20,7 @@ FORBIDDEN = re.compile(
 def run(podlaw, tmp_path, monkeypatch):
     """Run a command among some files; return its status, and its output with one message on each line."""
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("podlaw.cli.output.style.Style.paragraph", lambda _, text, *__: [text] if text else [])
+    monkeypatch.setattr("podlaw.cli.output.style.Style.paragraph", lambda _, text, *__, **___: [text] if text else [])
 
     def run(command, files=FILES):
         for name, text in files.items():
