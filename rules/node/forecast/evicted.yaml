@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: evicted
-version: 0.3.0
+version: 0.3.1
 about: The findings about Pods that the kubelet evicts.
 for each: {pod: activePods}
 rules:
@@ -72,15 +72,35 @@ define:
     about: Why the input cannot decide whether the kubelet evicts a Pod.
     given: {pod: Pod}
     is: >-
-      if pod.isProtected or pod.isFinished or localStorageCause[pod.nameOnNode] is present then []
+      if pod.isSettledWithoutRank then []
       else if pod.statistics is absent then [unmeasured("eviction")]
-      else if evictions is not empty and withoutPriority is present then priorityDoubts("eviction")
+      else if orderDoubts is not empty then orderDoubts
+      else pod.placeDoubts
+  isSettledWithoutRank:
+    about: Whether a Pod stays or goes whatever its place in the order is.
+    given: {pod: Pod}
+    is: pod.isProtected or pod.isFinished or localStorageCause[pod.nameOnNode] is present
+  orderDoubts:
+    about: What the input lacks for the order in which the kubelet evicts now.
+    is: >-
+      if evictions is empty then []
+      else if withoutPriority is present then priorityDoubts("eviction")
       else if unassumedEviction is present then [notAssumed(resourceOf[unassumedEviction.signal], "eviction")]
       else if unrankedEviction is present then [withoutFigures(resourceOf[unrankedEviction.signal], "eviction")]
-      else if pod.nameOnNode in tiedVictims
+      else []
+  placeDoubts:
+    about: What stays open about a Pod although the order is known.
+    given: {pod: Pod}
+    is: >-
+      if pod.nameOnNode in tiedVictims
       then [Unknown(part: "eviction", input: "summary", reason: "ranks " + join(tiedVictims, " and ") + " the same, so either may go first")]
-      else if pod.underPressure is absent then pod.storageDoubts
-      else if summaryAfterReclaim is absent and keys of nodeReclaim is not empty
+      else if pod.underPressure is present then pod.firstPlaceDoubts
+      else pod.storageDoubts
+  firstPlaceDoubts:
+    about: What may still save a Pod that is first in an order.
+    given: {pod: Pod}
+    is: >-
+      if summaryAfterReclaim is absent and keys of nodeReclaim is not empty
       then [Unknown(part: "eviction", input: "summaryAfterReclaim", reason: "is missing: the kubelet first deletes unused containers and images, which may be enough")]
       else if (count of eviction in evictions where eviction.pod = pod.nameOnNode) < size(candidates)
       then [Unknown(part: "eviction", input: "summary", reason: "crosses several thresholds, and the kubelet picks one at random")]
@@ -97,10 +117,17 @@ define:
     given: {pod: Pod}
     is: >-
       if not (kubeletConfig.isolation otherwise true) then []
-      else if pod.hasAssumedUsage and assumedUsage["ephemeral-storage"] is present then pod.assumedStorageDoubts
-      else if pod.statistics is present and pod.statistics.measuredStorage is absent
-      and (pod.storageBudget is present or pod.unmeasuredVolumes is not empty)
-      then [withoutStorage(pod.statistics, "eviction")] else []
+      else if pod.hasAssumedStorage then pod.assumedStorageDoubts
+      else if pod.statistics is present and pod.lacksNeededTotal then [withoutStorage(pod.statistics, "eviction")]
+      else []
+  hasAssumedStorage:
+    about: Whether the request says how much local storage a Pod will use.
+    given: {pod: Pod}
+    is: pod.hasAssumedUsage and assumedUsage["ephemeral-storage"] is present
+  lacksNeededTotal:
+    about: Whether the local storage of a Pod is not measured, although a limit depends on it.
+    given: {pod: Pod}
+    is: pod.statistics.measuredStorage is absent and (pod.storageBudget is present or pod.unmeasuredVolumes is not empty)
   unmeasuredVolumes:
     about: The names of the volumes that have a size limit, but no statistics.
     given: {pod: Pod}
