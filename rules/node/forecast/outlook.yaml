@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: outlook
-version: 0.8.0
+version: 0.8.1
 about: For each Pod, whether the kubelet evicts it, and its place in each eviction order with the reason.
 rules:
 - name: order of a signal
@@ -53,21 +53,21 @@ rules:
       if not pod.isActive then absent
       else localStorageCause[pod.nameOnNode] otherwise (if pod.underPressure is present then "nodePressure" else absent)
     isMeasured: pod.isActive and pod.statistics is present
-    hasTotal: pod.statistics.measuredStorage is present or pod.partsExceedBudget
     soft: if check is absent and isMeasured then (first one in reprieves where one.index = pod.position).outcome else absent
+    isDecided: pod.evictionDoubts is empty and soft is absent
+    graceDoubts: >-
+      if soft is present then [Unknown(part: "eviction", input: "summary", reason: "crosses a soft threshold: " + soft)] else []
+    nodeDoubts: if isMeasured and check is absent and not pod.isProtected then pressureDoubts else []
+    rankDoubts: if pod.isActive then priorityDoubts("ranks") else if pod.isFinished then [] else [unmeasured("ranks")]
   conclude:
     outlooks: >-
-      Outlook(index: pod.position, evicted: if pod.evictionDoubts is empty and soft is absent then check is present else absent, check: check,
+      Outlook(index: pod.position, evicted: if isDecided then check is present else absent, check: check,
       signal: if check is present then pod.underPressure.signal else absent, isProtected: pod.isProtected, isAssumed: assumptionMark,
-      message: if check is present then localStorageMessage[pod.nameOnNode] otherwise (pod.underPressure.message + ((pod.growthCaveat + ".") otherwise ""))
-      else if soft is present then "it is " + soft else if pod.evictionDoubts is empty then pod.whyItStays else absent,
-      used: if isMeasured and hasTotal then pod.storageInUse else absent,
+      message: if check is present then pod.whyItGoes else whyNotNow(pod, soft),
+      used: if isMeasured and pod.hasStorageTotal then pod.storageInUse else absent,
       usageTerms: if isMeasured and not pod.hasAssumedUsage then usageTerms(pod) else absent,
-      checks: if isMeasured and (kubeletConfig.isolation otherwise true)
-      then (list of limit for limit in storageLimits(pod) where (if limit.check = "pod" then hasTotal else not pod.hasAssumedUsage)) else absent,
-      unknown: pod.evictionDoubts + (if soft is present then [Unknown(part: "eviction", input: "summary", reason: "crosses a soft threshold: " + soft)] else [])
-      + (if isMeasured and check is absent and not pod.isProtected then pressureDoubts else [])
-      + (if pod.isActive then priorityDoubts("ranks") else if pod.isFinished then [] else [unmeasured("ranks")]))
+      checks: if isMeasured then pod.checkableLimits else absent,
+      unknown: pod.evictionDoubts + graceDoubts + nodeDoubts + rankDoubts)
   keep: each
   examples:
   - question: outlook
@@ -98,21 +98,53 @@ define:
       else if unexplainedConditions is not empty
       then [Unknown(part: "nodePressure", input: "node", reason: "reports " + join(unexplainedConditions, " and ") + ", so the kubelet may still be evicting")]
       else []
+  hasStorageTotal:
+    about: Whether enough of the local storage of a Pod is measured to compare it with its limit.
+    given: {pod: Pod}
+    is: pod.statistics.measuredStorage is present or pod.partsExceedBudget
+  checkableLimits:
+    about: The limits on local storage for which a Pod has figures. An assumed usage is only a total.
+    given: {pod: Pod}
+    is: >-
+      if kubeletConfig.isolation otherwise true
+      then (list of limit for limit in storageLimits(pod) where (if limit.check = "pod" then pod.hasStorageTotal else not pod.hasAssumedUsage))
+      else absent
+  whyItGoes:
+    about: The message for a Pod that the first cycle evicts.
+    given: {pod: Pod}
+    is: localStorageMessage[pod.nameOnNode] otherwise (pod.underPressure.message + ((pod.growthCaveat + ".") otherwise ""))
+  whyNotNow:
+    about: The message for any other Pod, which may go after a grace period. Absent if the input cannot decide.
+    given: {pod: Pod, afterGrace: optional text}
+    is: if afterGrace is present then "it is " + afterGrace else if pod.evictionDoubts is empty then pod.whyItStays else absent
   whyItStays:
     about: Why the kubelet does not evict a Pod.
     given: {pod: Pod}
     is: >-
       if pod.isFinished then "it has finished"
       else if pod.isProtected then pod.whyProtected
-      else (if "local-storage" in changedRuleSets then "" else if kubeletConfig.isolation otherwise true then "it exceeds no limit on local storage"
-      + (if pod.unmeasuredVolumes is empty or pod.hasAssumedUsage then "; " else " (the kubelet skips volumes without statistics: " + join(pod.unmeasuredVolumes, ", ") + "); ")
-      else "the kubelet does not limit local storage; ")
-      + (if pressureDoubts is not empty then "node pressure is not checked"
+      else pod.whyStorageSparesIt + whyPressureSparesIt
+  whyStorageSparesIt:
+    about: The part of that reason about local storage.
+    given: {pod: Pod}
+    is: >-
+      if "local-storage" in changedRuleSets then ""
+      else if not (kubeletConfig.isolation otherwise true) then "the kubelet does not limit local storage; "
+      else if pod.unmeasuredVolumes is empty or pod.hasAssumedUsage then "it exceeds no limit on local storage; "
+      else "it exceeds no limit on local storage (the kubelet skips volumes without statistics: " + join(pod.unmeasuredVolumes, ", ") + "); "
+  whyPressureSparesIt:
+    about: The part of that reason about node pressure.
+    is: >-
+      if pressureDoubts is not empty then "node pressure is not checked"
       else if "node-pressure" in changedRuleSets or "node-pressure-eviction" in changedRuleSets then "these rules do not evict it for node pressure"
       else if observed is not empty then "the node is under pressure, but other Pods go first"
-      else if overruledSignals is not empty then "the Node reports no pressure"
+      else whyNoPressure
+  whyNoPressure:
+    about: What shows that the node is not under pressure.
+    is: >-
+      if overruledSignals is not empty then "the Node reports no pressure"
       else if kubeletConfig is absent then "no measurement of the node crosses a default threshold, but the kubelet's configuration was not given"
-      else "no measurement of the node crosses a threshold")
+      else "no measurement of the node crosses a threshold"
   requested:
     about: The request that the ranking compares, as a whole number.
     given: {place: Ranked}
@@ -132,10 +164,20 @@ define:
       if place.pod.statistics is absent then "has no statistics"
       else if not hasFigure(place.pod.statistics, resourceOf[place.signal])
       then message "has no figure for {resourceOf[place.signal]} (the kubelet counts 0)"
-      else if resourceOf[place.signal] = "pids" then verb + " " + plural(roundUp(place.usage), "process ID")
-      else if resourceOf[place.signal] = "inodes" then verb + " " + plural(roundUp(place.usage), "inode")
+      else if resourceOf[place.signal] in ["pids", "inodes"] then countPhrase(place, verb)
+      else bytesPhrase(place, verb)
+  countPhrase:
+    about: That phrase for process IDs and inodes.
+    given: {place: Ranked, verb: text}
+    is: >-
+      if resourceOf[place.signal] = "pids" then verb + " " + plural(roundUp(place.usage), "process ID")
+      else verb + " " + plural(roundUp(place.usage), "inode")
       + (if place.excess = place.usage then "" else ", from which the kubelet subtracts its storage request in bytes")
-      else if place.excess = place.usage then message "{verb} {place.usage as bytes} and requests nothing"
+  bytesPhrase:
+    about: That phrase for memory and disk space.
+    given: {place: Ranked, verb: text}
+    is: >-
+      if place.excess = place.usage then message "{verb} {place.usage as bytes} and requests nothing"
       else if place.isAboveRequest
       then message "{verb} {place.usage as bytes}, {place.excess as bytes} above its request of {place.requested as bytes}"
       else message "{verb} {place.usage as bytes}, within its request of {place.requested as bytes}"
@@ -154,7 +196,12 @@ define:
       (if criterion = "none" then "ranks the same, so either may go first"
       else if criterion = "unmeasured" or resourceOf[place.signal] in ["pids", "inodes"]
       or not hasFigure(place.pod.statistics, resourceOf[place.signal]) then place.usageInWords
-      else if criterion = "usage" then message "uses {place.usage as bytes}"
+      else contrastInBytes(place, criterion))
+  contrastInBytes:
+    about: The same for a neighbour with a figure for its memory or disk space.
+    given: {place: Ranked, criterion: text}
+    is: >-
+      if criterion = "usage" then message "uses {place.usage as bytes}"
       else if place.isAboveRequest then message "is {place.excess as bytes} above its request"
       else if criterion = "aboveRequest" then "is within its request"
-      else message "is {-place.excess as bytes} below its request")
+      else message "is {-place.excess as bytes} below its request"

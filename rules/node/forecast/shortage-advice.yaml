@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: shortage-advice
-version: 0.3.0
+version: 0.3.1
 about: The next step for a node that is short of something.
 
 internal: true
@@ -22,17 +22,31 @@ define:
     about: The steps for much usage that belongs to no known Pod, and for a Pod that fills the node.
     given: {tally: Tally, resource: text}
     is: >-
-      (if takesQuarter(tally.unassigned, tally.usable)
-      then [signalAmount(tally.forecast.gauge, tally.unassigned) + (if resource = "memory" then " are" else " can be")
-      + " in Pods whose statistics are older or missing. Ask again in a minute."]
-      else if tally.isComplete and tally.outside >= tally.inPods
-      then ["At least half is used outside Pods. " + searchOutside[resource]
-      + (if resource in ["memory", "pids"] or hostPathsOnNode is empty then "" else " No limit covers what Pods write to a hostPath, "
-      + (if size(hostPathsOnNode) > 3 then message "and {size(hostPathsOnNode)} such volumes are mounted for writing."
-      else "such as " + join(hostPathsOnNode, ", ") + "."))]
-      else if tally.outside > tally.inPods then ["The measured Pods use less than half: the rest is outside Pods, or in Pods without statistics."]
-      else [])
+      unassignedSteps(tally, resource)
       + (list of capAdvice(place) for place in tally.places where fillsNode(roundUp(place.usage), place.requested, tally.usable))
+  unassignedSteps:
+    about: The step for much usage that belongs to no known Pod. Empty if there is little.
+    given: {tally: Tally, resource: text}
+    is: >-
+      if takesQuarter(tally.unassigned, tally.usable) then [askAgainStep(tally, resource)]
+      else if tally.isComplete and tally.outside >= tally.inPods
+      then ["At least half is used outside Pods. " + searchOutside[resource] + hostPathHint(resource)]
+      else if tally.outside > tally.inPods then ["The measured Pods use less than half: the rest is outside Pods, or in Pods without statistics."]
+      else []
+  askAgainStep:
+    about: The step for usage that the statistics of single Pods do not show yet.
+    given: {tally: Tally, resource: text}
+    is: >-
+      signalAmount(tally.forecast.gauge, tally.unassigned) + (if resource = "memory" then " are" else " can be")
+      + " in Pods whose statistics are older or missing. Ask again in a minute."
+  hostPathHint:
+    about: A sentence about the hostPath volumes that can fill a disk. Empty if there are none.
+    given: {resource: text}
+    is: >-
+      if resource in ["memory", "pids"] or hostPathsOnNode is empty then ""
+      else " No limit covers what Pods write to a hostPath, "
+      + (if size(hostPathsOnNode) > 3 then message "and {size(hostPathsOnNode)} such volumes are mounted for writing."
+      else "such as " + join(hostPathsOnNode, ", ") + ".")
   capAdvice:
     about: How to stop a Pod that fills the node.
     given: {place: Ranked}
@@ -64,14 +78,19 @@ define:
     about: A request for what a Pod uses, if one is above its request.
     given: {tally: Tally, place: optional Ranked, resource: text}
     is: >-
-      if place is absent
-      then (if tally.state = "reported" then "Ask again later: by default, a condition outlasts its pressure by five minutes."
-      else "Move some Pods to another node" + (if tally.forecast.gauge.seen.signal = "memory.available"
-      then ", and reserve what is used outside Pods with the kubelet's systemReserved." else "."))
+      if place is absent then tally.stepForWholeNode
       else if countRemedy[resource] is present then message "Of all Pods, {place.name} uses most. {countRemedy[resource]}"
       else if "ranking" in changedRuleSets then "Move some Pods to another node."
       else message "In its manifest, let Pod {place.name} request the {place.usage as bytes rounded up} of {resource} that it uses, and likewise
       the other Pods above their requests. This may leave a replica waiting for a node."
+  stepForWholeNode:
+    about: The step if no Pod stands out.
+    given: {tally: Tally}
+    is: >-
+      if tally.state = "reported" then "Ask again later: by default, a condition outlasts its pressure by five minutes."
+      else if tally.forecast.gauge.seen.signal = "memory.available"
+      then "Move some Pods to another node, and reserve what is used outside Pods with the kubelet's systemReserved."
+      else "Move some Pods to another node."
   overuse:
     about: What a Pod uses beyond its request.
     given: {place: Ranked}

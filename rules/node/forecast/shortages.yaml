@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: shortages
-version: 0.5.0
+version: 0.5.1
 about: >-
   What is left of each resource, who uses it, and what to do if it runs short. Signals that share an eviction order
   count as one, with the threshold that matters most.
@@ -169,6 +169,8 @@ rules:
     # The signal for all Pods together does not measure what is outside them.
     outside: if resource = "memory" then larger((plain(summary.memory.workingSet) otherwise tally.inPods) - tally.inPods, tally.outside) else tally.outside
     isKnown: tally.places is not empty or tally.isComplete
+    steps: if tally.state = "none" or not isKnown then [] else shortageSteps(tally, resource)
+    thresholdStep: if tally.state = "unguarded" then [message "Add {seen.signal} to the kubelet's evictionHard."] else []
   conclude:
     shortages: >-
       Shortage(signal: seen.signal, signals: list of name for name in keys of resourceOf where measureOf(name) = gauge.measure,
@@ -176,13 +178,9 @@ rules:
       threshold: gauge.minimum, isAssumed: gauge.isDefault, summary: gauge.inWords + consequence(forecast, tally.state)
       + (if isEndless then " Evicting all Pods would not end it." else ""),
       pods: list of Consumer(name: place.name, pod: place.pod.qualifiedName, usage: roundUp(place.footprint), parts: partsOf(place),
-      isNeeded: place.pod.position in forecast.doomed and "node-pressure-eviction" not in changedRuleSets
-      and not isBehindUnknown(forecast, place)) for place in tally.places,
-      outsidePods: if tally.isDetailed and isKnown
-      then Consumer(name: if tally.isComplete then "outside Pods" else "outside Pods, or in unknown Pods", pod: absent, isNeeded: absent,
-      usage: outside, parts: list of part for part in outsideParts(seen.signal) where part.usage <= outside) else absent,
-      advice: (if tally.state = "none" or not isKnown then [] else shortageSteps(tally, resource))
-      + (if tally.state = "unguarded" then [message "Add {seen.signal} to the kubelet's evictionHard."] else []))
+      isNeeded: isNeededToEnd(forecast, place)) for place in tally.places,
+      outsidePods: if tally.isDetailed and isKnown then outsideConsumer(tally, outside) else absent,
+      advice: steps + thresholdStep)
   keep: each
   examples:
   - about: no pressure; the closer of two thresholds counts
@@ -261,13 +259,32 @@ define:
     about: What the kubelet does about a shortage.
     given: {gauge: Gauge}
     is: >-
-      if gauge.isDue and gauge.threshold is present
-      then (if gauge.threshold.isObserved and (gauge.threshold.calls is empty or (summaryAfterReclaim is present and isStillCrossed)) then "evicting" else "reclaiming")
+      if gauge.isDue then (if gauge.evictsAtOnce then "evicting" else "reclaiming")
       else if gauge.toFree is present then "waiting"
-      else if gauge.conditionCaused in reportedConditions
-      and (no other in gauges where other.conditionCaused = gauge.conditionCaused and other.share is present and gauge.share is present and other.share < gauge.share)
-      then "reported"
-      else if gauge.threshold is absent and gauge.share is present and gauge.share < 0.05 and not gauge.lacksThreshold then "unguarded" else "none"
+      else if gauge.explainsCondition then "reported"
+      else if gauge.isUnguarded then "unguarded"
+      else "none"
+  evictsAtOnce:
+    about: Whether a threshold is crossed, and deleting containers and images cannot end that.
+    given: {gauge: Gauge}
+    is: gauge.threshold is present and gauge.threshold.isObserved and (gauge.threshold.calls is empty or hasReclaimedTooLittle)
+  hasReclaimedTooLittle:
+    about: Whether the input shows that deleting containers and images was not enough.
+    is: summaryAfterReclaim is present and isStillCrossed
+  explainsCondition:
+    about: Whether the Node reports the condition of a signal, and no other signal of that condition has less room.
+    given: {gauge: Gauge}
+    is: >-
+      gauge.conditionCaused in reportedConditions
+      and (no other in gauges where other.conditionCaused = gauge.conditionCaused and hasLessRoom(other, gauge))
+  hasLessRoom:
+    about: Whether one signal has a smaller share of its capacity left than another.
+    given: {gauge: Gauge, other: Gauge}
+    is: gauge.share is present and other.share is present and gauge.share < other.share
+  isUnguarded:
+    about: Whether a resource is nearly used up, and is known to have no threshold.
+    given: {gauge: Gauge}
+    is: gauge.threshold is absent and gauge.share is present and gauge.share < 0.05 and not gauge.lacksThreshold
   evictable:
     about: An eviction order without the protected Pods.
     given: {places: list of Ranked}
@@ -287,6 +304,10 @@ define:
       then (list of place.pod.position for place in before(evictable(forecast.places), forecast.lastToGo))
       + (list of place.pod.position for place in evictable(forecast.places) where decidingKey(forecast.lastToGo, place) = "none")
       else list of place.pod.position for place in evictable(forecast.places)
+  isNeededToEnd:
+    about: Whether a shortage is known to last until a Pod is evicted.
+    given: {forecast: Forecast, place: Ranked}
+    is: place.pod.position in forecast.doomed and "node-pressure-eviction" not in changedRuleSets and not isBehindUnknown(forecast, place)
   isBehindUnknown:
     about: Whether a Pod of unknown usage goes before another, and may free enough.
     given: {forecast: Forecast, place: Ranked}
@@ -306,9 +327,14 @@ define:
     is: >-
       gauge.seen.signal + (if gauge.sharesMainDisk then " (the same disk as nodefs)" else "")
       + message " is {signalAmount(gauge, gauge.seen.available)} of {signalAmount(gauge, gauge.seen.capacity)}"
-      + (if gauge.threshold is absent then (if gauge.lacksThreshold then ", and its threshold is not known" else ", and has no threshold")
-      else (if gauge.headroom < 0 then message ", below the {gauge.threshold.kind} threshold of " else "; the threshold is ") + signalAmount(gauge, gauge.minimum))
-      + (if gauge.isDefault then " (assumed)." else ".")
+      + gauge.thresholdInWords + (if gauge.isDefault then " (assumed)." else ".")
+  thresholdInWords:
+    about: The part of those words about the threshold.
+    given: {gauge: Gauge}
+    is: >-
+      if gauge.threshold is absent then (if gauge.lacksThreshold then ", and its threshold is not known" else ", and has no threshold")
+      else if gauge.headroom < 0 then message ", below the {gauge.threshold.kind} threshold of {signalAmount(gauge, gauge.minimum)}"
+      else message "; the threshold is {signalAmount(gauge, gauge.minimum)}"
   consequence:
     about: What the kubelet does, as sentences that follow those words.
     given: {forecast: Forecast, state: text}
@@ -317,13 +343,18 @@ define:
       else if state = "reported"
       then message " The Node still reports {forecast.gauge.conditionCaused}: the pressure has just ended, or the kubelet has other thresholds."
       else if state = "unguarded" then " So nothing is evicted, and " + whenExhausted[resourceOf[forecast.gauge.seen.signal]]
-      else if forecast.gauge.toFree is present and forecast.gauge.threshold is present and not forecast.gauge.threshold.isObserved
-      then message " The Node reports {forecast.gauge.conditionCaused}, so Pods are evicted until "
-      + signalAmount(forecast.gauge, roundUp(forecast.gauge.toFree + forecast.gauge.seen.leaves)) + " is free: the threshold plus evictionMinimumReclaim."
-      else if forecast.gauge.toFree is absent then ""
-      else (if state = "waiting" then " Pods are evicted unless it ends within the grace period of " + (forecast.gauge.threshold.gracePeriod otherwise "")
-      else (if state = "reclaiming" then " Pods are evicted unless deleting unused containers and images frees " else " Pods are evicted to free ")
-      + signalAmount(forecast.gauge, roundUp(forecast.gauge.toFree))) + "."
+      else if forecast.gauge.toFree is present then evictionsInWords(forecast.gauge, state, forecast.gauge.toFree)
+      else ""
+  evictionsInWords:
+    about: The sentence for a kubelet that has to free an amount.
+    given: {gauge: Gauge, state: text, goal: exact}
+    is: >-
+      if gauge.threshold is present and not gauge.threshold.isObserved
+      then message " The Node reports {gauge.conditionCaused}, so Pods are evicted until "
+      + signalAmount(gauge, roundUp(goal + gauge.seen.leaves)) + " is free: the threshold plus evictionMinimumReclaim."
+      else if state = "waiting" then " Pods are evicted unless it ends within the grace period of " + (gauge.threshold.gracePeriod otherwise "") + "."
+      else if state = "reclaiming" then message " Pods are evicted unless deleting unused containers and images frees {signalAmount(gauge, roundUp(goal))}."
+      else message " Pods are evicted to free {signalAmount(gauge, roundUp(goal))}."
   qualifiedName:
     about: The name of a Pod, with its namespace if it has one.
     given: {pod: Pod}
@@ -352,6 +383,12 @@ define:
     about: Bytes or inodes, whichever run short.
     given: {place: Ranked, size: optional int64, files: optional int64}
     is: if resourceOf[place.signal] = "inodes" then plain(files) else plain(size)
+  outsideConsumer:
+    about: The usage that belongs to no known Pod.
+    given: {tally: Tally, outside: int64}
+    is: >-
+      Consumer(name: if tally.isComplete then "outside Pods" else "outside Pods, or in unknown Pods", pod: absent, isNeeded: absent,
+      usage: outside, parts: list of part for part in outsideParts(tally.forecast.gauge.seen.signal) where part.usage <= outside)
   outsideParts:
     about: What the summary measures outside Pods. The figure for images can include the writable layers of containers.
     given: {name: text}
