@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: assumed-limits
-version: 0.2.0
+version: 0.2.1
 about: A usage that the kernel or the node does not let the Pod reach.
 rules:
 - name: memory
@@ -25,9 +25,8 @@ rules:
     most: value(node.capacity[name])
     used: assumedAmount(name)
     threshold: first one in configured where resourceOf[one.signal] = name
-  when: >-
-    most is present and used is present and used > plain(most)
-    and (name != "memory" or pod.memoryCap is absent or plain(pod.memoryCap) > plain(most))
+    isStoppedByLimit: name = "memory" and most is present and pod.memoryCap is present and plain(pod.memoryCap) <= plain(most)
+  when: most is present and used is present and used > plain(most) and not isStoppedByLimit
   note:
     excesses: {resource: name, signal: if pod.isProtected then absent else threshold.signal,
       text: 'message "the assumed {name} usage of {used as bytes} is more than the {plain(most) as bytes} that the node has"'}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: changed-ranking
-version: 0.1.0
+version: 0.1.1
 about: A folder can rank Pods by another figure than the one that runs short. The forecasts must not confuse the two.
 
 internal: true
@@ -17,8 +17,11 @@ define:
     given: {name: text}
     is: >-
       "ranking" in changedRuleSets
-      and (any place in ranked where place.pod.hasAssumedUsage and resourceOf[place.signal] = name
-      and (place.usage != place.footprint or place.restsOnAddedFigure))
+      and (any place in ranked where place.pod.hasAssumedUsage and resourceOf[place.signal] = name and place.restsOnOtherFigure)
+  restsOnOtherFigure:
+    about: Whether a place depends on another figure than the one that runs short.
+    given: {place: Ranked}
+    is: place.usage != place.footprint or place.restsOnAddedFigure
   restsOnAddedFigure:
     about: Whether a place in the order for memory depends on a figure that a folder adds to the statistics.
     given: {place: Ranked}

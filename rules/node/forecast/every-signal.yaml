@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: every-signal
-version: 0.4.0
+version: 0.4.1
 about: Without a signal in the request, Pods are ranked for all. Signals that measure the same share one ranking.
 rules:
 - name: signals to rank for
@@ -36,8 +36,7 @@ rules:
   source: podlaw
   for each: {threshold: configured}
   when: >-
-    (no seen in observationsIn(summary) where seen.signal = threshold.signal)
-    and not (isWindows and resourceOf[threshold.signal] = "memory") and not startsWith(threshold.signal, "containerfs")
+    (no seen in observationsIn(summary) where seen.signal = threshold.signal) and threshold.expectsFigure
     and not (threshold.signal = "allocatableMemory.available" and isWithinAllocatable)
   choose: threshold.signal
   into: unobservedSignals
@@ -93,11 +92,17 @@ rules:
 
 internal: true
 define:
+  expectsFigure:
+    about: Whether a threshold needs a figure. Memory on Windows is not modelled, and the kubelet ignores a configured threshold for containers.
+    given: {threshold: Threshold}
+    is: not (isWindows and resourceOf[threshold.signal] = "memory") and not startsWith(threshold.signal, "containerfs")
   isWithinAllocatable:
     about: Whether all Pods together are known to use no more memory than is allocatable.
     is: >-
-      memoryBeyondAllocatable is present and (memoryBeyondAllocatable <= 0
-      or (summary.pods is not empty and (every pod in activePods where hasFigure(pod.statistics, "memory")) and not podsExceedAllocatable))
+      memoryBeyondAllocatable is present and (memoryBeyondAllocatable <= 0 or (hasMemoryOfEachPod and not podsExceedAllocatable))
+  hasMemoryOfEachPod:
+    about: Whether the summary lists Pods, and the memory of each one on the node is known.
+    is: summary.pods is not empty and (every pod in activePods where hasFigure(pod.statistics, "memory"))
   podsExceedAllocatable:
     about: Whether the Pods of the summary, with the assumed usage, use more memory than is allocatable.
     is: >-

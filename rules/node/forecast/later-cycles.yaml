@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: later-cycles
-version: 0.4.0
+version: 0.4.1
 about: >-
   Whether a Pod is evicted by the time the pressure ends, if usage stays as it is. Each cycle evicts one Pod, until enough
   is free. The first cycle is decided in outlook.yaml.
@@ -22,7 +22,7 @@ rules:
       signal: place.signal
       isDue: forecast.gauge.isDue
       isCertain: >-
-        forecast.gauge.isDue and not forecast.isBlurred and place.pod.statistics is present and pressureDoubts is empty and not isKilledFirst
+        forecast.isFirm and place.pod.statistics is present
         and freeTooLittle(mayGoFirst(forecast, place, ahead), goal - forecast.reclaimable)
       isCaused: isCaused
   examples:
@@ -167,8 +167,15 @@ define:
     about: Whether the input lacks a priority or a usage that the order needs, or a folder evicts in another way, so that any Pod may have to go.
     given: {forecast: Forecast}
     is: >-
-      withoutPriority is present or resourceOf[forecast.gauge.seen.signal] in unmeasuredResources
-      or (assumedPod is present and lacksRank(assumedPod, resourceOf[forecast.gauge.seen.signal])) or "node-pressure-eviction" in changedRuleSets
+      lacksOrderFor(resourceOf[forecast.gauge.seen.signal]) or "node-pressure-eviction" in changedRuleSets
+  lacksOrderFor:
+    about: Whether a priority or a usage is missing that the order for a resource needs.
+    given: {name: text}
+    is: withoutPriority is present or name in unmeasuredResources or (assumedPod is present and lacksRank(assumedPod, name))
+  isFirm:
+    about: Whether the kubelet certainly acts on a shortage, and in a known order.
+    given: {forecast: Forecast}
+    is: forecast.gauge.isDue and not forecast.isBlurred and pressureDoubts is empty and not isKilledFirst
   isKilledFirst:
     about: Whether the kernel stops the Pod of the request before it reaches its assumed usage.
     is: >-
@@ -178,8 +185,14 @@ define:
     about: Whether another Pod can go first although it is later in the order - in a tie, for its local storage, or for another resource.
     given: {forecast: Forecast, other: Ranked, place: Ranked}
     is: >-
-      other.name != place.name and (decidingKey(place, other) = "none" or localStorageCause[other.name] is present
-      or (resourceOf[place.signal] != "memory" and (any rival in forecasts where rival.gauge.measure != forecast.gauge.measure and other.pod.position in rival.doomed)))
+      other.name != place.name
+      and (decidingKey(place, other) = "none" or localStorageCause[other.name] is present or other.pod.position in forecast.doomedByOtherShortages)
+  doomedByOtherShortages:
+    about: The positions of the Pods that may go first for another shortage. The kubelet handles memory before all others.
+    given: {forecast: Forecast}
+    is: >-
+      if resourceOf[forecast.gauge.seen.signal] = "memory" then []
+      else list of index for rival in forecasts for index in rival.doomed where rival.gauge.measure != forecast.gauge.measure
   addedAmount:
     about: How much of a shortage the assumed usage adds.
     given: {forecast: Forecast}

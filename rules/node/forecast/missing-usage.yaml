@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: missing-usage
-version: 0.5.0
+version: 0.5.1
 about: >-
   What stays unknown because the summary lacks figures. If single Pods lack one, the kubelet lacks it too, and ranks
   them with 0. If all do, the summary is taken as incomplete, like that of `?only_cpu_and_memory=true`.
@@ -103,9 +103,7 @@ rules:
 - name: volumes
   about: The kubelet skips the limit of such a volume only until it has measured it.
   source: eviction.emptyDirLimitEviction
-  when: >-
-    pod.statistics.measuredStorage is present and pod.unmeasuredVolumes is not empty and (kubeletConfig.isolation otherwise true)
-    and not pod.hasAssumedUsage and not pod.isProtected and localStorageCause[pod.nameOnNode] is absent
+  when: pod.lacksVolumeFigures and pod.mayYetGoForStorage
   conclude:
     missingUsage: >-
       UnknownOfPod(index: pod.position, unknown: [Unknown(part: "eviction", input: "summary.pods[*].volume",
@@ -157,6 +155,14 @@ tables:
     otherwise: ""
 
 define:
+  lacksVolumeFigures:
+    about: Whether the summary has the total storage of a Pod, but not each volume with a limit.
+    given: {pod: Pod}
+    is: pod.statistics.measuredStorage is present and pod.unmeasuredVolumes is not empty and not pod.hasAssumedUsage
+  mayYetGoForStorage:
+    about: Whether the kubelet enforces the storage limits of a Pod, and none is known to be exceeded.
+    given: {pod: Pod}
+    is: (kubeletConfig.isolation otherwise true) and not pod.isProtected and localStorageCause[pod.nameOnNode] is absent
   isRuledOutByNode:
     about: Whether the Node reports no pressure for a signal, and no assumed usage could change that.
     given: {name: text}
@@ -188,10 +194,16 @@ define:
     is: >-
       if name = "memory" then stats.measuredMemory is present
       else if name = "pids" then stats.measuredProcesses is present
-      else if name = "inodes"
-      then (any entry in containersOf(stats) where entry.measuredRootfsInodes is present or entry.measuredLogsInodes is present)
-      else measured(stats) is not empty
-      or (any entry in containersOf(stats) where entry.measuredRootfs is present or entry.measuredLogs is present)
+      else if name = "inodes" then (any entry in containersOf(stats) where entry.hasInodeFigure)
+      else measured(stats) is not empty or (any entry in containersOf(stats) where entry.hasByteFigure)
+  hasInodeFigure:
+    about: Whether the inodes of the writable layer or the logs of a container are measured.
+    given: {entry: ContainerStats}
+    is: entry.measuredRootfsInodes is present or entry.measuredLogsInodes is present
+  hasByteFigure:
+    about: The same for their bytes.
+    given: {entry: ContainerStats}
+    is: entry.measuredRootfs is present or entry.measuredLogs is present
   unmeasuredResources:
     about: The resources for which no Pod has a figure. An assumed usage is enough only for a Pod that is alone.
     is: >-
@@ -200,8 +212,11 @@ define:
   mayExceedAllocatable:
     about: Whether what the metrics leave out could take all Pods above the allocatable memory.
     is: >-
-      metrics is not empty and (hasUnmeasuredPods or volumesMayExceedAllocatable)
-      and (any threshold in configured where threshold.signal = "allocatableMemory.available")
+      metrics is not empty and (hasUnmeasuredPods or volumesMayExceedAllocatable) and nodeExceedsEnforcedAllocatable
+  nodeExceedsEnforcedAllocatable:
+    about: Whether the kubelet enforces the allocatable memory, and the whole node uses more than that.
+    is: >-
+      (any threshold in configured where threshold.signal = "allocatableMemory.available")
       and memoryBeyondAllocatable is present and memoryBeyondAllocatable > 0
   hasUnmeasuredPods:
     about: Whether a running Pod has no statistics.

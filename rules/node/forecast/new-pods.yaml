@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: new-pods
-version: 0.3.0
+version: 0.3.1
 about: >-
   A node under pressure keeps new Pods away twice - the kubelet rejects them, and the scheduler avoids the taints of the
   conditions. A condition counts if the Node reports it, or the summary causes it. The usage of
@@ -50,8 +50,7 @@ rules:
   for each: {name: nodeConditions}
   when: >-
     assumedPod is present and (no seen in conditionsSeen where seen.condition = name)
-    and (no threshold in inForce where conditionOf[resourceOf[threshold.signal]] = name and (any seen in observationsIn(summary)
-    where seen.signal = threshold.signal and amount(needed(threshold, seen)) > seen.leavesAsItIs))
+    and (no threshold in inForce where conditionOf[resourceOf[threshold.signal]] = name and threshold.isCrossedAnyway)
   choose: name
   into: conditionsToCome
   examples:
@@ -101,6 +100,10 @@ rules:
   - {question: newPod, given: {first: {podlaw: {presence: new}}, node: {}}, silent: true}
 
 define:
+  isCrossedAnyway:
+    about: Whether a threshold is crossed without the assumed usage.
+    given: {threshold: Threshold}
+    is: any seen in observationsIn(summary) where seen.signal = threshold.signal and amount(needed(threshold, seen)) > seen.leavesAsItIs
   pressureTaints:
     about: The taints of the Node that stand for a condition of pressure.
     is: >-
