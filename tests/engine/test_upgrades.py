@@ -156,6 +156,28 @@ def test_one_command_renews_an_old_lock_of_a_copy(podlaw, tmp_path, shipped, nam
     assert lock_error(folder) == ""
 
 
+@pytest.mark.parametrize("state", ["missing", "damaged", "out of date"])
+def test_the_command_in_an_error_locks_that_folder(podlaw, tmp_path, state):
+    company, _ = lock_chain(tmp_path / "our rules", "plain", is_old=False)
+    file = company / "policy.lock"
+    if state == "missing":
+        file.unlink()
+    elif state == "damaged":
+        file.write_text("{")
+    else:
+        edit(company / "policy.yaml", "version: 1.0.0", "version: 1.1.0")
+
+    error = lock_error(company)
+    (command,) = re.findall("`podlaw (.*)`", error)
+    arguments = shlex.split(command)
+    assert str(company) in arguments  # or the command would write into the shipped rules
+
+    if "delete it" in error:
+        file.unlink()
+    assert podlaw(*arguments).status == 0
+    assert lock_error(company) == ""
+
+
 @pytest.fixture
 def with_helper(tmp_path, shipped):
     """A locked folder that replaces a definition which a subpolicy shares, with the helper `bonus`."""

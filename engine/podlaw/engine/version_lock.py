@@ -63,8 +63,13 @@ def advise_renewal(folder: Path) -> tuple[str, str]:
     """Return the possible cause and the next step for a lock that an upgrade may have invalidated."""
     return (
         "an upgrade of podlaw may be the cause, if the lock is from before 0.7.0",
-        f"if no rule was edited, run `podlaw rules check {shlex.quote(str(folder))} --renew-lock`",
+        f"if no rule was edited, run `{_format_command(folder, '--renew-lock')}`",
     )
+
+
+def _format_command(folder: Path, option: str = "--lock") -> str:
+    """Return the command that writes a lock. Without the folder, it would lock the shipped rules."""
+    return f"podlaw rules check {shlex.quote(str(folder))} {option}"
 
 
 def unraised(before: Versions, now: Versions) -> list[str]:
@@ -87,7 +92,7 @@ def require_locked(policy: Policy, files: RuleFiles, folder: Path) -> None:
     file = folder / LOCK_FILE
     recorded = read_lock(file)
     if not recorded:
-        hint = "write it with `podlaw rules check --lock`"
+        hint = f"write it with `{_format_command(folder)}`"
         raise PolicyError([Problem(str(file), 1, 1, "the lock file is missing, and --locked needs it", hint)])
 
     comparison = compare_lock(recorded, policy, files)
@@ -98,7 +103,7 @@ def require_locked(policy: Policy, files: RuleFiles, folder: Path) -> None:
     if comparison.may_be_upgrade:
         hint = "; ".join(advise_renewal(folder))
     else:
-        hint = "restore the files; if the change is meant, run `podlaw rules check --lock`"
+        hint = f"restore the files; if the change is meant, run `{_format_command(folder)}`"
     raise PolicyError([Problem(str(file), 1, 1, message, hint) for message in messages])
 
 
@@ -133,7 +138,7 @@ def read_lock(file: Path) -> Versions:
     except (AttributeError, KeyError, RecursionError, TypeError, ValueError):
         pass  # it is not JSON, or has another shape
 
-    hint = "restore it, or delete it and run `podlaw rules check --lock`"
+    hint = f"restore it, or delete it and run `{_format_command(file.parent)}`"
     raise PolicyError([Problem(str(file), 1, 1, "the lock file is damaged", hint)])
 
 
