@@ -129,6 +129,12 @@ def test_an_edit_of_an_ordinary_file_is_not_blamed_on_an_upgrade(tmp_path):
     assert "restore the files" in lock_error(company)
 
 
+def test_an_added_file_is_not_blamed_on_an_upgrade(tmp_path):
+    company, _ = lock_chain(tmp_path, "copy", is_old=True)
+    write(company, {"new.yaml": BONUS})
+    assert "rule set new is not in the lock file (restore the files" in lock_error(company)
+
+
 def test_definitions_in_a_set_with_a_shipped_name_count(tmp_path):
     company, team = lock_chain(tmp_path, "plain", is_old=False)
     write(company, {"words.yaml": "ruleset: words\nversion: 1.0.0\ndefine: {lowest: {is: 2}}\n"})
