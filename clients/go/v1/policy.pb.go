@@ -35,10 +35,12 @@
 // | field | yes | no | neither |
 // |---|---|---|---|
 // | `outcome` | `ADMITTED`: the rules accept the object, under the LimitRanges and ResourceQuotas that you sent. The state of the node plays no part. | `REJECTED`: a rule rejects it. | `NOT_CHECKED`: an input that you did not send, or that cannot be read, could get it rejected. |
-// | `fits` | `YES`: the Node has enough resources for the Pod's requests, and nothing in the input reports an obstacle. A missing condition is not an obstacle. Selectors, affinity and ports do not count. | `NO`: a resource is insufficient, or node pressure keeps the Pod away. | `UNKNOWN`: the Node is cordoned, is not Ready or has a taint that the Pod does not tolerate, or an input is missing. |
-// | `evicted` | `YES`: the input shows that the kubelet evicts the Pod, for its storage limits or for any signal. An OOM kill is not an eviction. | `NO`: the Pod is within its storage limits, and node pressure spares it. With a `signal`, only the figures of that signal are needed. A condition that is False rules out its pressure, unless you assume a usage of that resource. | `UNKNOWN`: a needed figure is missing, or the input shows pressure that may or may not reach the Pod. |
+// | `fits` | `YES`: the Node has enough resources for the Pod's requests, and nothing in the input reports an obstacle. A missing condition is not an obstacle. Selectors, affinity and ports do not count. | `NO`: a resource is insufficient, or node pressure keeps the Pod away. The scheduler may still make room by preempting other Pods. | `UNKNOWN`: the Node is cordoned, is not Ready or has a taint that the Pod does not tolerate, or an input is missing. |
+// | `evicted` | `YES`: the input shows that the kubelet evicts the Pod, for its storage limits or for any signal. An OOM kill is not an eviction. | `NO`: the Pod is within its storage limits, and node pressure spares it. With a `signal`, only the figures of that signal are needed. If the Node reports `DiskPressure` as False, podlaw needs no disk figures of the node, unless you assume a storage usage. The same goes for the other conditions. | `UNKNOWN`: a needed figure is missing, or the input shows pressure that may or may not reach the Pod. |
 //
 // For a Deployment or another workload, or for whole files, call EvaluateManifests.
+//
+// To generate a client, put the folders proto and proto/include on the import path.
 //
 // A comment that starts with "Advanced" marks what few callers need. Deprecated fields keep working. So do the internal
 // ones for podlaw's own commands, which only the .proto file shows.
@@ -444,22 +446,27 @@ type EvaluateRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The Pod, as a client would send it to the API server.
 	Pod *KubernetesObject `protobuf:"bytes,1,opt,name=pod,proto3" json:"pod,omitempty"`
-	// The LimitRanges of the object's namespace, in the order in which they apply. Without a pod and a claim, each
-	// LimitRange is validated. With one of them, a LimitRange that is invalid or of another namespace causes a warning
-	// and still applies.
+	// The LimitRanges of the object's namespace, in the order in which they apply. An entry can be a whole List.
+	// Without a pod and a claim, each LimitRange is validated. With one of them, a LimitRange that is invalid or of
+	// another namespace causes a warning and still applies. The facet "decision" omits the warning about an invalid one.
 	LimitRanges []*KubernetesObject `protobuf:"bytes,2,rep,name=limit_ranges,json=limitRanges,proto3" json:"limit_ranges,omitempty"`
-	// The node that the Pod is to run on: see Verdict.on_node.
+	// The node that the Pod is to run on: see Verdict.on_node. With a pod and a node, always include the facet "onNode".
+	// Otherwise the answer covers every pod of the node, and is much larger and slower.
 	Node *NodeState `protobuf:"bytes,15,opt,name=node,proto3" json:"node,omitempty"`
 	// The parts of the answer to return besides the decision. Default: all. They do not change the digest.
+	// With a pod and a node, always include "onNode": without it, the answer covers every pod of the node, whichever
+	// other facets you name.
 	// "onNode" is the short answer about a pod: the outcome, the findings and Verdict.on_node, which has the resources with
-	// all defaults. It works without a node, too. Add "values" for the origin of each value, "object" for the whole pod,
-	// or "jsonPatch" for its changes. "nodeReport" is EvaluateResponse.node_report, about every pod on the node.
+	// all defaults. It works without a node, too. "qosClass" gives the findings and Conclusions.qos_class.
+	// Add "values" for the origin of each value, "object" for the whole pod, or "jsonPatch" for its changes.
+	// "nodeReport" is EvaluateResponse.node_report, about every pod on the node.
 	// "decision" is the decision alone, the fastest request: the outcome and the rejections that Kubernetes reports. It has
 	// no digest and no warnings of rules, and goes only with "jsonPatch" and "object".
 	Facets []string `protobuf:"bytes,10,rep,name=facets,proto3" json:"facets,omitempty"`
 	// The Kubernetes version, such as "1.35", "v1.35" or "1.35.4"; only the minor version counts. Default: that of
-	// the Node's kubelet, or else of the policy. Admission and the scheduler use 1.33 only if it is named here, and 1.34
-	// with such a kubelet. The verdict names the version of admission. An unknown version is an error that lists the known ones.
+	// the Node's kubelet, or else of the policy. If your API server is 1.33, say so here: with a kubelet of 1.33,
+	// admission and the scheduler otherwise use 1.34. The verdict names the version of admission. An unknown version is
+	// an error that lists the known ones.
 	Kubernetes string `protobuf:"bytes,3,opt,name=kubernetes,proto3" json:"kubernetes,omitempty"`
 	// Whether the nearest version that the policy covers may answer for an unknown one. The verdict then names the
 	// version that answered, and has the warning "kubernetes/nearest-version".
@@ -476,10 +483,10 @@ type EvaluateRequest struct {
 	PersistentVolumeClaim *KubernetesObject `protobuf:"bytes,7,opt,name=persistent_volume_claim,json=persistentVolumeClaim,proto3" json:"persistent_volume_claim,omitempty"`
 	// The operation. Default: the object is created.
 	Operation Operation `protobuf:"varint,4,opt,name=operation,proto3,enum=podlaw.v1.Operation" json:"operation,omitempty"`
-	// The subresource, such as "resize" or "status". Default: the object itself.
+	// The subresource, such as "resize" or "status". It needs OPERATION_UPDATE. Default: the object itself.
 	Subresource string `protobuf:"bytes,5,opt,name=subresource,proto3" json:"subresource,omitempty"`
-	// The stored object, for an update: of the same kind and in the same form as the new one. It is an error on
-	// creation, and for LimitRanges alone.
+	// The stored object, for an update: of the same kind and in the same form as the new one. Set `operation` to
+	// OPERATION_UPDATE, too. It is an error on creation, and for LimitRanges alone.
 	OldObject *KubernetesObject `protobuf:"bytes,8,opt,name=old_object,json=oldObject,proto3" json:"old_object,omitempty"`
 	// The Namespace.
 	Namespace *KubernetesObject `protobuf:"bytes,16,opt,name=namespace,proto3" json:"namespace,omitempty"`
@@ -495,7 +502,7 @@ type EvaluateRequest struct {
 	// The RuntimeClass of the pod. Its overhead counts as requests of the pod. An empty one means the same as above.
 	RuntimeClass *KubernetesObject `protobuf:"bytes,21,opt,name=runtime_class,json=runtimeClass,proto3" json:"runtime_class,omitempty"`
 	// The ResourceQuotas of the namespace, in the order in which they apply. What counts is their status, as in
-	// Kubernetes: hard and used. Each is validated as LimitRanges are.
+	// Kubernetes: hard and used. Each is validated as LimitRanges are. An entry can be a whole List.
 	ResourceQuotas []*KubernetesObject `protobuf:"bytes,22,rep,name=resource_quotas,json=resourceQuotas,proto3" json:"resource_quotas,omitempty"`
 	// Advanced. A question that DescribePolicy lists, such as "injection" or "check". It evaluates only that part of the
 	// policy. Questions about the kubelet get the pod as admission leaves it. It is an error if an input that the
@@ -1403,8 +1410,8 @@ type EvaluateResponse struct {
 	PolicyDigest *string `protobuf:"bytes,21,opt,name=policy_digest,json=policyDigest,proto3,oneof" json:"policy_digest,omitempty"`
 	// Internal. The verdict after the changes of the findings. Only with advice_verdicts.
 	AfterChanges *Verdict `protobuf:"bytes,7,opt,name=after_changes,json=afterChanges,proto3" json:"after_changes,omitempty"`
-	// Internal. The verdict on the object that the note "alternative" leads to, under the present limits. Only with
-	// advice_verdicts.
+	// Internal. The verdict on the object that the note "alternative" leads to, under the present LimitRanges. Only
+	// with advice_verdicts.
 	WithoutCuts   *Verdict `protobuf:"bytes,8,opt,name=without_cuts,json=withoutCuts,proto3" json:"without_cuts,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1714,7 +1721,7 @@ func (*BatchResult_Response) isBatchResult_Result() {}
 
 func (*BatchResult_Error) isBatchResult_Result() {}
 
-// Manifests, with everything that limits their objects.
+// Manifests, with the LimitRanges and quotas of their objects.
 type EvaluateManifestsRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The files, with at most 1000 objects to evaluate.
@@ -1946,8 +1953,8 @@ type EvaluateManifestsResponse struct {
 	NotChecked []*Notice `protobuf:"bytes,7,rep,name=not_checked,json=notChecked,proto3" json:"not_checked,omitempty"`
 	// Warnings about the files themselves.
 	Warnings []*Notice `protobuf:"bytes,8,rep,name=warnings,proto3" json:"warnings,omitempty"`
-	// If objects name no namespace and so get no limits: the namespaces that have the limits of the files.
-	// To apply those limits, send one of these as the namespace of the request.
+	// If objects name no namespace and so get no LimitRanges or quotas: the namespaces that have those of the files.
+	// To apply them, send one of these as the namespace of the request.
 	SuggestedNamespaces []string `protobuf:"bytes,9,rep,name=suggested_namespaces,json=suggestedNamespaces,proto3" json:"suggested_namespaces,omitempty"`
 	unknownFields       protoimpl.UnknownFields
 	sizeCache           protoimpl.SizeCache
@@ -2147,8 +2154,8 @@ type ObjectAnswer struct {
 	Outcome Admission `protobuf:"varint,11,opt,name=outcome,proto3,enum=podlaw.v1.Admission" json:"outcome,omitempty"`
 	// Why the object is not checked.
 	Reason string `protobuf:"bytes,12,opt,name=reason,proto3" json:"reason,omitempty"`
-	// Internal. The positions in Verdict.findings of those about the object itself: not about its limits, nor about room on
-	// a Node without a name.
+	// Internal. The positions in Verdict.findings of those about the object itself: not about its LimitRanges and quotas,
+	// nor about room on a Node without a name.
 	OwnFindings   []int32 `protobuf:"varint,13,rep,packed,name=own_findings,json=ownFindings,proto3" json:"own_findings,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -5205,7 +5212,7 @@ type Finding struct {
 	Reported bool `protobuf:"varint,11,opt,name=reported,proto3" json:"reported,omitempty"`
 	// The input that it is about, such as "pod" or "limitRanges[0]"; "" if none.
 	Root string `protobuf:"bytes,12,opt,name=root,proto3" json:"root,omitempty"`
-	// The object as people know it: for a pod, the workload that creates it.
+	// The object that it is about. For a pod, this is its workload, such as its Deployment.
 	Object *ObjectReference `protobuf:"bytes,13,opt,name=object,proto3" json:"object,omitempty"`
 	// The changes that make the object admitted, if the request asks for advice. Together with those of the other
 	// findings, they are the least harmful such change, given enough quota, whatever the order of the LimitRanges.

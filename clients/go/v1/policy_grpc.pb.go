@@ -35,10 +35,12 @@
 // | field | yes | no | neither |
 // |---|---|---|---|
 // | `outcome` | `ADMITTED`: the rules accept the object, under the LimitRanges and ResourceQuotas that you sent. The state of the node plays no part. | `REJECTED`: a rule rejects it. | `NOT_CHECKED`: an input that you did not send, or that cannot be read, could get it rejected. |
-// | `fits` | `YES`: the Node has enough resources for the Pod's requests, and nothing in the input reports an obstacle. A missing condition is not an obstacle. Selectors, affinity and ports do not count. | `NO`: a resource is insufficient, or node pressure keeps the Pod away. | `UNKNOWN`: the Node is cordoned, is not Ready or has a taint that the Pod does not tolerate, or an input is missing. |
-// | `evicted` | `YES`: the input shows that the kubelet evicts the Pod, for its storage limits or for any signal. An OOM kill is not an eviction. | `NO`: the Pod is within its storage limits, and node pressure spares it. With a `signal`, only the figures of that signal are needed. A condition that is False rules out its pressure, unless you assume a usage of that resource. | `UNKNOWN`: a needed figure is missing, or the input shows pressure that may or may not reach the Pod. |
+// | `fits` | `YES`: the Node has enough resources for the Pod's requests, and nothing in the input reports an obstacle. A missing condition is not an obstacle. Selectors, affinity and ports do not count. | `NO`: a resource is insufficient, or node pressure keeps the Pod away. The scheduler may still make room by preempting other Pods. | `UNKNOWN`: the Node is cordoned, is not Ready or has a taint that the Pod does not tolerate, or an input is missing. |
+// | `evicted` | `YES`: the input shows that the kubelet evicts the Pod, for its storage limits or for any signal. An OOM kill is not an eviction. | `NO`: the Pod is within its storage limits, and node pressure spares it. With a `signal`, only the figures of that signal are needed. If the Node reports `DiskPressure` as False, podlaw needs no disk figures of the node, unless you assume a storage usage. The same goes for the other conditions. | `UNKNOWN`: a needed figure is missing, or the input shows pressure that may or may not reach the Pod. |
 //
 // For a Deployment or another workload, or for whole files, call EvaluateManifests.
+//
+// To generate a client, put the folders proto and proto/include on the import path.
 //
 // A comment that starts with "Advanced" marks what few callers need. Deprecated fields keep working. So do the internal
 // ones for podlaw's own commands, which only the .proto file shows.
