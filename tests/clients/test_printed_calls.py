@@ -2,7 +2,9 @@
 
 import os
 import re
+import shutil
 import subprocess
+import sys
 from doctest import ELLIPSIS, OutputChecker
 
 import pytest
@@ -10,7 +12,13 @@ import pytest
 from tests.places import ROOT
 
 PAGES = ("service.md", "node-call.md")
+LANGUAGES = {
+    "python": ("Python", "main.py", "python main.py"),
+    "js": ("Node.js", "main.js", "node main.js"),
+    "go": ("Go", "main.go", "go run ."),
+}
 CONDA_FORGE = [ROOT / "scripts" / "conda_forge.sh", "grpcurl=1.9.3", "jq"]
+PROTOC = [ROOT / "scripts" / "conda_forge.sh", "libprotobuf"]
 ENVIRONMENT = dict(os.environ)  # before fixtures move the cache folder
 
 
@@ -26,8 +34,9 @@ def examples(page, language, server):
 @pytest.mark.parametrize("page", [*PAGES, "tutorial.md", "../README.md"])
 def test_in_python(server, capsys, monkeypatch, page):
     monkeypatch.chdir(ROOT)
+    variables = {}  # an example can continue the one before it
     for code, output in examples(page, "python", server):
-        exec(code, {})  # noqa: S102 - it is our own text
+        exec(code, variables)  # noqa: S102 - it is our own text
         assert capsys.readouterr().out == output
 
 
@@ -40,3 +49,34 @@ def test_in_the_shell(server, page):
         shell = ["/bin/bash", "-o", "pipefail", "-c", code]
         printed = subprocess.check_output(shell, cwd=ROOT, env=environment, text=True, timeout=120)
         assert OutputChecker().check_output(output, printed, ELLIPSIS), printed
+
+
+@pytest.mark.clients
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_with_a_freshly_generated_client(server, tmp_path, language):
+    title, file, command = LANGUAGES[language]
+    page = (ROOT / "docs" / "service.md").read_text("utf-8")
+    (setup,) = re.findall(rf"(?s)\nFor {title}, .*?```sh\n(.*?)```", page)
+    code, output = examples("service.md", language, server)[0]
+    shutil.copytree(ROOT / "proto", tmp_path / "proto")
+    environment = ENVIRONMENT | {"PATH": install_programs(language, tmp_path), "PYTHONPATH": ""}
+
+    def run(script):
+        shell = ["/bin/bash", "-e", "-c", script]
+        return subprocess.check_output(shell, cwd=tmp_path, env=environment, text=True, timeout=600)
+
+    run(setup)
+    (tmp_path / file).write_text(code)
+    assert run(command) == output
+
+
+def install_programs(language, folder):
+    """Install what the page expects of a reader with this language, and return a PATH that has it."""
+    if language == "python":
+        subprocess.check_call([sys.executable, "-m", "venv", folder / "venv"])
+        programs = str(folder / "venv" / "bin")
+    elif language == "go":
+        programs = subprocess.check_output(PROTOC, env=ENVIRONMENT, text=True).strip()
+    else:
+        return ENVIRONMENT["PATH"]
+    return programs + os.pathsep + ENVIRONMENT["PATH"]
