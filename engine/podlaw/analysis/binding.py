@@ -11,25 +11,25 @@ from podlaw.manifests.json_path import changed, text_at
 BIND: Final = "BIND"
 
 _QUESTION: Final = "storedPod"
-_ASSUMED: Final = "assumedUsage"
-_OF_ADMISSION: Final = ("limitRanges", "resourceQuotas", "runtimeClass", "namespace", "user")
+_ASSUMED_USAGE: Final = "assumedUsage"
+_ADMISSION_INPUTS: Final = ("limitRanges", "resourceQuotas", "runtimeClass", "namespace", "user")
 _NODE_NAME: Final = ("spec", "nodeName")
 
 
 def without_admission(inputs: dict[str, Any]) -> dict[str, Any]:
     """Return the inputs without those that could give the Pod defaults, or get it rejected."""
-    return {name: value for name, value in inputs.items() if name not in _OF_ADMISSION}
+    return {name: value for name, value in inputs.items() if name not in _ADMISSION_INPUTS}
 
 
 def unstarted(request: Request) -> Request | None:
-    """Return the request for a Pod that never starts, and so uses nothing; None if it assumes no more than that."""
-    assumed = request.inputs.get(_ASSUMED, {})
-    nothing = dict.fromkeys(assumed, "0")
-    return None if assumed == nothing else replace(request, inputs={**request.inputs, _ASSUMED: nothing})
+    """Return the request with an assumed usage of 0, for a Pod that never starts; None if that changes nothing."""
+    assumed = request.inputs.get(_ASSUMED_USAGE, {})
+    zero_usage = dict.fromkeys(assumed, "0")
+    return None if assumed == zero_usage else replace(request, inputs={**request.inputs, _ASSUMED_USAGE: zero_usage})
 
 
 def stored_request(policy: Policy, request: Request) -> Request:
-    """Return the request whose verdict takes the place of admission.
+    """Return the request that replaces admission: it asks only for the totals and the QoS class of the Pod.
 
     :raises UnsupportedRequest: if the rules cannot answer it.
     """

@@ -145,7 +145,7 @@ def noticeable(verdict: Verdict) -> Iterator[tuple[str, str]]:
 
 
 def _short_texts(verdict: Verdict) -> dict[Statement, str]:
-    """Return the statements of a verdict, each with its short text."""
+    """Return the statements of a verdict, each with a text that leaves out the stage, status code and error type."""
     refusals = iter(verdict.refusals)
     texts = {}
     for statement in statements(verdict):

@@ -4,6 +4,8 @@ The policy judges each change that is tried. The rules in ``rules/fixes`` say wh
 
 A *cut* is a change that can harm the workload, such as a lower memory limit. Where possible, a fix with cuts comes with
 an alternative: its harmless changes, and *widenings*, such as a higher maximum in a LimitRange.
+
+``search.py`` finds the changes, and this module describes them. ``trials.py`` defines *amount*, *holder* and *side*.
 """
 
 from collections.abc import Callable, Mapping
@@ -41,7 +43,11 @@ class Change:
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """One of the alternatives. If it is about one field: the input ("" for the object), the path and the new text."""
+    """One instruction of the alternative to a fix, as ``text``.
+
+    If it changes one field, ``root`` is the input, such as ``limitRanges[0]``, or "" for the object itself. ``path`` is
+    the field in that input, and ``after`` its new value.
+    """
 
     text: str
     root: str = ""
@@ -140,7 +146,10 @@ def _typo_risks(trials: Trials, changes: Amounts) -> list[str]:
 
 
 def _find_cut_within_quota(trials: Trials, changes: Amounts, safest: Fix) -> Fix | None:
-    """Return a moderate cut in place of a raise for which the quota has no room; None if there is none."""
+    """Return a fix with a moderate cut, because the quota has no room for the raises in ``changes``; else None.
+
+    ``safest`` is the fix that those changes make.
+    """
     tried = [changes]
     for scarce in _resources_to_spare(trials, changes):
         cut = Search(trials, scarce).run()
@@ -172,7 +181,10 @@ def _resources_to_spare(trials: Trials, changes: Amounts) -> list[list[str]]:
 
 
 def _without_cuts(trials: Trials, changes: Amounts) -> Amounts:
-    """Return the harmless changes. An amount that was raised to meet a cut one rises to the uncut value."""
+    """Return the changes without the cuts.
+
+    If a request was cut and its limit raised to the same value, the limit now rises to the original request.
+    """
 
     def destination(amount: Amount) -> object:
         """Return a key that is equal for a request and its limit if both change to the same value."""

@@ -1,4 +1,9 @@
-"""The changes of amounts that may solve a rejection. ``trials.py`` defines *amount*, *holder* and *side*."""
+"""The changes of amounts that may solve a rejection. ``trials.py`` defines *amount*, *holder* and *side*.
+
+A finding's explanation guides the choice. Its keys are called *roles*: ``at`` is the rejected field or total,
+``observed`` its value, and ``atLeast`` and ``atMost`` are the *bounds* within which it passes. A *target* is a mapping
+with such roles: the explanation itself, or one that the rules about fixes derive from it.
+"""
 
 from collections.abc import Iterator, Mapping
 from math import ceil, floor
@@ -23,14 +28,14 @@ from podlaw.engine.verdict import Finding
 from podlaw.manifests.json_path import Steps, at
 
 MAX_OWNERS: Final = 8
-"""The most containers that are changed one by one to meet a total. Twice as many changes are tested for need."""
+"""The most holders that are changed one by one. The search looks for redundant changes among twice as many."""
 
 _ROUNDINGS: Final[Mapping[str, Rounding]] = {"atLeast": ceil, "atMost": floor}
 """How to round an amount so that it stays within each kind of bound."""
 
 
 def options(trials: Trials, finding: Finding, changes: Amounts) -> Iterator[Amounts]:
-    """Yield changes that may solve a finding which is left after some changes."""
+    """Yield further changes that may solve a finding which remains after ``changes``."""
     holder, resource = trials.group(finding)
     resources = [resource] if resource else list(trials.known)
     for name in resources:
@@ -79,6 +84,7 @@ def _summands(quantities: Mapping[Amount, Quantity | None]) -> Iterator[tuple[ob
         # The second step of a path is a field of the spec, such as `initContainers`.
         for spec_field in dict.fromkeys(steps[1] for steps in of_side):
             yield side, [quantity for steps, quantity in of_side.items() if steps[1] == spec_field]
+        # A single absent amount gets the whole total as its share.
         yield side, [None]
 
 
@@ -130,6 +136,7 @@ class _Proposer:
         moves = {amount: move for amount, move in moves.items() if move}
         bounded = [amount for amount in self._current if side_of(amount) in explanation.get("at", "")]
         if not self._is_absolute or not bounded:
+            # Any change may help, except for moving the rejected side further beyond its bound.
             return any(amount not in bounded or move != wrong_way for amount, move in moves.items())
 
         if is_upper and self._is_about_all:
@@ -176,6 +183,7 @@ class _Proposer:
                 bound = quantity_of(target[role])
                 if len(self._by_holder) == 1 or part is None or total is None or bound is None:
                     continue
+                # This amount alone makes up the difference between the total and its bound.
                 new_part = part.add(bound).subtract(total)
                 if new_part.sign > 0:
                     yield self._set([amount], new_part.text, rounding)

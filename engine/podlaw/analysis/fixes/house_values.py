@@ -1,4 +1,7 @@
-"""The values of house rules behind a rejection: the manifest does not show them, and may be unable to change them."""
+"""Finds the rejections that are due to an amount which a house rule has set or removed.
+
+The manifest does not show such an amount, and editing the manifest does not help if the rule overwrites it.
+"""
 
 from collections.abc import Iterator
 
@@ -29,12 +32,13 @@ def is_overruled(trials: Trials, changes: Amounts) -> bool:
     """Whether a rejection remains that is about an amount which a house rule sets whatever the manifest says."""
     verdict = trials.verdict(changes)
     for finding in trials.rejections(verdict):
-        wanted = finding.explanation.get("observed", "")
-        if not wanted:
+        observed = finding.explanation.get("observed", "")
+        if not observed:
             continue
         for amount, _ in _house_values(trials, verdict, finding):
-            after = values_by_path(trials.verdict(changes | {amount: wanted}))
-            if direction(wanted, after.get(path_of(amount), "")):
+            # Write the observed value into the manifest, and see whether admission leaves it there.
+            after = values_by_path(trials.verdict(changes | {amount: observed}))
+            if direction(observed, after.get(path_of(amount), "")):
                 return True
     return False
 

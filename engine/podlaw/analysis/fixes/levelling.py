@@ -1,4 +1,7 @@
-"""Distributes a total over amounts: cuts or raises them to one level, so that their sum is the total."""
+"""Distributes a total over amounts: cuts or raises them to one level, so that their sum is the total.
+
+To bring 1, 4 and 6 down to a total of 7, the level is 3: they become 1, 3 and 3.
+"""
 
 from collections.abc import Sequence
 from fractions import Fraction
@@ -12,7 +15,7 @@ _UNITS: Final = {
     "": Fraction(1),
     "m": Fraction(1, 1000),
 }
-_LEAST_DIGITS: Final = 100
+_THREE_DIGITS: Final = 100
 """An amount that is not a whole number of any unit is written in one that leaves three digits, if there is one."""
 
 
@@ -45,7 +48,7 @@ def _format_rounded(amount: Fraction, *, is_upper: bool) -> str:
     rounded = floor if is_upper else ceil
     for suffix, unit in _UNITS.items():
         number = amount / unit
-        if number.denominator == 1 or number >= _LEAST_DIGITS:
+        if number.denominator == 1 or number >= _THREE_DIGITS:
             return f"{rounded(number)}{suffix}"
     thousandths = rounded(amount * 1000)
     return f"{thousandths}m" if thousandths else ""

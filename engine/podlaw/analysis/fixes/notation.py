@@ -1,4 +1,8 @@
-"""Writes an amount in the units that its author uses."""
+"""Writes an amount in the units that its author uses.
+
+If the author wrote ``1Gi``, then ``2048Mi`` becomes ``2Gi``. If the author wrote ``0.5Gi``, ``1536Mi`` becomes
+``1.5Gi``.
+"""
 
 from collections.abc import Callable, Iterable
 from decimal import Decimal
@@ -26,11 +30,13 @@ def in_units_of(text: str, samples: Iterable[str], rounding: Rounding | None = N
     largest = max(by_suffix.keys() & _UNITS, key=_UNITS.__getitem__, default=None)
     if quantity is None or quantity.sign <= 0 or largest is None:
         return text
-    ladder = _BINARY if largest.endswith("i") else _DECIMAL
-    for suffix in ladder[ladder.index(largest) :]:
+
+    suffixes = _BINARY if largest.endswith("i") else _DECIMAL
+    for suffix in suffixes[suffixes.index(largest) :]:
         number = quantity.exact / _UNITS[suffix]
         if number.denominator == 1:
             return f"{number}{suffix}"
+        # Up to three decimals are fine in a unit in which the author uses decimals.
         if "." in by_suffix.get(suffix, "") and (number * 1000).denominator == 1:
             return f"{Decimal(number.numerator) / number.denominator}{suffix}"
         if number >= _THREE_DIGITS:

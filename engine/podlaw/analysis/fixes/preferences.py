@@ -20,7 +20,7 @@ _FOLDER: Final = "fixes"
 _WRITING: Final = "fixWriting"
 _AMOUNT: Final = re.compile(r"([0-9][0-9.,]*)\s*([a-z]*)")
 _MAX_CACHED: Final = 2000
-_MAX_KEY: Final = 500
+_MAX_KEY_LENGTH: Final = 500
 _CACHES: Final[WeakKeyDictionary[Policy, dict[str, Mapping[str, Any]]]] = WeakKeyDictionary()
 
 
@@ -47,7 +47,10 @@ class FixRules:
         return int(self._ask_cached("fixHarm", change=change).get("harm", 0))
 
     def remedy(self, finding: Finding) -> str:
-        """Return what to change in the object for a rejection: ``none``, its ``amount``, or ``any`` amount."""
+        """Return what to change in the object to solve a rejection.
+
+        That is the rejected ``amount`` itself, ``any`` amount, a ``name``, or nothing (``none``).
+        """
         return str(self._ask_cached("fixCandidates", rejection={"name": finding.name}).get("remedy", "any"))
 
     def sources(self) -> Sequence[str]:
@@ -55,7 +58,7 @@ class FixRules:
         return tuple(self._ask_cached("fixCandidates", rejection={"name": ""}).get("amountSources", ()))
 
     def targets(self, finding: Finding, verdict: Verdict) -> Sequence[Mapping[str, str]]:
-        """Return the bounds that solve a rejection, with the roles of an explanation."""
+        """Return the bounds to aim at: the finding's explanation, and more mappings with keys such as ``atMost``."""
         amount = next((value.value for value in verdict.values if value.path == finding.explanation.get("at")), None)
         rejection = {**_rejection_fact(finding), "amount": amount, "conclusions": dict(verdict.conclusions)}
         return finding.explanation, *self._ask("fixCandidates", rejection=rejection).get("targets", ())
@@ -79,7 +82,10 @@ class FixRules:
             return self._ask("fixAdvice", fix={**fix, "inputs": {**inputs, "owner": None}})
 
     def writing(self, edit: Mapping[str, Any]) -> Mapping[str, Any]:
-        """Return the conclusions about a change of files; a copy of older rules leaves them to the shipped ones."""
+        """Return the conclusions on whether to write a fix into the files, such as ``objections``.
+
+        If a copy of older rules lacks this question, the shipped rules answer it.
+        """
         is_known = self._policy is not None and _WRITING in self._policy.outline.questions()
         policy = self._policy if is_known else _load_shipped_rules()
         if policy is None:
@@ -101,7 +107,7 @@ class FixRules:
             if len(self._cache) >= _MAX_CACHED:
                 self._cache.clear()
             conclusions = self._ask(question, **inputs)
-            if len(key) <= _MAX_KEY:
+            if len(key) <= _MAX_KEY_LENGTH:
                 self._cache[key] = conclusions
         return conclusions
 

@@ -2,6 +2,9 @@
 
 It tries the cheapest change first, and extends a change that solves one rejection but leaves or causes another.
 ``candidates.py`` proposes the changes. ``trials.py`` evaluates them, and defines *amount*, *holder* and *side*.
+
+A *group* is the findings about one holder and resource. A *total* is a finding about a resource but no single holder,
+such as the sum of all cpu limits.
 """
 
 import math
@@ -23,7 +26,7 @@ MAX_EVALUATIONS: Final = 400
 """The most changes that are tried for one object."""
 
 MAX_READ: Final = 50_000
-"""The most lists of amounts in all changes that are tried: a Pod of 1000 containers has 2000, so 25 changes."""
+"""The most lists of amounts that all tries may read together. A Pod of 1000 containers has 2000, so gets 25 tries."""
 
 MAX_COMBINATIONS: Final = 2500
 """The most combinations of amounts of one resource that are tried if nothing else helps."""
@@ -32,7 +35,10 @@ _PATIENCE: Final = 30
 """How many changes are tried for a finding in the order of their cost. After that, those near a solution come first."""
 
 _CUT_TO_ZERO: Final = 100.0
-"""The size of a cut to zero. Other changes are measured by the logarithm of their factor."""
+"""The size of a cut to zero. Other changes are measured by the logarithm of their factor.
+
+It also serves as a very high weight for raising a scarce resource.
+"""
 
 
 class _Cost(NamedTuple):

@@ -16,7 +16,7 @@ from podlaw.engine.values.scaling import THREE_DIGITS, scaled, units_of
 MAX_SINGLE: Final = 8
 """The most cuts that are also tried one by one."""
 _MAX_HALVINGS: Final = 20
-_MAX_STEPS: Final = 40
+_MAX_BISECTIONS: Final = 40
 
 
 def shallowest(trials: Trials, changes: Amounts) -> Amounts | None:
@@ -60,24 +60,25 @@ def _take_back_cut(trials: Trials, changes: Amounts, group: list[Amount]) -> Amo
         return cut_to(top)
 
     values = values_by_path(trials.verdict(changes))
-    present = quantity_of(changes[group[0]] or values.get(path_of(group[0]), ""))
-    low = present
+    after_cut = quantity_of(changes[group[0]] or values.get(path_of(group[0]), ""))
+    low = after_cut
     if low is None:  # the cut removes the amount, but the bisection needs a value that passes
         halves = (scaled(top, Fraction(1, 2**times)) for times in range(1, _MAX_HALVINGS))
         low = next(filter(passes, halves), None)
     if low is None or low >= top:
         return changes
     best = _find_highest_passing(low, top, passes)
-    return changes if best == present else cut_to(best)
+    return changes if best == after_cut else cut_to(best)
 
 
 def _find_highest_passing(low: Quantity, top: Quantity, passes: Callable[[Quantity], bool]) -> Quantity:
     """Return the highest amount below ``top`` that passes, in its units; ``low`` passes, and ``top`` does not."""
     high = top.exact
+    # Bisect in ever smaller units, until the result has three digits.
     for unit in units_of(top):
         passing = floor(low.exact / unit.exact)
         failing = ceil(high / unit.exact)
-        for _ in range(_MAX_STEPS):
+        for _ in range(_MAX_BISECTIONS):
             if failing - passing <= 1:
                 break
             middle = (passing + failing) // 2

@@ -45,7 +45,7 @@ class Trials:
     """Evaluates changes of an object, each only once.
 
     Changes apply on top of ``mended``, the corrections of misspelt amounts. ``start`` is the verdict with only those.
-    ``guessed`` are those among them that were valid as they were written.
+    ``guessed`` are the corrected amounts that were valid as written, and only looked like a typo.
     ``known`` are the amounts of other objects that are worth trying, by resource.
     ``lists`` are the paths of the lists that may be changed. ``stored`` is the object before an update, or None.
     """
@@ -63,9 +63,10 @@ class Trials:
 
         schema = policy.outline.fact_schema
         lists = _find_lists(schema, schema.inputs[judged].type, self.object, ())
-        self.lists = [steps for steps, is_own in lists if is_own and steps[0] == DESIRED]
+        self.lists = [steps for steps, is_reported in lists if is_reported and steps[0] == DESIRED]
         self._holders = {path_text(steps[:-1]): steps[:-1] for steps in self.lists}
 
+        # The stored object is the input that an update needs beside the judged one.
         stored_names = (declared.name for declared in schema.inputs.values() if declared.needed_beside == judged)
         self.stored = request.inputs.get(next(stored_names, ""))
         self.known = self._collect_known_amounts(schema)
@@ -237,7 +238,7 @@ def _entries(value: Any, steps: Steps) -> list[tuple[str, str]]:
 
 
 def _find_lists(fact_schema: FactSchema, type_: Type, value: Any, steps: Steps) -> Iterator[tuple[Steps, bool]]:
-    """Yield the paths at which a value has or can have lists of amounts, and whether they are the object's own."""
+    """Yield the paths at which a value has or can have lists of amounts, and whether verdicts report each list."""
     if type_.of is not None:
         if isinstance(value, list):
             for index, element in enumerate(value):
