@@ -1,4 +1,8 @@
-"""Makes the advice about many objects agree: one amount for each field of a LimitRange, and its place."""
+"""Makes the advice about many objects agree: one amount for each field of a LimitRange, and its place.
+
+If one Pod needs a maximum of 2Gi and another 4Gi, both are advised to raise it to 4Gi. A *step* is one instruction of
+such an alternative to a fix.
+"""
 
 from collections.abc import Iterable, Sequence
 from fractions import Fraction
@@ -14,13 +18,13 @@ FieldKey = tuple[str, int, int, str, bool]
 
 
 def size_of(amount: str) -> Fraction:
-    """Return the value by which amounts are ordered; 0 for a text that is none."""
+    """Return the value by which amounts are ordered; 0 for a text that is not a quantity."""
     quantity = quantity_of(amount)
     return Fraction(0 if quantity is None else quantity.exact)
 
 
 def field_key(step: pb.AlternativeStep) -> FieldKey:
-    """Return what the steps about one field have in common."""
+    """Return a key that is equal for all steps that set the same field, or that remove it."""
     return step.place.file, step.place.line, step.place.column, step.path, not step.after
 
 
@@ -34,7 +38,7 @@ def settle_advice(answers: Sequence[Answer]) -> None:
     add_places(answers)
     findings = [finding for answer in answers for finding in answer.findings if limit_steps([finding])]
     steps = sorted(limit_steps(findings), key=lambda step: size_of(step.after))
-    largest = {field_key(step): step for step in steps}
+    largest = {field_key(step): step for step in steps}  # the last one wins
 
     def text(step: pb.AlternativeStep) -> str:
         if not step.root or not step.place.file:

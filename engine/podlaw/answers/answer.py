@@ -58,10 +58,12 @@ class Outcome(StrEnum):
 class Answer:
     """The answer for one subject: a verdict, or the errors of the request as pairs of a field and a text.
 
-    ``orders`` contains the answers for other orders of its LimitRanges, and ``later`` those to questions about the
-    admitted Pod, if requested. For a rejected Pod, it is the one that the changes of the findings lead to.
-    ``gap`` says why the object does not count as admitted although its verdict allows it.
-    ``after_changes`` and ``without_cuts`` are the verdicts that the advice leads to, where they are needed.
+    - ``orders`` has the answers for other orders of its LimitRanges, if requested.
+    - ``later`` has the answers to further questions about the admitted Pod or, if it is rejected, the fixed one.
+    - ``gap`` says why the object does not count as admitted although its verdict allows it.
+    - ``unit`` names the manifests that it is deployed with, such as a chart.
+    - ``after_changes`` and ``without_cuts`` are the verdicts after its fix and after only the harmless changes of the
+      fix's alternative, where they are needed.
     """
 
     subject: Subject
@@ -139,7 +141,7 @@ class Answer:
 
     @property
     def warnings(self) -> list[pb.Finding]:
-        """Return the warnings about the subject itself; those about what limits it belong to other answers."""
+        """Return the warnings about the subject itself; its LimitRanges and quotas have their own answers."""
         return findings_of(self.verdict, pb.SEVERITY_WARNING, is_limit=self.subject.kind == LIMIT_RANGE)
 
     @property

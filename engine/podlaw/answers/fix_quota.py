@@ -1,4 +1,8 @@
-"""Says with each fix which quotas run short once all fixes of its namespace are applied."""
+"""Says with each fix which quotas run short once all fixes of its namespace are applied.
+
+A *need* is a finding that asks for more quota. A *note* is an entry in ``explanation.more`` of the finding that has the
+fix, and repeats the needs after the words "after the fix".
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
@@ -32,7 +36,7 @@ def note_quota_needs(fixes: Mapping[int, FixNote], before: Iterable[Member], aft
     """Write the notes, given the objects with findings before and after the fixes.
 
     ``fixes`` are keyed by the position of their subject. What they do to other objects is noted with the first fix of
-    the namespace.
+    the namespace, unless that fix has needs of its own.
     """
     earlier_needs = {_identify_need(member, finding) for member in before for finding in member.findings}
     needs_by_fix: dict[int, list[_Need]] = defaultdict(list)

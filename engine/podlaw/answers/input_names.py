@@ -64,7 +64,7 @@ class InputNames:
         return f"{text}; {next_step}" if next_step else text
 
     def cause(self, gap: pb.Unknown) -> str:
-        """Return why a question is open."""
+        """Return why a part of the answer is unknown, in the user's terms."""
         if _PATH.fullmatch(gap.input):
             return self.text(gap.input, gap.reason)
         return f"{gap.input} {gap.reason}"

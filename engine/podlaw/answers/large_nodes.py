@@ -1,6 +1,8 @@
 """Answers for the Pods of a large node from one report.
 
 A request about one Pod carries all its neighbours, so asking about each would take quadratic time.
+
+A Pod's *fit* says whether the node has room for it, with the requested, used and free amount of each resource.
 """
 
 from collections.abc import Callable, Hashable
@@ -21,7 +23,7 @@ _NO_THRESHOLDS: Final = f"has more than {MAX_SINGLY} Pods: ask about this Pod al
 
 
 class Residents:
-    """The Pods of one node."""
+    """Answers for the Pods that are on a node, from the report on that node."""
 
     def __init__(self, report: pb.NodeReport) -> None:
         self._findings = report.findings
@@ -29,7 +31,9 @@ class Residents:
         self._answers_by_group: dict[Hashable, pb.PodOnNode] = {}
 
     def on_node(self, identity: tuple[str, str], ask: Callable[[], pb.PodOnNode], value: Any = None) -> pb.PodOnNode:
-        """Return what happens to the Pod ``value``; ``ask`` evaluates it beside all others.
+        """Return what happens to the Pod with the manifest ``value``, whose namespace and name are ``identity``.
+
+        ``ask`` evaluates it beside all others, which is slow.
 
         The report lacks the fit. A Pod and its neighbours add up to the same for each Pod of a node, so the fit does
         not depend on the amounts that it requests, and one answer serves for all similar Pods.

@@ -16,7 +16,7 @@ from podlaw.v1 import policy_pb2 as pb
 AMOUNTS: Final = "quotaAmounts"
 
 _MAX_INT32: Final = 2**31 - 1
-_SENT: Final = ("apiVersion", "metadata", "spec", "status")
+_SENT_FIELDS: Final = ("apiVersion", "metadata", "spec", "status")
 _LAST_APPLIED: Final = "kubectl.kubernetes.io/last-applied-configuration"
 
 
@@ -28,6 +28,7 @@ def evaluated_template(subject: Subject, verdict: pb.Verdict, alone: pb.Verdict 
 
     returned = verdict.pod if subject.kind == POD else verdict.persistent_volume_claim
     manifest = returned.manifest
+    # A rejection without a rule file comes from reading the object, as for an invalid quantity.
     is_readable = manifest and all(finding.rule.file for finding in rejections)
     if not is_readable:
         manifest = encode({"kind": subject.kind})
@@ -48,7 +49,7 @@ def namespace_object(
     kind: str, value: Mapping[str, Any], templates: Iterable[pb.EvaluatedTemplate] = ()
 ) -> pb.NamespaceObject:
     """Return an object of any kind without its data, so that no Secret is sent to a server."""
-    kept = with_marked_placeholders({key: value[key] for key in _SENT if key in value})
+    kept = with_marked_placeholders({key: value[key] for key in _SENT_FIELDS if key in value})
     metadata = kept.get("metadata")
     if isinstance(metadata, dict):
         kept["metadata"] = {key: _trim_metadata(inner) for key, inner in _trim_metadata(metadata).items()}

@@ -218,7 +218,7 @@ class Namespaces:
             if not is_about_namespace:
                 return None
 
-        # A finding about no single object names its namespace, and goes to the last of the best carriers.
+        # A finding about no single object names its namespace, and goes to the most suitable member.
         finding.summary = f"namespace {namespace}: {finding.summary}"
         return max(reversed(members), key=self._suitability)
 
@@ -391,6 +391,7 @@ def _mark_malformed(members: Sequence[Member], errors: Sequence[tuple[str, str]]
 
 
 def _attach(finding: pb.Finding, member: Member) -> None:
+    """Add a finding to a member, and let it name that object instead of a position in the request."""
     subject = member.subject
     finding.root = ""
     finding.object.CopyFrom(pb.ObjectReference(kind=subject.kind, namespace=subject.namespace, name=subject.name))

@@ -16,7 +16,11 @@ _NODE: Final = "Node"
 
 
 class NodeFiles(NamedTuple):
-    """What one unit says about nodes. ``summaries`` are by the name of their Node, "" without Nodes."""
+    """What one set of manifests says about nodes.
+
+    ``summaries`` are the kubelets' usage statistics by the name of their Node; if there are no Nodes, the key is "".
+    ``remarks`` tell the user which files are not used.
+    """
 
     nodes: list[Subject]
     summaries: dict[str, Subject]

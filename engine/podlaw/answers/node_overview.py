@@ -1,4 +1,4 @@
-"""Combines the untyped answers about a node into one JSON object, the *overview*.
+"""Combines the answers to single questions about a node into one JSON object, the *overview*.
 
 ``podlaw node -o json`` prints it. It also supplies what ``NodeReport`` has no field for, and replaces that report for
 old copies of the rules, which cannot make one.
@@ -15,7 +15,7 @@ from podlaw.v1 import policy_pb2 as pb
 OF_PODS: Final = ("totals", "oomScore", "cgroup")
 """Questions that are evaluated for each Pod."""
 
-_OF_NODE: Final = (
+_NODE_CONCLUSIONS: Final = (
     "nodeConditions",
     "conditionsOfNode",
     "notReady",
@@ -92,7 +92,7 @@ class _Conclusions:
                 for pod, message in conclusions.get("localStorageMessage", {}).items()
             }
         else:
-            self.of_node.update({name: conclusions[name] for name in _OF_NODE if name in conclusions})
+            self.of_node.update({name: conclusions[name] for name in _NODE_CONCLUSIONS if name in conclusions})
 
     def of_pod(self, index: int, name: str) -> dict[str, Any]:
         """Return everything about one Pod, given its index among the inputs and the name that rules use for it."""

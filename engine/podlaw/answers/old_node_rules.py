@@ -1,4 +1,7 @@
-"""Makes the typed report from an overview, for copies of the rules that have no handover to the node."""
+"""Makes a ``NodeReport`` for old copies of the rules, which have no handover to the node and cannot make one.
+
+It is built from the *overview*, the JSON object of ``node_overview.py``.
+"""
 
 from collections.abc import Iterator, Mapping
 from typing import Any

@@ -226,6 +226,7 @@ def namespaces_of(singles: Iterable[Answer], unit: Documents, ask: Ask, node_cou
 def _answer_unit(
     documents: Documents, wanted: pb.EvaluateRequest, ask: Ask, later: Sequence[pb.EvaluateRequest]
 ) -> Iterator[Answer]:
+    """Yield the single answer for each subject of one unit."""
     # Only quotas and later questions need the verdict that a fix leads to.
     with_fixed_verdicts = pb.EvaluateRequest(advice_verdicts=wanted.advice)
     with_fixed_verdicts.MergeFrom(wanted)
@@ -311,7 +312,7 @@ def _ask_later_questions(
 
 
 def _ask_later_question(verdict: pb.Verdict, question: pb.EvaluateRequest, ask: Ask) -> pb.Answer:
-    """Return the answer to a question about a Pod after its admission, without the Pod."""
+    """Return the answer to a question about an admitted Pod, alone on its node. The answer does not repeat the Pod."""
     request = pb.EvaluateRequest(kubernetes=verdict.kubernetes, pod=verdict.pod)
     request.MergeFrom(question)
     del request.node.pods[:]

@@ -31,7 +31,7 @@ def add_places(answers: Iterable[Answer]) -> None:
 def finding_fields(answer: Answer) -> Iterator[Field]:
     """Yield the field of each finding, and those of the steps of its alternative."""
     for finding in answer.findings:
-        yield subject_at(answer, finding.root), steps_of(_field(finding)), finding.place
+        yield subject_at(answer, finding.root), steps_of(_choose_field(finding)), finding.place
         for step in finding.alternative_steps:
             if step.path:
                 yield subject_at(answer, step.root), steps_of(step.path), step.place
@@ -95,7 +95,7 @@ def subject_at(answer: Answer, path: str) -> Subject:
     return answer.subject
 
 
-def _field(finding: pb.Finding) -> str:
+def _choose_field(finding: pb.Finding) -> str:
     """Return the field to change, else the one that Kubernetes names; "" if there is none."""
     paths = (finding.explanation.at, finding.field)
     return next((path for path in paths if path.startswith(("spec", "metadata"))), "")

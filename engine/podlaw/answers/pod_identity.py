@@ -1,4 +1,4 @@
-"""Says which Pod a subject stands for on a node."""
+"""Identifies Pods on a node by namespace and name, and names the templates of workloads, which have no name."""
 
 import re
 from collections.abc import Iterable

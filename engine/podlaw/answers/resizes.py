@@ -23,7 +23,11 @@ TOO_SMALL: Final = "vertical-autoscalers/below-minimum"
 
 @dataclass(frozen=True, slots=True)
 class Resize:
-    """A template at one bound of its autoscaler; ``member`` and ``template`` are positions in the request."""
+    """A Pod template at the smallest or largest size that the autoscaler named ``scaler`` can set.
+
+    In the request about the namespace, ``member`` is the index of the workload, and ``template`` that of its template.
+    Each of the ``amounts`` has a container, a resource, and the new request and limit.
+    """
 
     member: int
     template: int
@@ -48,18 +52,25 @@ class Resize:
     def rejections(self, verdict: pb.Verdict, before: pb.Verdict | None) -> Iterator[pb.Finding]:
         """Yield the rejections of the Pod that it did not have ``before``, and that the autoscaler does not avoid.
 
-        It scales a Pod into the bounds of LimitRanges for whole Pods, as far as its policy allows. So such a bound only
-        counts if even the smallest Pod is above it, or the largest below it. Quotas are judged with all replicas.
+        The autoscaler keeps a Pod within the bounds of LimitRanges for whole Pods, as far as its policy allows. So such
+        a bound only counts if even the smallest Pod is above it, or the largest below it.
+        Rejections by quotas are left out, because the caller checks quotas with all replicas.
         """
         earlier = rejections_among(before.findings) if before is not None else []
         known = {(finding.name, finding.explanation.at) for finding in earlier}
         for finding in rejections_among(verdict.findings):
-            about = finding.explanation
-            if (finding.name, about.at) in known:
+            explanation = finding.explanation
+            if (finding.name, explanation.at) in known:
                 continue
-            avoidable_bound = about.at_most if self.is_largest else about.at_least
-            is_avoided = about.limit_range and avoidable_bound == about.bound and not about.at.startswith("spec")
-            if not is_avoided and (about.limit_range or finding.field or finding.rule.house):
+
+            # For a bound on the whole Pod, `at` names a sum instead of a field of the spec.
+            avoidable_bound = explanation.at_most if self.is_largest else explanation.at_least
+            is_avoided = (
+                explanation.limit_range
+                and avoidable_bound == explanation.bound
+                and not explanation.at.startswith("spec")
+            )
+            if not is_avoided and (explanation.limit_range or finding.field or finding.rule.house):
                 yield finding
 
     def warn_of_rejection(self, rejection: pb.Finding) -> pb.Finding:

@@ -1,4 +1,7 @@
-"""Compares verdicts that are messages, such as those of a server."""
+"""Compares the answers of two Kubernetes versions.
+
+Their verdicts are protobuf messages, and may come from a server. They are converted for ``analysis/comparison.py``.
+"""
 
 import json
 from collections.abc import Iterable, Iterator
@@ -23,7 +26,8 @@ def comparable_request(kubernetes: str) -> pb.EvaluateRequest:
 class OtherVersion:
     """Notes how the answers differ in another Kubernetes version; for the version "", it does nothing.
 
-    ``request`` is the wanted one with the trace that a comparison needs.
+    Evaluate the manifests with ``request``, which is ``wanted`` plus the trace that a comparison needs. Pass the
+    answers through :meth:`compare`, and then read ``comparisons``.
     """
 
     def __init__(self, documents: Documents, wanted: pb.EvaluateRequest, ask: Ask, kubernetes: str) -> None:
