@@ -16,11 +16,11 @@ from podlaw.engine.syntax.types import innermost
 
 
 def changed_names(tree: PolicyTree, simulations: Iterable[str]) -> list[str]:
-    """Return the changes of a folder, sorted.
+    """Return the changes of a folder, sorted. ``simulations`` names the changed rules, definitions or rule sets.
 
     - ``SET`` for each changed rule set, with ``SET/RULE`` for each changed rule, or ``SET/*`` if its file is edited.
     - ``house defaults`` if house rules set amounts.
-    - ``RULE: KEY`` for each sort key that cannot place a fact which the rules make up; ``RULE: none`` for its ties.
+    - ``RULE: KEY`` for each sort key that :func:`_find_unreliable_keys` finds, and ``RULE: none`` for ties.
     """
     names = set()
     for name in simulations:
@@ -54,9 +54,10 @@ def _digest_rule(rule: Rule) -> str:
 
 
 def _find_unreliable_keys(tree: PolicyTree, rule: Rule) -> Iterator[str]:
-    """Yield the sort keys of a rule that cannot place a fact which other rules make up (a *note*).
+    """Yield the sort keys of a ranking that may be wrong for *notes*, the facts that other rules create.
 
-    Such a fact lacks the fields that the folder adds. That spoils a key that reads one, and all keys after it.
+    A note lacks the fields that the folder adds to its kind. That spoils a key that reads one, and all keys after it.
+    The last key is ``none``, which stands for a tie.
     """
     noted_kinds = {innermost(note.type).name for note in tree.fact_schema.notes.values()}
     empty_fields = {name for kind, name in tree.added_fields if kind in noted_kinds}

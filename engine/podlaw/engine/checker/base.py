@@ -41,7 +41,11 @@ from podlaw.engine.values.quantity import parse as parse_quantity
 
 @dataclass(frozen=True, slots=True)
 class CheckedDefinition:
-    """A definition with its parameters' slots and its typed body."""
+    """A definition with its typed body.
+
+    ``slots`` are the names of the parameters in generated code, and ``kinds`` their types. ``number`` identifies the
+    definition there.
+    """
 
     name: str
     number: int
@@ -75,7 +79,7 @@ class CheckerBase(ABC):
         for table in tables.values():
             self.tables |= {column.name: column for column in table.named_columns()}
         self.fixed_keys: set[tuple[str, str]] = set()
-        """The keys that expressions name themselves, each with its table."""
+        """The table and the key of each lookup with a constant key, such as `maximum["free"]`."""
 
         self.sources = definitions
         """The definitions as they are written."""

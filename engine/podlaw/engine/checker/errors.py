@@ -1,4 +1,4 @@
-"""Errors in expressions: an expression has at most one error for each of its parts."""
+"""Builds and collects the errors of expressions."""
 
 from collections.abc import Callable, Iterable
 from typing import Any
@@ -9,7 +9,10 @@ from podlaw.engine.syntax.types import Type
 
 
 def fail(tree: Tree, message: str, hint: str = "", at_name: bool = False, written: object = "") -> ExpressionError:
-    """Return an error at a tree or, with ``at_name``, at its field name or operator."""
+    """Return an error at a tree or, with ``at_name``, at its field name or operator.
+
+    ``written`` is the wrong text or expression.
+    """
     place = tree.named if at_name and tree.named is not None else tree.place
     return ExpressionError(place.problem(message, hint, written))
 

@@ -11,7 +11,7 @@ from podlaw.engine.syntax.facts import reached
 
 
 class RuleWords(NamedTuple):
-    """The name of a rule's findings, and the words of the rule and of the definitions behind it."""
+    """A rule by the name of its findings, with all names (``words``) that occur in it or in the definitions it uses."""
 
     finding: str
     words: frozenset[str]
@@ -22,13 +22,14 @@ class RuleWords(NamedTuple):
 
 def field_users(tree: PolicyTree, fields: frozenset[str]) -> Iterator[RuleWords]:
     """Yield the rules that read or set a field with one of these names."""
-    defined: dict[str, set[str]] = defaultdict(set)
+    words_by_definition: dict[str, set[str]] = defaultdict(set)
     for rule_set in tree.visible_rule_sets:
         for definition in rule_set.definitions:
-            defined[definition.name] |= words_in(definition)
+            words_by_definition[definition.name] |= words_in(definition)
+
     for source in tree.sources():
         rule = source.rule
-        words = frozenset(reached(words_in(rule), defined.__getitem__))
+        words = frozenset(reached(words_in(rule), words_by_definition.__getitem__))
         if words & fields:
             affects_others = not all(isinstance(case.effect, Deny) for case in rule.cases)
             operations = rule.on or tree.policy.operations[:1]

@@ -45,7 +45,7 @@ class TermWalker(ABC, Generic[Result]):
         if method is not None:
             return method(term, known)
         if term.loops:
-            return self._looping(term, known)
+            return self._visit_loops(term, known)
         for part in term.parts:
             self.of(part, known)
         return self.unknown()
@@ -53,7 +53,8 @@ class TermWalker(ABC, Generic[Result]):
     def _variable(self, term: Term, known: Mapping[str, Result]) -> Result:
         return known[term.data] if term.data in known else self.unknown()
 
-    def _looping(self, term: Term, known: Mapping[str, Result]) -> Result:
+    def _visit_loops(self, term: Term, known: Mapping[str, Result]) -> Result:
+        """Visit an aggregate or a quantifier, with the variables of its loops."""
         inner = dict(known)
         for loop in term.loops:
             inner[loop.name] = self.element(loop.source, inner)
@@ -63,6 +64,7 @@ class TermWalker(ABC, Generic[Result]):
                 inner[loop.running] = self.of(loop.running_of, inner)
         if term.where is not None:
             self.of(term.where, inner)
+
         parts = [self.of(part, inner) for part in term.parts]
         if term.operation == "quantifier":
             return inner[term.loops[0].name] if term.data in ("first", "last") else self.unknown()

@@ -10,7 +10,10 @@ from podlaw.engine.syntax.types import INT64, NUMBER, QUANTITIES, QUANTITY
 
 
 class Fold(NamedTuple):
-    """The statements before a loop and in it, and the result after it; ``{0}`` is an element, ``{1}`` its key."""
+    """The code of a loop: ``start`` comes before it, ``step`` is its body, and ``result`` is returned after it.
+
+    In ``step``, ``{0}`` stands for the element (for `every`, the condition), and ``{1}`` for its key in a map.
+    """
 
     start: str
     step: str
@@ -27,7 +30,8 @@ _FOLDS = {
     "count": Fold("count = 0", "count += 1", "count"),
     "map": Fold("entries = {}", "entries[{1}] = {0}", "entries"),
 }
-_NONE = Fold("", "return False", "True", "True")
+_FOLD_OF_NO = Fold("", "return False", "True", "True")
+"""For `no x in xs where ...`."""
 _RESULTS = {"list": "tuple(items)", "max": "largest(items)", "min": "min(items, default=None)"}
 _SUMS_OF_ITEMS = {QUANTITY: ("sum_quantities(items)", ""), QUANTITIES: ("sum_by_resource(items)", "{}")}
 
@@ -35,11 +39,11 @@ _SUMS_OF_ITEMS = {QUANTITY: ("sum_quantities(items)", ""), QUANTITIES: ("sum_by_
 def fold_of(term: Term) -> Fold:
     """Return how an aggregate or quantifier combines its elements."""
     if term.data in _FOLDS or term.operation == "quantifier":
-        return _FOLDS.get(term.data, _NONE)
+        return _FOLDS.get(term.data, _FOLD_OF_NO)
     if term.data == "sum" and term.type in _SUMS_OF_ITEMS:
         return Fold("items = []", "items.append({0})", *_SUMS_OF_ITEMS[term.type])
     if term.data == "sum":
         return Fold("total = 0", "total += {0}", "wrapped(total)" if term.type in (INT64, NUMBER) else "total")
-    if term.type == QUANTITIES:
+    if term.type == QUANTITIES:  # `max of` resource lists
         return Fold("total = {}", "total = combined(total, {0}, larger)", "total", "{}")
     return Fold("items = []", "items.append({0})", _RESULTS[term.data], "()" if term.data == "list" else "")

@@ -1,4 +1,11 @@
-"""Marks the rules that an answer can do without, so that they run only for callers who want them."""
+"""Marks the rules that an answer can do without, so that they run only for callers who want them.
+
+An answer has three *parts*, and each rule belongs to the first one that needs it:
+
+1. The *core*, marked "": the decision or, for a question, the conclusions that it answers with.
+2. ``OBJECTS``: the conclusions that are stored in the returned objects, such as an annotation.
+3. ``DETAILS``: everything else.
+"""
 
 from collections.abc import Collection
 from dataclasses import replace
@@ -14,10 +21,7 @@ _ONLY_REPORTING: Final = frozenset(("conclude", "note", "rank", "choose", "remem
 
 
 def with_parts_marked(rules: list[CheckedRule], question: Question | None, facts: FactSchema) -> list[CheckedRule]:
-    """Return the rules, each with the part of the answer that needs it, unless it leads to the core.
-
-    The core of a question is all that it answers. Without a question, it is the decision.
-    """
+    """Return the rules, each with its part of the answer in ``shape.part``."""
     if question is not None and not question.answers:
         return rules
     optional_effects = _ONLY_REPORTING if question else _ONLY_REPORTING | {"warn"}
@@ -41,11 +45,12 @@ def unused_conclusions(rules: list[CheckedRule], question: Question | None) -> s
     """Return the conclusions that rules draw, but that a question does not answer with and no rule reads."""
     if question is None or not question.answers:
         return set()
-    unread = {place for rule in rules for place in rule.writes}.difference(*(rule.reads for rule in rules))
+    unread = {written for rule in rules for written in rule.writes}.difference(*(rule.reads for rule in rules))
     return {name for kind, name in unread if kind == "conclusions"}.difference(question.answers)
 
 
-def _is_needed(rule: CheckedRule, optional: Collection[str], wanted: set[tuple[str, str]]) -> bool:
+def _is_needed(rule: CheckedRule, optional_effects: Collection[str], wanted: set[tuple[str, str]]) -> bool:
+    """Whether a rule reports "not checked", has an effect that is not optional, or writes something that is wanted."""
     if rule.rule.finding(rule.rule_set.name) == NOT_CHECKED:
         return True
-    return any(case.effect.kind not in optional for case in rule.cases) or not wanted.isdisjoint(rule.writes)
+    return any(case.effect.kind not in optional_effects for case in rule.cases) or not wanted.isdisjoint(rule.writes)

@@ -1,10 +1,14 @@
 """Generates the code of definitions, and decides where the results of each are cached.
 
-- One that depends only on short texts, or on exact arithmetic with quantities, is cached across requests.
-- A small one is not cached: its code is repeated where it is used.
-- One that depends only on one fact and some texts is cached with the object, if the object outlives the evaluation.
-- Others for at most one fact and some texts are cached in the environment, until a pass changes what they read.
-  One with texts is cached only if it has a loop, or takes no fact and reads nothing that rules change.
+The first of these that fits a definition applies:
+
+1. If it depends only on its text parameters, it becomes a *memo*, which keeps its results across requests. A small one
+   without parameters is not worth that.
+2. If it is small, it is *inlined*: its code is repeated where it is used.
+3. If it takes several facts, or anything but facts and texts, it is not cached. Nor is one that takes texts, unless it
+   has a loop, or takes no fact and reads nothing that rules change.
+4. If it depends only on a fact that outlives the evaluation, and on texts, it is cached with that fact's object.
+5. Otherwise it is cached in the environment ``e`` of the request, until a pass changes what it reads.
 """
 
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
