@@ -1,4 +1,7 @@
-"""Merges a chain of folders into one policy: each extends the result of those before it."""
+"""Merges a chain of folders into one policy: each extends the result of those before it.
+
+``OWN`` is a prefix for the paths of the folder that is being added, which tells its files from those merged before.
+"""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
@@ -16,17 +19,16 @@ from podlaw.engine.syntax.yaml_nodes import Node
 
 @dataclass(slots=True)
 class Merged:
-    """The files of a policy or subpolicy, with all that folders have added so far.
-
-    ``earlier_facts`` has, for each extended folder, the facts that its rules know. ``shadows`` are the qualified names
-    of each added folder.
-    """
+    """The files of a policy or subpolicy, with all that folders have added so far."""
 
     files: dict[str, ParsedFile]
     switched_off: tuple[SwitchedOff, ...] = ()
     earlier_facts: dict[str, Node | None] = field(default_factory=dict)
+    """For each extended folder, the merged ``facts.yaml`` as it was before the next folder added to it."""
     shadows: list[Shadows] = field(default_factory=list)
+    """For each added folder, the names that were renamed because they clash; see ``shadowing.py``."""
     simulates: bool = True
+    """Whether folders may change the rules that say what Kubernetes does."""
 
     def add(self, added: Mapping[str, ParsedFile], of_subpolicies: Iterable[ParsedFile] = ()) -> None:
         """Add the files of a folder, whose keys begin with ``OWN``."""

@@ -1,4 +1,10 @@
-"""Gives the tables of an extended folder the values that ``tables`` in ``policy.yaml`` names."""
+"""Lets a folder change the values in the tables of a folder that it extends.
+
+    tables:
+      maxCpu: {rows: {shop: 8}}
+
+In ``policy.yaml``, this replaces or adds the row ``shop``. The other rows of ``maxCpu`` stay.
+"""
 
 from dataclasses import replace
 

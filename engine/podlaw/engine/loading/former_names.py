@@ -15,7 +15,10 @@ from podlaw.engine.syntax.yaml_nodes import Mapping
 
 
 def with_present_names(base: Files[str, ParsedFile], folder: Files[str, ParsedFile]) -> dict[str, ParsedFile]:
-    """Return the files of a folder with the kinds renamed; a kind that the folder describes itself keeps its name."""
+    """Return the files of a folder with each former name of a kind replaced by its present name in ``base``.
+
+    A kind that the folder declares with ``about`` is the folder's own, and keeps its name.
+    """
     described = {name for name, kind in _read_kinds(folder).items() if kind.get("about") is not None}
     new_names = {}
     for name, kind in _read_kinds(base).items():
@@ -41,6 +44,7 @@ def _read_kinds(files: Files[str, ParsedFile]) -> dict[str, Mapping]:
 
 
 def _rename_type(new_names: dict[str, str], words: str) -> str:
+    """Rename the kinds in a phrase such as ``optional list of Pod``."""
     return " ".join(new_names.get(word, word) for word in words.split())
 
 

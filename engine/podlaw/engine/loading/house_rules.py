@@ -1,4 +1,8 @@
-"""Tells the house rules in a folder without ``extends`` from the copies of shipped rules."""
+"""Tells the house rules in a folder without ``extends`` from the copies of shipped rules.
+
+Such a folder is usually a full copy of the rules of some release, with edits. A rule in it counts as shipped if its
+*fingerprint*, a digest of what it does, is that of a rule of this release or an earlier one.
+"""
 
 import json
 import re
@@ -47,8 +51,9 @@ def shipped_originals(files: RuleFiles, rule_sets: Collection[RuleSet], parse: P
 
 def unshipped_rules(rule_sets: Collection[RuleSet], originals: Collection[RuleSet]) -> frozenset[Place]:
     """Return the places of the rules that neither this podlaw nor an earlier release has shipped."""
-    unchanged = set(map(id, rule_sets)) & set(map(id, originals))
-    edited = [rule_set for rule_set in rule_sets if id(rule_set) not in unchanged]
-    known = {fingerprint(rule) for original in originals if id(original) not in unchanged for rule in original.rules}
+    # `shipped_originals` yields an exact copy itself, so that object is in both collections.
+    copy_ids = set(map(id, rule_sets)) & set(map(id, originals))
+    edited = [rule_set for rule_set in rule_sets if id(rule_set) not in copy_ids]
+    known = {fingerprint(rule) for original in originals if id(original) not in copy_ids for rule in original.rules}
     known.update(json.loads(RELEASED.read_bytes()))
     return frozenset(rule.place for rule_set in edited for rule in rule_set.rules if fingerprint(rule) not in known)

@@ -18,18 +18,18 @@ SCHEMAS = {"policy.yaml": "policy", "facts.yaml": "facts"}
 
 @dataclass(frozen=True, slots=True)
 class ParsedFile:
-    """One parsed file: its rule set, or the YAML of a policy or its facts; and the digest of its meaning.
-
-    A file of tests has none of them, nor has a file that is not a rule set. ``stage`` is the stage that a rule set of
-    an extension names for itself. ``kinds`` is a table of kinds, as JSON.
-    """
+    """One parsed file. Which fields are set depends on its type; a file of tests or examples has only ``problems``."""
 
     rule_set: RuleSet | None = None
     node: Node | None = None
+    """The YAML of a ``policy.yaml`` or ``facts.yaml``."""
     digest: str = ""
+    """A digest of the content, without comments and layout."""
     problems: tuple[Problem, ...] = ()
     stage: Text | None = None
+    """The stage that a rule set of an extension names for itself."""
     kinds: str = ""
+    """The JSON of a file like ``rules/kinds.yaml``, which says where Kubernetes kinds keep their Pod templates."""
 
 
 Parse = Callable[[RuleFile], ParsedFile]

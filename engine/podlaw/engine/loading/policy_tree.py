@@ -39,8 +39,8 @@ class PolicyTree:
 
     ``digest`` covers its meaning, not its layout. If ``facts_are_sound`` is false, rules cannot be checked against the
     facts and tables. ``parts`` are the subpolicies, by folder. ``extends`` names the policy at the end of its chain
-    ("" for none); ``switched_off`` are the rules of that policy which do not apply. ``kinds`` are the tables of kinds,
-    as JSON.
+    ("" for none); ``switched_off`` are the rules of that policy which do not apply. ``kinds`` has the JSON of each
+    file like ``rules/kinds.yaml``.
     """
 
     policy: PolicyFile

@@ -32,7 +32,7 @@ def _is_read(schema: FactSchema, kind: str, name: str, rule_sets: Collection[Rul
 
     Types are not known yet, so any ``x.name`` counts, unless ``x`` is an input of another kind.
     """
-    # Walking through all rules would take longer than the check of a keystroke, so the bytes choose the files.
+    # Walking through all rules is too slow for an editor, so search only the files that contain the name.
     candidate_files = _find_files_with(files, name) | _find_files_with(files, f"{kind}(")
     inputs_of_other_kinds = {word for word, declared in schema.inputs.items() if declared.type.name != kind}
 
