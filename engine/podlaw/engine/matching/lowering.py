@@ -1,4 +1,9 @@
-"""Lowers match rules to engine definitions, within the subset in which the engine is correct.
+"""Translates match rules to the JSON of durable_rules, *the engine*, within the subset in which it is correct.
+
+A *row* is what the engine matches: a few numbered columns, and a *shape*, the number of the loop that made the row.
+The rule "shape 3, and column 0 equals 1" becomes:
+
+    {"all": [{"m": {"$and": [{"k": 3}, {"$eq": {"c0": 1}}]}}], "cap": 65535, "pri": 1}
 
 Each rule becomes one ``all`` with one alias over one flat row of small numbers. Joins, negation, ``$or``, arithmetic,
 texts and comparisons of two columns are never used, because each of them is wrong or crashes in some case.
@@ -17,9 +22,11 @@ MAX_COLUMNS: Final = 200
 # nothing but these names and those of columns and rules is used; a test shows that all of them have different hashes.
 SHAPE_KEY: Final = "k"
 ALIAS: Final = "m"
+"""The name under which the engine reports a matched row."""
 END_RULE: Final = "$end"
 END_SHAPE: Final = -1
 HEAD_SHAPE: Final = -2
+"""The negative shapes belong to two marker rows, with which ``ruleset.py`` begins and ends each batch."""
 
 
 @dataclass(frozen=True, slots=True)
