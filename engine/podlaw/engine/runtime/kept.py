@@ -1,4 +1,4 @@
-"""JSON objects that keep what is derived from them, such as the Pods of a node, which many evaluations read."""
+"""JSON objects that cache what is computed from them. The Pods of a node are such: many evaluations read them."""
 
 from collections.abc import Callable, Hashable
 from typing import Any, TypeVar
@@ -7,9 +7,9 @@ Value = TypeVar("Value")
 
 
 class CachedObject(dict[str, Any]):
-    """A JSON object that never changes. One thread at a time may use it.
+    """A JSON object that never changes, with the cache ``derived``. One thread at a time may use it.
 
-    ``plain`` is the same as an ordinary dictionary. What is derived refers only to that, so there is no cycle.
+    ``plain`` is its content as an ordinary dictionary. Cached values refer only to that, to avoid a reference cycle.
     """
 
     __slots__ = ("derived", "plain")
@@ -21,21 +21,24 @@ class CachedObject(dict[str, Any]):
 
 
 def derived(source: object, name: Hashable, others: tuple[object, ...], make: Callable[[], Value]) -> Value:
-    """Return a value that depends on a JSON object, and on ``others``.
+    """Return ``make()``, which may depend only on the JSON object ``source`` and on ``others``.
 
-    A :class:`CachedObject` holds the last value of each name.
+    If ``source`` is a :class:`CachedObject`, it keeps the result under ``name`` until ``others`` change.
     """
     if type(source) is not CachedObject:
         return make()
-    before, value = source.derived.get(name) or (None, None)
-    if before is None or len(before) != len(others) or not all(map(_is_same, before, others)):
+    last_others, value = source.derived.get(name) or (None, None)
+    if last_others is None or len(last_others) != len(others) or not all(map(_is_same, last_others, others)):
         value = make()
         source.derived[name] = others, value
     return value  # type: ignore[return-value]
 
 
 def revised(source: object, plain: dict[str, Any]) -> dict[str, Any]:
-    """Return a revision of a JSON object; of a :class:`CachedObject`, it is the same object while it stays equal."""
+    """Return ``plain``, a changed copy of ``source``, as a :class:`CachedObject` if ``source`` is one.
+
+    If the copy equals that of the last call, the same object is returned, so that its cache is used again.
+    """
     if type(source) is not CachedObject:
         return plain
     if source.derived.get("revision") != plain:
@@ -44,6 +47,6 @@ def revised(source: object, plain: dict[str, Any]) -> dict[str, Any]:
     return revision
 
 
-def _is_same(one: object, other: object) -> bool:
-    """Whether two values are identical, or equal maps of texts; in other values, Python takes 0 for false."""
-    return one is other or (type(one) is dict and one == other and all(type(item) is str for item in one.values()))
+def _is_same(old: object, new: object) -> bool:
+    """Whether two values are identical, or equal maps of texts. For other values, ``==`` would confuse 0 and False."""
+    return old is new or (type(old) is dict and old == new and all(type(item) is str for item in old.values()))
