@@ -126,7 +126,8 @@ def message_parts(source: Text, text: str, offset: int) -> tuple[Tree, ...]:
 class _Parser(Cursor):
     """A recursive descent parser. ``parse_X`` reads an X at the cursor, and leaves the cursor after it.
 
-    ``start`` is always the offset in the source at which the node that is being read begins.
+    ``start`` is always the offset in the source at which the node that is being read begins. ``foreign`` reports
+    the notation of another language, such as ``x = null``, and lets the parsing go on.
     """
 
     def make_node(self, form: str, word: str, parts: tuple[Tree, ...], start: int, **rest: Any) -> Tree:

@@ -158,9 +158,10 @@ def _top_keys(data: bytes) -> set[bytes]:
 
 
 def is_unrelated_yml(path: str, data: bytes) -> bool:
-    """Whether a `.yml` file is meant for another program, although :func:`is_foreign` has doubts.
+    """Whether a `.yml` file is meant for another program, even if :func:`is_foreign` does not say so.
 
-    The first release read only `.yaml`, so its folders can have any `.yml` file. One key of a rule file is not enough.
+    The first release ignored `.yml` files, so folders written for it may contain any. To keep these folders working,
+    such a file needs clearer signs of rules than a `.yaml` file.
     """
     if not path.lower().endswith(".yml") or has_examples(path, data):
         return False

@@ -17,7 +17,7 @@ from podlaw.engine.values.own_names import unqualified
 RELEASED: Final = Path(__file__).parent / "schema" / "released_words.json"
 """The words that releases of a policy offered; ``python -m scripts.released_rules`` writes them."""
 VISIBILITY: Final = frozenset({"internal_to", "is_offered", "Table.written"})
-"""What a copy of a declaration may differ in."""
+"""The fields that are ignored in deciding whether one declaration is a copy of another."""
 
 
 class Declaration(Protocol):
@@ -37,13 +37,13 @@ def owner_of(declaration: Mapping, default: str = "") -> str:
 
 
 def is_offered(declaration: Mapping, default: bool = False) -> bool:
-    """Return whether a declaration, or else its file, says ``internal: false``: then it needs no use in its folder."""
+    """Whether a declaration, or else its file, says ``internal: false``. Its own folder then need not use it."""
     node = declaration.get("internal")
     return default if node is None else Reader().text(node) == "false"
 
 
 def folder_of(file: str) -> str:
-    """Return the rules folder of a file, which is named as in problems."""
+    """Return the name of a file's rules folder: ``team`` for ``team/node/costs.yaml``."""
     return file.partition("/")[0]
 
 
