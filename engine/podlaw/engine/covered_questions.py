@@ -1,4 +1,8 @@
-"""Finds the questions about a node that the typed report can do without, from their compiled rules."""
+"""Finds the questions that the report about a node can skip without losing a finding or an error.
+
+One question *covers* another if it reports every denial, warning and input error that the other would. This is decided
+from the compiled rules, so it holds for any request.
+"""
 
 from functools import lru_cache
 from itertools import takewhile
@@ -13,9 +17,10 @@ _REPORTING: Final = frozenset(("deny", "warn", "refuse"))
 
 @lru_cache(256)
 def is_covered(part: Policy, minor: str, name: str, by: str) -> bool:
-    """Whether a question has no finding or error that the question ``by`` of the same subpolicy lacks.
+    """Whether the question ``name`` is covered by the question ``by``. Both belong to the subpolicy ``part``.
 
-    A warning is the same only in the stages that both begin with: later, it can depend on what the other one skips.
+    A denial or warning counts as covered only in the stages that both questions begin with. After those, it may depend
+    on a stage that only one of them runs.
     """
     questions = {question.name: question for question in part.outline.policy.questions}
     if by not in questions or minor not in part.minors:
@@ -30,11 +35,11 @@ def is_covered(part: Policy, minor: str, name: str, by: str) -> bool:
     if not rules.reads <= covering_rules.reads:
         return False
 
-    pairs = zip(question.stages, covering.stages, strict=False)
-    shared_stages = {stage for stage, _ in takewhile(lambda pair: pair[0] == pair[1], pairs)}
-    reported = {action.reference for action in _reporting_actions(covering_rules)}
+    stage_pairs = zip(question.stages, covering.stages, strict=False)
+    shared_stages = {stage for stage, _ in takewhile(lambda pair: pair[0] == pair[1], stage_pairs)}
+    covered_cases = {action.reference for action in _reporting_actions(covering_rules)}
     for action in _reporting_actions(rules):
-        if action.reference not in reported or action.reference.house:
+        if action.reference not in covered_cases or action.reference.house:
             return False
         if action.kind != "refuse" and action.stage not in shared_stages:
             return False

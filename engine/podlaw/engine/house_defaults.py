@@ -1,4 +1,7 @@
-"""What follows from values that only house rules set."""
+"""Warns that an object is admitted only thanks to values that house rules set.
+
+Kubernetes does not know house rules, so a cluster gets these values only from a mutating webhook.
+"""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -6,16 +9,17 @@ from dataclasses import replace
 from podlaw.engine.verdict import WARNING, Finding, RuleReference
 
 ASSUMED = RuleReference("defaults", "", "assumed", 0, "", 0, house=True)
+"""Takes the place of a rule in the warning, which it gives the name ``defaults/assumed``."""
 
 MUTATIONS = "mutations"
 """The input that tells the shipped rules that house rules set a value."""
 
 HOUSE_DENIAL = "houseDenial"
-"""The role, in the explanation of the warning, of what a house rule says without the value."""
+"""A key of the warning's explanation: the message with which a house rule rejects the object without the values."""
 
 
 def assumed_defaults(rules: Sequence[RuleReference], rejection: Finding) -> Finding:
-    """Return the warning, given the rules that set values and the rejection without these."""
+    """Return the warning. ``rules`` have set the values, and ``rejection`` is what happens without them."""
     names = ", ".join(dict.fromkeys(rule.finding for rule in rules))
     otherwise = "; without it, a house rule says: " if rejection.rule.house else "; without it: "
     text = f"admitted only if a mutating webhook applies {names}{otherwise}{rejection.message}"

@@ -1,4 +1,8 @@
-"""Adapts the inputs of a request to a policy that declares other ones than the shipped policy."""
+"""Adapts the inputs of a request to a policy that declares other ones than the shipped policy.
+
+For example, a copy of older rules may lack ``resourceQuotas``. A request with quotas is then evaluated without them,
+and gets a warning that they were not checked.
+"""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -15,7 +19,7 @@ from podlaw.engine.verdict import WARNING, Finding, Request, RuleReference
 NOT_CHECKED = RuleReference("inputs", "", "not checked", 0, "", 0)
 
 CONTEXT = frozenset({"operation", "namespace", "time", "user", "owner", "priorityClass"})
-"""Inputs that callers add unasked, for house rules. Rules that lack them miss no check."""
+"""Inputs that callers add in case house rules need them. They are dropped without a warning."""
 
 
 class InputAdapter:

@@ -36,7 +36,7 @@ class Origin(NamedTuple):
 
 
 class Gap(NamedTuple):
-    """The versions and operations that a replaced rule has lost. ``on`` are all operations of the original."""
+    """Where a replaced rule applied, but its replacement does not. ``on`` are all operations of the original."""
 
     name: str
     place: Place
@@ -104,7 +104,7 @@ def _without_checksums(record: Mapping[str, Entry]) -> set[tuple[str, bool, str]
 
 
 def edits_in_place(files: RuleFiles) -> dict[str, bool]:
-    """Return the edits in the folder of the shipped rules, if some rules are that folder or extend it."""
+    """Return the edits in the shipped folder itself; none unless ``files`` are that folder or extend it."""
     if files.extends_shipped:
         return edits_in(files.extended[0].files)
     return edits_in(files.files) if files.is_shipped else {}
@@ -117,7 +117,7 @@ def _recorded_digests() -> Digests:
 
 def origin_of(tree: PolicyTree, shipped: Callable[[], Digests] = _recorded_digests) -> Origin:
     """Compare a copy with the release that it has most in common with; other folders have no origin."""
-    if tree.extends and tree.extends not in tree.folders:
+    if tree.extends and tree.extends not in tree.folders:  # it extends the shipped policy, not a copy
         return Origin()
     digests = rule_set_digests(tree)
     releases: list[Digests] = json.loads(RELEASED.read_bytes())
