@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Final
 
 _COMPILER_FLAG: Final = "CPPFLAGS=-DPyEval_CallObject=PyObject_CallObject"
-"""durable_rules calls a function that has another name since Python 3.13."""
+"""durable_rules calls a function that Python 3.13 removed. This flag substitutes its successor."""
 
 
 def installed_version() -> str:
@@ -48,8 +48,8 @@ def _requirements(extra: str) -> list[str]:
     packages = []
     for requirement in declared:
         package, _, marker = requirement.replace('"', "'").partition(";")
-        before = re.search(r"python_version < '3\.(\d+)'", marker)  # the only other marker in pyproject.toml
-        fits_python = not before or sys.version_info < (3, int(before[1]))
+        python_bound = re.search(r"python_version < '3\.(\d+)'", marker)  # the only other marker in pyproject.toml
+        fits_python = not python_bound or sys.version_info < (3, int(python_bound[1]))
         if f"extra == '{extra}'" in marker and fits_python:
             packages.append(package.strip())
     return packages

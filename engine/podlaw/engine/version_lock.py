@@ -1,4 +1,9 @@
-"""Records what each version of a policy and its rule sets means, and finds changes without a higher version."""
+"""Reads and writes ``policy.lock``, and finds rules that have changed without a higher version.
+
+The lock has a version and a digest for each *part* of a folder: the whole policy, each rule set, and each extended
+folder. Digests cover the files *as written*. Locks from before 0.7.0 cover them *as merged* with the shipped rules, so
+an upgrade of podlaw can invalidate those. ``lock_digests.py`` computes both kinds.
+"""
 
 import json
 import re
@@ -36,12 +41,16 @@ def versions_of(policy: Policy, folder: Path | RuleFiles) -> Versions:
 
 
 def compare_lock(recorded: Versions, policy: Policy, files: RuleFiles) -> LockComparison:
-    """Compare a lock with its folder. In a lock from before 0.7.0, the unchanged parts get their present digests."""
+    """Compare a lock with its folder.
+
+    For a lock from before 0.7.0, the result has the unchanged parts as written, so that only real changes differ.
+    """
     now = digest_as_written(policy, files)
-    is_as_written = any(COPIES in entry for entry in recorded.values())
+    is_as_written = any(COPIES in entry for entry in recorded.values())  # older locks never have this key
     if not recorded or recorded == now or is_as_written:
         return LockComparison(recorded, now)
 
+    # The lock may be an old one, so compare it in the old way.
     merged = digest_as_merged(policy, files, recorded)
     if recorded == merged:
         return LockComparison(now, now)

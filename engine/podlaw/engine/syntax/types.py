@@ -4,11 +4,16 @@ from collections.abc import Collection
 from dataclasses import dataclass
 
 MAX_LISTS = 4
+"""How deeply lists can be nested in a declared type."""
 
 
 @dataclass(frozen=True, slots=True)
 class Type:
-    """A type: a basic one, a kind of fact (``kind``), a list (``of``) or values by name (``entry`` is set)."""
+    """A basic type, a list, a map, or a kind of fact, such as ``Container``.
+
+    A list has the type of its elements in ``of``, and a map that of its values in ``entry``. For a kind of fact,
+    ``kind`` is true.
+    """
 
     name: str
     of: "Type | None" = None
@@ -31,8 +36,10 @@ BOOL = Type("boolean")
 INT64 = Type("int64")
 FLOAT64 = Type("float64")
 EXACT = Type("exact")
+"""A rational number, which is never rounded."""
 QUANTITY = Type("quantity")
 QUANTITIES = Type("quantities")
+"""A resource list: quantities by the name of their resource."""
 NUMBER = Type("number")
 """A number literal: it takes the numeric type of its neighbour."""
 NOTHING = Type("nothing")

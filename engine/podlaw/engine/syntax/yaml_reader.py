@@ -104,7 +104,10 @@ class _Anchored(NamedTuple):
 
 
 class YamlReader:
-    """Builds documents from events. Subclasses decide what nodes become, in the methods without underscore."""
+    """Builds documents from events.
+
+    Subclasses choose the values that are built, by overriding the public methods other than :meth:`documents`.
+    """
 
     NOT_SCALAR: ClassVar = "a key has to be a scalar"
 

@@ -14,7 +14,8 @@ NOT_CHECKED = "inputs/not-checked"
 def finding_name(rule_set: str, rule: str, in_full: bool = False) -> str:
     """Return the stable name of what a rule finds, such as ``limit-range/maximum``.
 
-    Letters of other scripts are left out, unless nothing else remains or the name is needed ``in_full``.
+    Letters other than a to z are left out, unless nothing else remains. ``in_full`` keeps them too: it is for rules
+    whose names would otherwise clash.
     """
     return f"{unqualified(rule_set)}/{(not in_full and short_name(rule)) or _full_name(rule)}"
 
@@ -25,7 +26,7 @@ def short_name(rule: str) -> str:
 
 
 def _full_name(rule: str) -> str:
-    """Return the same with the letters, marks and symbols of all scripts."""
+    """Like :func:`short_name`, but keep the letters, marks (Unicode category M) and symbols (S) of all scripts."""
     text = unicodedata.normalize("NFC", rule.lower())
     kept = (c if c.isalnum() or (not c.isascii() and unicodedata.category(c)[0] in "MS") else " " for c in text)
     return "-".join("".join(kept).split())

@@ -57,7 +57,7 @@ def _parse_hexadecimal(literal: str) -> float:
 
     mantissa, _, exponent = literal.partition("p")
     whole, _, fraction = mantissa.partition(".")
-    power = int(Decimal(exponent)) - 4 * len(fraction)
+    power = int(Decimal(exponent)) - 4 * len(fraction)  # a hexadecimal digit has four bits
     return _round_exactly(number, int(whole + fraction, 16) * Fraction(2) ** power)
 
 
@@ -66,7 +66,7 @@ def _round_exactly(number: float, exact: Fraction) -> float:
 
     Rounding twice can go wrong at a tie. So an inexact float64 is first "rounded to odd", which is never a tie.
     """
-    is_odd = struct.pack("<d", number)[0] & 1
+    is_odd = struct.pack("<d", number)[0] & 1  # the last bit of the mantissa
     if exact != number and not is_odd:
         number = math.nextafter(number, math.inf if exact > number else -math.inf)
     return as_float32(number)

@@ -29,7 +29,10 @@ def copies_within(amounts: Quantities, bounds: Quantities) -> int | None:
 
 
 def sums_within(summands: Iterable[Quantities], bounds: Quantities) -> Sequence[Quantities]:
-    """Return the sum before each summand; one that would raise the sum above a bound is left out."""
+    """Return the running total before each summand. A summand that would raise it above a bound is not added.
+
+    With a bound of 5 CPUs, summands of 2, 4, 1 and 1 CPUs give the totals nothing, 2, 2 and 3.
+    """
     sums = []
     total: Quantities = {}
     for summand in summands:

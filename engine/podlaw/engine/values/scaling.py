@@ -23,7 +23,11 @@ def units_of(amount: Quantity) -> tuple[Quantity, ...]:
 
 
 def scaled(amount: Quantity, factor: int | Fraction | Quantity) -> Quantity:
-    """Return a product in the first of :func:`units_of` in which it is whole or has three digits, rounded up."""
+    """Multiply an amount, and round the product away from zero to a number that is easy to read.
+
+    It is rounded to the largest of :func:`units_of` in which it is whole or has at least three digits: ``1Gi`` times
+    0.9 is ``922Mi``.
+    """
     number = factor.exact if isinstance(factor, Quantity) else factor
     if number.denominator == 1:
         return product(amount, int(number))

@@ -16,6 +16,7 @@ def is_in_range(version: str, text: str, syntax: re.Pattern[str] = _BOUND) -> bo
 
     ``syntax`` matches one bound. Its two groups are the operator and the numbers.
     """
+    # Commas and blanks separate bounds, except for the blanks after an operator.
     words = re.sub(r"(?<=[<>=^~]) +", "", text.replace(",", " ")).split()
     for word in words:
         match = syntax.fullmatch(word)
@@ -26,12 +27,15 @@ def is_in_range(version: str, text: str, syntax: re.Pattern[str] = _BOUND) -> bo
 
 def _meets(version: tuple[int, ...], operator: str, bound: tuple[int, ...]) -> bool:
     if operator in ("^", "~"):
+        # `^` pins the numbers up to the first that is not 0, and `~` pins the major and minor version.
         first_nonzero = next((index for index, part in enumerate(bound) if part), len(bound))
-        fixed = bound[: first_nonzero + 1 if operator == "^" else 2]
-        return version >= bound and version[: len(fixed)] == fixed
-    start = version[: len(bound)]
-    if start < bound:
+        pinned = bound[: first_nonzero + 1 if operator == "^" else 2]
+        return version >= bound and version[: len(pinned)] == pinned
+
+    # Compare only as many numbers as the bound has, so that 1.2.5 meets `<=1.2`.
+    prefix = version[: len(bound)]
+    if prefix < bound:
         return operator in ("<", "<=", "!=")
-    if start > bound:
+    if prefix > bound:
         return operator in (">", ">=", "!=")
     return operator in ("", "=", "<=", ">=")

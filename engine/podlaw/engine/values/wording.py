@@ -11,7 +11,7 @@ BYTE_FORMATS: Final[dict[str, Callable[[int, int], int]]] = {
     "bytes rounded up": lambda amount, unit: -(-amount // unit),
     "bytes rounded down": lambda amount, unit: amount // unit,
 }
-"""The formats of messages for sizes, each with its way to divide; fractions would be much slower."""
+"""How each format of a size divides and rounds; ``bytes`` rounds to the nearest. Fractions would be much slower."""
 
 
 def plural(count: int, noun: str) -> str:

@@ -21,9 +21,9 @@ def power_of_ten(exponent: int) -> int:
 def divided_away(number: int, power: int) -> int:
     """Return `number` / 10^`power` rounded away from zero.
 
-    A result within one is detected before the power is computed, so the length of `number` limits the work.
+    A huge `power` costs nothing: if the divisor is clearly larger than `number`, it is never computed.
     """
-    if number.bit_length() <= 3 * power:
+    if number.bit_length() <= 3 * power:  # abs(number) < 8^power, so the result is just the sign
         return (number > 0) - (number < 0)
     divisor = power_of_ten(power)
     return -(number // -divisor) if number > 0 else number // divisor

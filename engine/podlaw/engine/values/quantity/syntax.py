@@ -1,4 +1,4 @@
-"""Parses the text of quantities."""
+"""Parses the text of quantities, such as `500m`, `2Gi` or `1e3`, as Kubernetes' `ParseQuantity` does."""
 
 import enum
 import re
@@ -57,7 +57,8 @@ class ParsedQuantity(NamedTuple):
     """A text as read: the amount is `mantissa` * 10^`exponent`, written in `notation`.
 
     `scale` is the exponent at which Kubernetes stores the amount; it is never above `exponent` unless the amount is 0.
-    `kept` is the text if Kubernetes keeps it, else empty.
+    `is_big` says that it is stored as a decimal of any length (BIG), not as an int64.
+    `kept` is the original text if Kubernetes prints that instead of the canonical one, else empty.
     """
 
     mantissa: int
@@ -80,6 +81,7 @@ def read(text: str, *, bounded: bool = True) -> ParsedQuantity:
         raise QuantityError(WRONG_SHAPE)
     sign, whole, fraction, suffix = match.groups(default="")
     negative = sign == "-"
+
     binary_power = _BINARY_POWERS.get(suffix)
     if binary_power is None:
         notation, power = _read_decimal_suffix(suffix, bounded=bounded)
@@ -128,10 +130,14 @@ def _make_big(magnitude: int, exponent: int, notation: Notation, *, negative: bo
     """Return the amount `magnitude` * 10^`exponent` in the BIG representation."""
     if magnitude == 0:
         return ParsedQuantity(0, 0, exponent, True, notation, "")
+
+    # Kubernetes rounds up to billionths.
     if exponent < FINEST:
         magnitude = divided_away(magnitude, FINEST - exponent)
         exponent = FINEST
     scale = FINEST
+
+    # It also caps a binary amount at the largest int64, and prints one below 1 in decimal notation.
     if notation is Notation.BINARY:
         unit = power_of_ten(-exponent)
         if magnitude > MAX_INT64 * unit:
