@@ -1,4 +1,7 @@
-"""The classes that Pods and claims name, and which one the API server gives to an object that names none."""
+"""PriorityClasses, RuntimeClasses and StorageClasses, and the default for a Pod or claim that names none.
+
+The section ``classes`` of ``rules/kinds.yaml`` is the table behind this module. It explains keys such as ``defaultIf``.
+"""
 
 from collections.abc import Mapping
 from typing import Any, Final, NamedTuple
@@ -16,7 +19,11 @@ _NOT_YET_CREATED: Final = "9999"
 
 
 class ClassKind(NamedTuple):
-    """A kind of class: its API group, the kind that names it and the field in its spec, and the input of the rules."""
+    """A kind of class, with its API group.
+
+    An object of the kind ``named_by`` names its class in ``spec.<field>``. The rules get the class as the input
+    ``input``; that is "" if they do not read it.
+    """
 
     group: str
     named_by: str

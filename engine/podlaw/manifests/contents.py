@@ -1,6 +1,7 @@
 """The result of reading manifests: the objects to evaluate, what limits them, and what could not be read.
 
 A *unit* is what is deployed together, such as a chart. *Limits* are LimitRanges and ResourceQuotas.
+A *subject* is an object to evaluate. A *gap* says that a namespace may have limits that podlaw could not apply.
 """
 
 from collections import Counter, defaultdict
@@ -41,9 +42,12 @@ class Documents:
     limit_ranges: dict[str, list[Subject]] = field(default_factory=lambda: defaultdict(list))
     quotas: dict[str, list[Subject]] = field(default_factory=lambda: defaultdict(list))
     surroundings: dict[tuple[str, str], Any] = field(default_factory=dict)
+    """Namespaces and classes, such as PriorityClasses, by kind and name."""
     skipped: Counter[str] = field(default_factory=Counter)
+    """How many objects of each kind need no evaluation."""
     errors: list[str] = field(default_factory=list)
     ignored: Mapping[str, str] = field(default_factory=dict)
+    """Its keys are the names of the warnings that the user wants to hide."""
     remarks: list[str] = field(default_factory=list)
     unchecked: list[Notice] = field(default_factory=list)
     """What may create Pods, but has no subject to evaluate."""

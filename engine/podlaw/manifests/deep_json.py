@@ -13,6 +13,7 @@ from podlaw.manifests.plain_json import decode, is_within
 
 _BRACKETS: Final = re.compile(rb'"(?:[^"\\]++|\\.)*+"?|([\[{])|([\]}])', re.DOTALL)
 _OPENING, _CLOSING = 1, 2
+"""The groups of ``_BRACKETS``. A string matches without a group, so the brackets in it do not count."""
 _MARK: Final = "\ufdd2"  # Unicode reserves it for internal use
 _PLACEHOLDER: Final = re.compile(f'"{_MARK}([0-9]{{1,9}})"'.encode())
 
@@ -59,13 +60,13 @@ def decode_deep(data: bytes) -> dict[str, Any]:
     :raises ManifestError: if it cannot be read.
     """
     shallow, deep = split_deep(data)
-    raw = {f"{_MARK}{number}": msgspec.Raw(value) for number, value in enumerate(deep)}
+    raw_by_placeholder = {f"{_MARK}{number}": msgspec.Raw(value) for number, value in enumerate(deep)}
 
     def restore(value: Any) -> Any:
         if isinstance(value, dict):
             return {key: restore(inner) for key, inner in value.items()}
         if isinstance(value, list):
             return list(map(restore, value))
-        return raw.get(value, value) if isinstance(value, str) else value
+        return raw_by_placeholder.get(value, value) if isinstance(value, str) else value
 
     return dict(restore(decode(shallow)))

@@ -22,6 +22,7 @@ _PROPERTIES: Final = re.compile(r"(?:[&!]\S*(?:\s+#.*)*\s+)*")
 _NULL: Final = re.compile(r"(?:null|Null|NULL|~)(?=[\s,}]|$)")
 _ONE_LINE_ENTRY: Final = re.compile(r"[^\n:]+: +[^\s#&!|>].*\n")
 _NEXT_INDENT: Final = re.compile(r"(?:[ \t]*(?:#.*)?\r?\n)*( *)")
+"""Skips blank lines and comments; the group is the indentation of the line after them."""
 _ENTRY_ON_NEXT_LINE: Final = re.compile(r"[ \t]*\r?\n([ \t]*)(?=[^\s}])")
 _JSON: Final = re.compile(r'\s*[{\[][\s{\[]*"')
 _REST_OF_LINE: Final = re.compile(r"[ \t]*(?P<comment>#.*)?(\r?\n|$)")
@@ -37,7 +38,7 @@ class Edit(NamedTuple):
 
 
 def edits(data: bytes, changes: Sequence[Changes], limits: Limits = REQUEST) -> list[tuple[Edit, ...]]:
-    """Return the edits for each group of changes.
+    """Return the edits for each group of changes; a group has the changes of one object.
 
     If together they would change anything else, such as a value that other fields share through an alias, no group
     gets any.
@@ -201,10 +202,10 @@ class _Editor:
         """Add lines to a mapping that begins at an index: after its first line, such as the name of a container."""
         indent = begin - self._text.rfind("\n", 0, begin) - 1
         lines = _format_block(entries, " " * indent)
-        first = _ONE_LINE_ENTRY.match(self._text, begin)
-        following = first and _NEXT_INDENT.match(self._text, first.end())
-        if following and len(following[1]) <= indent:
-            return self._make_edit(following.start(), following.start(), lines)
+        first_entry = _ONE_LINE_ENTRY.match(self._text, begin)
+        next_indent = first_entry and _NEXT_INDENT.match(self._text, first_entry.end())
+        if next_indent and len(next_indent[1]) <= indent:
+            return self._make_edit(next_indent.start(), next_indent.start(), lines)
 
         # The first entry may span several lines, so the new ones go before it.
         return self._make_edit(begin, begin, f"{lines[indent:]}{' ' * indent}")

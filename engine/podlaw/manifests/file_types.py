@@ -29,7 +29,7 @@ _EXPRESSION: Final = re.compile(r"""[^"'#]*(?:\{\{|\{%|%\{|<%|\{[A-Z_]+\})|\s*\$
 
 
 def lacks_objects(data: bytes) -> bool:
-    """Whether it is plain without parsing that a file has no Kubernetes object; large data files cost nothing."""
+    """Whether a file lacks all words that mark an object or a kubelet's output, so that it need not be parsed."""
     letters = data.replace(b"\0", b"")  # also finds the words in UTF-16 and UTF-32
     return not any(word in letters for word in (b"kind", b"apiVersion", b"podRef", b"kubeletconfig"))
 
@@ -47,9 +47,9 @@ class UnreadableFile:
 
     def __init__(self, data: bytes, kinds: Kinds) -> None:
         self._text = file_text(data).replace("\0", "")
-        names = set(_KIND.findall(self._text))
+        mentioned_kinds = set(_KIND.findall(self._text))
         self.has_known_kind = "containers:" in self._text or any(
-            name in names and (kind.is_built_in or group in self._text)
+            name in mentioned_kinds and (kind.is_built_in or group in self._text)
             for (group, name), kind in kinds.by_group.items()
         )
 

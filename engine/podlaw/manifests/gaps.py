@@ -1,4 +1,8 @@
-"""Gaps: something that may hold limits for a namespace was not applied, so its objects are not checked."""
+"""Describes *gaps*: a namespace may have LimitRanges or ResourceQuotas that podlaw could not apply.
+
+An unrendered template with a LimitRange in it causes a gap, for example. The objects of that namespace are then "not
+checked" instead of "admitted".
+"""
 
 from collections.abc import Iterable
 from typing import Any, Final, NamedTuple
@@ -26,7 +30,7 @@ def may_be_same(namespace: str, other: str) -> bool:
     """Whether two names can be equal once their variables are replaced: ``team-${N}`` cannot be ``shop``."""
     # The pieces of text around the variables; `first` has no more variables than `second`.
     first, second = sorted((VARIABLE.split(namespace), VARIABLE.split(other)), key=len)
-    if len(second) == 1:
+    if len(second) == 1:  # neither has a variable
         return namespace == other
 
     starts_fit = first[0].startswith(second[0])

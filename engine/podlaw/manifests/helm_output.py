@@ -36,7 +36,7 @@ def is_helm_output(text: str) -> bool:
 
 
 class Releases:
-    """The namespaces in the headers of a file. They apply to the documents that Helm marks with their source."""
+    """Tells the namespace of each document that Helm marks with ``# Source:``, from the header before it."""
 
     def __init__(self, data: bytes) -> None:
         """``data`` must be a file that can be decoded."""

@@ -37,7 +37,10 @@ def items_at(value: Any, *path: str) -> list[Any]:
 
 
 def other_settings(value: Any, known: Collection[str], prefix: str = "") -> Iterator[str]:
-    """Yield the dotted paths of the fields that are set, and are not at or below a known path; lists add no step."""
+    """Yield the dotted paths of the fields that are set, and are not at or below a known path; lists add no step.
+
+    With ``known = ["strategy.type"]``, ``{"strategy": {"type": "A", "hook": "B"}}`` yields ``strategy.hook``.
+    """
     items = value if isinstance(value, list) else [value]
     for item in items:
         if not isinstance(item, dict):

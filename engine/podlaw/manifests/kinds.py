@@ -47,7 +47,10 @@ class Kind:
 
 
 class Kinds:
-    """Several tables as one; a later entry replaces one with the same group and kind."""
+    """Several tables as one; a later entry replaces one with the same group and kind.
+
+    In the methods, ``value`` is an object and ``name`` the name of its kind.
+    """
 
     def __init__(self, tables: Iterable[Mapping[str, Any]]) -> None:
         """The tables must match ``kinds.schema.json``."""
@@ -118,7 +121,7 @@ class Kinds:
         return False
 
     def has_amounts(self, value: Any) -> bool:
-        """Whether any data has an amount such as ``limits.cpu``, at any depth."""
+        """Whether any data has an amount such as ``limits.cpu``, at any depth. ``variables.py`` explains the roles."""
         roles = self.variable_roles
         for mapping in _walk_mappings(value):
             for key, resources in mapping.items():
@@ -145,7 +148,7 @@ def _parse_version(version: str) -> list[int]:
 
 
 def _walk_mappings(value: Any) -> Iterator[dict[str, Any]]:
-    """Yield an object and the mappings at any depth in it, apart from labels and the status."""
+    """Yield an object and the mappings at any depth in it, apart from metadata, selectors and the status."""
     pending = [value]
     while pending:
         current = pending.pop()
@@ -157,6 +160,7 @@ def _walk_mappings(value: Any) -> Iterator[dict[str, Any]]:
 
 
 def _matches(name: str, value: Any, patterns: Iterable[str]) -> bool:
+    """Whether ``group/Kind`` of an object matches one of the patterns, such as ``kubeadm.k8s.io/*``."""
     qualified = f"{group_of(text_at(value, 'apiVersion'))}/{name}"
     return any(fnmatchcase(qualified, pattern) for pattern in patterns)
 

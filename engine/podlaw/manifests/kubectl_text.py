@@ -6,7 +6,7 @@ from typing import Final
 
 from podlaw.engine.syntax.encodings import file_text
 
-_HEAD: Final = 65536
+_MAX_INSPECTED_BYTES: Final = 65536
 _MANIFEST_KEY: Final = re.compile(r"""(^|[{,])[ \t-]*["']?(kind|apiVersion)["']?:""", re.MULTILINE)
 _PROSE: Final = re.compile(r"\s*(?![a-z][\w.-]*:)[\w$]")
 """A start that is neither a key in lower case, nor a sign of YAML or JSON."""
@@ -21,7 +21,7 @@ def pasted_words_error(words: Sequence[str]) -> str:
 
 def pasted_text_error(data: bytes) -> str:
     """Return which command to run if a file is text for people; "" for other data."""
-    text = file_text(data[:_HEAD])
+    text = file_text(data[:_MAX_INSPECTED_BYTES])
     return f"is not a manifest. {_hint(text)}" if _PROSE.match(text) and not _MANIFEST_KEY.search(text) else ""
 
 

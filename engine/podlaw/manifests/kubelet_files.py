@@ -14,12 +14,12 @@ _CONFIGZ_KEY: Final = "kubeletconfig"
 """The key that contains the configuration in the kubelet's output at /configz."""
 _SETTING: Final = re.compile(r"eviction|cpu[A-Z]|memory[A-Z]|featureGates|maxPods|\w+Reserved|localStorage|enforceNode")
 _THRESHOLDS: Final = re.compile(r"eviction[-_]?(hard|soft)(?![-\w])", re.IGNORECASE)
-"""Their name in a flag of the kubelet, or in the settings of a tool that installs it."""
+"""The name of eviction thresholds in a flag of the kubelet, or in the settings of a tool that installs it."""
 _TITLES: Final = {SUMMARY: "the output of a kubelet's /stats/summary", CONFIGURATION: "a kubelet's configuration"}
 
 
 def kubelet_kind(value: Any) -> str:
-    """Return the kind of a document; "" if it has none, and is neither of the two."""
+    """Return the ``kind`` of a document. Without one, recognize the output of /stats/summary or /configz; else ""."""
     if not isinstance(value, dict) or "kind" in value or "apiVersion" in value:
         return text_at(value, "kind")
     if text_at(value, "node", "nodeName") or at(value, ("pods", 0, "podRef")) is not None:

@@ -27,17 +27,17 @@ def metrics_inputs(
 
     The keys of ``documents`` are their fields in the request, which errors name.
     """
-    subjects = {(POD_METRICS, *_identity(pod)): pod for pod in pods}
-    subjects[NODE_METRICS, *_identity(node)] = node
+    objects = {(POD_METRICS, *_identity(pod)): pod for pod in pods}
+    objects[NODE_METRICS, *_identity(node)] = node
     measurements: list[tuple[str, dict[str, Any]]] = []
     for field, document in documents.items():
         measurements += _read_items(document, field, errors)
 
-    # A measurement from before its object was created is of an earlier one with the same name.
+    # A measurement from before its object was created belongs to an earlier object with the same name.
     newest = {}
     for path, item in sorted(measurements, key=lambda entry: text_at(entry[1], "timestamp")):
         key = item["kind"], *_identity(item)
-        if key in subjects and not _predates(item, subjects[key]):
+        if key in objects and not _predates(item, objects[key]):
             newest[key] = path, item
 
     summary: dict[str, Any] = {"node": {}, "pods": []}
@@ -95,7 +95,7 @@ def _summarize_node(item: Any, path: str, node: Any, errors: list[FieldViolation
 
 
 def _summarize_pod(item: Any, path: str, errors: list[FieldViolation]) -> list[dict[str, Any]]:
-    """Return the statistics of a Pod, if it is measured: nothing that runs has a working set of 0."""
+    """Return a list with the statistics of a Pod; empty if its usage is 0, which means that it was not measured."""
     containers = []
     total = 0
     for index, container in enumerate(items_at(item, "containers")):

@@ -1,4 +1,4 @@
-"""Says what a file that somebody named is, if it is not what they named it for."""
+"""Explains why a file that the user named is the wrong one, such as a kubeconfig in place of a manifest."""
 
 from collections.abc import Collection, Sequence
 from typing import Any, Final
@@ -15,7 +15,11 @@ _MAX_TEXT: Final = 200
 
 
 def mismatch(documents: Sequence[Any], kinds: Collection[str], wanted: Sequence[str]) -> str:
-    """Return why a file cannot be used; "" if it can. ``kinds`` are those of the objects that were read from it."""
+    """Return why a file cannot be used; "" if it can.
+
+    ``kinds`` are those of the objects that were read from it. One of them must be among ``wanted``, unless that is
+    :data:`ANY`.
+    """
     if not documents:
         return "is empty"
     for document in documents:

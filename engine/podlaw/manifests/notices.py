@@ -1,4 +1,7 @@
-"""What reading or rendering has to say about the input, apart from errors."""
+"""Warnings about the input, and reasons why parts of it are not checked.
+
+A *unit* is what is deployed together, such as a chart or a kustomization.
+"""
 
 from dataclasses import dataclass, field, fields
 from typing import Any, Final
@@ -27,14 +30,14 @@ class Notice:
     name: str = ""
     unit: str = ""
     kind: str = field(default="", compare=False)
-    """For unused limits, and for an object that is left out because of its variables, its kind."""
+    """The kind of the object, if it is an unused limit or is left out because of its variables."""
     reason: str = field(default="", compare=False)
-    """For a unit that is not rendered, the text without the message of the program."""
+    """For a unit that is not rendered, the text without the output of Helm or Kustomize."""
     identity: tuple[str, ...] = field(default=(), compare=False)
     """For an object that is not checked, its ``Subject.identity``."""
 
     def data(self) -> dict[str, Any]:
-        """Return the notice as JSON and YAML output have it."""
+        """Return the notice for JSON and YAML output, which omits the fields with ``compare=False``."""
         return {member.name: getattr(self, member.name) for member in fields(self) if member.compare}
 
     @property

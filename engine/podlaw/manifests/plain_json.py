@@ -1,4 +1,4 @@
-"""Decodes and encodes ordinary JSON with msgspec; ``decoder`` handles everything that needs care, and all errors.
+"""Decodes and encodes ordinary JSON with msgspec; ``decoder`` handles unusual input, and all errors.
 
 msgspec is much faster, but hides what podlaw must notice, such as a repeated key. The checks here find that with
 methods of ``bytes`` alone, since a loop in Python would lose the gain. They work on two extracts of the data:
@@ -40,11 +40,12 @@ def decode(data: bytes, plain_size: int = decoder.REQUEST.size) -> dict[str, Any
 
 
 def _decode_plain(data: bytes) -> dict[str, Any] | None:
-    """Return a JSON object in which nothing needs care, else None.
+    """Return the decoded object; None if ``decoder`` might read it differently, or reject it.
 
     Encoding it again shows what msgspec has dropped: a repeated key loses its colon, and `-0` its sign.
     """
-    sample = data[:: MAX_DIGITS // 4]  # a number that is too long leaves four digits in a row in here
+    # A number of more than MAX_DIGITS digits shows as four digits in a row in this sample, which is quick to search.
+    sample = data[:: MAX_DIGITS // 4]
     if _FOUR_DIGITS.search(sample) and _LONG_NUMBER in data.translate(_DIGITS_TO_ZEROS):
         return None
     if b"\\" in data and _ESCAPED_MARK.search(data):  # once decoded, it could make up for a lost mark

@@ -19,12 +19,17 @@ from podlaw.manifests.variables import ANY_VARIABLE, placeholder_in
 
 MAX_TEMPLATES: Final = 1000
 _ABSENT: Final = str(None)
+"""What ``_read_counts`` gives for a field that is not set."""
 _WHOLE_NUMBER: Final = re.compile(r"(-?[0-9]{1,19})(?:\.0*)?")
 
 
 @dataclass(frozen=True, slots=True)
 class PodGroup:
-    """The Pods of one template. The paths in ``entry`` begin at ``value``, which is at ``path`` in the workload."""
+    """The Pods of one template.
+
+    ``entry`` is its entry in the table of kinds, and ``value`` is where the paths in that entry begin. That is the
+    workload itself, unless the entry has ``each``: then it is the list item at ``path`` in the workload.
+    """
 
     entry: Mapping[str, Any]
     value: dict[str, Any]

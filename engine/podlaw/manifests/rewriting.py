@@ -14,7 +14,11 @@ from podlaw.manifests.json_path import at
 from podlaw.manifests.positions import FieldPath, literal_block
 
 FileChanges = Mapping[tuple[FieldPath, FieldPath], str]
-"""New texts by the path of their field and, if that is a text with YAML in it, the path in there."""
+"""New texts by ``(path, inner)``.
+
+``inner`` is usually empty. If the field at ``path`` is a text with YAML in it, such as an inline patch of a
+kustomization, ``inner`` is the path within that YAML.
+"""
 
 _LINE_END: Final = re.compile(r"\r\n|\r|\n")
 _BYTE_ORDER_MARKS: Final = re.compile("\ufeff*")
@@ -41,15 +45,15 @@ def _decode_values(data: bytes) -> list[Any]:
 
 def rewritten(data: bytes, changes: FileChanges) -> bytes:
     """Return the content of a file with changes; raise :class:`RewriteError`."""
-    by_text: dict[FieldPath, dict[FieldPath, str]] = defaultdict(dict)
+    changes_by_block: dict[FieldPath, dict[FieldPath, str]] = defaultdict(dict)
     for (path, inner), new in changes.items():
         if inner:
-            by_text[path][inner] = new
+            changes_by_block[path][inner] = new
         else:
-            by_text[_WHOLE_FILE][path] = new
+            changes_by_block[_WHOLE_FILE][path] = new
 
     try:
-        text_edits = {edit for path, group in by_text.items() for edit in _find_edits(data, path, group)}
+        text_edits = {edit for path, group in changes_by_block.items() for edit in _find_edits(data, path, group)}
         result = _apply_to_bytes(data, text_edits)
         # The edits were computed for the decoded text. Check that they had the same effect on the bytes.
         expected = applied(text_of(data, FILE), text_edits)

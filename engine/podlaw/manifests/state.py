@@ -43,19 +43,21 @@ class Previous(NamedTuple):
 class ClusterState:
     """The objects of one cluster, or of manifests that are deployed together.
 
-    LimitRanges and ResourceQuotas are kept by namespace, ``surroundings`` by kind and name. ``objects`` are all that
-    were added, in order. ``gaps`` say why objects are not known, by kind and namespace. ``previous`` has what
-    updates replace, by ``Subject.object_key``. ``unknown_users`` are the objects with Pods that have no subject, by the
-    namespace of these Pods.
+    LimitRanges and ResourceQuotas are kept by namespace. A *stored* object is one that a cluster already has.
     """
 
     limit_ranges: dict[str, list[Subject]] = field(default_factory=lambda: defaultdict(list))
     quotas: dict[str, list[Subject]] = field(default_factory=lambda: defaultdict(list))
     surroundings: dict[tuple[str, str], Any] = field(default_factory=dict)
+    """Namespaces and classes, by kind and name."""
     objects: list[Subject] = field(default_factory=list)
+    """All objects that :meth:`add` got, in order."""
     gaps: dict[tuple[str, str], str] = field(default_factory=dict)
+    """Why the objects of a kind are not all known in a namespace, by kind and namespace."""
     previous: dict[tuple[str, str, str], Previous] = field(default_factory=dict)
+    """The objects that updates replace, by ``Subject.object_key``."""
     unknown_users: dict[str, list[Subject]] = field(default_factory=lambda: defaultdict(list))
+    """The workloads whose Pods cannot be evaluated, but may use up a quota; by the namespace of these Pods."""
     _default_classes: dict[str, str] = field(default_factory=dict, repr=False, compare=False)
     _variable_namespaces: set[str] = field(default_factory=set, repr=False, compare=False)
     user: Mapping[str, Any] | None = None
@@ -106,7 +108,7 @@ class ClusterState:
             limits[:] = [_with_usage(other, used) if other.name == stored.name else other for other in limits]
 
     def add_values(self, kind: str, values: Iterable[Any], namespace: str = "") -> None:
-        """Add surrounding objects whose kind is known, as they are."""
+        """Add limits, Namespaces or classes from their JSON values. Unlike :meth:`add`, this replaces nothing."""
         for value in values:
             subject = Subject(kind, value, "", namespace)
             if kind in LIMITING:
@@ -145,7 +147,7 @@ class ClusterState:
         return limits
 
     def limits_of(self, subject: Subject, kind: str) -> list[Subject]:
-        """Return the LimitRanges or ResourceQuotas in the request about a subject; each of them is validated alone."""
+        """Return the LimitRanges or ResourceQuotas to send with a subject. If it is a limit, it is sent alone."""
         if subject.kind in LIMITING:
             return [subject] if subject.kind == kind else []
         return self.limits_in(subject.namespace, kind)

@@ -1,4 +1,14 @@
-"""Treats variables such as ``${MEMORY}`` as unknown: Flux or envsubst replace them before a manifest is applied."""
+"""Treats variables such as ``${MEMORY}`` as unknown: Flux or envsubst replace them before a manifest is applied.
+
+The *role* of a key, from ``variables`` in ``rules/kinds.yaml``, says what a variable under that key means:
+
+    names         It is replaced by a valid name.
+    classes       The same, but what ResourceQuotas count is unknown.
+    amounts       The key holds a resource list, whose entries get the role `amount`. That one resource is removed.
+    fields        The object cannot be evaluated.
+
+The role ``independent`` marks resources: a Pod with a known amount of one is evaluated even if others were removed.
+"""
 
 import re
 from collections.abc import Collection, Iterator, Mapping
@@ -14,13 +24,13 @@ PLACEHOLDER: Final = re.compile(
     r"\b(?:[A-Z][A-Z0-9]*+(?:_[A-Z0-9]++)++|__\w{1,100}__|CHANGEME|REPLACEME|PLACEHOLDER)\b|%\w++%|@\w++@"
     r"|<(?!nil>|none>|no value>)[\w -]++>"
 )
-"""What `sed` or a person replaces, in a field where it is never valid. ``<nil>`` is the fault of a template."""
+"""A text such as ``APP_NAME`` or ``<name>`` that `sed` or a person replaces. ``<nil>`` comes from a broken template."""
 ANY_VARIABLE: Final = re.compile(f"{VARIABLE.pattern}|{PLACEHOLDER.pattern}")
 """A variable or placeholder."""
 _NOT_IN_NAMES: Final = re.compile("[^a-z0-9]+")
 
 Roles = Mapping[str, str]
-"""What a variable means under each key: ``variables`` in the table of kinds. Other keys do not matter."""
+"""The role of each key. Variables under other keys do not matter."""
 
 
 class KnownPart(NamedTuple):
@@ -100,7 +110,7 @@ def _mark_placeholders(value: Any) -> Any:
 
 
 def without_resources(value: Any, resources: Collection[str]) -> Any:
-    """Return objects without the amounts of some resources, also under keys with a prefix, as quotas have them."""
+    """Return objects without the amounts of some resources: for ``cpu``, also without a quota's ``limits.cpu``."""
     if isinstance(value, list):
         return [without_resources(item, resources) for item in value]
     if not isinstance(value, dict):
