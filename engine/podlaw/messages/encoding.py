@@ -13,7 +13,7 @@ M = TypeVar("M", bound=Message)
 
 
 class Json(bytes):
-    """A request as JSON; so will be the response. Other bytes are in protobuf's wire format."""
+    """Marks the bytes of a request as JSON, so that the response is JSON too. Plain bytes are in the wire format."""
 
 
 def decode(data: bytes, message: M) -> M:
@@ -42,8 +42,9 @@ def _from_json(data: bytes, message: M) -> M:
     try:
         return json_format.Parse(data, message)
     except json_format.ParseError as error:
-        is_deep = isinstance(error.__cause__, RecursionError)
-        if str(error).startswith("Failed to load JSON") and not is_deep:  # the conversion would hide a duplicate key
+        is_too_deep = isinstance(error.__cause__, RecursionError)
+        # Do not try again if the JSON itself is invalid: `with_text_objects` would hide a duplicate key.
+        if str(error).startswith("Failed to load JSON") and not is_too_deep:
             raise
     message.Clear()
     return json_format.Parse(with_text_objects(data, message.DESCRIPTOR), message)

@@ -1,4 +1,8 @@
-"""Converts findings to messages, and names their objects."""
+"""Converts findings to messages, and names their objects.
+
+The *root* of a finding is the input that it is about, such as ``limitRanges[0]``. Its *explanation* has details by
+*role*, such as ``bound``; a role without a field of its own in the message goes into the map ``more``.
+"""
 
 from collections.abc import Iterable, Mapping, Sequence
 from functools import lru_cache
@@ -13,13 +17,13 @@ from podlaw.v1 import policy_pb2 as pb
 if TYPE_CHECKING:
     from podlaw.analysis.fixes import Fix
 
-_KINDS: Final = {
+_KIND_BY_INPUT: Final = {
     "pod": "Pod",
     "persistentVolumeClaim": "PersistentVolumeClaim",
     "limitRanges": "LimitRange",
     "resourceQuotas": "ResourceQuota",
 }
-_EXPLANATION: Final = {
+_FIELD_BY_ROLE: Final = {
     field.json_name: field.name for field in pb.Explanation.DESCRIPTOR.fields if field.name != "more"
 }
 
@@ -36,7 +40,7 @@ def beside_table(finding: pb.Finding) -> str:
 
 
 def contradiction(finding: pb.Finding) -> str:
-    """Return the two requirements that leave a finding without a fix; "" if it has a fix, or a lone cause."""
+    """Return the requirements that contradict each other, so that a finding has no fix; "" if there are none."""
     return finding.explanation.more.get(CONTRADICTION, "")
 
 
@@ -82,7 +86,7 @@ def _choose_note_carrier(rejections: Sequence[pb.Finding], fix: "Fix") -> pb.Fin
     for finding in rejections:
         if finding.changes:
             return finding
-    # Without changes, there is a contradiction or else a lone cause, which is the first that Kubernetes reports.
+    # There is no fix. If a single requirement prevents one, the notes go to the first reported rejection.
     if len(fix.conflict) == 1:
         for finding in rejections:
             if finding.reported:
@@ -97,13 +101,13 @@ def _owner_path(path: str) -> str:
 
 def _name_object_at(root: str, inputs: Mapping[str, Any]) -> ObjectName:
     """Return the name of the object at ``root``; without ``root``, of the object that the request is about."""
-    root = root or next((name for name in _KINDS if name in inputs), "")
+    root = root or next((name for name in _KIND_BY_INPUT if name in inputs), "")
     name, _, number = root.removesuffix("]").partition("[")
     value = inputs.get(name)
     if number and isinstance(value, list | tuple):
         value = value[int(number)]
     owner = inputs.get("owner") if name == "pod" else None
-    return object_name(value, _KINDS.get(name, ""), owner)
+    return object_name(value, _KIND_BY_INPUT.get(name, ""), owner)
 
 
 @lru_cache(1024)
@@ -168,8 +172,8 @@ def explanation(roles: Mapping[str, str], into: pb.Explanation | None = None) ->
     """Return the message with the details of a finding, by role; ``into`` is an empty one to fill."""
     message = pb.Explanation() if into is None else into
     for role, text in roles.items():
-        if role in _EXPLANATION:
-            setattr(message, _EXPLANATION[role], text)
+        if role in _FIELD_BY_ROLE:
+            setattr(message, _FIELD_BY_ROLE[role], text)
         else:
             message.more[role] = text
     return message

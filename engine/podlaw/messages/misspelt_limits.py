@@ -14,16 +14,19 @@ from podlaw.messages.snake_case import ADVICE, is_from_to_dict
 
 _INPUTS: Final = (("limitRanges", LIMIT_RANGE), ("resourceQuotas", QUOTA))
 _MAX_CACHED: Final = 256
-_MAX_SIZE: Final = 4096
-_correct: dict[int, Any] = {}
-"""Small objects without a misspelling, by identity: equal manifests are decoded to the same object."""
+_MAX_CACHED_BYTES: Final = 4096
+_known_correct: dict[int, Any] = {}
+"""Small objects that have no misspelling, by ``id``: ``read_limit`` decodes equal manifests to the same object.
+
+Holding each object keeps Python from reusing its ``id``.
+"""
 
 
 def misspelt_limits(inputs: Mapping[str, Any]) -> str:
     """Return why the object of a request is not checked; "" if its limits are spelt correctly."""
     for name, kind in _INPUTS:
         for value in inputs.get(name, ()):
-            if id(value) not in _correct and (reason := _find_misspelling(kind, value)):
+            if id(value) not in _known_correct and (reason := _find_misspelling(kind, value)):
                 return reason
     return ""
 
@@ -38,8 +41,8 @@ def _find_misspelling(kind: str, value: Any) -> str:
     if entry and (gap := misspelt_limit(title, "", islice(misspellings(entry, limits), 1))):
         return f"{gap.reason}; {ADVICE}" if is_from_to_dict(value) else gap.reason
 
-    if len(_correct) >= _MAX_CACHED:
-        _correct.clear()
-    if len(encode(value)) <= _MAX_SIZE:
-        _correct[id(value)] = value
+    if len(_known_correct) >= _MAX_CACHED:
+        _known_correct.clear()
+    if len(encode(value)) <= _MAX_CACHED_BYTES:
+        _known_correct[id(value)] = value
     return ""

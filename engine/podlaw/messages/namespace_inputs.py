@@ -10,6 +10,7 @@ from podlaw.messages.objects import read
 from podlaw.v1 import policy_pb2 as pb
 
 QUESTION: Final = "workloads"
+"""The question about all objects of a namespace together, which ``rules/namespace/`` answers."""
 MAX_OBJECTS: Final = 10_000
 
 
@@ -32,8 +33,8 @@ def policy_for_question(policy: Policy, question: str) -> Policy:
 
 def has_namespace_rules(policy: Policy) -> bool:
     """Whether a policy has house rules about whole namespaces."""
-    part = policy.outline.parts.get("namespace")
-    return part is not None and part.has_house_rules
+    subpolicy = policy.outline.parts.get("namespace")
+    return subpolicy is not None and subpolicy.has_house_rules
 
 
 def _read_object(sent: pb.NamespaceObject, path: str, errors: list[FieldViolation]) -> dict[str, Any]:
@@ -57,7 +58,6 @@ def _read_object(sent: pb.NamespaceObject, path: str, errors: list[FieldViolatio
 
 def _read_template(sent: pb.EvaluatedTemplate, path: str, errors: list[FieldViolation]) -> dict[str, Any]:
     """Return a Pod or claim that an object creates, with the results of its admission."""
-
     return {
         "object": read(sent.object, f"{path}.object", "", errors),
         "copies": sent.copies,

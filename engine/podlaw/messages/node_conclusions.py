@@ -19,7 +19,7 @@ class Concluded(msgspec.Struct, frozen=True, rename="camel"):
 
 
 class Unknown(Concluded, frozen=True):
-    """A part of the answer that an input cannot decide."""
+    """A ``part`` of the answer that is unknown, the ``input`` that is to blame, and what is wrong with that input."""
 
     part: str
     input: str
@@ -35,7 +35,7 @@ class ContainerResources(Concluded, frozen=True):
 
 
 class PodConclusions(Concluded, frozen=True):
-    """What the kubelet makes of one Pod, whatever it uses."""
+    """What the kubelet derives from the spec of one Pod, regardless of its usage."""
 
     qos_class: str | None = None
     qos_reason: str = ""
@@ -54,7 +54,10 @@ class PodConclusions(Concluded, frozen=True):
 
 
 class FitConclusions(Concluded, frozen=True):
-    """Whether a Pod fits. These come from the main policy, so the rules about nodes may use the same names."""
+    """Whether a Pod fits.
+
+    These come from the main policy. They are read apart from those of the rules about nodes, since names can clash.
+    """
 
     fits: bool | None = None
     fit_reasons: tuple[str, ...] = ()

@@ -1,4 +1,8 @@
-"""Lends the objects of a node to one call, with all that earlier calls have derived from them."""
+"""Lends the objects of a node to one call, with all that earlier calls have derived from them.
+
+Successive calls about a node mostly send the same Node, Pods and configuration. A :class:`CachedObject` holds such an
+object decoded, with the results that were computed from it in ``derived``. Its key contains the bytes that were sent.
+"""
 
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any, Final, Protocol
@@ -34,7 +38,6 @@ class NodeObjects:
 
         Once the request has ``errors``, newly decoded objects are not cached: a later call must report them again.
         """
-
         values: list[Any] = self._store.take_objects(keys) if self._store else [None] * len(keys)
         for index, value in enumerate(values):
             if value is None:
@@ -55,7 +58,7 @@ class NodeObjects:
 def _estimate_size(value: CachedObject, sent_bytes: int) -> int:
     """Return about how many bytes an object takes, with everything that was derived from it."""
     size = _OVERHEAD + sent_bytes * _JSON_FACTOR + len(value.derived) * (_OVERHEAD + sent_bytes * _DERIVED_FACTOR)
-    revision = value.derived.get("revision")
+    revision = value.derived.get("revision")  # a changed copy, which has derived results of its own
     if revision is not None:
         size += _estimate_size(revision, sent_bytes)
     return size

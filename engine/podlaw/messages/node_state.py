@@ -36,8 +36,8 @@ def node_inputs(
 ) -> dict[str, Any]:
     """Return the inputs in the state, and add errors with the paths of their fields.
 
-    ``remembered`` names the state that one sync cycle passes to the next. ``kept`` is the cache of decoded objects,
-    and ``pod`` is the Pod of the request.
+    ``remembered`` has the valid keys of ``state.memories``: what the kubelet's eviction manager carries over from one
+    cycle to the next. ``kept`` is the cache of decoded objects, and ``pod`` is the Pod of the request.
     """
     inputs = _read_objects(state, errors, kept)
     if state.metrics:
@@ -150,7 +150,7 @@ def _read_metrics(
 
     node = inputs.get("node")
     pods = inputs.get("nodePods", ())
-    # Metrics name no node, so those with the name of an unbound Pod may come from another one.
+    # Metrics name no node, so they count for the Pod of the request only if it is bound to this one.
     bound_to = text_at(pod, "spec", "nodeName")
     if bound_to and bound_to == text_at(node, "metadata", "name"):
         pods = [pod, *pods]

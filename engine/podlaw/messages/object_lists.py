@@ -1,4 +1,4 @@
-"""Replaces a list of Kubernetes in a repeated field of a request, such as a PodList, by its items."""
+"""Replaces a Kubernetes list, such as a PodList, by its items in the repeated fields of a request."""
 
 from typing import Any, Final
 
@@ -52,6 +52,7 @@ def expand_pods(state: pb.NodeState) -> bool:
 
 
 def _expand(objects: Any, path: str, kind: str) -> bool:
+    """Replace the lists in the repeated field ``objects`` by their items, and return whether there was one."""
     lists = [_as_list(sent) for sent in objects]
     if not any(lists):
         return False

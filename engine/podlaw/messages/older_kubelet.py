@@ -1,4 +1,8 @@
-"""Chooses the version of the control plane if only that of a kubelet is known, which is a lower bound for it."""
+"""Chooses the version of the control plane if a request has only that of a kubelet.
+
+The control plane is at least as new as its kubelets. podlaw assumes the same version, but none before
+``_OLDEST_ASSUMED``, and warns if that makes a difference to the outcome.
+"""
 
 from collections.abc import Callable, Iterator
 from dataclasses import replace
@@ -19,7 +23,7 @@ _VERBS: Final = {pb.ADMISSION_ADMITTED: "admits", pb.ADMISSION_REJECTED: "reject
 
 
 def control_plane_version(kubelet: str) -> str:
-    """Return the minor version to assume beside a kubelet; "" if that has none."""
+    """Return the minor version to assume for the control plane; "" if that of the kubelet is ""."""
     return kubelet and max(kubelet, _OLDEST_ASSUMED, key=number)
 
 

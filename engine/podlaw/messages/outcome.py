@@ -1,4 +1,8 @@
-"""Decides whether an object is admitted, rejected or not checked, also on a node. Every way to ask reads the result."""
+"""Decides whether an object is admitted, rejected or not checked, and what is left open about a Pod on a node.
+
+A *gap* (``pb.Unknown``) is a part of the answer about that Pod which the inputs do not decide. A *doubt* is a gap that
+the caller must be told about, because it concerns whether the Pod fits or is evicted.
+"""
 
 from collections.abc import Callable, Iterable
 from typing import Final, NamedTuple
@@ -11,7 +15,8 @@ NOT_CHECKED_ON_NODE: Final = "node-state/not-checked"
 UNUSABLE: Final = "node-state/unusable"
 """The name of the finding about an error in the state of a node."""
 OTHER_SIGNALS: Final = "otherSignals"
-_OF_EVICTION: Final = ("eviction", "nodePressure")
+"""The part of an answer about kinds of pressure that the request does not ask about."""
+_EVICTION_PARTS: Final = ("eviction", "nodePressure")
 
 
 class Outcome(NamedTuple):
@@ -29,6 +34,8 @@ def is_rejected(verdict: pb.Verdict | Verdict) -> bool:
     """Whether a rule rejects the object. An empty message counts as a rejection, so that it never passes."""
     if isinstance(verdict, Verdict):
         return not verdict.allowed
+
+    # `stage` is set only if a stage has rejected the object.
     if verdict.stage or pb.SEVERITY_REFUSED in [finding.severity for finding in verdict.findings[:]]:
         return True
     return not (verdict.kubernetes or verdict.ListFields())
@@ -55,7 +62,10 @@ def is_own(name: str, root: str) -> bool:
 def findings_of(
     verdict: pb.Verdict | None, severity: "pb.Severity" = pb.SEVERITY_REFUSED, *, is_limit: bool = False
 ) -> list[pb.Finding]:
-    """Return the findings of a severity that are about the object itself, which may be a LimitRange or quota."""
+    """Return the findings of a severity that are about the evaluated object itself.
+
+    ``is_limit`` says that this object is a LimitRange or ResourceQuota.
+    """
     if verdict is None:
         return []
     findings = [finding for finding in verdict.findings if finding.severity == severity]
@@ -76,7 +86,7 @@ def doubt_on_node(pod: pb.PodOnNode, *, has_assumed_usage: bool) -> pb.Unknown |
     if not has_room(pod):
         return _first_gap(pod, ("fit",))
     if has_assumed_usage and pod.eviction.evicted != pb.DECISION_NO and not unasked_doubt(pod):
-        return _first_gap(pod, _OF_EVICTION)
+        return _first_gap(pod, _EVICTION_PARTS)
     return None
 
 
@@ -90,14 +100,14 @@ def _first_gap(pod: pb.PodOnNode, parts: tuple[str, ...]) -> pb.Unknown:
 
 def cause_of(gap: pb.Unknown) -> str:
     """Return why a question is open, for people: the path starts within the state of the node."""
-    step = "; add the kubelet's whole /stats/summary" if gap.input == "node.summary.node" else ""
-    return f"{gap.input.removeprefix('node.')} {gap.reason}{step}"
+    advice = "; add the kubelet's whole /stats/summary" if gap.input == "node.summary.node" else ""
+    return f"{gap.input.removeprefix('node.')} {gap.reason}{advice}"
 
 
 def unasked_doubt(pod: pb.PodOnNode, cause: Callable[[pb.Unknown], str] = cause_of) -> str:
-    """Return a remark if all that is open about an eviction is pressure that the request does not ask about."""
+    """Return a remark if the only gap about eviction is :data:`OTHER_SIGNALS`; else "". ``cause`` words the gap."""
     gaps = {gap.part: gap for gap in pod.unknown}
-    if OTHER_SIGNALS not in gaps or gaps.keys() & _OF_EVICTION or pod.eviction.evicted == pb.DECISION_YES:
+    if OTHER_SIGNALS not in gaps or gaps.keys() & _EVICTION_PARTS or pod.eviction.evicted == pb.DECISION_YES:
         return ""
     return f"eviction for other signals is not checked: {cause(gaps[OTHER_SIGNALS])}"
 

@@ -1,6 +1,7 @@
 """Lets a JSON request contain Kubernetes objects and lists as they are, where the API has a ``KubernetesObject``.
 
-An object becomes the form ``text`` without being decoded, so its numbers keep their literals.
+An object becomes the form ``text`` without being decoded, so its numbers keep their literals:
+``{"pod": {"kind": "Pod"}}`` becomes ``{"pod": {"text": "<the JSON of the Pod>"}}``.
 """
 
 from typing import Any, Final

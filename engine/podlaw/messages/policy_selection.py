@@ -12,16 +12,18 @@ _MAX_TEXT = 80
 def select_policy(policies: Sequence[Policy], wanted: str) -> Policy:
     """Return the policy with a digest, or the highest version in a range; the first one if nothing is asked for.
 
-    A caller whom the first policy can answer is not moved to a simulation.
+    A policy that lists a version of the range under ``also serves`` is a *successor*, and is the second choice.
+    A *simulation* is a policy that changes Kubernetes' own rules. It is not chosen if the first policy can answer and
+    is no simulation itself.
 
     :raises RequestError: if none matches.
     """
     default = policies[0]
     if not wanted:
         return default
-    bounds = wanted if len(wanted) <= _MAX_TEXT else ""
-    matches = [policy for policy in policies if wanted == policy.digest or is_in_range(policy.version, bounds)]
-    successors = [policy for policy in policies if _also_serves(policy, bounds)]
+    version_range = wanted if len(wanted) <= _MAX_TEXT else ""
+    matches = [policy for policy in policies if wanted == policy.digest or is_in_range(policy.version, version_range)]
+    successors = [policy for policy in policies if _also_serves(policy, version_range)]
 
     if default in matches or default in successors:
         if not default.rules.simulations:
@@ -34,6 +36,6 @@ def select_policy(policies: Sequence[Policy], wanted: str) -> Policy:
     return max(matches or successors, key=lambda policy: version_number(policy.version))
 
 
-def _also_serves(policy: Policy, bounds: str) -> bool:
+def _also_serves(policy: Policy, version_range: str) -> bool:
     """Whether a policy answers in place of an earlier version in a range."""
-    return any(is_in_range(version, bounds) for version in policy.outline.policy.also_serves)
+    return any(is_in_range(version, version_range) for version in policy.outline.policy.also_serves)

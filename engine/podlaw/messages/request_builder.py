@@ -1,4 +1,4 @@
-"""The request about an object or a node from a manifest or a cluster."""
+"""Builds the messages of a request from inputs of the rules. This is the reverse of ``request.py``."""
 
 from collections.abc import Mapping
 from datetime import UTC, datetime
@@ -11,7 +11,7 @@ from podlaw.v1 import policy_pb2 as pb
 _FIELDS: Final = {field.json_name: field.name for field in pb.EvaluateRequest.DESCRIPTOR.fields}
 _STATE_FIELDS: Final = {field.json_name: field.name for field in pb.NodeState.DESCRIPTOR.fields}
 _PLAIN_INPUTS: Final = ("at", "signal", "fillIn")
-_KINDS: Final = {name: kind for kind, name in OBJECT_INPUTS.items()}
+_KIND_BY_INPUT: Final = {name: kind for kind, name in OBJECT_INPUTS.items()}
 
 
 def now() -> str:
@@ -37,12 +37,13 @@ def request_with(inputs: Mapping[str, Any], wanted: pb.EvaluateRequest) -> pb.Ev
             target.CopyFrom(pb.User(**value))
         elif isinstance(value, list):
             target.extend(pb.KubernetesObject(manifest=encode(item)) for item in value)
-        elif name in _KINDS:
-            target.manifest = encode({"kind": _KINDS[name], **value})
+        elif name in _KIND_BY_INPUT:
+            target.manifest = encode({"kind": _KIND_BY_INPUT[name], **value})
         else:
             target.manifest = encode(value)
 
-    if _KINDS.keys() & inputs.keys():
+    # For a Pod or claim, there are other orders to try only if it has several LimitRanges.
+    if _KIND_BY_INPUT.keys() & inputs.keys():
         request.orders = wanted.orders and len(request.limit_ranges) > 1
     return request
 

@@ -32,7 +32,7 @@ from podlaw.messages.request import INPUT_FIELDS, OBJECTS
 from podlaw.v1 import policy_pb2 as pb
 
 _OVERHEAD: Final = 256
-"""How many bytes a response takes besides its own, at most."""
+"""The bytes that are counted for the key and the bookkeeping of each response."""
 
 _VOLUME_STAND_IN: Final = "JQXZ-JQXZ-JQXZ-JQXZ-Q"
 """Replaces the name of the token volume in keys and cached responses, and has the same length."""
@@ -228,7 +228,7 @@ def _keep_whole_request(
 
 
 def _add_advice_inputs(relevant: Relevant, request: Request) -> Relevant:
-    """Undo the reduction of the inputs of which advice reads more than admission does."""
+    """Put back the whole of some inputs, because the search for a fix reads more of them than admission does."""
     from podlaw.analysis.fixes.preferences import SURROUNDINGS
 
     whole = {name: request.inputs[name] for name in SURROUNDINGS if name in request.inputs}

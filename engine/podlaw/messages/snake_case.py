@@ -55,14 +55,17 @@ def snake_case_on_node(inputs: Mapping[str, Any], policy: Policy) -> UnreadField
     return snake_case_field({"node": inputs.get("node"), "nodePods": pods}, policy, is_on_node=True)
 
 
-def _search(schema: FactSchema, value: Any, path: Steps, rest: tuple[str, ...], type_: Type) -> Iterator[UnreadField]:
-    """Yield the unread fields in a value at ``path``. The keys in ``rest`` lead from it to a fact of ``type_``."""
-    if rest:
+def _search(schema: FactSchema, value: Any, path: Steps, keys: tuple[str, ...], type_: Type) -> Iterator[UnreadField]:
+    """Yield the unread fields in a value at ``path``, by following the fields that the schema declares.
+
+    ``keys`` is what remains of the path of a declared field: it leads from ``value`` to a value of ``type_``.
+    """
+    if keys:
         if isinstance(value, dict):
-            name = rest[0]
+            name = keys[0]
             if not name.islower():  # a single word is the same in snake case
                 yield from _find_snake_spellings(value, path, name)
-            yield from _search(schema, value.get(name), (*path, name), rest[1:], type_)
+            yield from _search(schema, value.get(name), (*path, name), keys[1:], type_)
     elif type_.of and isinstance(value, list):
         for index, item in enumerate(value):
             yield from _search(schema, item, (*path, index), (), type_.of)

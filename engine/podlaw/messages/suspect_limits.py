@@ -14,7 +14,7 @@ WITHOUT_STATUS: Final = "inputs/quota-without-status"
 
 
 def suspect_limits(inputs: Mapping[str, Any]) -> Iterator[pb.Finding]:
-    """Yield a warning for each of them, if the request is about a Pod or claim."""
+    """For a Pod or claim, warn of each LimitRange of another namespace, and each ResourceQuota without a status."""
     subject = inputs.get("pod") or inputs.get("persistentVolumeClaim")
     if not subject:
         return

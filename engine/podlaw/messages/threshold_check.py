@@ -1,6 +1,7 @@
 """Checks usage thresholds against an eviction order that is not the shipped one.
 
-The rules calculate thresholds for the keys of the shipped order. Other rules can rank by anything, such as labels.
+A *usage threshold* says from which usage on a Pod is the first to be evicted. The rules calculate it from what the
+shipped order sorts by. Changed rules can sort by anything, such as labels, so the threshold may be wrong for them.
 """
 
 from collections.abc import Iterable
@@ -13,8 +14,8 @@ from podlaw.engine.questions import minor_of, question_of
 from podlaw.engine.shipped_record import recorded
 from podlaw.v1 import policy_pb2 as pb
 
-_HUGE: Final = 2**60
-_UNKNOWN: Final = "these rules change the eviction order; set an assumed usage to get the rank"
+_HUGE_USAGE: Final = 2**60
+_WHY_UNKNOWN: Final = "these rules change the eviction order; set an assumed usage to get the rank"
 
 
 def check_thresholds(
@@ -24,7 +25,7 @@ def check_thresholds(
 
     All ``pods`` are messages about the Pod of the request.
     """
-    node_rules = _changed_rules(policy)
+    node_rules = _find_changed_node_rules(policy)
     if node_rules is None:
         return
     minor = minor_of(node_rules.outline, kubernetes)
@@ -32,7 +33,7 @@ def check_thresholds(
 
     @cache
     def first_victim(signal: str, resource: str, usage: int) -> str:
-        assumed = {**placed.inputs, "signal": signal, "assumedUsage": {resource: str(min(usage, _HUGE))}}
+        assumed = {**placed.inputs, "signal": signal, "assumedUsage": {resource: str(min(usage, _HUGE_USAGE))}}
         inputs = inputs_for(node_rules, question, minor, assumed) if question else assumed
         verdict = node_rules.evaluate(Request(inputs, minor, question="ranking"), is_cancelled)
         return str(verdict.conclusions.get("evicted"))
@@ -40,30 +41,31 @@ def check_thresholds(
     for pod in pods:
         names = pod.object.name, f"{pod.object.namespace}/{pod.object.name}"
         for threshold in pod.usage_thresholds:
-            for usage, should_be_first in _claims(threshold):
+            for usage, should_be_first in _list_predictions(threshold):
                 is_first = first_victim(threshold.signal, threshold.resource, usage) in names
                 if is_first != should_be_first:
                     threshold.can_be_first = pb.DECISION_UNKNOWN
-                    threshold.reason = _UNKNOWN
+                    threshold.reason = _WHY_UNKNOWN
                     threshold.ClearField("first_from")
                     break
 
 
-def _claims(threshold: pb.UsageThreshold) -> list[tuple[int, bool]]:
+def _list_predictions(threshold: pb.UsageThreshold) -> list[tuple[int, bool]]:
     """Return what a threshold implies: usages, each with whether the Pod is then the first to be evicted."""
     if threshold.can_be_first == pb.DECISION_NO:
-        return [(0, False), (_HUGE, False)]
+        return [(0, False), (_HUGE_USAGE, False)]
     if threshold.can_be_first != pb.DECISION_YES:
         return []
 
-    claims = [(threshold.first_from, True), (_HUGE, True)]
+    predictions = [(threshold.first_from, True), (_HUGE_USAGE, True)]
     if threshold.first_from > 1:
-        claims.append((threshold.first_from - 2, False))  # at one below the threshold, the Pod may tie with another
-    return claims
+        # At one below the threshold, the Pod may tie with another.
+        predictions.append((threshold.first_from - 2, False))
+    return predictions
 
 
 @lru_cache(16)
-def _changed_rules(policy: Policy) -> Policy | None:
+def _find_changed_node_rules(policy: Policy) -> Policy | None:
     """Return the rules about nodes if they are not the shipped ones."""
     handover = receiver(policy)
     if handover is None:
@@ -72,6 +74,7 @@ def _changed_rules(policy: Policy) -> Policy | None:
     if not policy.rules.simulations:
         return node_rules if node_rules.outline.has_house_rules else None
 
+    # Some of Kubernetes' rules are changed, but perhaps none about nodes.
     shipped_digests = tuple(entry["digest"] for entry in recorded().values())
     is_shipped = all(rule_set.digest.startswith(shipped_digests) for rule_set in node_rules.describe())
     return None if is_shipped else node_rules

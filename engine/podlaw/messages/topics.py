@@ -1,4 +1,7 @@
-"""What a finding is about, as ``topic`` in its rule's ``explain`` says. Code asks for this, not for a rule's name."""
+"""The *topic* of a finding says what it is about. A rule sets it as ``topic`` under ``explain``.
+
+Code that treats some findings specially goes by their topic, so it does not depend on the names of rules.
+"""
 
 import json
 from enum import StrEnum
@@ -13,7 +16,7 @@ TOPIC: Final = "topic"
 
 
 class FindingTopic(StrEnum):
-    """The topics that code treats in a way of their own."""
+    """The topics that code treats specially."""
 
     RATIO = "ratio"
     """The bound is a ratio, not an amount."""
@@ -31,7 +34,7 @@ class FindingTopic(StrEnum):
     UPDATE = "update"
     """A quota slows an update down, or may stop a later one."""
     SLIP = "slip"
-    """An amount is valid, but hardly meant. The search for fixes, a layer below, knows this word, too."""
+    """An amount is valid, but probably a typo. ``analysis/fixes`` uses this word too, without importing it."""
     RESOURCE_NAME = "resourceName"
     """The name of a resource is wrong."""
     LEFTOVERS = "leftovers"
@@ -52,16 +55,20 @@ def topic_of(result: pb.Finding | pb.Check) -> str:
 def is_from_house_rule(value: pb.Value) -> bool:
     """Whether a house rule has set a value, which Kubernetes may then have rounded."""
     origin = value.origin
+    # Rounding sets a field from its own earlier value, so the house rule is one step back.
     is_rounded = origin.source.endswith(value.path) and origin.earlier.rule.house
     return origin.rule.house or is_rounded or _released_topic(origin.rule) == "rounding"
 
 
 def _released_topic(rule: pb.RuleReference) -> str:
-    return _of_released_rules().get(finding_name(rule.ruleset, rule.rule), "")
+    return _load_released_topics().get(finding_name(rule.ruleset, rule.rule), "")
 
 
 @cache
-def _of_released_rules() -> dict[str, str]:
-    """Return the topics of the rules up to 0.3.0, which name none. They live on in copies, so this never grows."""
+def _load_released_topics() -> dict[str, str]:
+    """Return the topics of the rules up to 0.3.0, by the name of their finding.
+
+    Those rules set no topic, and users may still have copies of them. Later rules need no entry.
+    """
     topics: dict[str, str] = json.loads(Path(__file__).with_name("released_topics.json").read_bytes())
     return topics
