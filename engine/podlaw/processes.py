@@ -1,4 +1,4 @@
-"""The process pool of long tasks."""
+"""A process pool for long tasks, and helpers that make child processes end with their parent."""
 
 import os
 from collections import deque

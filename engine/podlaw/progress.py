@@ -7,6 +7,8 @@ from typing import Final, TypeVar
 
 _CLEAR: Final = "\r\033[K"
 _FEW: Final = 5
+"""For this many items or fewer, :func:`logged` shows no counter on a terminal."""
+
 LOG_SECONDS: Final = 10
 
 Item = TypeVar("Item")
@@ -33,7 +35,10 @@ def logged(items: Iterable[Item], total: int, what: str) -> Iterator[Item]:
 
 
 def estimated(items: Iterable[Item], size: Callable[[Item], int], total: int, before: int) -> Iterator[Item]:
-    """Yield the items, and show how long the rest will take: ``before`` of ``total`` was done earlier."""
+    """Yield the items, and show on a terminal how long the rest will take.
+
+    ``size`` gives an item's part of the ``total`` work. ``before`` is the work that was done before this call.
+    """
     begin = time.monotonic()
     done = before
 

@@ -1,7 +1,8 @@
 """Leaves an object unchecked if a rule uses a field that its typed message cannot carry.
 
-The messages of ``podlaw.core.v1`` have only some of Kubernetes' fields. A house rule that reads another one would
-always find it empty, and could give a wrong answer. Such a pair of a rule and a field is a *gap*.
+An object is *typed* if it is sent as a message of ``podlaw.core.v1`` instead of as JSON or YAML text. These messages
+have only some of Kubernetes' fields. A house rule that reads another one would always find it empty, and could give
+a wrong answer. Such a pair of a rule and a field is a *gap*.
 """
 
 from collections.abc import Iterator
@@ -34,7 +35,7 @@ _NOMINATION: Final = "status.nominatedNodeName"
 """Older clients lack this field, so a Pod that does not set it may still be nominated."""
 
 _SHIPPED_NOMINATION: Final = "nominatedNode"
-"""The shipped rules can do without it, because they warn about each waiting Pod. A house rule cannot."""
+"""The shipped fact for that field. It is no gap, because the shipped rules warn about each waiting Pod."""
 
 
 class _Gap(NamedTuple):
@@ -44,6 +45,7 @@ class _Gap(NamedTuple):
     path: str
     rule: str
     affects_others: bool
+    """Whether the rule sets something that other rules can read."""
     operations: tuple[str, ...] | None
     """None for a rule about the node, which runs with every operation."""
 
@@ -52,7 +54,7 @@ _gaps_by_policy: Final[WeakKeyDictionary[Policy, list[_Gap]]] = WeakKeyDictionar
 
 
 def check_typed_objects(message: pb.EvaluateRequest, request: Request, policy: Policy, verdict: pb.Verdict) -> None:
-    """Mark a verdict as not checked if it may differ from that of the text. Rejections by other rules stand."""
+    """Mark a verdict as not checked if sending text could give another one. Rejections by other rules stand."""
     possible_gaps = _gaps_by_policy.get(policy)
     if possible_gaps is None:
         possible_gaps = _gaps_by_policy[policy] = list(_find_gaps(policy))

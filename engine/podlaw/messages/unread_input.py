@@ -1,4 +1,7 @@
-"""Says in a response what the request contains in a form that the rules do not read."""
+"""Warns about input that the rules overlook because of the way it is written.
+
+One example is ``init_containers`` for ``initContainers``, as Kubernetes' Python client names the field.
+"""
 
 from collections.abc import Mapping
 from functools import partial
@@ -18,7 +21,7 @@ NOT_READ: Final = "node-state/not-read"
 
 
 def check_objects(inputs: Mapping[str, Any], policy: Policy, response: pb.EvaluateResponse) -> None:
-    """Leave the object unchecked if the rules miss a part of it or of its limits. A rejection stands."""
+    """Mark the object as not checked if the rules overlook a part of it or of its limits. A rejection stands."""
     is_on_node = "nodePods" in inputs
     objects = admission_inputs(inputs) if is_on_node else inputs
     if unread := snake_case_field(objects, policy, is_on_node=is_on_node):
@@ -32,7 +35,7 @@ def check_objects(inputs: Mapping[str, Any], policy: Policy, response: pb.Evalua
 
 
 def check_node_state(inputs: Mapping[str, Any], policy: Policy, response: pb.EvaluateResponse) -> None:
-    """Warn of what the rules miss in the state of the node."""
+    """Warn about fields and eviction thresholds that the rules overlook in the state of the node."""
     if "nodePods" in inputs and (unread := snake_case_on_node(inputs, policy)):
         _withdraw_assurances(response, unread)
         _warn(response, unread)

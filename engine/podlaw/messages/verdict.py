@@ -21,10 +21,13 @@ if TYPE_CHECKING:
     from podlaw.analysis.node_report import QuestionResult
 
 MAX_COUNT = 2**63 - 1
+"""The largest int64. The number of possible orders can exceed it."""
+
 _MAX_CACHED_PATH = 200
 
 _ORIGINS: dict[str, Any] = {name.removeprefix("ORIGIN_KIND_").lower(): number for name, number in pb.OriginKind.items()}
 _CONCLUSIONS = {field.json_name: field for field in pb.Conclusions.DESCRIPTOR.fields if field.name != "more"}
+"""The conclusions that have a field of their own, by their names in the rules."""
 
 
 def verdict_message(verdict: Verdict, asked_message: pb.EvaluateRequest, into: pb.Verdict | None = None) -> pb.Verdict:
@@ -102,7 +105,7 @@ def _set_origin(message: pb.Origin, origin: Origin) -> None:
 
 
 def orders_message(orders: Orders) -> pb.Orders:
-    """Return the message with the answers for all orders."""
+    """Return the message with the outcomes for the orders in which the LimitRanges can apply."""
     return pb.Orders(
         tried=orders.tried,
         possible=min(orders.possible, MAX_COUNT),
@@ -136,6 +139,8 @@ def _add_objects(message: pb.Verdict, verdict: Verdict, asked_message: pb.Evalua
         if wants("jsonPatch"):
             message.json_patch = patch_of(getattr(asked_message, name), _uncopied(verdict.patches, path))
         return
+
+    # Without a Pod or claim, the LimitRanges themselves are returned.
     if asked_message.limit_ranges and wants("object"):
         pairs = zip(asked_message.limit_ranges, verdict.objects["limitRanges"], strict=True)
         message.limit_ranges.extend(encode_like(sent, value) for sent, value in pairs)
