@@ -36,7 +36,7 @@ class Credentials:
     """Provides the current credential to all threads."""
 
     def __init__(self, target: Target) -> None:
-        """Take the context; nothing is read or run yet."""
+        """Read no file and run no plugin until :meth:`current` is called."""
         self._target = target
         self._lock = Lock()
         self._current = Credential()
@@ -107,7 +107,7 @@ def _ask_auth_provider(user: dict[str, Any]) -> str:
     try:
         KubeConfigLoader(config, "own").load_and_set(settings)
         token = settings.api_key["BearerToken"].removeprefix("Bearer ")
-    except Exception as error:  # of several libraries, and their texts can contain tokens
+    except Exception as error:  # several libraries can raise here, and their messages can contain tokens
         raise no_connection(f"{source} gives no token ({type(error).__name__}): log in again") from None
     return _bearer(token, source)
 
@@ -150,7 +150,7 @@ def _run_plugin(plugin: dict[str, Any], cluster: dict[str, Any], source: str) ->
         raise no_connection(f"{source} needs a terminal as standard input")
 
     spec: dict[str, Any] = {"interactive": is_interactive}
-    if "provideClusterInfo" in plugin:  # an entry has no field that is false
+    if "provideClusterInfo" in plugin:  # false fields were dropped when the kubeconfig was read
         spec["cluster"] = _cluster_info(cluster)
     info = json.dumps({"kind": "ExecCredential", "apiVersion": plugin["apiVersion"], "spec": spec}, default=str)
 

@@ -25,7 +25,11 @@ _FIELD_TYPES: Final[dict[str, type]] = {
 
 @dataclass(frozen=True, slots=True)
 class Target:
-    """A context: its name in the output, its namespace, and its entries with absolute paths."""
+    """The cluster to connect to, and the user to connect as.
+
+    ``cluster`` and ``user`` are entries of a kubeconfig, with absolute paths. ``name`` is for messages, such as
+    "context prod". ``context`` is empty if the service account of podlaw's Pod is used.
+    """
 
     name: str
     namespace: str

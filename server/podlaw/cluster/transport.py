@@ -84,6 +84,8 @@ class _Transport:
             if len(secret) < _SHORTEST_SECRET:
                 secret = header
             body = body.replace(secret.encode(), b"(hidden)")
+
+        # With an empty body, urllib3 would give None as the data.
         return HTTPResponse(body or b" ", {"Retry-After": response.headers.get("Retry-After", "")}, response.status)
 
     def _proxy_login(self) -> tuple[str, str]:
@@ -198,5 +200,6 @@ def _impersonation(user: dict[str, Any]) -> HTTPHeaderDict:
         for value in map(str, values):
             if not value.isprintable():
                 raise no_connection("the user to impersonate has a control character")
+            # http.client encodes headers as Latin-1, so this sends the bytes of UTF-8.
             headers.add(f"Impersonate-{name}", value.encode().decode("latin-1"))
     return headers
