@@ -12,13 +12,16 @@ MAX_VARIANTS: Final = 150
 
 
 class NotComparableError(Exception):
-    """A request whose answer cannot be compared; the text is a reason that many can share."""
+    """A request whose answer cannot be compared. The message is a general reason, without the request's details."""
 
 
 def certain_parts(
     admission: Mapping[str, Any], candidates: Iterable[Mapping[str, Any]], minor: str, ask: Ask
 ) -> dict[str, Any]:
     """Return the parts of a server's answer that hold for all candidate inputs, in all orders of their limits.
+
+    ``admission`` is that answer, with parts such as ``errors`` and LimitRanger's ``annotation``. There are several
+    ``candidates`` if it is uncertain which limits were in force.
 
     podlaw's answers are compared only with each other, so disagreeing with the server never excludes a case.
 

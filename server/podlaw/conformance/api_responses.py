@@ -22,6 +22,8 @@ _STAGES: Final = {
 
 _PREFIX: Final = re.compile(r'\w+(?: "[^"]*")? is forbidden: |\w+ in version "v1" cannot be handled as a \w+: ')
 _WITHOUT_VALUE: Final = ("FieldValueRequired", "FieldValueForbidden", "FieldValueTooLong", "InternalError")
+"""The types of field errors whose messages do not quote the value."""
+
 _RESOURCE_FIELD: Final = re.compile(r"^spec$|\.(?:resources|overhead|resizePolicy|sizeLimit)\b")
 
 

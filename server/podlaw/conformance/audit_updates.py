@@ -37,7 +37,7 @@ class ObjectHistory:
     """Collects the writes of Pods and claims in any order; the objects stay in a file."""
 
     def __init__(self, file: IO[bytes]) -> None:
-        """Take an empty temporary file."""
+        """``file`` is an empty temporary file, which gets one object per line."""
         self._file = file
         self._writes: defaultdict[tuple[str, str, str], list[_Write]] = defaultdict(list)
         self._has_statuses = False
@@ -52,7 +52,7 @@ class ObjectHistory:
             self._file.write(msgspec.json.encode(event.response_object) + b"\n")
 
     def before(self, event: Event) -> Any:
-        """Return the object that an update met; raise :class:`NotComparableError` if the log does not tell."""
+        """Return the object as stored before an update; raise :class:`NotComparableError` if the log lacks it."""
         self._file.seek(self._previous_write(event).offset)
         stored = msgspec.json.decode(self._file.readline())
         if not self._is_current(stored, event) or not is_object(stored):
@@ -150,7 +150,11 @@ def _apply_merge_patch(value: Any, patch: Any) -> Any:
 
 
 def _merge_containers(stored: Any, patches: Any, order: Any) -> list[Any]:
-    """Merge containers by name. Had the patch replaced the list, the server would have missed the images."""
+    """Merge containers by name, as a strategic patch does; raise :class:`ValueError` if the result is uncertain.
+
+    A patch counts as strategic if it has an ``order``, or a container without an image: had that replaced the list, the
+    server would have complained about the missing image.
+    """
     by_name = {patch["name"]: patch for patch in patches}
     names = [container["name"] for container in order or patches]
     is_strategic = order or any("image" not in patch for patch in patches)

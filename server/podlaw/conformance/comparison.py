@@ -56,8 +56,8 @@ def differing_paths(place: str, recorded: Any, answered: Any, by_element: bool =
 
 def _is_equal(recorded: Any, answered: Any) -> bool:
     if isinstance(recorded, float | Decimal) or isinstance(answered, float | Decimal):
-        numbers = isinstance(recorded, int | float | Decimal) and isinstance(answered, int | float | Decimal)
-        return numbers and math.isclose(float(recorded), float(answered), rel_tol=_RELATIVE_TOLERANCE)
+        are_numbers = isinstance(recorded, int | float | Decimal) and isinstance(answered, int | float | Decimal)
+        return are_numbers and math.isclose(float(recorded), float(answered), rel_tol=_RELATIVE_TOLERANCE)
     return type(recorded) is type(answered) and bool(recorded == answered)
 
 
@@ -138,7 +138,7 @@ def _normalize_validation(recorded: Any, answered: Any, _: Mapping[str, Any]) ->
 
 
 def _tie_names(expect: Mapping[str, Any]) -> dict[str, str]:
-    """Return the name of the tie for each pod whose order is undefined."""
+    """Map Pods that rank equally to a shared label, such as ``one of a, b``, if their order is undefined."""
     if len(expect.get("ranking", ())) <= _MAX_STABLY_SORTED:
         return {}
     return {pod: f"one of {', '.join(sorted(tie))}" for tie in expect.get("rankingTies", ()) for pod in tie}
@@ -199,7 +199,10 @@ def _normalize_on_node(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pa
 
 
 def _recorded_parts(value: Any, recorded: Any, name: str) -> Any:
-    """Return a value without the keys that were not recorded; lists of amounts stay whole."""
+    """Return a value without the keys that were not recorded; lists of amounts stay whole.
+
+    ``name`` is the value's key. It is empty for a container, which could itself be called ``limits``.
+    """
     if name in _AMOUNTS or not isinstance(value, dict) or not isinstance(recorded, dict):
         return value
     return {

@@ -24,9 +24,9 @@ _NICE: Final = 10
 
 
 def main(file: Path, folder: Path, max_bytes: int, *others: Path) -> None:
-    """Write the calls that arrive to a file of at most so many bytes, and to one more with the suffix ``.1``.
+    """Append the calls that arrive to ``file``, which is renamed to ``FILE.1`` when it reaches ``max_bytes``.
 
-    The file ``-`` is standard output, which has no limit.
+    The file ``-`` is standard output, which has no limit. ``folder`` and ``others`` hold the server's rules.
     """
     for number in (signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, signal.SIG_IGN)
@@ -95,7 +95,7 @@ def append(file: Path, line: bytes, max_bytes: int) -> None:
     try:
         old_size = os.fstat(descriptor).st_size
         if os.write(descriptor, line) < len(line):
-            os.ftruncate(descriptor, old_size)
+            os.ftruncate(descriptor, old_size)  # leave no partial line
             raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
     finally:
         os.close(descriptor)

@@ -1,6 +1,7 @@
 """Answers each facet of the case format from a verdict.
 
-A function evaluates the requests, so the same code works for this process and for a server.
+A *facet* is one key under ``expect`` in a case, such as ``admission`` or ``qosClass``. The caller passes in the
+function that evaluates requests (``Ask``), so the same code works for this process and for a server.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -55,10 +56,14 @@ def expectation(case: Mapping[str, Any], facets: Iterable[str], ask: Ask, call: 
 
 
 class Question:
-    """One case and its verdicts; each is computed once, even if several facets need it."""
+    """One case and its verdicts; each is computed once, even if several facets need it.
+
+    ``given`` is the input of the case. The parameter ``question`` of the methods is something else: the name of a part
+    of the policy to evaluate alone, such as ``fit``, or "" for admission.
+    """
 
     def __init__(self, given: Mapping[str, Any], kubernetes: str, ask: Ask, call: Call | None = None) -> None:
-        """``kubernetes`` is "" for the default version. ``ask`` evaluates requests, ``call`` a whole call."""
+        """``kubernetes`` is "" for the default version. Only the ``CALL_FACETS`` need ``call``."""
         self.given = given
         self.kubernetes = kubernetes
         self.ask = ask
@@ -77,7 +82,10 @@ class Question:
         return FACETS[facet](self)
 
     def verdict(self, inputs: Sequence[str], question: str = "", instead: Mapping[str, Any] | None = None) -> Answered:
-        """Return the verdict on the named inputs; ``instead`` replaces some, always the same ones for one question."""
+        """Return the cached verdict on the named inputs of the case.
+
+        ``instead`` overrides inputs. It is not part of the cache key, so it must not vary for one question.
+        """
         key = (tuple(inputs), question)
         if key not in self.verdicts:
             given = {**self.given, **(instead or {})}
@@ -85,7 +93,7 @@ class Question:
         return self.verdicts[key]
 
     def answer_to(self, inputs: Mapping[str, Any], question: str) -> Answered:
-        """Return the verdict on some inputs."""
+        """Evaluate these inputs with the version and operation of the case, without the cache."""
         request = Request(
             inputs=inputs,
             kubernetes=self.kubernetes,
@@ -204,7 +212,7 @@ def _conclusion_facet(name: str) -> Callable[[Question], Any]:
 
 
 VALIDATIONS: Final = ("limitRangeValidation", "resourceQuotaValidation")
-"""The facets with the errors of objects that are not judged by others."""
+"""The facets with the validation errors of the LimitRanges and ResourceQuotas themselves."""
 
 _CONCLUSIONS: Final = ("qosClass", "podRequests", "podLimits", "limitRangerPodRequests", "limitRangerPodLimits")
 

@@ -98,7 +98,8 @@ class _Timeline:
         stop = bisect_right(self._changes, end + REQUEST_SECONDS, key=attrgetter("end"))
         concurrent = [i for i in range(arrival, stop) if self._changes[i].begin < end]
 
-        # A request never meets its own charge, or a later one. Its own is at the latest the last of each quota.
+        # An admitted request was checked before its own charge to a quota. Which charge that is, is unknown, so rule
+        # out only the states from the last concurrent charge of a quota onwards.
         if request.has_succeeded and not request.is_dry_run:
             last_charges = {self._changes[i].name: i for i in concurrent if self._changes[i].is_charge}
             stop = min(last_charges.values(), default=stop)
@@ -114,7 +115,7 @@ class LimitHistory:
         self._timelines: dict[tuple[str, str], _Timeline] = {}
 
     def begin_with(self, objects: list[Any]) -> None:
-        """Take all limits that the cluster had before the log."""
+        """Record the limits that the cluster had before the log began."""
         for resource, kind in KINDS.items():
             limits = _trim_metadata(limit for limit in objects if text_at(limit, "kind") == kind)
             self._changes[resource, ""].append(_Change(-math.inf, -math.inf, _Action.LIST, limits))

@@ -1,4 +1,9 @@
-"""Replaces all values in objects that no rule can read, such as environment variables and commands."""
+"""Replaces all values in objects that no rule can read, such as environment variables and commands.
+
+For example, ``"command": ["sh", "run", "sh"]`` becomes ``["masked 1", "masked 2", "masked 1"]``. Rules can read only
+*facts*, the fields that a policy declares. Their paths form a tree of ``_Place`` nodes, which is walked together with
+the input.
+"""
 
 import re
 from collections.abc import Container, Iterator, Mapping
@@ -11,19 +16,20 @@ from podlaw.engine.syntax.types import TEXT, Type
 from podlaw.manifests.json_path import changed, text_at
 
 _Fact = tuple[int, tuple[str, ...], Type]
-"""The number of the schema that declares a fact, the steps that lead to it from here, and its type."""
+"""The index of the schema that declares a fact, the keys that lead to it from the current place, and its type."""
 
 _MASK: Final = re.compile(r"masked \d+")
 _INDIVISIBLE: Final = frozenset({"valueFrom", "downwardAPI", "projected", "volumeMounts"})
 """Fields that are invalid without their masked parts; rules read only the divisors and names of volumes in them."""
 
 _NAMES: Final = "names"
-"""The reading of fields that contain only the names of other fields, not their values."""
+"""In ``Field.reading``, this marks a fact that lists only the keys of an object, so the values can be masked."""
 
 _NODE_NAME: Final = ("spec", "nodeName")
 _NODE_INPUTS: Final = frozenset({"node", "nodePods"})
 
 _TYPE_OF_OBJECT: Final[frozenset[_Fact]] = frozenset({(0, ("apiVersion",), TEXT), (0, ("kind",), TEXT)})
+"""These fields are never masked, whatever the policy declares."""
 
 
 class _Place:
@@ -85,9 +91,9 @@ class Masking:
         fields = {
             (kind.name, field.name) for kind in kinds for field in kind.fields.values() if field.path == _NODE_NAME
         }
-        node = {("input", name) for name in _NODE_INPUTS}
-        rules = self._policy.rules.check()[0].touched.values()
-        return any(fields & (reads - moved) and not reads & node for reads, moved in rules)
+        node_inputs = {("input", name) for name in _NODE_INPUTS}
+        accesses_by_rule = self._policy.rules.check()[0].touched.values()
+        return any(fields & (reads - writes) and not reads & node_inputs for reads, writes in accesses_by_rule)
 
     def _mask(self, value: Any, place: _Place, masks: dict[Any, str]) -> Any:
         if place.is_read:
@@ -113,10 +119,10 @@ class Masking:
         if name not in self._inputs:
             names = name, _new_input_name(name)  # an update compares its objects, so both need the same masks
             facts = set(_TYPE_OF_OBJECT)
-            for number, schema in enumerate(self._schemas):
+            for schema_index, schema in enumerate(self._schemas):
                 for input_name in names:
                     if declared := schema.inputs.get(input_name):
-                        facts.update(self._expand_fact(number, (), declared.type))
+                        facts.update(self._expand_fact(schema_index, (), declared.type))
             self._inputs[name] = _Place(frozenset(facts))
         return self._inputs[name]
 
@@ -128,19 +134,19 @@ class Masking:
         return place.below.get(step, _NOTHING)
 
     def _facts_after(self, place: _Place, step: str) -> Iterator[_Fact]:
-        for number, steps, type_ in place.facts:
+        for schema_index, steps, type_ in place.facts:
             if steps[0] == step:
-                yield from self._expand_fact(number, steps[1:], type_)
+                yield from self._expand_fact(schema_index, steps[1:], type_)
 
-    def _expand_fact(self, number: int, steps: tuple[str, ...], type_: Type) -> Iterator[_Fact]:
+    def _expand_fact(self, schema_index: int, steps: tuple[str, ...], type_: Type) -> Iterator[_Fact]:
         """Yield a fact itself, or its fields if it is an object or a list of objects."""
         element = type_.of or type_
         if steps or not element.kind:
-            yield number, steps, type_
+            yield schema_index, steps, type_
             return
-        for field in self._schemas[number].kinds[element.name].fields.values():
+        for field in self._schemas[schema_index].kinds[element.name].fields.values():
             if field.path and _NAMES not in field.reading:
-                yield number, field.path, field.type
+                yield schema_index, field.path, field.type
 
 
 def _new_input_name(name: str) -> str:
@@ -149,7 +155,10 @@ def _new_input_name(name: str) -> str:
 
 
 def evenly_masked(inputs: Mapping[str, Any]) -> dict[str, Any]:
-    """Return logged inputs in which a field counts as unchanged if only the old object has it masked, as in 0.1.0."""
+    """Repair an update that podlaw 0.1.0 logged, where a field can be masked in the old object only.
+
+    Such a field gets the value of the new object, so that it counts as unchanged.
+    """
     return {name: _unmask_old(value, inputs.get(_new_input_name(name))) for name, value in inputs.items()}
 
 

@@ -95,7 +95,7 @@ class MutatingPolicies:
         self._versions[name].append(version)
 
     def suspect(self, event: Event) -> None:
-        """Note that something which the log does not name has changed an object."""
+        """Note that a request's object was changed. If no known policy explains that, suspect its whole resource."""
         if not self.is_known_for(event):
             self._suspected_resources.add(event.target.resource)
 

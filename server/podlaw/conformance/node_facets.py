@@ -1,4 +1,9 @@
-"""Answers the node facets of the case format: evaluates a question and converts its conclusions."""
+"""Answers the node facets of the case format: evaluates a question and converts its conclusions.
+
+A *facet* is one key under ``expect`` in a case. A *question* is a part of the policy that is evaluated alone, and
+*conclusions* are its named results. For example, the facet ``scheduling`` is made of the conclusions ``fits`` and
+``fitReasons`` of the question ``fit``.
+"""
 
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Final, Protocol
@@ -17,7 +22,7 @@ class HasConclusions(Protocol):
 
 
 class Case(Protocol):
-    """One case that can be evaluated."""
+    """The parts of :class:`podlaw.conformance.facets.Question` that node facets need; ``given`` is the input."""
 
     given: Mapping[str, Any]
 
@@ -36,6 +41,7 @@ _EVICTION_INPUTS: Final = ("nodePods", "summary", "kubeletConfig", "diskInfo")
 
 
 TOTALS: Final = ("qosClass", "podRequests", "podLimits")
+"""The facets that :func:`totals` answers for a stored Pod."""
 
 
 def is_stored(case: Case) -> bool:
@@ -57,7 +63,7 @@ def _cgroup(case: Case) -> dict[str, Any]:
     return {"pod": conclusions.get("podCgroup", {}), "containers": conclusions.get("containerCgroups", {})}
 
 
-def _layout(case: Case) -> dict[str, Any]:
+def _disk_inputs(case: Case) -> dict[str, Any]:
     """Return the file systems of a case: one for everything, unless the case says otherwise."""
     return {} if case.given.get("detectLayout") else {"diskInfo": case.given.get("diskInfo") or {}}
 
@@ -65,7 +71,7 @@ def _layout(case: Case) -> dict[str, Any]:
 def _storage(case: Case) -> tuple[Mapping[str, Any], Mapping[str, Any]]:
     """Return the causes and the messages for pods that are evicted because they exceed their own limits."""
     pods = [case.given["pod"]] if "pod" in case.given else case.given.get("nodePods", [])
-    instead = {"nodePods": pods, "summary": case.given.get("summary") or {}, **_layout(case)}
+    instead = {"nodePods": pods, "summary": case.given.get("summary") or {}, **_disk_inputs(case)}
     conclusions = case.verdict(_EVICTION_INPUTS, "localStorage", instead).conclusions
     return conclusions.get("localStorageCause", {}), conclusions.get("localStorageMessage", {})
 
@@ -78,12 +84,12 @@ def _storage_eviction(case: Case) -> dict[str, Any]:
     if "pod" not in case.given:
         raise RequestError([FieldViolation("pod", "is required")])
     causes, messages = _storage(case)
-    return _storage_verdict(_name(case.given["pod"]), causes, messages)
+    return _storage_verdict(_pod_name(case.given["pod"]), causes, messages)
 
 
 def _storage_evictions(case: Case) -> dict[str, Any]:
     causes, messages = _storage(case)
-    names = [_name(pod) for pod in case.given.get("nodePods", [])]
+    names = [_pod_name(pod) for pod in case.given.get("nodePods", [])]
     return {name: _storage_verdict(name, causes, messages) for name in names}
 
 
@@ -92,32 +98,32 @@ def _storage_evicted(case: Case) -> list[str]:
     return list(messages)
 
 
-def _ranking(name: str, default: Any) -> Callable[[Case], Any]:
+def _ranking_facet(name: str, default: Any) -> Callable[[Case], Any]:
     """Return a function that answers with one conclusion of the question ``ranking``."""
 
     def answer(case: Case) -> Any:
-        instead = {"summary": case.given.get("summary") or {}, **_layout(case)}
+        instead = {"summary": case.given.get("summary") or {}, **_disk_inputs(case)}
         return case.verdict((*_EVICTION_INPUTS, "signal"), "ranking", instead).conclusions.get(name, default)
 
     return answer
 
 
 def _ties(case: Case) -> list[Any]:
-    return list(_ranking("rankingTies", {})(case).values())
+    return list(_ranking_facet("rankingTies", {})(case).values())
 
 
-def _name(pod: Mapping[str, Any]) -> str:
+def _pod_name(pod: Mapping[str, Any]) -> str:
     """Return the name of a Pod, "" if it has none."""
     return str((pod.get("metadata") or {}).get("name") or "")
 
 
-def _config(name: str, default: Any) -> Callable[[Case], Any]:
+def _config_facet(name: str, default: Any) -> Callable[[Case], Any]:
     """Return a function that answers with one conclusion about the kubelet's configuration."""
     return lambda case: case.verdict(("kubeletConfig",), "thresholds").conclusions.get(name, default)
 
 
 def _thresholds(case: Case) -> Any:
-    return thresholds_of(_config("thresholds", [])(case))
+    return thresholds_of(_config_facet("thresholds", [])(case))
 
 
 def _fit(case: Case) -> dict[str, Any]:
@@ -133,12 +139,15 @@ def _memory_sizes(case: Case) -> Any:
 
 
 def _steps(case: Case) -> list[dict[str, Any]]:
+    """Return the result of each sync cycle of the eviction manager that the case lists under ``steps``."""
     constant_inputs = {
         name: case.given[name] for name in ("nodePods", "kubeletConfig", "diskInfo") if name in case.given
     }
 
     def ask(given: Mapping[str, Any]) -> Mapping[str, Any]:
-        return case.answer_to({"nodePods": [], **constant_inputs, **_layout(case), **given}, "nodePressure").conclusions
+        return case.answer_to(
+            {"nodePods": [], **constant_inputs, **_disk_inputs(case), **given}, "nodePressure"
+        ).conclusions
 
     steps = case.given.get("steps") or []
     if not isinstance(steps, list) or not all(isinstance(step, dict) for step in steps):
@@ -159,11 +168,11 @@ NODE_FACETS: Final[dict[str, Callable[[Case], Any]]] = {
     "localStorageEviction": _storage_eviction,
     "localStorageEvictions": _storage_evictions,
     "localStorageEvicted": _storage_evicted,
-    "ranking": _ranking("ranking", []),
-    "evicted": _ranking("evicted", ""),
-    "skipped": _ranking("skipped", []),
+    "ranking": _ranking_facet("ranking", []),
+    "evicted": _ranking_facet("evicted", ""),
+    "skipped": _ranking_facet("skipped", []),
     "rankingTies": _ties,
-    "configError": _config("configError", ""),
+    "configError": _config_facet("configError", ""),
     "thresholds": _thresholds,
     "steps": _steps,
     "nodeConditions": _conditions,

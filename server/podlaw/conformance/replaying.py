@@ -17,14 +17,17 @@ from podlaw.manifests.decoder import encode
 
 @dataclass(slots=True)
 class CaseResult:
-    """The result of one case: the differences by facet with the different answers, and why a facet has no answer."""
+    """The result of replaying some facets of one case."""
 
     case: Case
     facets: list[str]
     differing: dict[str, list[Difference]] = field(default_factory=dict)
     answered: dict[str, Any] = field(default_factory=dict)
+    """The answers to the facets that differ."""
     unanswered: dict[str, str] = field(default_factory=dict)
+    """For each facet without an answer, the reason."""
     expected: bool = False
+    """Whether the case is listed as an expected failure."""
     skipped: str = ""
     """Why the target cannot answer such a case; it then neither passes nor fails."""
 
@@ -82,7 +85,7 @@ def compared(case: Case, facets: list[str], answers: Mapping[str, Any], error: s
 
 
 def evaluated(case: Case, facets: list[str], ask: Ask, call: Call | None = None) -> CaseResult:
-    """Return the result of a case with the verdicts of ``ask``, and the responses of ``call`` for whole calls."""
+    """Answer the facets of a case with ``ask`` and ``call`` (see :class:`Question`), and compare them."""
     outcome = CaseResult(case, facets)
     question = Question(case.input, case.kubernetes, ask, call)
     for facet in facets:

@@ -51,7 +51,7 @@ def request_message(request: Request) -> pb.EvaluateRequest:
     written = {*_OBJECT_FIELDS, *_OTHER_ADMISSION_INPUTS}
     state = {name: value for name, value in request.inputs.items() if name not in written}
     if state.get("metrics") is not None:
-        state.pop("summary", None)  # podlaw makes it from them
+        state.pop("summary", None)  # the service derives the summary from the metrics
     if state:
         _write_state(message.node, state)
     if request.question:
@@ -64,7 +64,10 @@ def _objects(request: Request, name: str) -> list[pb.KubernetesObject]:
 
 
 def _is_on_node(pod: Any, inputs: Mapping[str, Any]) -> bool:
-    """Whether a logged Pod is on the node. The service ignores the note that says so, so the others are left out."""
+    """Whether a logged Pod is on the node, according to the ``presence`` that podlaw noted in it.
+
+    The service ignores that note in a request, so the other Pods must be left out.
+    """
     presence = at(pod, PRESENCE)
     if presence in ("new", "unbound"):  # such a Pod is there only if it is measured
         measured = (at(entry, ("podRef",)) for entry in items_at(inputs, "summary", "pods"))

@@ -31,7 +31,7 @@ class ScratchNamespace:
     """Holds one namespace at a time, and replaces it when a case needs other limits."""
 
     def __init__(self, cluster: Connection) -> None:
-        """Take the cluster; nothing is created yet."""
+        """Create nothing in the cluster until :meth:`prepare` is called."""
         self._cluster = cluster
         self.name = ""
         self._limits: dict[str, Any] | None = None
@@ -42,11 +42,13 @@ class ScratchNamespace:
         limits = {key: [relocated(limit) for limit in inputs.get(key, ())] for key in _LIMITS}
         if limits == self._limits:
             return
+
         self.close()
         self.name = f"podlaw-replay-{secrets.token_hex(8)}"  # known before it exists, in case of an interruption
         self._create(NAMESPACES, {"metadata": {"name": self.name, "labels": {LABEL: "true"}}})
         # Pods need this account. If the call fails, a controller creates it.
         self._cluster.send("POST", _ACCOUNTS.path(self.name), {}, {"metadata": {"name": "default"}})
+
         for key, resource in _LIMITS.items():
             for limit in limits[key]:
                 self._create(resource, limit)

@@ -38,10 +38,11 @@ def secret_fields(policy: Policy) -> Iterator[str]:
     """Yield each such field once, such as ``Pod spec.containers.env.value``."""
     masking = Masking(policy)
     for kind, inputs, paths in _FIELDS:
-        steps = (tuple(path.split(".") if isinstance(path, str) else path) for path in paths)
-        kept = [path for path in steps if any(masking.can_read(name, path) for name in inputs)]
-        for path in kept:
-            if path[-1] == _ANY or (*path[:-1], _ANY) not in kept:
+        split_paths = (tuple(path.split(".") if isinstance(path, str) else path) for path in paths)
+        unmasked = [path for path in split_paths if any(masking.can_read(name, path) for name in inputs)]
+        for path in unmasked:
+            # Do not name a single key if the whole mapping is reported.
+            if path[-1] == _ANY or (*path[:-1], _ANY) not in unmasked:
                 yield f"{kind} {'.'.join(path).removesuffix(f'.{_ANY}')}"
 
 

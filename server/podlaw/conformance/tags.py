@@ -36,10 +36,14 @@ _INPUTS: Final = {
     "assumed-usage": ("assumedUsage",),
     "feature-gates": ("kubeletConfig", "featureGates"),
 }
+"""A case gets each of these tags if its input has a value at the path."""
+
 _ADMISSION_TAGS: Final = frozenset({"limit-ranges", "quotas", "volume-claims", "updates"})
 """The features that the facet ``admission`` shows by itself."""
 
 _POD_FIELDS: Final = {"pod-level-resources": "resources", "overhead": "overhead"}
+"""A case gets each of these tags if the spec of one of its Pods has the field."""
+
 _AMOUNT_LISTS: Final = frozenset(
     {"requests", "limits", "overhead", "podFixed", "capacity", "allocatable", "hard", "used"}
     | {"min", "max", "default", "defaultRequest", "maxLimitRequestRatio"}
@@ -67,7 +71,7 @@ def tags_of(given: Mapping[str, Any], expect: Mapping[str, Any]) -> list[str]:
 
 
 def facets_showing(tag: str, expect: Mapping[str, Any], compared: Collection[str]) -> list[str]:
-    """Return those of the compared facets of a case that say something about one of its tags."""
+    """Return the facets among ``compared`` that test what a tag of the case stands for."""
     if tag in _CHECKS:
         return [facet for facet in compared if not set(_checked_parts({facet: expect[facet]})).isdisjoint(_CHECKS[tag])]
     if expect.keys() <= set(compared):
