@@ -1,4 +1,4 @@
-"""Makes a report of the components of the page: one file, which needs no server."""
+"""Builds an HTML report from the scripts and styles of the web page: one file, which needs no server."""
 
 import base64
 import hashlib
@@ -16,9 +16,9 @@ from podlaw.v1 import policy_pb2 as pb
 MEMORY: Final = "16Gi"
 """The memory of the node that a report is about: OOM scores depend on it."""
 
-_ROOM: Final = {"memory": MEMORY}
+_CAPACITY: Final = {"memory": MEMORY}
 ASSUMED_NODE: Final = pb.NodeState(
-    node=pb.KubernetesObject(text=json.dumps({"status": {"capacity": _ROOM, "allocatable": _ROOM}}))
+    node=pb.KubernetesObject(text=json.dumps({"status": {"capacity": _CAPACITY, "allocatable": _CAPACITY}}))
 )
 """The node of a report about manifests that contain none; reports recognize it by its missing name."""
 
@@ -31,7 +31,7 @@ LATER: Final = tuple(
 _MANIFEST_FIELDS: Final = ("pod", "persistent_volume_claim", "limit_ranges", "json_patch")
 _FOLDER: Final = Path(__file__).parent
 _MODULES: Final = ("dom", "amounts", "packing", "eviction", "placement", "storage")
-"""What all reports need, in the order in which they need each other."""
+"""The JavaScript modules of every report, dependencies first. They are joined into one script."""
 
 _IMPORT: Final = re.compile(r"^import [^;]*;\n", re.MULTILINE)
 _PAGE: Final = """\
@@ -88,5 +88,5 @@ def read(name: str) -> str:
 
 
 def hashed(text: str) -> str:
-    """Return what allows exactly this text in a Content Security Policy."""
+    """Return the hash by which a Content Security Policy allows this inline script or style."""
     return f"'sha256-{base64.b64encode(hashlib.sha256(text.encode()).digest()).decode()}'"

@@ -41,7 +41,7 @@ class RulesView:
         self._problems: list[dict[str, Any]] = []
 
     def use_rules(self, files: bytes) -> None:
-        """Keep the files that answer from now on, so that a text is always that of the rule which took effect."""
+        """Keep the pickled files of newly loaded rules, so that the page shows these even if the folder changes."""
         default_files = pickle.loads(files)[0]  # noqa: S301 - from the server's own worker
         self._texts = _texts_by_name(default_files)
         self._documents = {}
