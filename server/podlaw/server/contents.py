@@ -17,13 +17,18 @@ class Contents:
     skipped: tuple[str, ...]
     unparsed: tuple[str, ...]
     simulations: tuple[str, ...] = ()
+    """The folder's changes to the rules that say what Kubernetes does."""
     version: str = ""
     also_serves: tuple[str, ...] = ()
+    """The earlier policy versions whose callers this folder answers, too."""
 
 
 def log_losses(now: Sequence[Contents], before: Sequence[Contents]) -> None:
-    """Warn of what may be missing in each folder, of the rules of Kubernetes that it changes, and of its version."""
-    earlier = {contents.folder: contents.rule_sets for contents in before}
+    """Warn about unparsed files, simulations, versions that two folders serve, and rule sets that are gone.
+
+    ``now`` has the folders just loaded, the default one first; ``before`` has those of the previous load.
+    """
+    earlier_rule_sets = {contents.folder: contents.rule_sets for contents in before}
     for contents in now:
         for message in contents.unparsed:
             log_event("file not parsed", logging.WARNING, message=message)
@@ -36,5 +41,5 @@ def log_losses(now: Sequence[Contents], before: Sequence[Contents]) -> None:
             fields = {"folder": contents.folder, "version": contents.version, "answeredBy": answering.folder}
             log_event("version collision", logging.WARNING, **fields)
 
-        if removed := earlier.get(contents.folder, frozenset()) - contents.rule_sets:
+        if removed := earlier_rule_sets.get(contents.folder, frozenset()) - contents.rule_sets:
             log_event("rule sets removed", logging.WARNING, folder=contents.folder, ruleSets=", ".join(sorted(removed)))

@@ -56,7 +56,7 @@ class FairQueue(Generic[Item]):
 
     def put_back(self, caller: str, item: Item) -> None:
         """Make an item that was taken out the next one, even if all places are taken."""
-        self._waiting = {caller: deque(), **self._waiting}
+        self._waiting = {caller: deque(), **self._waiting}  # moves the caller to the front, with its items
         self._waiting[caller].appendleft(item)
         self._size += 1
 

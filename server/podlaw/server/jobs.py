@@ -1,4 +1,8 @@
-"""What the server and its workers send to each other. The server imports this, but not the code that evaluates."""
+"""What the server and its workers send to each other. The server imports this, but not the code that evaluates.
+
+There are three kinds of processes: the *server* accepts calls, the *loader* loads the rules, and the *workers* that it
+forks evaluate.
+"""
 
 import traceback
 from collections.abc import Mapping
@@ -14,21 +18,25 @@ from podlaw.v1 import policy_pb2 as pb
 METHODS: Final = tuple(method.name for method in pb.DESCRIPTOR.services_by_name["PolicyService"].methods)
 
 READY, FAILED, PREPARED, CHANGED, STARTED = "ready", "failed", "prepared", "changed", "started"
-"""The reports of the process that loads the rules."""
+"""What the loader reports to the server.
+
+STARTED asks for the :class:`LoadRequest`, and READY or FAILED answers that. Later, PREPARED says that everything is
+compiled, and CHANGED that the rule files have changed.
+"""
 
 FORK_QUICK: Final = b"q"
 FORK_SLOW: Final = b"s"
-"""The commands that make this process fork a worker for the quick or the slow pool."""
+"""The commands that make the loader fork a worker for the quick or the slow pool."""
 
 LOCKED: Final = "--locked"
-"""The argument of that process for rules that must match their lock file."""
+"""The loader's flag for rules that must match their lock file."""
 
 NO_SIMULATION: Final = "--no-simulation"
-"""Its argument for answers about a real cluster, which follows no replaced or switched-off rule of Kubernetes."""
+"""The loader's flag for answers about a real cluster, which follows no replaced or switched-off rule of Kubernetes."""
 
 
 class LoadRequest(NamedTuple):
-    """What the server tells the process that loads the rules, once that has started."""
+    """What the server tells the loader, once that has started."""
 
     served_files: bytes
     """The pickled files of the policies that answer now; empty if there are none."""
@@ -39,7 +47,7 @@ class LoadRequest(NamedTuple):
 
 
 class LoadResult(NamedTuple):
-    """What that process sends with :data:`READY`. The version, digest and minors are those of the default policy."""
+    """What the loader sends with :data:`READY`. The version, digest and minors are those of the default policy."""
 
     files: bytes
     """The pickled files of each policy."""
@@ -72,14 +80,15 @@ class JobResult(NamedTuple):
     """The answer to a call, or a part of it."""
 
     data: bytes
-    """The response; the parts of a response, joined, are the response."""
+    """The encoded response. The parts of a batch's response can simply be concatenated."""
     status: bytes = b""
     """The ``google.rpc.Status`` of an error."""
     logged: Mapping[str, Any] = {}
+    """Further fields for the call's log line."""
     seconds: float = 0.0
     """How long the evaluation took."""
     hits: int = 0
-    """How many evaluations were saved, because their responses were remembered."""
+    """How many responses came from the cache."""
     misses: int = 0
     """How many evaluations were necessary."""
     rest: int | None = None
@@ -103,7 +112,7 @@ def fault_fields(error: Exception, status: status_pb2.Status) -> dict[str, str]:
 
 
 def places_of(error: BaseException | None) -> str:
-    """Return where an error and its causes were raised; their messages could contain the text of a manifest."""
+    """Return the tracebacks of an error and its causes, without their messages, which could quote a manifest."""
     tracebacks = []
     while error is not None:
         tracebacks.append("".join((*traceback.format_tb(error.__traceback__), type(error).__name__)))

@@ -1,6 +1,7 @@
-"""What the process that loads the rules does ahead of calls, so that callers do not spend their deadlines on it.
+"""Compiles and warms up newly loaded rules, so that callers do not spend their deadlines on that.
 
-Preparing everything takes much longer than preparing what callers use, so the rules can answer between the two parts.
+Preparing everything takes much longer than preparing what callers use, so there are two phases:
+:func:`prepare_expected_calls` runs before the rules answer, and :func:`prepare_rest` can run while they do.
 """
 
 from collections.abc import Collection, Iterable, Iterator
@@ -51,11 +52,11 @@ def prepare_rest(policies: Iterable[Policy]) -> Iterator[str]:
 
 def _make_first_calls(policy: Policy) -> None:
     """Answer some calls, which import and generate code. The workers that are forked later share that code."""
-    memory = AdaptiveResponseCache(0)
+    cache = AdaptiveResponseCache(0)
     limit_range = pb.KubernetesObject(text=_RANGE)
     for number in range(_FIRST_CALLS):
         pod = pb.KubernetesObject(text=_POD % number)
         facets = ["values"] if number % 2 else []
         request = pb.EvaluateRequest(pod=pod, limit_ranges=[limit_range], facets=facets)
         job = Job("Evaluate", request.SerializeToString(), request_id="", deadline=inf, turn=inf)
-        answer(job, policy, lambda: False, memory)
+        answer(job, policy, lambda: False, cache)

@@ -14,7 +14,10 @@ _QUIET_TICKS: Final = 15
 """On a busy server, no call is assumed to be on its way after so long."""
 
 _LINGER_SECONDS: Final = 0.2
-"""One response of each connection follows so much later: gRPC then closes it, which can discard unsent data."""
+"""The extra delay for one response of each connection, which gives the others time to be sent.
+
+gRPC closes a connection after its last response, and that can discard unsent data.
+"""
 
 
 class ResponseGate:
@@ -29,7 +32,7 @@ class ResponseGate:
         self.is_closed = False
         self._opened = asyncio.Event()
         self._ticks_left = 0
-        self._peers: set[str] = set()
+        self._delayed_peers: set[str] = set()
 
     def note_traffic(self) -> None:
         """Record that a call has arrived, or has been evaluated."""
@@ -40,8 +43,8 @@ class ResponseGate:
         with suppress(TimeoutError):
             async with asyncio.timeout(None if seconds_left is None else seconds_left / 2):
                 await self._opened.wait()
-                if peer not in self._peers:
-                    self._peers.add(peer)
+                if peer not in self._delayed_peers:
+                    self._delayed_peers.add(peer)
                     await asyncio.sleep(_LINGER_SECONDS)
 
     async def close(self, max_seconds: float) -> None:
