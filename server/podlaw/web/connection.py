@@ -37,7 +37,10 @@ class Connection(H11Protocol):
 
     @property
     def priority(self) -> tuple[bool, bool, float]:
-        """Sorts connections: first those that wait for a request, then those whose client has not read its answer."""
+        """The key for choosing a connection to close, lowest first.
+
+        First come those that wait for a request, then those with an unread answer, then those being answered.
+        """
         return self.is_answering, self.transport.get_write_buffer_size() > 0, self.waits_since
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override] # as in uvicorn
@@ -52,7 +55,7 @@ class Connection(H11Protocol):
             others = (other for other in self.connections if isinstance(other, Connection) and other is not self)
             closed = min(others, key=lambda other: other.priority)
             closed.transport.abort()
-            self.connections.discard(closed)  # it is lost a little later
+            self.connections.discard(closed)  # connection_lost() would do this only later
 
         if self._tls is not None:
             transport.pause_reading()  # until the handshake begins
