@@ -8,6 +8,7 @@ from podlaw.engine.values.quantity import QuantityError, parse
 from podlaw.v1 import policy_pb2 as pb
 
 _Distances = dict[tuple[str, str, str], Fraction]
+"""How far apart the two amounts of each comparison are, by its left side, operator and right side."""
 
 
 def new_or_worse(before: Iterable[pb.Finding], after: Iterable[pb.Finding]) -> list[pb.Finding]:

@@ -64,7 +64,7 @@ def with_changes(pod: Any, changes: Changes) -> Any:
 
 
 def stated_changes(pod: Any, controller: Any) -> Changes | None:
-    """Return how the template of its controller, or else the note of ``kubectl apply``, differs from a Pod.
+    """Return the changes that give a Pod the amounts of its controller's template, or else of its last apply.
 
     Return None if there is neither. Containers that a webhook has added stay as they are.
     """

@@ -1,4 +1,8 @@
-"""Decides whether a foreseen rejection is a reason to block a workload."""
+"""Decides whether a foreseen rejection is a reason to block a workload.
+
+The webhook sees a workload before its Pods exist. A *mutator*, which is a mutating webhook or admission policy, may
+still change those Pods so that they are admitted.
+"""
 
 from collections.abc import Iterator
 from fractions import Fraction
@@ -23,7 +27,7 @@ def doubt_about(finding: pb.Finding, subject: Subject, verdict: pb.Verdict, limi
     rejected_value = next((value for value in values if value.path == explanation.at), None)
     is_missing = bool(explanation.resource) and rejected_value is None and not explanation.observed
 
-    if MUTATORS in limits:
+    if MUTATORS in limits:  # podlaw could read the cluster's mutators
         mutator = next(other_mutators(subject, limits), "")
         if not mutator:
             return ""

@@ -27,7 +27,7 @@ SECONDS: Final = 0.6
 """How long the evaluation of a review can take."""
 
 _MAX_AT_ONCE: Final = 20
-"""How many requests the event loop writes without a thread: each takes a tenth of a millisecond."""
+"""A batch with more requests is built in a thread: each would block the event loop for a tenth of a millisecond."""
 
 _TOO_SLOW: Final = "it took too long"
 
@@ -96,12 +96,12 @@ class Evaluation:
         )
 
     def request(self, check: Check, facets: Sequence[str] = (), *, orders: bool = False) -> pb.EvaluateRequest:
-        """Return the request about a Pod or claim; for that of a workload, as the webhook will get it later."""
+        """Return the request about a Pod or claim. One from a template is sent as its controller will create it."""
         subject, state = check
         inputs = state.inputs_for(subject)
         if subject.owner is None:
             request = self.own_request(inputs, facets)
-            request.without_house_values = self.has_house_rules  # it has all that it will get
+            request.without_house_values = self.has_house_rules  # the mutating webhooks have already run
             return request
 
         if subject.kind != POD:

@@ -1,4 +1,7 @@
-"""What a review gets if there is no answer: under ``deny``, the author of an object must gain nothing by that."""
+"""Decides the response to a review that could not be evaluated.
+
+In the mode ``deny``, nobody may get around the house rules by sending an object that is too large or too slow to check.
+"""
 
 from dataclasses import replace
 from typing import Final
@@ -20,7 +23,7 @@ def without_answer(review: Review, error: NoAnswerError, mode: str, *, has_house
     if mode != DENY:
         return allowed if error.is_about_request else replace(allowed, warnings=())
     if review.only_scales or (review.kind in LIMITING and not has_house_rules):
-        return allowed  # no answer could have denied it
+        return allowed  # it would be allowed whatever the verdict
 
     size = review.size
     if review.old is not None:  # the review of an update has two objects
@@ -32,4 +35,6 @@ def without_answer(review: Review, error: NoAnswerError, mode: str, *, has_house
             why += f", and with {size // 1024} KiB it is larger than {LARGE_BYTES // 1024} KiB"
         text = f"{review.kind} {review.name} cannot be checked against the house rules: {why}"
         return AdmissionResponse(found=(text,), denied=text, reason=error.reason)
+
+    # Report a temporary failure as an error, so that the failurePolicy decides.
     return allowed if error.is_about_request else replace(allowed, error=allowed.found[0])

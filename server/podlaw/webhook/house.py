@@ -32,6 +32,8 @@ from podlaw.webhook.wording import rejection_text, response_with, unproven_owner
 
 _DEFAULTS_QUESTION: Final = "defaultsInForce"
 _LEFT_TO_KUBERNETES: Final = ("/status", "/metadata/annotations")
+"""The paths that the webhook never patches."""
+
 _RESOURCES_POINTER: Final = re.compile(r"/spec(/\w*[cC]ontainers/\d+)?/resources(/|$)")
 
 

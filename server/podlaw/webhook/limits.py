@@ -14,7 +14,10 @@ from podlaw.webhook.view import View, as_if_empty, state_of
 
 
 async def limits_answer(evaluation: Evaluation, view: View) -> AdmissionResponse:
-    """Check each workload as if it were alone: what runs now would have to end before it starts again."""
+    """Warn about the workloads whose new Pods the reviewed LimitRange or ResourceQuota would reject.
+
+    Each workload is checked as if it were alone in the namespace: the current usage of quotas is ignored.
+    """
     review = evaluation.review
     name = review.value["metadata"]["name"]
     old_limits = view.limits(review.namespace)
@@ -43,10 +46,10 @@ async def limits_answer(evaluation: Evaluation, view: View) -> AdmissionResponse
         if problem and not _first_problem(old_verdict, with_house=enforces):
             new_problems[str(pod.owner)] = problem
 
-    gaps = {outcome_of(verdict).reason for verdict in verdicts if verdict}
-    gaps.update(after.gap_for(pod) for pod in pods)
-    gaps.update(subject.error for subject in subjects)
-    notes = [f"Some workloads are not checked: {gap}" for gap in sorted(gaps - {""})]
+    unchecked_reasons = {outcome_of(verdict).reason for verdict in verdicts if verdict}
+    unchecked_reasons.update(after.gap_for(pod) for pod in pods)
+    unchecked_reasons.update(subject.error for subject in subjects)
+    notes = [f"Some workloads are not checked: {gap}" for gap in sorted(unchecked_reasons - {""})]
     if checked < len(pods):
         notes.append(f"podlaw had time to check {checked} of {len(pods)} workloads under {review.kind} {name}")
     return _build_response(f"{review.kind} {name}", new_problems, notes)

@@ -21,6 +21,7 @@ _OWN: Final = "defaults.podlaw.dev"
 
 _CHANGES_RESOURCES: Final = ("metadata", "labels", "podlaw.dev/changes-resources")
 _OF_PROVIDERS: Final = yaml.safe_load(files("podlaw.webhook").joinpath("ignored_mutators.yaml").read_bytes())
+"""The names of cloud providers' webhooks that are known to change no amount or image."""
 
 
 def mutators_in(value: Any, ignored: Collection[str] = ()) -> list[dict[str, Any]]:
@@ -44,9 +45,9 @@ def _is_own(mutator: Mapping[str, Any]) -> bool:
 
 
 def mutator_of(subject: Subject, namespace: Any, mutators: Iterable[Mapping[str, Any]], *, own: bool = False) -> str:
-    """Return the name of another mutator, or of podlaw's ``own``, that selects a new object; "" if none does.
+    """Return the name of the first mutator that selects a new object; "" if none does.
 
-    Match conditions count as true.
+    With ``own``, only podlaw's webhook is considered; otherwise, only the others. Match conditions count as true.
     """
     for mutator in mutators:
         if (

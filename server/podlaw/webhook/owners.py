@@ -35,11 +35,11 @@ class Ownership:
     owner: Owner | None = None
     controller: Any = None
     is_unproven: bool = False
-    """Whether the references of the Pod to workloads are only the claim of its author."""
+    """Whether nothing confirms the Pod's owner references, so that :meth:`subject` hides them from the rules."""
     failure: str = ""
     """Why a workload was not read although the role allows it."""
     may_be_forged: bool = False
-    """Whether the owner may be true, but the author of the Pod can have written the reference to it."""
+    """Whether the rules still see a reference that the author could have made up. The Pod must also pass without it."""
 
     def subject(self, review: Review, value: dict[str, Any]) -> Subject:
         """Return a version of the reviewed object as rules see it: without owner references that do not count."""
@@ -47,7 +47,7 @@ class Ownership:
         if self.is_unproven and references:
             kept = []
             if self.may_be_forged:
-                # Kubernetes' workloads have known controllers; that of another kind can be anybody.
+                # Keep references to custom kinds: unlike Kubernetes' controllers, theirs can run as any user.
                 kept = [reference for reference in references if text_at(reference, "kind") not in CONTROLLERS]
             value = changed(value, ("metadata", "ownerReferences"), kept)
         return Subject(review.kind, value, "", review.namespace, self.owner)
