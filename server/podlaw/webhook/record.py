@@ -13,7 +13,7 @@ from podlaw.webhook.messages import AdmissionResponse, Review
 
 _MAX_NAMES: Final = 20
 _MAX_TEXT: Final = 253
-_NOTABLE: Final = ("denied", "unchecked")
+_NOTABLE_RESULTS: Final = ("denied", "unchecked")
 
 
 class Record:
@@ -22,17 +22,21 @@ class Record:
     def __init__(
         self, metrics: Metrics, every: int, decisions: Callable[[Call], None] | None, *, is_mutating: bool
     ) -> None:
-        """Of the reviews without a finding, only every N-th gets a line."""
+        """Register the counters.
+
+        Of the uneventful reviews, only one in ``every`` is logged. ``decisions`` writes to the decision log, if there
+        is one.
+        """
         self._metrics = metrics
-        self._every = every
+        self._log_every = every
         self._decisions = decisions
         self._event = "mutation" if is_mutating else "review"
 
         description = "Mutating reviews by result." if is_mutating else "Reviews by result."
         self._results = Counter(f"podlaw_{self._event}s", description, ("result",), registry=metrics.registry)
-        for result in ("admitted", "patched" if is_mutating else "warned", *_NOTABLE):
+        for result in ("admitted", "patched" if is_mutating else "warned", *_NOTABLE_RESULTS):
             self._results.labels(result)  # so that the series exists from the start
-        self._plain_reviews = 0
+        self._uneventful_reviews = 0
 
     def add(self, review: Review, answer: AdmissionResponse, seconds: float) -> None:
         """Record the answer to a review, which took ``seconds``."""
@@ -60,10 +64,10 @@ class Record:
 
     def _log_line(self, review: Review, answer: AdmissionResponse, seconds: float) -> None:
         """Write the line of a review. It has names, and no other text of the object."""
-        is_notable = answer.result in _NOTABLE
+        is_notable = answer.result in _NOTABLE_RESULTS
         if not (is_notable or answer.names):
-            self._plain_reviews += 1
-            if self._plain_reviews % self._every:
+            self._uneventful_reviews += 1
+            if self._uneventful_reviews % self._log_every:
                 return
 
         fields = {

@@ -15,15 +15,15 @@ _NOUNS: Final = {POD: "Pods", CLAIM: "Claims"}
 
 
 class Text(NamedTuple):
-    """A heading, what is said under it, and the name of the finding if it is one."""
+    """One warning or reason for a denial, printed as "heading: text". ``name`` is that of its finding, if any."""
 
     heading: str
     text: str
     name: str = ""
 
 
-class _Gap(str):
-    """The heading of what is not checked."""
+class _UncheckedHeading(str):
+    """A heading whose type marks the whole response as not fully checked."""
 
 
 def title_of(subject: Subject) -> str:
@@ -32,7 +32,7 @@ def title_of(subject: Subject) -> str:
 
 
 def rejection_text(subject: Subject, finding: pb.Finding, *, is_certain: bool = True) -> Text:
-    """Return a rejection; Kubernetes knows nothing about those of house rules."""
+    """Word a rejection. One by a house rule does not say "will be rejected": Kubernetes does not apply these."""
     if finding.rule.house:
         verdict = f"{'break' if subject.owner else 'breaks'} a house rule"
     else:
@@ -54,7 +54,7 @@ def warning_text(subject: Subject, finding: pb.Finding) -> Text:
 
 def gap_text(subject: Subject, reason: str) -> Text:
     """Return why the Pods or claims of a workload are not checked."""
-    return Text(_Gap(f"{title_of(subject)} are not checked"), reason)
+    return Text(_UncheckedHeading(f"{title_of(subject)} are not checked"), reason)
 
 
 def response_with(texts: Iterable[Text], *, is_denied: bool = False) -> AdmissionResponse:
@@ -63,14 +63,17 @@ def response_with(texts: Iterable[Text], *, is_denied: bool = False) -> Admissio
     distinct = list(by_wording.values())
 
     full_texts = tuple(f"{heading}: {text}" for heading, text, _ in distinct)
-    is_checked = not any(isinstance(text.heading, _Gap) for text in distinct)
+    is_checked = not any(isinstance(text.heading, _UncheckedHeading) for text in distinct)
     names = tuple(text.name for text in distinct if text.name)
     denial = _join_denial(full_texts) if is_denied else ""
     return AdmissionResponse(tuple(_warning_lines(distinct)), full_texts, denial, is_checked, names=names)
 
 
 def _warning_lines(texts: Iterable[Text]) -> Iterator[str]:
-    """Yield a line for each text. Long ones share a heading, as the API server removes repeated warnings."""
+    """Yield "heading: text" for each text or, if such a line is too long, the heading above its texts.
+
+    Texts are grouped by heading, because the API server would remove a repeated line.
+    """
     groups: dict[str, list[str]] = {}
     for heading, text, _ in texts:
         groups.setdefault(heading, []).append(text)

@@ -1,4 +1,8 @@
-"""Says what will happen to the Pods and claims of a workload, and denies one that cannot work."""
+"""Says what will happen to the Pods and claims of a workload, and denies one that cannot work.
+
+Warnings describe the namespace as it is now. A denial needs more: the rejection must hold with freshly read limits,
+even in an empty namespace, and whatever the *mutators* (other mutating webhooks and policies) may do.
+"""
 
 import logging
 from collections.abc import Iterator, Sequence
@@ -107,7 +111,10 @@ class WorkloadReview:
         return _Forecast(warnings, rejected)
 
     def _build_state(self, limits: Limits) -> ClusterState:
-        """Return the state for warnings. That for denials knows of no missing classes: they may be applied next."""
+        """Return the cluster state for warnings, including the classes that the workload names and the cluster lacks.
+
+        Denials ignore a missing class, because it may be applied right after the workload.
+        """
         state = state_of(limits, self._review.namespace)
         for subject in self._created:
             if subject.owner:
@@ -238,7 +245,7 @@ def _describe_warnings(evaluated: Templates, limits: Limits) -> Iterator[Text]:
     for subject, verdict in evaluated:
         for finding in findings_of(verdict, pb.SEVERITY_WARNING):
             if finding.name == ASSUMED.finding and MUTATORS in limits:
-                continue  # it is known who gets house defaults
+                continue  # the mutators were read, so house defaults are not merely assumed
             if finding.rule.house and not subject.owner:
                 continue  # HouseReview reports those about the reviewed object itself
             yield warning_text(subject, finding)
