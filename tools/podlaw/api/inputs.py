@@ -1,4 +1,7 @@
-"""Turns the arguments of the library into Kubernetes objects."""
+"""Turns the arguments of the library into Kubernetes objects.
+
+Throughout, ``argument`` is the name that errors give to the value, such as ``limit_ranges[0]``.
+"""
 
 import warnings
 from collections.abc import Iterable, Iterator, Mapping

@@ -45,8 +45,8 @@ def evaluate_manifests(  # noqa: PLR0913 - one argument and its options
     from podlaw.repositories.settings import Settings
 
     policy = rules if isinstance(rules, Policy) else load_rules(rules)
-    versions = pb.EvaluateRequest(kubernetes=kubernetes, allow_nearest_kubernetes=allow_nearest_kubernetes)
-    kubernetes, notice = version_for(versions, policy.minors)
+    version_request = pb.EvaluateRequest(kubernetes=kubernetes, allow_nearest_kubernetes=allow_nearest_kubernetes)
+    kubernetes, notice = version_for(version_request, policy.minors)
     minor_of(policy.outline, kubernetes)  # raises for an unknown version
 
     settings = Settings(kubernetes=kubernetes, kinds=kinds_of(policy), user=user_input(user))
@@ -55,8 +55,8 @@ def evaluate_manifests(  # noqa: PLR0913 - one argument and its options
         documents.warnings.append(Notice("kubernetes", notice, name=NEAREST_VERSION))
 
     client = LocalClient(policy, errors=(RequestError, UnsupportedRequest))
-    wanted = pb.EvaluateRequest(kubernetes=kubernetes, advice=advice)
-    return manifests_message(list(answers(documents, wanted, client.ask, node=node)), documents)
+    request_template = pb.EvaluateRequest(kubernetes=kubernetes, advice=advice)
+    return manifests_message(list(answers(documents, request_template, client.ask, node=node)), documents)
 
 
 def _read_manifests(
