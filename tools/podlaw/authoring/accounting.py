@@ -1,4 +1,8 @@
-"""Finds the recorded cases that notice a change of the rules."""
+"""Finds the recorded cases that notice a change of the rules.
+
+A case *kills* a mutant if the original rules answer it as recorded, and the mutant does not. To spare each mutant the
+whole corpus, :func:`evidence` first notes which cases involve which rule.
+"""
 
 import time
 from collections import defaultdict
@@ -23,8 +27,9 @@ MAX_SECONDS: Final = 20.0
 class Evidence:
     """Cases that the policy answers as recorded, the facets for which it does, and the rules involved.
 
-    ``judged`` lists for each rule the cases in which it had facts to check. Cases that killed a mutant of the rule come
-    first, the latest at the front. Then come those in which the rule took effect, then the others.
+    The *number* of a case is its index in both ``cases`` and ``facets``. ``judged`` has, for each rule, the numbers of
+    the cases in which it had facts to check. The likeliest killers come first: those that last killed a mutant of the
+    rule, then those in which the rule took effect.
     """
 
     cases: list[Case] = field(default_factory=list)
@@ -40,6 +45,7 @@ class Evidence:
             case = self.cases[number]
             question = _make_question(case, policy)
             if not all(_answers_as_recorded(question, case, facet) for facet in self.facets[number]):
+                # Try this case first on the next mutant of these rules.
                 for rule in mutant.concerns:
                     others = (other for other in self.judged.get(rule, ()) if other != number)
                     self.judged[rule] = [number, *others]
@@ -47,7 +53,7 @@ class Evidence:
         return ""
 
     def of(self, mutant: Mutant, *, was_active: bool) -> list[int]:
-        """Return the cases that could kill a mutant, grouped by Kubernetes version and operation."""
+        """Return the numbers of the cases that could kill a mutant, grouped by Kubernetes version and operation."""
         if was_active:
             candidates = [number for rule in sorted(mutant.concerns) for number in self.judged.get(rule, ())]
         else:

@@ -1,7 +1,8 @@
 """Proposes requests and values that can tell two versions of a rule apart.
 
 If a rule compares a limit with 2Gi, the values to try are 2Gi, and the amounts just above and below it. A *seed* is a
-request to start from, and a *slot* is a place in it with the values to try there.
+request to start from, and a *slot* is a place in it with the values to try there. A *base* has the fields that
+a new object starts with, such as the name of a container.
 """
 
 import copy
@@ -41,11 +42,13 @@ _TIME: Final = "time"
 _USUAL_AMOUNTS: Final = ("0", "1", "1Gi")
 """Amounts that are tried for every rule."""
 _MAX_FACTOR: Final = 100
-_MAX_STEPS: Final = 12
+"""The largest constant of a rule that is tried as a ratio, or as the length of a list."""
+_MAX_PATH_DEPTH: Final = 12
 
 Steps = tuple[str, ...]
+"""A path in the inputs of a request, such as ``("pod", "spec", "containers", "0")``."""
 Slot = tuple[Steps, Sequence[Any]]
-"""A place in a request, and the values to try there; None stands for nothing."""
+"""A place in a request, and the values to try there; None removes the value."""
 
 
 class Boundaries:
@@ -261,7 +264,7 @@ class Boundaries:
 
         if type_.of:
             steps = (*steps, "0")
-        if len(steps) >= _MAX_STEPS:
+        if len(steps) >= _MAX_PATH_DEPTH:
             return
         for field in kind.fields.values():
             if field.path and field.name in self.words and "names" not in field.reading:

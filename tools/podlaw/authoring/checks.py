@@ -20,15 +20,15 @@ def check(policy: Policy, supplied: Collection[str] = ()) -> list[Problem]:
     """
     problems = list(example_file_problems(policy.rules.tree))
     with no_garbage():
-        for part, sound in zip((policy, *policy.parts.values()), policy.rules.check(), strict=True):
-            failures = check_examples(part, sound)
+        for part, checked_part in zip((policy, *policy.parts.values()), policy.rules.check(), strict=True):
+            failures = check_examples(part, checked_part)
             problems += failures or _find_unused(part, supplied)
     return problems
 
 
 def _find_unused(policy: Policy, supplied: Collection[str]) -> list[Problem]:
     """Return a problem for each unused declaration in the folder's own files."""
-    # A subpolicy says itself if it does not use a definition that it shares.
+    # A definition that a subpolicy shares is judged in the check of that subpolicy.
     shared_places = {
         (definition.place.file, definition.place.line)
         for part in policy.parts.values()

@@ -1,7 +1,8 @@
 """Finds requests that two policies answer differently because of one change.
 
-The requests begin with the examples of the changed rules. One value after another is replaced by those that either
-version compares with, and by those next to them; then two values at a time.
+The search starts from *seeds*, which are mostly the examples of the changed rules. It replaces one value at a time,
+then two, by the constants in these rules and the amounts next to them. The clearest find is then made as small as
+possible.
 """
 
 import math
@@ -19,13 +20,13 @@ from podlaw.engine.policy import Policy
 from podlaw.engine.verdict import Request
 
 MAX_REQUESTS: Final = 1000
-"""The most requests of one type that are tried for one change."""
+"""The most requests that one round of the search tries."""
 MAX_ACTING: Final = 20
 """The most requests with an effect of a changed rule that are varied further."""
 MAX_TRANSPLANTED: Final = 100
 """The most requests for each way of rearranging the examples."""
 MAX_PREFERRED: Final = 300
-"""The most requests that are tried to find a better one."""
+"""How many more requests are tried after the first counter-example, to find a clearer one."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -143,7 +144,7 @@ class _Search:
         return diff if is_visible else None
 
     def _minimize(self, example: Counterexample) -> Counterexample:
-        """Return the smallest request with the same outcomes, for which no other rule finds anything."""
+        """Shrink the request while it keeps both outcomes and gets no new finding; then make its amounts realistic."""
         original = example.difference
 
         def still_differs(inputs: Any) -> bool:

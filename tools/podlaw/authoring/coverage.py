@@ -75,7 +75,7 @@ def coverage(policy: Policy, observer: Observer) -> Coverage:
 
 
 def _check_cases(tree: PolicyTree, observer: Observer) -> Iterator[tuple[bool, Uncovered]]:
-    """Yield each rule and case, and whether it was covered."""
+    """Yield for each rule and case whether it was covered, and what to report if it was not."""
     for rule_set in tree.own_rule_sets:
         for rule in tree.own_rules(rule_set):
             key = RuleKey(rule_set.name, rule.name, rule.place.line)
@@ -86,7 +86,7 @@ def _check_cases(tree: PolicyTree, observer: Observer) -> Iterator[tuple[bool, U
 
 
 def _check_comparisons(tree: PolicyTree, observer: Observer) -> Iterator[tuple[bool, Uncovered]]:
-    """Yield both outcomes of each comparison and test, and whether each outcome occurred."""
+    """Yield for both outcomes of each comparison and test whether it occurred, and what to report if it did not."""
     roots: list[Term] = []
     for minor in tree.policy.minors:
         lowered = lower_policy(tree, minor)

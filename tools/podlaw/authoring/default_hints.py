@@ -1,4 +1,8 @@
-"""Finds house defaults for which a cluster would store another object than the verdict has."""
+"""Finds house defaults that would work differently in a cluster than in podlaw's verdict.
+
+A *house default* is a house rule that sets a value. In a cluster, the mutating webhook applies it. That happens at one
+fixed point of admission, and the API server may call the webhook again with its own result.
+"""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -15,6 +19,7 @@ from podlaw.engine.syntax.rule_tree import Example
 from podlaw.engine.verdict import Request
 
 _BEFORE_WEBHOOKS: Final = "injection"
+"""The last stage that runs before mutating webhooks."""
 
 
 def default_hints(policy: Policy) -> Iterator[Problem]:
@@ -22,7 +27,7 @@ def default_hints(policy: Policy) -> Iterator[Problem]:
     tree = policy.rules.tree
     sources = list(enumerate(tree.sources(operation=policy.operations[0])))
     shipped = [(number, source) for number, source in sources if not tree.is_house(source.rule)]
-    # Webhooks run between these two rules.
+    # Webhooks run between two shipped rules: the last of that stage, and the first that reacts to their changes.
     first = max((number for number, source in shipped if source.stage == _BEFORE_WEBHOOKS), default=-1)
     last = next((number for number, source in shipped if MUTATIONS in words_in(source.rule.bindings)), len(sources))
 
@@ -38,6 +43,7 @@ def default_hints(policy: Policy) -> Iterator[Problem]:
 
 
 def _check_idempotence(policy: Policy, example: Example) -> Iterator[Problem]:
+    """Evaluate an example, then its result; yield a hint for each value that a house rule changes the second time."""
     inputs, _ = given_inputs(policy.rules.tree.fact_schema, example.given)
     with suppress(RequestError, UnsupportedRequest, EvaluationFault):  # the check of the examples reports these
         once = policy.evaluate(Request(inputs))

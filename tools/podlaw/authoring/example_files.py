@@ -1,4 +1,7 @@
-"""The further examples of the rules of ``NAME.yaml``, in ``NAME.examples.yaml``. No evaluation parses them."""
+"""Reads ``NAME.examples.yaml``, which has further examples for the rules in ``NAME.yaml``.
+
+Only the tools for authors parse these files; evaluating a request does not.
+"""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -24,7 +27,7 @@ class _Contents(NamedTuple):
 
 
 def all_examples(tree: PolicyTree, rule: Rule) -> tuple[Example, ...]:
-    """Return the examples in a rule, and then those beside its file, which get the same tables."""
+    """Return the examples in a rule, then those in its examples file. These get the tables of the first example."""
     examples = list(rule.examples)
     tables = rule.examples[0].tables if rule.examples else None
     for file in tree.example_files.get(stem_of(rule.place.file), ()):

@@ -42,12 +42,12 @@ class ExamplePolicies:
             return self._policy
 
         left_out = frozenset(id(source.rule) for source in without)
-        key = left_out, meaning(example.tables)
-        if key not in self._variants:
+        variant_key = left_out, meaning(example.tables)
+        if variant_key not in self._variants:
             tree = self._tree.with_rules(rule for rule in self._tree.rules() if id(rule) not in left_out)
             tree = _replace_tables(tree, example.tables)
-            self._variants[key] = policy_of(tree, self._policy.rules.observer)
-        return self._variants[key]
+            self._variants[variant_key] = policy_of(tree, self._policy.rules.observer)
+        return self._variants[variant_key]
 
 
 def _sets_value(source: Source) -> bool:

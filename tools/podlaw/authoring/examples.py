@@ -1,4 +1,9 @@
-"""Runs the examples of rules as tests and compares the results with what the examples expect."""
+"""Runs the examples of rules as tests and compares the results with what the examples expect.
+
+An example has its inputs under ``given``, and expectations such as ``denies`` or ``fills``. Two things in
+``facts.yaml`` keep it short. A *shorthand* is a name for a long path in the inputs. A *base* has the fields that an
+object starts with, such as the name of a container.
+"""
 
 import copy
 from collections import Counter, defaultdict
@@ -159,7 +164,7 @@ def examples_of(tree: PolicyTree, minor: str) -> Iterator[tuple[Source, Example]
 
 
 def needs_later_version(tree: PolicyTree, given: Keys, minor: str) -> bool:
-    """Whether an example or test gives a field that a minor version lacks, or may not be written for it."""
+    """Whether to skip an example or test on a minor version, usually because it gives a field that came later."""
     if tree.extends and minor in ADDED_BELOW:
         return True  # the folder may come from a release that did not have this version
 
@@ -203,7 +208,8 @@ def run_example(
     if problems_with_defaults:
         return problems
     if not tree.folders:
-        # Up to 0.3.0, examples always ran with the defaults. In a folder that it could load, that is still enough.
+        # Up to 0.3.0, examples always ran with the defaults. That must still pass in a folder which 0.3.0 could
+        # load: one that extends no other extension.
         return []
     hint = (
         "it passes with the values that other house rules set: give them in the example, or add `with defaults: true`"
@@ -344,7 +350,10 @@ class _Result:
             self.denials = self.warnings  # so that an example holds in both modes
 
     def check(self, word: str, wanted: Any) -> str:
-        """Return how the result differs from an expectation such as ``denies: [...]``, "" if it does not."""
+        """Return how the result differs from an expectation such as ``denies: [...]``, "" if it does not.
+
+        Each keyword has its own method below, such as ``_check_denies``.
+        """
         return str(getattr(self, f"_check_{word}")(wanted))
 
     def _check_denies(self, wanted: list[str]) -> str:

@@ -1,4 +1,8 @@
-"""Evaluates one expression, as a rule that runs after all others."""
+"""Evaluates one expression for ``podlaw rules try``.
+
+The engine runs only rules, so the expression is wrapped in one. That rule runs after all others, and hands the value
+back as a conclusion.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

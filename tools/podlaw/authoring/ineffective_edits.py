@@ -1,4 +1,9 @@
-"""Finds edits of the extended policy that do nothing, or not what their author expects."""
+"""Finds edits of the extended policy that do nothing, or not what their author expects.
+
+For example, an author copies a shipped file into their folder and deletes a rule from the copy. The rule stays in
+force, because the loader merges the copy into the shipped rule set. Below, ``copy`` is what the author wrote, and
+``merged`` is what the loader made of it.
+"""
 
 from collections.abc import Iterable, Iterator
 from pathlib import Path
@@ -89,6 +94,7 @@ def staying_rules(tree: PolicyTree, merged: RuleSet) -> list[str]:
 
 
 def _check_settings(copy: RuleSet, merged: RuleSet) -> Iterator[Problem]:
+    """Yield a hint for each setting that a copy tries to change: merging keeps those of the original."""
     for key, written, kept in (
         ("stop after", copy.stop_after, merged.stop_after),
         ("stop after", copy.ends_stage, merged.ends_stage),

@@ -1,4 +1,8 @@
-"""Finds the rules that can change the result of an example, so that unaffected examples are not run again."""
+"""Finds the rules that can change the result of an example, so that unaffected examples are not run again.
+
+A rule influences an example if it writes something that the example expects, or that the example's rule reads or
+writes; and so on for that rule. Rules are identified by their *number*: their position in the policy.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator
@@ -17,6 +21,7 @@ OF_ITS_RULE = ("denies", "warns", "silent", "refuses")
 """Expectations about the example's own rule alone; other rules can affect all other expectations."""
 
 Names = frozenset[tuple[str, str]]
+"""What rules read or write, such as ``("input", "pod")`` or ``("conclusions", "qosClass")``."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,6 +32,7 @@ class _Rule:
     digest: bytes
     touched: Names
     ranges: Names
+    """Pairs of ``since`` and ``until``."""
 
 
 class Influences:
@@ -52,27 +58,30 @@ class Influences:
         self._writers[ANY_FIELD] = set().union(*self._writers.values())
         self._numbers = {id(rule.source.rule): number for number, rule in enumerate(self._rules)}
 
-        # Caches: many examples ask for the same.
-        self._reached: dict[tuple[int, str, str, Names], frozenset[int]] = {}
-        self._states: dict[tuple[frozenset[int], str], bytes] = {}
+        # The results of `on` and `state`, which many examples have in common.
+        self._influence_cache: dict[tuple[int, str, str, Names], frozenset[int]] = {}
+        self._state_cache: dict[tuple[frozenset[int], str], bytes] = {}
 
     def on(self, source: Source, example: Example) -> frozenset[int]:
         """Return the numbers of the rules that can change the result of an example."""
         operation = example.on or next(iter(source.rule.on), self._tree.policy.operations[0])
         key = self._numbers[id(source.rule)], operation, example.question, frozenset(_list_expected_names(example))
-        if key not in self._reached:
-            self._reached[key] = self._follow_dependencies(*key)
-        return self._reached[key]
+        if key not in self._influence_cache:
+            self._influence_cache[key] = self._follow_dependencies(*key)
+        return self._influence_cache[key]
 
     def state(self, numbers: frozenset[int], minor: str) -> bytes:
-        """Return the digest of rules on a minor version; it is equal for versions with the same active ranges."""
+        """Return a digest of how some rules behave on a minor version.
+
+        Two versions get the same digest if no ``since`` or ``until`` in these rules tells them apart.
+        """
         key = numbers, minor
-        if key not in self._states:
+        if key not in self._state_cache:
             rules = [self._rules[number] for number in sorted(numbers)]
             ranges = sorted({bounds for rule in rules for bounds in rule.ranges})
             active = [covers(since, until, minor) for since, until in ranges]
-            self._states[key] = meaning(self._shared, [(rule.source.stage, rule.digest) for rule in rules], active)
-        return self._states[key]
+            self._state_cache[key] = meaning(self._shared, [(rule.source.stage, rule.digest) for rule in rules], active)
+        return self._state_cache[key]
 
     def only(self, numbers: Collection[int]) -> PolicyTree:
         """Return the policy with only the numbered rules."""

@@ -1,4 +1,8 @@
-"""Hints for house rules that judge a LimitRange or ResourceQuota itself."""
+"""Hints for house rules that judge a LimitRange or ResourceQuota itself.
+
+Such a rule belongs in the stage that validates these objects, which names them under ``of``. In another stage, it also
+rejects every Pod in the namespace of the offending object.
+"""
 
 from collections.abc import Collection, Iterator
 from typing import Final
@@ -14,13 +18,13 @@ _ABOUT_PODS_AND_CLAIMS: Final = frozenset(("pod", "oldPod", "persistentVolumeCla
 def limit_hints(policy: Policy) -> Iterator[Problem]:
     """Yield a hint for each such rule that rejects the wrong object, or reads a status in place of the spec."""
     tree = policy.rules.tree
-    sound = policy.rules.check()[0]
+    checked_policy = policy.rules.check()[0]
     for source in tree.sources():
         rule = source.rule
         # Without a loop, a rule is about the namespace: "it needs a quota" is meant to reject Pods.
         if not rule.bindings or not tree.adds_to_kubernetes(source.rule_set, rule):
             continue
-        reads, _ = sound.touched[sound.digests.of(rule)]
+        reads, _ = checked_policy.touched[checked_policy.digests.of(rule)]
         inputs = {name for kind, name in reads if kind == "input"}
         if not inputs.isdisjoint(_ABOUT_PODS_AND_CLAIMS):
             continue
@@ -40,8 +44,8 @@ def _check_stage(tree: PolicyTree, source: Source, inputs: Collection[str]) -> I
     if any(stage.of for stage in tree.policy.stages if stage.name == source.stage):
         return
 
-    validating = {stage.of: stage.name for stage in tree.policy.stages if stage.code and stage.of in inputs}
-    if len(validating) == 1:  # a rule that compares both kinds belongs in neither stage
-        judged, stage_name = validating.popitem()
+    stage_by_input = {stage.of: stage.name for stage in tree.policy.stages if stage.code and stage.of in inputs}
+    if len(stage_by_input) == 1:  # a rule that compares both kinds belongs in neither stage
+        judged, stage_name = stage_by_input.popitem()
         message = f"hint: if one of the {judged} breaks this rule, every new Pod and claim beside it is rejected"
         yield source.rule.place.problem(message, f"to reject only that object, write `stage: {stage_name}`")

@@ -8,7 +8,7 @@ from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.rule_tree import Rule
 
 _SILENT_PARTS: Final = ("fixes", "diagnosis")
-"""The subpolicies of whose verdicts podlaw reads only the conclusions."""
+"""The subpolicies whose findings are never shown: podlaw reads only their conclusions."""
 
 
 def unreported_rules(tree: PolicyTree) -> Iterator[Problem]:

@@ -1,4 +1,8 @@
-"""Mutants of a policy: copies of the rules with one change each. Good tests detect every mutant."""
+"""Mutants of a policy: copies of the rules with one change each. Good tests detect every mutant.
+
+A :class:`Variation` is one changed piece, such as a rule with ``>=`` in place of ``>``. A :class:`Mutant` is that piece
+put back into its rule set, with the rules and Kubernetes versions that it can affect.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping
@@ -38,6 +42,7 @@ SHARED = "what rules share"
 """The subject of a change at the top of a rule set, which affects several rules."""
 
 Ranged = TypeVar("Ranged", Rule, Case[Tree], Definition)
+"""Something with a range of Kubernetes versions: ``since`` and ``until``."""
 RuleName = tuple[str, str]
 """A rule: its rule set and its name."""
 
@@ -104,10 +109,10 @@ def refused(mutant: Mutant, whole: PolicyTree) -> bool:
     if mutant.part:
         tree = tree.parts[mutant.part]
     try:
-        reaches = [lower_policy(tree, minor).reach for minor in tree.policy.minors]
+        unreachable_by_minor = [lower_policy(tree, minor).reach for minor in tree.policy.minors]
     except PolicyError:
         return True
-    return not mutant.part and bool(reachability.in_every(reaches))
+    return not mutant.part and bool(reachability.in_every(unreachable_by_minor))
 
 
 class _Edit(NamedTuple):
@@ -288,7 +293,10 @@ def _move_bound(item: Ranged, bound: str, new_bound: str) -> Ranged:
 
 
 def neighbours(tree: PolicyTree) -> Neighbours:
-    """Return, for each amount that is read, similar ones declared next to it, such as requests for limits."""
+    """Return what a mutant may read in place of each amount, such as ``requests`` for ``limits``.
+
+    These are the fields or definitions of the same type that are declared directly before and after it.
+    """
     alternatives: dict[tuple[Place, str], tuple[str, ...]] = {}
     for minor in tree.policy.minors:
         lowered = lower_policy(tree, minor)

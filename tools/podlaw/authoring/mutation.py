@@ -18,7 +18,7 @@ from podlaw.engine.syntax.rule_tree import Example, Source
 
 
 def _select_examples(mutant: Mutant, tree: PolicyTree, minor: str) -> list[tuple[Source, Example]]:
-    """Return the examples of the changed rules. If one leaves a note, which any rule may read, the others follow."""
+    """Return the examples of the changed rules; then all others if one leaves a note, which any rule may read."""
     affected = []
     others = []
     for source, example in examples_of(tree, minor):

@@ -1,6 +1,13 @@
-"""Records what rules do: which cases apply, and how comparisons turn out.
+"""Records what rules do, for coverage and mutation testing: which cases apply, and how comparisons turn out.
 
-A policy with an observer runs more functions before each pass: plain loops over facts. They do not affect results.
+The compiled rules stay as they are. For each rule, a second function is generated that only reports. It runs before the
+rule's *pass* (a group of rules that run together), and looks roughly like this::
+
+    for container in pod.containers:
+        watch.row(rule)
+        if watch.held(site, container.name == "app"):
+            watch.case(rule, 1)
+            continue
 """
 
 from collections import Counter
@@ -145,7 +152,7 @@ class ObservedCode(Code):
     def joined(
         self, slot: str, source: Term, where: Term | None, later: frozenset[str] = frozenset()
     ) -> tuple[str, Term | None]:
-        """Return a loop's source and its whole condition."""
+        """Return a loop's source and its whole condition; an index lookup would hide a comparison from the observer."""
         del slot, later
         return self.of(source), where
 
@@ -174,21 +181,21 @@ class ObservingWriter(FunctionWriter):
                 line(depth, f"if not {self.code.of(binding.where)}: continue")
         line(depth, f"{OBSERVER}.row({key})")
 
-        known: set[str] = set()
+        written_lets: set[str] = set()
         for case in rule.cases:
-            self.bind(rule, case.when, known, depth)
+            self.bind(rule, case.when, written_lets, depth)
             condition = "True" if case.when is None else self.code.of(case.when)
             line(depth, f"if {condition}:")
             line(depth + 1, f"{OBSERVER}.case({key}, {case.number})")
             # The values of the effect are computed too, because they can contain comparisons.
             effect_only = replace(case, explain=(), when=None)
-            self.bind(rule, effect_only, set(known), depth + 1)
+            self.bind(rule, effect_only, set(written_lets), depth + 1)
             line(depth + 1, self.needs(effect_only))
             line(depth + 1, "continue")
         return name
 
     def bind(self, rule: CheckedRule, part: object, known: set[str], depth: int) -> None:
-        """Write the named values that a part of a rule needs and that are not yet written."""
+        """Write the ``let`` values that a part of a rule needs. ``known`` has those already written, and is updated."""
         for let in used_lets(expressions(part, Term), rule.lets):
             if let.slot not in known:
                 known.add(let.slot)

@@ -1,4 +1,7 @@
-"""Gives a generated request amounts that people would write."""
+"""Gives a generated request amounts that people would write.
+
+A counter-example may request 1 byte of memory with a limit of 2. If 100Mi and 200Mi show the same, these are used.
+"""
 
 from collections.abc import Callable, Iterator, Mapping
 from typing import Final
@@ -10,7 +13,8 @@ from podlaw.engine.verdict import Request
 _USUAL: Final = {"bytes": ("16Mi", "256Mi", "1Gi", "8Gi", "1Ti"), "cpus": ("10m", "100m", "1", "4", "256")}
 """By unit: the smallest realistic amount, some typical ones, and the largest."""
 _SCALES: Final = {"bytes": ((100, "Mi"), (1000, "Mi"), (100_000, "Mi")), "cpus": ((100_000, "m"),)}
-_SMALL: Final = parse("999")
+"""By unit: the ways to enlarge a small amount. ``(100, "Mi")`` turns 2 into 200Mi."""
+_LARGEST_TO_SCALE: Final = parse("999")
 
 
 def realistic(request: Request, unit_of: Mapping[str, str], holds: Callable[[Request], bool]) -> Request:
@@ -36,8 +40,13 @@ def _find_unrealistic(request: Request, resources: set[str], unit: str) -> list[
 
 
 def _scale_up(request: Request, resources: set[str], unit: str) -> Iterator[Request]:
-    """Yield the request with all small amounts multiplied alike, which keeps their ratios."""
-    small = {steps: amount for steps, amount in _find_amounts(request, resources).items() if amount <= _SMALL}
+    """Yield the request with all small amounts multiplied alike, which keeps their ratios.
+
+    A scale is used only if it gives whole numbers, and leaves fewer unrealistic amounts.
+    """
+    small = {
+        steps: amount for steps, amount in _find_amounts(request, resources).items() if amount <= _LARGEST_TO_SCALE
+    }
     for factor, suffix in _SCALES[unit]:
         numbers = {steps: amount.exact * factor for steps, amount in small.items()}
         if all(number == int(number) for number in numbers.values()):

@@ -18,8 +18,9 @@ def reduced(
 ) -> Any:
     """Return the smallest value found for which a condition holds; it must hold for ``value``.
 
-    Keys and elements are dropped, the largest first; texts are shortened, unless they should stay readable. ``twins``
-    pairs keys with similar contents: if a change fails for one of them alone, it is tried on both at once.
+    Keys and elements are dropped, the outermost first. With ``shortens_texts``, texts are shortened too. ``twins``
+    pairs top-level keys with similar contents, such as ``{"pod": "oldPod"}``: if a change under the first breaks the
+    condition, it is tried under both at once.
     """
     reducer = _Reducer(condition, twins or {}, shortens_texts)
     for _ in range(MAX_ROUNDS):
@@ -47,6 +48,7 @@ class _Reducer:
             keys = list(reversed(range(len(part))))  # from the end, so that the indices of the others stay
         else:
             return root
+
         for key in keys:
             place = (*path, key)
             smaller = self._try_change(root, place, _DROPPED)

@@ -1,4 +1,4 @@
-"""Finds house rules that read the status of an object when it is created, and so has none."""
+"""Finds house rules that run on creation and read the object's status, which is still empty then."""
 
 from collections.abc import Iterator
 
@@ -11,7 +11,7 @@ from podlaw.engine.syntax.rule_tree import Definition, Rule
 
 
 def status_hints(tree: PolicyTree) -> Iterator[Problem]:
-    """Yield a hint for each such place, unless the rule tests whether the field is empty."""
+    """Yield a hint for each read of a status field, unless the rule also tests it, as with ``is empty``."""
     if not tree.extends:
         return
     status_fields = _find_status_fields(tree.fact_schema)
@@ -39,7 +39,7 @@ def _find_status_fields(schema: FactSchema) -> dict[str, Field]:
 
 
 def _check_rule(rule: Rule, definitions: dict[str, Definition], status_fields: dict[str, Field]) -> Iterator[Problem]:
-    """Yield the hints about a rule, and about those of the definitions that it uses."""
+    """Yield the hints about a rule, including any of the ``definitions`` that it uses."""
     words = reached(words_in(rule), lambda name: words_in(definitions[name]) if name in definitions else ())
     used_definitions = [definitions[name] for name in words & definitions.keys()]
     nodes = [node for expression in trees((rule, *used_definitions)) for node in expression.walk()]

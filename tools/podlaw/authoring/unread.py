@@ -9,24 +9,27 @@ from podlaw.engine.syntax.yaml_nodes import Mapping
 
 def hint(fact_schema: FactSchema, given: Mapping) -> str:
     """Return a hint about the first field that no rule can read, "" if there is none."""
-    path = next(_unread(fact_schema, given), "")
+    path = next(_find_unread_paths(fact_schema, given), "")
     return f"no rule reads `{path}`: objects are written as in Kubernetes, with `metadata` and `spec`" if path else ""
 
 
-def _unread(fact_schema: FactSchema, given: Mapping) -> Iterator[str]:
+def _find_unread_paths(fact_schema: FactSchema, given: Mapping) -> Iterator[str]:
+    """Yield paths such as ``pod.containers``. Only the keys directly under each entry of ``given`` are checked."""
     for key, node in given.entries:
         name, *steps = fact_schema.shorthands.get(key.value) or key.value.split(".")
-        for inner in node.keys() if isinstance(node, Mapping) else ():
-            if name in fact_schema.inputs and not _is_read(fact_schema, fact_schema.inputs[name].type, (*steps, inner)):
-                yield ".".join((name, *steps, inner))
+        for child in node.keys() if isinstance(node, Mapping) else ():
+            if name in fact_schema.inputs and not _is_read(fact_schema, fact_schema.inputs[name].type, (*steps, child)):
+                yield ".".join((name, *steps, child))
 
 
 def _is_read(fact_schema: FactSchema, type_: Type, path: tuple[str, ...]) -> bool:
-    """Whether a field is at a path within a value of a type, or below or above it."""
+    """Whether a path within a value of this type leads to a declared field, towards one, or into one."""
     if path and type_.of is not None:
-        return _is_read(fact_schema, type_.of, path[1:])
+        return _is_read(fact_schema, type_.of, path[1:])  # skip the index into a list
     if not path or not type_.kind:
         return True
+
+    # One path must start with the other. A field that is read as `names` sees only keys, so it does not count.
     return any(
         field.path[: len(path)] == path[: len(field.path)]
         and _is_read(fact_schema, field.type, path[len(field.path) :])

@@ -47,7 +47,7 @@ def _has_public_stage(tree: PolicyTree) -> bool:
 
 
 def public_kinds(tree: PolicyTree) -> list[str]:
-    """Return the kinds that public words lead to, in the order of ``facts.yaml``."""
+    """Return the kinds of facts that rules can reach through public words, in the order of ``facts.yaml``."""
     schema = tree.fact_schema
     roots = _find_kinds([*schema.inputs.values(), *schema.notes.values(), *schema.conclusions.values()])
     for definition in _list_public_definitions(tree):

@@ -28,7 +28,7 @@ class Search:
 
 
 def search(tree: PolicyTree, text: str) -> Search:
-    """Return the words that have all parts of a text in their name, place in the object or meaning, in any case."""
+    """Return the words whose name or description contains every term of a text, ignoring case."""
     terms = text.casefold().split()
     words_by_policy = _collect_public_words(tree)
 
@@ -70,7 +70,7 @@ def _collect_public_words(tree: PolicyTree) -> dict[str, list[Word]]:
 
 
 def _list_words(tree: PolicyTree) -> Iterator[Word]:
-    """Yield each word once; one that follows a fact has its kind in its name, such as ``Container.limits``."""
+    """Yield each word once. A member of a kind is named with that kind, such as ``Container.limits``."""
     vocabulary = Vocabulary(tree)
     kinds = public_kinds(tree)
     member_places = set()

@@ -1,4 +1,8 @@
-"""Finds where a cursor is in the YAML of a rule file, which need not be valid yet."""
+"""Finds where a cursor is in the YAML of a rule file, which need not be valid yet.
+
+A marker is put at the cursor, the text is repaired until it parses, and the marker is looked up in the result. In the
+``when`` of a rule, for example, the steps are ``("rules", None, "when")``.
+"""
 
 import re
 from collections.abc import Iterator

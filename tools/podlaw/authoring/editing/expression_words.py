@@ -22,7 +22,7 @@ from podlaw.engine.syntax.tokens import TOKENS
 from podlaw.engine.syntax.yaml_nodes import Mapping, Text
 
 _QUANTIFIERS: Final = ("any", "every", "no", "first", "last")
-_OPENINGS: Final = (
+_VALUE_STARTS: Final = (
     *("not", "if", "true", "false", "absent", "message", "keys of", *_QUANTIFIERS),
     *(f"{word} of" for word in ("sum", "max", "min", "list", "count", "map")),
 )
@@ -31,14 +31,14 @@ _CONTINUATIONS: Final = (
     *("and", "or", "otherwise", "in", "not in", "then", "else", "for", "where", "div", "mod"),
     *(f"is {word}" for word in _TESTS),
 )
-_OPERATORS: Final = frozenset(" ".join((*_OPENINGS, *_CONTINUATIONS)).split()) - {*_TESTS, "true", "false"}
-_AFTER_SOURCE: Final = ("where", "for", "with", "then", "else", "and", "or", "=", "!=", "<", "<=", ">", ">=")
+_OPERATORS: Final = frozenset(" ".join((*_VALUE_STARTS, *_CONTINUATIONS)).split()) - {*_TESTS, "true", "false"}
+_VALUE_TERMINATORS: Final = ("where", "for", "with", "then", "else", "and", "or", "=", "!=", "<", "<=", ">", ">=")
 _TOKEN: Final = re.compile(rf"""{TOKENS.pattern} | ["'].*""", re.VERBOSE | re.DOTALL)
 """A token, or a text that is not closed."""
 _BRACES_WITH_CURSOR: Final = re.compile(rf"\{{([^{{}}]*{MARK}[^{{}}]*)")
 _QUOTES: Final = ('"', "'")
 _COMMA: Final = ","
-_NOTHING: Final = Tree("absent", "absent", (), NOWHERE)
+_PLACEHOLDER_TREE: Final = Tree("absent", "absent", (), NOWHERE)
 
 
 class ExpressionWords:
@@ -97,7 +97,7 @@ class ExpressionWords:
 
     def _suggest_operands(self, *, is_called: bool) -> list[Word]:
         """Return what a value can begin with. Before a bracket, that may be a kind, but not a variable."""
-        keywords = _make_keywords(_OPENINGS)
+        keywords = _make_keywords(_VALUE_STARTS)
         if is_called:
             return [*keywords, *self._vocabulary.kinds(), *self._vocabulary.names()]
         return [*keywords, *self._vocabulary.names(), *self._variables.values()]
@@ -131,7 +131,7 @@ class ExpressionWords:
         return self._sets.resources.names
 
     def _suggest_list_elements(self, before: list[str], inside: list[str]) -> Iterable[str]:
-        """Guess the set of a list: from the value before ``in``, from its first elements, or from its loop's name."""
+        """Guess which texts belong in a list: from the value before ``in``, its first elements, or its loop's name."""
         if _ends_with(before, "in"):
             left_side = before[:-2] if _ends_with(before, "not", "in") else before[:-1]
             if texts := self._find_possible_texts(left_side):
@@ -161,7 +161,7 @@ class ExpressionWords:
         for name, written_type in _list_entries(definition, "given"):
             is_optional = written_type.startswith("optional ")
             type_ = types.named(written_type.removeprefix("optional "), self._vocabulary.schema.kinds)
-            term = Term("variable", type_, is_optional, _NOTHING) if type_ else None
+            term = Term("variable", type_, is_optional, _PLACEHOLDER_TREE) if type_ else None
             self._declare(name.value, term, name.place)
 
     def _declare_rule_variables(self, cursor: Cursor) -> None:
@@ -282,7 +282,7 @@ def _take_first_value(tokens: list[str]) -> list[str]:
             continue
 
         value = tokens[:index]
-        is_keyword = token in _AFTER_SOURCE and not _ends_with(value, ".")  # after a dot, it is a field
+        is_keyword = token in _VALUE_TERMINATORS and not _ends_with(value, ".")  # after a dot, it is a field
         is_separator = token == _COMMA and tokens[0] != "keys"  # `keys of a, b` is one value
         if depth < 0 or is_keyword or is_separator:
             return value

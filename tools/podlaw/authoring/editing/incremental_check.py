@@ -37,10 +37,10 @@ class _Result:
 
 
 class IncrementalCheck:
-    """Remembers which rule sets are sound.
+    """Remembers which rule sets are *sound*, that is, had no problems, and skips them while they stay the same.
 
-    The cache of ``podlaw rules check`` does so by digests, and computing those of all rules takes longer than this
-    whole check. Rules of the shipped policy are left out: a folder cannot change what their words mean.
+    It compares parsed rule sets. ``podlaw rules check`` compares digests, but computing those of all rules takes longer
+    than this whole check. Shipped rules are left out: a folder cannot change what their words mean.
     """
 
     def __init__(self) -> None:
@@ -139,13 +139,13 @@ def _check_rule_set(part: PolicyTree, rule_set: RuleSet, all_definitions: Defini
 
     problems: list[Problem] = []
     hints: set[Problem] = set()
-    reaches = []
+    unreachable_by_minor = []
     for minor in distinct(part.policy.minors, (*rules, *cases, *definitions)):
         try:
             lowered = lower_policy(reduced_policy, minor, definitions=definition_names)
         except PolicyError as error:
             problems += error.problems
         else:
-            reaches.append(lowered.reach)
+            unreachable_by_minor.append(lowered.reach)
             hints.update(hints_in(lowered))
-    return _Result(rule_set, meanings, problems or reachability.in_every(reaches), hints)
+    return _Result(rule_set, meanings, problems or reachability.in_every(unreachable_by_minor), hints)

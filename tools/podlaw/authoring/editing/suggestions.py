@@ -42,7 +42,7 @@ def suggestions(folder: OpenFolder, file: str, lines: list[str], line: int, colu
 def word_at(folder: OpenFolder, file: str, lines: list[str], line: int, column: int) -> list[Suggestion]:
     """Return the word that is at a place; none if nothing is known about it.
 
-    That can be an internal word of another folder, which a rule may have used since a release.
+    Unlike completion, this also finds the internal words of other folders, which an older rule may still use.
     """
     candidates = _find_candidates(folder, file, lines, line, column)
     return [
@@ -64,7 +64,11 @@ def _find_candidates(folder: OpenFolder, file: str, lines: list[str], line: int,
 
 
 def _apply_shadowing(words: Iterable[Word]) -> Iterable[Word]:
-    """Keep one word for each name. A folder's word that the loader has qualified hides the extended policy's."""
+    """Keep one word for each name.
+
+    If a folder declares a name that the extended policy has too, the loader *qualifies* the folder's name to keep them
+    apart. That word wins, and is offered under the name that its author wrote.
+    """
     by_name = {word.name: word for word in words}
     for name in list(by_name):
         written_name = unqualified(name)

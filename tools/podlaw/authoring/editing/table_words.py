@@ -1,4 +1,8 @@
-"""The words that fit within the rows of a table: its columns, and the members of the sets that rules use it for."""
+"""The words that fit within the rows of a table: its columns, keys and values.
+
+Keys and values follow from how rules use the table. If one looks up a row by a QoS class, for example, the QoS classes
+are offered as keys.
+"""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -13,12 +17,12 @@ from podlaw.engine.syntax.tables import Table
 from podlaw.engine.syntax.types import QUANTITIES
 from podlaw.engine.values.own_names import resolved
 
-_TABLES = "tables", "example tables"
+_TABLE_SECTIONS = "tables", "example tables"
 
 
 def table_words(vocabulary: Vocabulary, cursor: Cursor) -> Iterator[Word]:
     """Yield the words for a cursor; none if it is not in the contents of a table."""
-    start = next((index for index, step in enumerate(cursor.steps) if step in _TABLES), len(cursor.steps))
+    start = next((index for index, step in enumerate(cursor.steps) if step in _TABLE_SECTIONS), len(cursor.steps))
     match cursor.steps[start + 1 :]:
         case (str(name), "rows" | "otherwise" as section, *rest):
             table = vocabulary.checker.tables.get(resolved(name, vocabulary.checker.tables))

@@ -74,11 +74,14 @@ class Cells(NamedTuple):
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Value:
-    """What is known about a value, or about the elements of a list or map. Each use of a variable has the same one."""
+    """What is known about a value, or about the elements of a list or map.
+
+    Instances are compared by identity, and all uses of a variable share one.
+    """
 
     texts: tuple[WrittenText, ...] = ()
     member: ValueSet | None = None
-    """The set that a text is a member of."""
+    """The set that this text is declared to belong to, such as the QoS classes."""
     is_choice: bool = False
     """Whether it can only be one of the texts in a list or an ``if``."""
     parts: tuple["Value", ...] = ()
@@ -128,6 +131,7 @@ class Uses:
 
 
 Known = Mapping[str, Value]
+"""The values of the variables in scope, by *slot*: the unique name that the checker gives each variable."""
 
 
 class Flow(TermWalker[Value]):
@@ -316,7 +320,7 @@ class Flow(TermWalker[Value]):
             return Value(amounts=_parse_amounts(arguments[0].all_texts()))
 
         unit_rule = FUNCTIONS[function].counts
-        if unit_rule == "both":
+        if unit_rule == "both":  # both arguments and the result have one unit
             self.uses.same_unit.append((arguments[0], arguments[1]))
             return _merge(arguments)
         if unit_rule == "same" or function in _SAME_TEXTS:
@@ -370,6 +374,7 @@ def _merge(values: list[Value]) -> Value:
 
 
 def _mark_as_fallback(value: Value) -> Value:
+    """Return a literal text as a fallback, and any other value as it is."""
     if not value.texts or value.cells:
         return value
     return replace(value, texts=tuple(replace(written, is_fallback=True) for written in value.texts))

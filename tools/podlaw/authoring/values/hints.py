@@ -1,4 +1,8 @@
-"""Hints about written values that cannot be meant: unknown resources and members of sets, amounts in a wrong unit."""
+"""Hints about values that are probably mistakes, such as the resource "memroy", or 512m of memory.
+
+:mod:`flow` finds out how a rule uses each written text and amount, and this module judges these uses. A *set* lists the
+texts that are valid somewhere, such as the QoS classes. *Lowered* rules are type-checked for one minor version.
+"""
 
 import re
 from collections.abc import Collection, Iterator
@@ -128,7 +132,7 @@ def _list_expectations(uses: Uses, sets: ValueSets, tree: PolicyTree) -> Iterato
 
 
 def _check_choices(uses: Uses) -> Iterator[Problem]:
-    """Yield a hint for a text that is nearly, but never, equal to what a list or an `if` of the author gives."""
+    """Yield a hint for a misspelt text in a comparison, such as ``tier = "glod"`` in a loop over gold and silver."""
     for choice, other in _in_both_directions(uses.compared):
         if not choice.is_choice or any(source.is_choice for source in other.sources()):
             continue

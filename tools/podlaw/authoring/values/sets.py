@@ -1,4 +1,8 @@
-"""The sets that a text can belong to: the resources, the ``sets`` of ``facts.yaml``, and the ``words`` of a fact."""
+"""The sets of valid texts, for hints and completion.
+
+They have three sources in ``facts.yaml``: the resources, the entries under ``sets``, and the ``words`` with which a
+fact lists its possible values. Members can be patterns: ``*/*`` stands for any extended resource.
+"""
 
 from fnmatch import fnmatchcase
 
@@ -22,7 +26,7 @@ class ValueSets:
         return [*self._schema.sets, self.resources]
 
     def are_resources(self, values: ValueSet) -> bool:
-        """Whether a set is a part of the resources, such as those of a container."""
+        """Whether all members of a set are resources, such as those that a container can request."""
         return all(self.has(self.resources, member) for member in values.members)
 
     def of_objects(self) -> list[str]:
@@ -53,7 +57,7 @@ class ValueSets:
         return ValueSet(f"a value of `{name}`", members)
 
     def has(self, values: ValueSet, text: str) -> bool:
-        """Whether a set has a text. The empty one stands for none, and belongs to all."""
+        """Whether a set contains a text. The empty text means "no value", and belongs to every set."""
         if not text or any(fnmatchcase(text, member) for member in values.members):
             return True
         if values is not self.resources:
