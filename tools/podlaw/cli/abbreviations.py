@@ -14,7 +14,7 @@ FORMER_NAMES: Final = {
     "record": "record",
     "answer": "conform",
 }
-"""The commands that were directly under ``podlaw``, by module."""
+"""By module, the name that a command had directly under ``podlaw`` before it moved into ``rules`` or ``cases``."""
 
 _RELEASED_IN_0_1: Final = {
     "evaluate": (

@@ -177,6 +177,7 @@ def _add_commands(parent: _Parser, modules: Sequence[str], only: Container[str] 
 
 
 def _add_command(commands: _Commands, module: str, name: str, only: Container[str] | None, *, is_offered: bool) -> None:
+    """Add a command or group under one name. Unless it ``is_offered``, shell completion leaves that name out."""
     command = declared(module)
     offered: dict[str, Any] = {"help": command.help} if is_offered else {}  # completion offers what has a help
     subparser = commands.add_parser(name, formatter_class=argparse.RawDescriptionHelpFormatter, **offered)

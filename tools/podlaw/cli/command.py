@@ -1,7 +1,7 @@
 """How a command is declared.
 
 ``commands/NAME.py`` has its ``run``, and ``commands/NAME_arguments.py`` its ``COMMAND``. They are two files so that
-help and completion load neither the code of a command nor an extra.
+help and completion load neither the code of a command nor an optional dependency.
 """
 
 import argparse

@@ -23,12 +23,13 @@ _TITLES: Final = {
 
 
 def html(tally: Tally, units: Units, sides: int) -> str:
-    """Return the page about a tally."""
+    """Return the page about a tally, the counted facts of an audit. ``sides`` is 2 for a comparison, else 1."""
     totals = [*requests(tally, units, sides), *classes(tally)]
     return page("podlaw audit", map(printable, totals), _tables(tally, sides))
 
 
 def _tables(tally: Tally, sides: int) -> Iterator[Table]:
+    """Yield a table for each group of findings, then one for each other kind of fact that occurs."""
     for kind, title, findings in groups(tally, sides):
         if findings:
             rows = [(f"{finding.count:,}", finding.workload, finding.reason, finding.rule) for finding in findings]

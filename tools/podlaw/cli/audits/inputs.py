@@ -1,4 +1,8 @@
-"""Finds what ``podlaw audit`` reads; what comes from a cluster or standard input becomes a file first."""
+"""Finds what ``podlaw audit`` reads; what comes from a cluster or standard input becomes a file first.
+
+Each file belongs to a cluster. Its name is the context for a live cluster, the unit (such as a chart) for a repository,
+and "" for plain files. Throughout, ``folder`` is the temporary folder for new files.
+"""
 
 import argparse
 import shutil
@@ -45,7 +49,7 @@ class Inputs:
     gaps: dict[tuple[str, str, str], str] = field(default_factory=dict)
     """Why objects cannot be read, by cluster, kind and namespace."""
     unanswered: list[tuple[str, ...]] = field(default_factory=list)
-    """The facts about the parts of a repository that are in none of the files."""
+    """Facts for the tally about what is in none of the files, such as ``("unchecked", "Node a", reason)``."""
     kubelet_configs: dict[Node, Any] = field(default_factory=dict)
 
 
@@ -76,7 +80,7 @@ def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
 
 
 def _find_plain_files(names: Sequence[str], repository_paths: Sequence[str], folder: Path, aside: Reader) -> list[str]:
-    """Return the files of ``-f`` that are audited as they are, each of them once."""
+    """Return the files of ``-f`` that are audited as they are, each once. ``aside`` records those left out."""
     files: dict[Path, str] = {}
     for name in names:
         path = Path(name)
@@ -91,6 +95,7 @@ def _find_plain_files(names: Sequence[str], repository_paths: Sequence[str], fol
             if not path.is_dir():
                 label = STANDARD_INPUT if name == "-" else name
                 _check_has_objects(file, label, is_alone=len(names) == 1)
+            # A file that the user named is never set aside.
             if file == name or not set_aside(Path(file), aside):
                 files.setdefault(Path(file).resolve(), file)
     return list(files.values())
@@ -126,7 +131,7 @@ def _decode_small_file(file: str) -> list[Any] | None:
 
 
 def _expand_names(names: Iterable[str], folder: Path) -> Iterator[str]:
-    """Yield the named files, and those in named folders; what can be read only once becomes a file."""
+    """Yield the named files, and those in named folders; standard input and pipes are copied to files."""
     for name in names:
         path = Path(name)
         if name == "-":

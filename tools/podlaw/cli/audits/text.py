@@ -1,4 +1,9 @@
-"""What ``podlaw audit`` prints: a summary that fits a screen."""
+"""What ``podlaw audit`` prints: a summary that fits a screen.
+
+A *tally* counts facts. Each is a tuple that starts with its kind, such as ``("unchecked", workload, reason)``;
+``FIELDS`` in :mod:`podlaw.fleet.summary` lists them all. ``sides`` is 2 if the audit compares an old and a new setup,
+else 1. A *sign* is the symbol before a heading, such as a tick.
+"""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
@@ -15,7 +20,7 @@ _MAX_LISTED: Final = 5
 _THOUSAND: Final = 1000
 _TWO_DIGITS: Final = 10
 
-_HOUSE: Final = "house warning"
+_HOUSE_WARNING: Final = "house warning"
 _TITLES_FOR_ONE_SIDE: Final = {"refused": "would be rejected if {they_were} created again"}
 _TITLES_FOR_TWO_SIDES: Final = {
     "refused": "that {are} admitted now would be rejected",
@@ -37,7 +42,7 @@ def summary(tally: Tally, style: Style, units: Units, sides: int) -> Iterator[st
     """Yield the lines about a tally of one side, or of two that are compared."""
     for kind, title, group in groups(tally, sides):
         if group:
-            sign = "warning" if kind in ("changed", "warned", _HOUSE) else kind
+            sign = "warning" if kind in ("changed", "warned", _HOUSE_WARNING) else kind
             yield style.heading(sign, title)
             yield from _group_lines(group, style, _MAX_REJECTIONS if kind == "refused" else _MAX_LISTED)
         elif kind == "refused" and not number(tally, "warned"):
@@ -66,7 +71,7 @@ def _no_rejection_heading(tally: Tally, title: str, style: Style) -> str:
 
 def _remark_lines(tally: Tally, style: Style) -> Iterator[str]:
     """Yield a count and an example for errors, for unchecked objects and for warnings."""
-    house_warnings = facts(tally, _HOUSE) + facts(tally, f"also {_HOUSE}")
+    house_warnings = facts(tally, _HOUSE_WARNING) + facts(tally, f"also {_HOUSE_WARNING}")
     already_shown = {(workload, reason) for _, workload, _, reason, *_ in house_warnings}
 
     for kind, (sign, noun, words) in _REMARKS.items():
@@ -86,10 +91,10 @@ def groups(tally: Tally, sides: int) -> Iterator[tuple[str, str, list[Finding]]]
         group = findings(tally, kind)
         yield kind, _group_title(group, predicate), group
 
-    if on_trial := findings(tally, _HOUSE):
+    if on_trial := findings(tally, _HOUSE_WARNING):
         count = pod_count(on_trial)
         subject = "1 Pod or claim gets" if count == 1 else f"{count:,} Pods and claims get"
-        yield _HOUSE, f"{subject} warnings of house rules, such as those on trial", on_trial
+        yield _HOUSE_WARNING, f"{subject} warnings of house rules, such as those on trial", on_trial
 
     if warned := findings(tally, "warned"):
         noun = "new warning" if sides > 1 else "warning"
@@ -179,7 +184,7 @@ def _format_change(resource: str, amount: int, units: Units) -> str:
 
 
 def _format_amount(resource: str, thousandths: int, units: Units) -> str:
-    """Return a rounded amount with at least two digits."""
+    """Round an amount for the screen, as in 250m, 2.5 or 1,200. Bytes get a suffix."""
     amount = thousandths / _THOUSAND
     if 0 < amount < 1:
         return f"{thousandths}m"

@@ -100,7 +100,7 @@ def export_units(documents: Documents, folder: Path) -> Iterator[tuple[str, str]
 
 
 def _objects_to_export(unit: Documents) -> Iterator[Any]:
-    """Yield what surrounds the workloads of a unit, including what other units share, and then the workloads."""
+    """Yield the Namespaces, classes and limits of a unit, including shared ones, and then its workloads."""
     state = unit.state
     for (kind, _), value in state.surroundings.items():
         yield {**value, "kind": kind}

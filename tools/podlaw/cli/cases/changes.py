@@ -24,13 +24,16 @@ _CHANGE_LABELS: Final = {
     "accepted": "admitted, other details",
     "node": "answered differently on the node",
 }
-"""What the kinds of changes are called, in the order in which they are shown."""
+"""What the kinds of changes are called, in the order in which they are shown.
+
+"refused" and "admitted" mean that the outcome has flipped; "rejected" and "accepted" mean that it has not.
+"""
 
 _EXPLAINED: Final = (
     *("admission.allowed", "admission.stage", "admission.errors", "admission.annotation", "warnings"),
     *VALIDATIONS,
 )
-"""The places of differences that findings and other values explain."""
+"""Paths in an answer whose differences only repeat what the changed findings and other values show."""
 
 _MAX_VALUE_LENGTH: Final = 400
 
@@ -141,7 +144,7 @@ def _changed_findings(before: Mapping[str, Any], now: Mapping[str, Any]) -> Iter
 
 
 def _statements(answers: Mapping[str, Any]) -> Iterator[Statement]:
-    """Yield the findings of a recorded answer, which has no rules."""
+    """Yield the findings of an answer. A recorded one has only their texts, not the rules behind them."""
     yield from rejections((text, None) for text in _error_texts(answers))
     yield from (Statement("warning", text, text) for text in answers.get("warnings", ()))
 

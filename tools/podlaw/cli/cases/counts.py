@@ -1,4 +1,7 @@
-"""Counts the results of a replay by tag and by facet."""
+"""Counts the results of a replay by tag and by facet.
+
+A *tag* names a feature that a case exercises. A *facet* is one part of its answer, such as ``qosClass``.
+"""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -8,7 +11,10 @@ from podlaw.conformance.tags import facets_showing
 
 
 def by_tag(outcomes: list[CaseResult]) -> Iterator[str]:
-    """Yield a line for each tag whose facets were compared. Only these decide, so an expected failure is no pass."""
+    """Yield how many cases pass and fail for each tag.
+
+    A case counts only by the compared facets that say something about the tag. An expected failure counts as failed.
+    """
     passed: Counter[str] = Counter()
     failed: Counter[str] = Counter()
     for outcome in outcomes:

@@ -1,4 +1,7 @@
-"""The start of a replay's report: what was asked of whom, and whether that shows conformance to a profile."""
+"""The start of a replay's report: which cases ran, against which target, and whether that conforms to a profile.
+
+A *profile* is the set of recorded cases and facets about one subject; see docs/profiles.md.
+"""
 
 import argparse
 import os
@@ -21,7 +24,7 @@ def heading(
     ran = [outcome for outcome in outcomes if not outcome.skipped]
     minors = sorted({outcome.case.kubernetes for outcome in ran}, key=lambda minor: (len(minor), minor))
 
-    facts = {
+    lines = {
         "corpus": f"podlaw {installed_version()}" if corpus.is_shipped else ", ".join(map(str, options.cases)),
         "digest": corpus.digest,
         "profile": options.profile or "none",
@@ -29,11 +32,11 @@ def heading(
         "cases": f"{len(ran)} of {len(offered)} ran",
     }
     if selection := " ".join(_selecting_options(options)):
-        facts["selection"] = selection
-    facts["target"] = _describe_target(options)
+        lines["selection"] = selection
+    lines["target"] = _describe_target(options)
     if options.profile:
-        facts["result"] = _judge_conformance(offered, ran, minors, options)
-    return facts
+        lines["result"] = _judge_conformance(offered, ran, minors, options)
+    return lines
 
 
 def _selecting_options(options: argparse.Namespace) -> Iterator[str]:

@@ -25,7 +25,7 @@ from podlaw.manifests.names import counted
 
 
 def check_target(options: argparse.Namespace) -> None:
-    """Raise :class:`CasesError` unless the options name one target, and for a cluster give consent."""
+    """Raise :class:`CasesError` if the options name several targets, or a cluster without permission to change it."""
     named = [f"--{name}" for name in ("rules", "server", "program", "context") if getattr(options, name)]
     if len(named) > 1:
         raise CasesError([f"{' and '.join(named)} exclude each other"])

@@ -25,11 +25,11 @@ def run(options: argparse.Namespace) -> int:
 
 def answer(line: bytes, policy: Policy) -> dict[str, Any]:
     """Return the answer to one line: the requested facets, and an error for unsupported ones."""
-    name = None
+    case_id = None
     try:
         case = decode(line)
-        name = case.get("id")
-        return {"id": name, **_answer_facets(case, policy)}
+        case_id = case.get("id")
+        return {"id": case_id, **_answer_facets(case, policy)}
     except UnsupportedRequest as error:
         message = f"not supported yet: {error}"
     except (ManifestError, CaseError) as error:
@@ -38,7 +38,7 @@ def answer(line: bytes, policy: Policy) -> dict[str, Any]:
         raise
     except Exception as error:  # an error in one case must not stop the others
         message = f"{type(error).__name__}: {error}"
-    return {"id": name, "error": message[:_MAX_ERROR]}
+    return {"id": case_id, "error": message[:_MAX_ERROR]}
 
 
 def _answer_facets(case: dict[str, Any], policy: Policy) -> dict[str, Any]:

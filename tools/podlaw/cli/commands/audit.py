@@ -1,7 +1,8 @@
 """``podlaw audit``: finds what Kubernetes would reject among everything that runs, or what a change would do.
 
 A *side* is a choice of rules, Kubernetes version and proposed LimitRanges. An audit checks one side, or compares two.
-Its result is a *tally*, which counts facts such as ``("unchecked", workload, reason)``. :func:`_audit` has the steps.
+Its result is a *tally*, which counts facts such as ``("unchecked", workload, reason)``. Files are split into *parts*,
+which can be checked in parallel, and the *question* holds all else that this needs. :func:`_audit` has the steps.
 """
 
 import argparse

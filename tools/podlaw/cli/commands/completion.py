@@ -8,8 +8,8 @@ from typing import Any, Final
 from podlaw.cli.arguments import parser
 from podlaw.installation import missing_extra
 
-_FILES: Final = ("FILE", "PATH", "CASES")
-_FOLDERS: Final = ("DIR", "RULES")
+_FILE_METAVARS: Final = ("FILE", "PATH", "CASES")
+_FOLDER_METAVARS: Final = ("DIR", "RULES")
 _BASH_FILES: Final = """\
 # After `-f FILE`, another file or an option can follow; shtab itself offers only files there.
 _podlaw_files() {
@@ -27,19 +27,20 @@ def run(options: argparse.Namespace) -> int:
     except ModuleNotFoundError:
         sys.stderr.write(f"podlaw: {missing_extra('this command', 'completion')}\n")
         return 2
+
     files = {**shtab.FILE, "bash": "_podlaw_files", "preamble": {"bash": _BASH_FILES}}
     top = parser()
-    _complete_paths(top, dict.fromkeys(_FILES, files) | dict.fromkeys(_FOLDERS, shtab.DIRECTORY))
+    _complete_paths(top, dict.fromkeys(_FILE_METAVARS, files) | dict.fromkeys(_FOLDER_METAVARS, shtab.DIRECTORY))
     sys.stdout.write(shtab.complete(top, options.shell) + "\n")
     return 0
 
 
-def _complete_paths(parser: argparse.ArgumentParser, paths: Mapping[Any, object]) -> None:
-    """Set what completes the arguments that are paths, by their name in the help."""
+def _complete_paths(parser: argparse.ArgumentParser, completers: Mapping[Any, object]) -> None:
+    """Tell shtab which arguments of a parser and its subcommands are paths. ``completers`` is keyed by metavar."""
     for action in parser._actions:  # noqa: SLF001 - argparse has no public list of them
         if isinstance(action, argparse._SubParsersAction):  # noqa: SLF001 - it has no public name
             action.help = "the command"  # shtab leaves out arguments whose help is suppressed
             for command in action.choices.values():
-                _complete_paths(command, paths)
-        elif action.metavar in paths:
-            vars(action)["complete"] = paths[action.metavar]
+                _complete_paths(command, completers)
+        elif action.metavar in completers:
+            vars(action)["complete"] = completers[action.metavar]

@@ -14,7 +14,7 @@ from podlaw.manifests.contents import Documents
 from podlaw.v1 import policy_pb2 as pb
 
 EXPLAIN: Final = 2
-"""How many `-v` options print everything."""
+"""From this many `-v` options on, the command acts as ``podlaw explain``."""
 
 
 def run(options: argparse.Namespace) -> int:

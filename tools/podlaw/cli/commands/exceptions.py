@@ -1,4 +1,7 @@
-"""``podlaw rules exceptions``: lists the exceptions from rules, those that end first at the top."""
+"""``podlaw rules exceptions``: lists the exceptions from rules, those that end first at the top.
+
+An *exception* exempts the objects that meet a condition from a rule, until a certain day.
+"""
 
 import argparse
 import sys

@@ -62,6 +62,7 @@ def _text_lines(
 
 
 def _heading(answer: Answer, style: Style, *, has_doubt: bool) -> str:
+    """Return the line that names an object. ``has_doubt`` says that some objects were checked without the limits."""
     sign = _SIGNS[answer.outcome]
     if answer.outcome is Outcome.ADMITTED and (answer.warnings or has_doubt):
         sign = "warning"
@@ -129,7 +130,7 @@ def _ask_qos_reason(verdict: pb.Verdict, ask: Ask) -> str:
 
 
 def explanation(answer: Answer, style: Style, *, has_doubt: bool = False) -> Iterator[str]:
-    """Yield the full trace of one answer; with ``has_doubt``, it gets no tick."""
+    """Yield the full trace of one answer. With ``has_doubt``, an admitted object gets a warning sign, not a tick."""
     verdict = answer.verdict
     yield _heading(answer, style, has_doubt=has_doubt)
     if verdict is None:
@@ -313,7 +314,10 @@ def _trace_lines(trace: Iterable[pb.Firing]) -> Lines:
 
 
 def _explain_pass(comparisons: Sequence[pb.Comparison]) -> str:
-    """Say why a check passed: the opposite of its comparison; for several comparisons, that not all are true."""
+    """Say why a check passed, given the comparisons that would have rejected: ``a > b`` becomes ``a <= b``.
+
+    Several comparisons are negated as a whole.
+    """
     first, *others = comparisons
     opposite = _OPPOSITES.get(first.operator)
     if others or opposite is None:

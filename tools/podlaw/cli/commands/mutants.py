@@ -1,4 +1,8 @@
-"""``podlaw rules mutants``: finds changes of the rules that no test notices."""
+"""``podlaw rules mutants``: finds changes of the rules that no test notices.
+
+A *mutant* is a copy of the rules with one change. A test that fails with it *kills* it; otherwise it *survives*. It is
+*refused* if the changed rules have errors, and *equivalent* if the author has listed it as changing no answer.
+"""
 
 import argparse
 import json
@@ -23,6 +27,7 @@ from podlaw.processes import ProcessPool
 from podlaw.progress import watched
 
 KILLED: Final = ("example", "case", "test")
+"""The kinds of tests that can kill a mutant, in the order in which they run."""
 SURVIVES: Final = "survives"
 REFUSED: Final = "refused"
 EQUIVALENT: Final = "equivalent"
@@ -48,7 +53,7 @@ class _Work:
 
 
 def run(options: argparse.Namespace) -> int:
-    """Test every mutant; return 0 if enough are killed, 1 if not, 2 if the input has errors."""
+    """Test every mutant; return 1 for a low score or a stale list of equivalent ones, 2 after an error, else 0."""
     folder = rules_folder(options.folder or options.rules)
     try:
         reasons = read_reasons(options.equivalent or folder / EQUIVALENT_FILE, required=options.equivalent is not None)

@@ -80,7 +80,7 @@ def _may_have_newer_server(options: argparse.Namespace, kubelet: str, policy: Po
     """Whether admission assumes a newer version than the kubelet's, and no cluster says otherwise."""
     if control_plane_version(kubelet) == kubelet:
         return False
-    if options.what is None:  # there is no cluster to ask
+    if options.what is None:  # the node comes from files, so there is no cluster to ask
         return True
 
     from podlaw.cli.nodes.live import server_version
@@ -158,7 +158,8 @@ def _is_evicting(report: pb.NodeReport) -> bool:
     evictable = {pod_name(pod) for pod in report.pods if pod.ranks and not pod.eviction.is_protected}
     for pressure in report.pressures:
         if pressure.state == EVICTING:
-            unmeasured = evictable - {consumer.pod for consumer in pressure.pods}  # these go first
+            # The kubelet evicts Pods without statistics first.
+            unmeasured = evictable - {consumer.pod for consumer in pressure.pods}
             if unmeasured or any(consumer.is_needed for consumer in pressure.pods):
                 return True
     return False

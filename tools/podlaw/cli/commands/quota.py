@@ -31,13 +31,18 @@ _COLUMNS: Final = {
 _SHORT: Final = "  short"
 
 _Need = dict[str, str]
-"""What a namespace needs of one resource. Its ``quota`` is the name of a ResourceQuota, or "" for all objects."""
+"""What a namespace needs of one resource. Its ``quota`` is the name of a ResourceQuota, or "" for all objects.
+
+Besides the amounts in ``_COLUMNS``, it can have ``raiseTo``, the quota to set, and ``unsetIn``, a workload with a
+container that does not set the resource. ``rules/namespace/facts.yaml`` declares these keys.
+"""
 
 
 class _Row(NamedTuple):
     title: str
     cells: list[str]
     is_short: bool = False
+    """Whether the ResourceQuota allows less than is needed."""
 
 
 def run(options: argparse.Namespace) -> int:

@@ -118,7 +118,7 @@ class _Recorder:
         sys.stdout.write(f"{printable_json(encode(case).decode())}\n")
 
     def _unread_inputs(self, minor: str) -> set[str]:
-        """Return the inputs that a case does not need; without the time, each run writes the same."""
+        """Return the inputs that podlaw adds and no rule reads. Leaving out the time makes the output reproducible."""
         return {"time", "owner"} - inputs_needed(self._policy, Request({}, minor))
 
     def _answer_facets(self, request: _Request, minor: str) -> dict[str, Any]:
@@ -186,7 +186,7 @@ def _build_request(subject: Subject, inputs: dict[str, Any], on_node: dict[str, 
 
 
 def _find_missing_input(policy: Policy, inputs: dict[str, Any], documents: Documents) -> str:
-    """Return which input the rules miss; an error is reported when the case is made."""
+    """Return why the rules cannot check an object, or "". Errors are left for the recorder to report."""
     try:
         return outcome_of(policy.evaluate(Request(inputs, documents.kubernetes, decision_only=True))).reason
     except (EvaluationFault, RequestError, UnsupportedRequest):
